@@ -135,6 +135,16 @@ pub struct Violation {
     pub rule: Option<Rule>,
 }
 
+impl Violation {
+    /// What led to it and what contradicts the guarantee, oldest first.
+    #[must_use]
+    pub fn steps(&self) -> Vec<Step> {
+        let mut steps = [&self.led_to[..], &self.contradiction].concat();
+        steps.sort_by_key(|step| step.event);
+        steps
+    }
+}
+
 /// The first violation of each guarantee, in the order in which they happened.
 #[must_use]
 pub fn check(history: &History) -> Vec<Violation> {

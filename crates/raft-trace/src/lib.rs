@@ -3,6 +3,7 @@
 mod builder;
 mod cause;
 mod check;
+pub mod describe;
 mod etcd;
 #[cfg(feature = "gzip")]
 mod file;

@@ -47,7 +47,7 @@ pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<
         .filter_map(|note| point(run, note));
     let violated = run.violations.iter().map(|violation| Point {
         kind: PointKind::Violated,
-        words: super::broken::guarantee(violation.guarantee)[0].clone(),
+        words: raft_trace::describe::guarantee(violation.guarantee)[0].clone(),
         ..point_at(run, violation.event)
     });
     let violated = violated.filter(|point| (from_us..to_us).contains(&point.at_us));

@@ -13,7 +13,7 @@ mod ring;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{History, State, Violation};
+use raft_trace::{History, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
 use crate::model::trace::{Broken, OpenTrace, TraceHandle};
@@ -87,19 +87,6 @@ impl Run {
 /// The number by which the page knows an event: how many have happened after it.
 fn id_of(event: u32) -> u64 {
     u64::from(event) + 1
-}
-
-/// As in `18,204`.
-fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }
 
 impl Viewer {
@@ -251,10 +238,9 @@ impl Viewer {
     fn about(&self) -> TraceHandle {
         let run = self.shown();
         let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
-        let (servers, events) = (run.names.len() as u64, run.history.events().len() as u64);
         let about = OpenTrace {
             name: self.name.clone(),
-            summary: words::summary(servers, &grouped(events), &seconds(run.end_us())),
+            summary: describe::summary(&run.history),
             runs: runs.collect(),
             run: self.run,
             guessed: run.guessed.clone(),
@@ -267,15 +253,6 @@ impl Viewer {
             Some(last) if last.open() == Some(&about) => last.clone(),
             _ => TraceHandle::new(about),
         }
-    }
-}
-
-/// To the millisecond, if it is short.
-fn seconds(us: u64) -> String {
-    let whole = grouped(us / 1_000_000);
-    match us {
-        0..10_000_000 => format!("{whole}.{:03}", us / 1_000 % 1_000),
-        _ => whole,
     }
 }
 

@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped};
+use raft_trace::describe::{self, grouped};
+use raft_trace::{Checker, Guarantee, History, Loading, Reader, Run as TracedRun, Skipped};
 
 use super::overview::Surveyor;
-use super::{Run, Viewer, broken, grouped, names, with_violations};
+use super::{Run, Viewer, broken, names, with_violations};
 use crate::model::property::{Property, Violation};
 
 /// The largest file that can be opened, in megabytes.
@@ -16,8 +17,6 @@ pub const EVENTS_MAX: usize = 4_000_000;
 
 /// A step takes about a millisecond.
 const EVENTS_PER_STEP: usize = 500;
-/// What each line needs.
-const LINE: &str = r#"{"t":0.15,"server":"S1","role":"leader","term":1}"#;
 
 /// A trace that is being opened.
 pub struct Opening {
@@ -139,11 +138,11 @@ impl Opening {
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
         if self.runs.is_empty() {
-            return Err(words::no_events(&self.name, LINE));
+            return Err(describe::no_events(&self.name));
         }
         let count: u64 = self.skipped.iter().map(|skipped| skipped.count).sum();
         let not_read = (count > 0).then(|| words::lines_not_read(count));
-        let skipped = self.skipped.iter().map(skipped).collect();
+        let skipped = self.skipped.iter().map(describe::skipped).collect();
         Ok(Viewer::new(self.name, self.runs, (not_read, skipped)))
     }
 }
@@ -185,7 +184,7 @@ impl Check {
         let place = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
         guarantees.sort_by_key(|guarantee| place(guarantee).unwrap_or(violations.len()));
         let properties = guarantees.into_iter().map(|guarantee| {
-            let [name, meaning] = broken::guarantee(guarantee);
+            let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);
             Property {
                 violation: found.map(|found| Violation {
@@ -215,29 +214,5 @@ impl Check {
             names,
             history,
         }
-    }
-}
-
-/// A problem, and its lines.
-fn skipped(skipped: &Skipped) -> Text {
-    let what = match &skipped.problem {
-        Problem::NotJson => words::not_json(),
-        Problem::CutOff => words::cut_off(),
-        Problem::Malformed => words::malformed(),
-        Problem::Lacks(field) => words::lacks_field(field),
-        Problem::TooManyServers => words::too_many_servers(),
-        Problem::UnknownField(field) => words::unknown_field(field),
-        Problem::WrongValue(field) => words::wrong_value(field),
-    };
-    let lines: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
-    let more = if skipped.count > lines.len() as u64 {
-        ", …"
-    } else {
-        ""
-    };
-    let named = lines.join(", ") + more;
-    match skipped.count {
-        1 => words::skipped(what, &named),
-        count => words::skipped_lines(what, &grouped(count), &named),
     }
 }

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{Change, Event, History, Role as TracedRole, State};
+use raft_trace::{Change, Event, History, Role as TracedRole, State, describe};
 
 use super::role;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
@@ -194,7 +194,7 @@ impl What {
             What::Restarted(None) => words::restarted(server),
             What::Stopped => words::stopped(server),
             What::Committed(index) => words::committed_up_to(server, index),
-            What::Removed(first, last) => removed(server, first, last),
+            What::Removed(first, last) => describe::removed(server, first, last),
             What::Snapshot(index) => words::took_snapshot(server, index),
             What::Members(members) => {
                 let voters = &history.members()[members as usize].voters;
@@ -215,13 +215,5 @@ impl What {
             What::Committed(_) => StoryKind::Committed,
             _ => StoryKind::Other,
         }
-    }
-}
-
-pub(super) fn removed(server: &str, first: u64, last: u64) -> Text {
-    if first == last {
-        words::removed(server, first)
-    } else {
-        words::removed_many(server, first, last)
     }
 }

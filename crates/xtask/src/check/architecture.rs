@@ -15,7 +15,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
         &["playground-text", "raft-core", "raft-sim", "raft-trace"],
     ),
     ("raft-evidence", &["raft-core", "raft-sim"]),
-    ("raft-trace", &["raft-core", "raft-sim"]),
+    ("raft-trace", &["playground-text", "raft-core", "raft-sim"]),
     ("web", &["playground-text", "raft-playground"]),
     ("xtask", &[]),
 ];

@@ -1,0 +1,177 @@
+//! What was found in a trace, in words. The command and the page both use them, each with its own `names` of the servers.
+
+use std::rc::Rc;
+
+use playground_text::{Text, properties, trace as words};
+use raft_core::Rule;
+
+use crate::{EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote};
+
+/// The name of a guarantee, and what it says.
+pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
+    let name = match guarantee {
+        Guarantee::ElectionSafety => properties::election_safety(),
+        Guarantee::LeaderAppendOnly => properties::leader_append_only(),
+        Guarantee::LogMatching => properties::log_matching(),
+        Guarantee::LeaderCompleteness => properties::leader_completeness(),
+        Guarantee::StateMachineSafety => properties::state_machine_safety(),
+        Guarantee::OneVotePerTerm => words::one_vote_per_term(),
+        Guarantee::TermsNeverFall => words::terms_never_fall(),
+        Guarantee::CommitsNeverFall => words::commits_never_fall(),
+    };
+    name.row(0)
+}
+
+/// A violation in a few words.
+pub fn headline(names: &[Rc<str>], violation: &Violation) -> Text {
+    let last = violation.contradiction.last();
+    let server = last.map_or("", |last| &names[usize::from(last.server.0)]);
+    match last.map(|last| last.fact) {
+        Some(Fact::Elected { term }) => words::two_leaders(term),
+        Some(Fact::Voted { term, .. }) => words::voted_twice(server, term),
+        Some(Fact::TermFell { .. }) => words::term_fell(server),
+        Some(Fact::CommitFell { .. }) => words::commit_fell(server),
+        Some(Fact::Removed { .. }) => words::leader_removed(server),
+        Some(Fact::Has { index, .. }) => words::logs_differ(index),
+        Some(Fact::Lacks { index }) => words::leader_lacks(server, index),
+        Some(Fact::Committed { index, .. }) => words::committed_differently(index),
+        _ => guarantee(violation.guarantee)[0].clone(),
+    }
+}
+
+/// What happened in a step.
+pub fn sentence(history: &History, names: &[Rc<str>], step: &Step) -> Text {
+    let name = |server: ServerId| &*names[usize::from(server.0)];
+    let server = name(step.server);
+    match step.fact {
+        Fact::Elected { term } => words::elected(server, term),
+        Fact::Voted { term, candidate } if candidate == step.server => words::voted_for_itself(server, term),
+        Fact::Voted { term, candidate } => words::voted(server, name(candidate), term),
+        Fact::Restarted { term: None, .. } => words::restarted(server),
+        Fact::Restarted { term: Some(term), vote } => match vote {
+            Vote::Unknown => words::restarted_in(server, term),
+            Vote::None => words::restarted_without_vote(server, term),
+            Vote::For(candidate) => words::restarted_with_vote(server, term, name(candidate)),
+        },
+        Fact::TermFell { from, to } => words::term_went_back(server, from, to),
+        Fact::CommitFell { from, to } => words::commit_went_back(server, from, to),
+        Fact::Committed { index, entry, .. } => words::committed(server, index, entry_text(history, entry)),
+        Fact::Lacks { index } => words::lacks(server, index),
+        Fact::Has {
+            index,
+            entry,
+            previous: None,
+        } => words::has(server, index, entry_text(history, entry)),
+        Fact::Has {
+            index,
+            entry,
+            previous: Some(previous),
+        } => words::has_after(server, index, entry_text(history, entry), entry_text(history, previous)),
+        Fact::Removed { first, last } => removed(server, first, last),
+        Fact::AcknowledgedWithout { index } => words::acknowledged_without(server, index),
+        Fact::Counted { had, voters } => words::counted(server, had.into(), voters.into()),
+    }
+}
+
+fn entry_text(history: &History, id: EntryId) -> Text {
+    let entry = history.entry(id);
+    match (&*entry.value, entry.term) {
+        (_, None) => words::some_entry(),
+        ("", Some(term)) => words::entry_of(term),
+        (value, Some(term)) => words::value_of(value, term),
+    }
+}
+
+/// What usually is wrong in a program that breaks a rule.
+pub fn blame(rule: Rule) -> Option<Text> {
+    Some(match rule {
+        Rule::OneVotePerTerm => words::blame_one_vote_per_term(),
+        Rule::PersistVote => words::blame_persist_vote(),
+        Rule::RecordOwnVote => words::blame_record_own_vote(),
+        Rule::MatchVoteTerm => words::blame_match_vote_term(),
+        Rule::DistinctVotes => words::blame_distinct_votes(),
+        Rule::Majority => words::blame_majority(),
+        Rule::LogUpToDate => words::blame_log_up_to_date(),
+        Rule::CompareTermFirst => words::blame_compare_term_first(),
+        Rule::CommitOwnTermOnly => words::blame_commit_own_term_only(),
+        Rule::AdoptHigherTerm => words::blame_adopt_higher_term(),
+        Rule::RefuseLowerTerm => words::blame_refuse_lower_term(),
+        Rule::CheckPreviousEntry => words::blame_check_previous_entry(),
+        Rule::TruncateOnlyOnConflict => words::blame_truncate_only_on_conflict(),
+        Rule::BoundCommitByMatch => words::blame_bound_commit_by_match(),
+        Rule::AcknowledgeOnlyTheRequest => words::blame_acknowledge_only_the_request(),
+        Rule::HintIsNotMatch => words::blame_hint_is_not_match(),
+        Rule::PersistBeforeAcknowledge => words::blame_persist_before_acknowledge(),
+        Rule::OverlappingMajorities => words::blame_overlapping_majorities(),
+        Rule::KeepMatchingSuffix => words::blame_keep_matching_suffix(),
+        Rule::ConfigurationWhenAppended => words::blame_configuration_when_appended(),
+        _ => return None,
+    })
+}
+
+/// A server removed these entries.
+pub fn removed(server: &str, first: u64, last: u64) -> Text {
+    if first == last {
+        words::removed(server, first)
+    } else {
+        words::removed_many(server, first, last)
+    }
+}
+
+/// A problem, and its lines.
+pub fn skipped(skipped: &Skipped) -> Text {
+    let what = match &skipped.problem {
+        Problem::NotJson => words::not_json(),
+        Problem::CutOff => words::cut_off(),
+        Problem::Malformed => words::malformed(),
+        Problem::Lacks(field) => words::lacks_field(field),
+        Problem::TooManyServers => words::too_many_servers(),
+        Problem::UnknownField(field) => words::unknown_field(field),
+        Problem::WrongValue(field) => words::wrong_value(field),
+    };
+    let lines: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
+    let more = if skipped.count > lines.len() as u64 {
+        ", …"
+    } else {
+        ""
+    };
+    let named = lines.join(", ") + more;
+    match skipped.count {
+        1 => words::skipped(what, &named),
+        count => words::skipped_lines(what, &grouped(count), &named),
+    }
+}
+
+/// Says that a file has no events, and what a line needs.
+pub fn no_events(file: &str) -> Text {
+    words::no_events(file, r#"{"t":0.15,"server":"S1","role":"leader","term":1}"#)
+}
+
+/// How many servers and events a run has, and how long it takes.
+pub fn summary(history: &History) -> Text {
+    let (servers, events) = (history.servers().len() as u64, history.events().len() as u64);
+    let end_us = history.events().last().map_or(0, |event| event.at_us);
+    words::summary(servers, &grouped(events), &seconds(end_us))
+}
+
+/// To the millisecond, if it is short.
+fn seconds(us: u64) -> String {
+    let whole = grouped(us / 1_000_000);
+    match us {
+        0..10_000_000 => format!("{whole}.{:03}", us / 1_000 % 1_000),
+        _ => whole,
+    }
+}
+
+/// As in `18,204`.
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (place, digit) in digits.chars().enumerate() {
+        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
