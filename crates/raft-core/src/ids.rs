@@ -40,8 +40,7 @@ number! {
 
 number! {
     /// The number of a round of heartbeats, with which a leader confirms that it is still the leader. Each message of a
-    /// leader that needs a reply carries the latest round, and the reply repeats it. Zero means that no reply is
-    /// needed.
+    /// leader that needs a reply carries the latest round, and the reply repeats it.
     Round
 }
 
@@ -106,6 +105,9 @@ impl Index {
 }
 
 impl Round {
+    /// Before all rounds. A request with it needs no reply, and a reply with it confirms no leadership.
+    pub const NONE: Round = Round(0);
+
     /// The next round.
     #[must_use]
     pub fn next(self) -> Round {

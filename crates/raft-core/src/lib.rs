@@ -238,7 +238,7 @@ pub use quorum::Configuration;
 pub use random::Random;
 #[allow(deprecated)]
 pub use reason::Ignorance;
-pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial};
+pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial, aliases};
 pub use role::{Candidate, Follower, Leader, PendingRead, PreCandidate, Role, Transfer};
 pub use rules::{Rule, Rules};
 pub use settings::{ElectionStyle, Settings, SettingsError};

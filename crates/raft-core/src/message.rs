@@ -126,7 +126,7 @@ impl InstallSnapshot {
     /// configuration is committed (dissertation, §4.2.3).
     #[must_use]
     pub fn reports_removal(&self) -> bool {
-        self.round == Round(0)
+        self.round == Round::NONE
     }
 }
 
@@ -137,7 +137,8 @@ impl<C> Body<C> {
     pub fn carries_only_term(&self) -> bool {
         matches!(
             self,
-            Body::AppendEntriesRejected { round: Round(0), .. } | Body::InstallSnapshotReply { round: Round(0), .. }
+            Body::AppendEntriesRejected { round: Round::NONE, .. }
+                | Body::InstallSnapshotReply { round: Round::NONE, .. }
         )
     }
 
@@ -243,7 +244,7 @@ impl<C> AppendEntries<C> {
     /// carries a new commit index only to reject it.
     #[must_use]
     pub fn expects_reply(&self) -> bool {
-        !self.entries.is_empty() || self.round > Round(0)
+        !self.entries.is_empty() || self.round > Round::NONE
     }
 
     /// The same as [`expects_reply`](AppendEntries::expects_reply).

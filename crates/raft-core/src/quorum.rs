@@ -183,7 +183,7 @@ impl Configuration {
         majority(self.voters().len(), Rules::ALL)
     }
 
-    /// How many servers any decision needs at least, whoever they are.
+    /// The size of the smallest quorum.
     pub(crate) fn needed_at_least(&self, rules: Rules) -> usize {
         majority(self.voters().len(), rules)
     }

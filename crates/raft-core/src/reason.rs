@@ -64,7 +64,7 @@ pub enum Reason {
         own_vote: bool,
     },
     /// The leader sent TimeoutNow, and the server started an election at once (dissertation, §3.10).
-    #[doc(alias = "ToldToCampaign")]
+    #[doc(alias = "TimeoutNowReceived")]
     ToldToStand {
         /// The leader.
         from: NodeId,
@@ -170,6 +170,7 @@ pub enum Reason {
         to: NodeId,
     },
     /// The successor has all entries, and the leader sent it TimeoutNow.
+    #[doc(alias = "TimeoutNowSent")]
     TransferTold {
         /// The successor.
         to: NodeId,
@@ -187,6 +188,7 @@ pub enum Reason {
         last: Position,
     },
     /// A chunk of a snapshot arrived (§7).
+    #[doc(alias = "SnapshotChunkReceived")]
     SnapshotGrew {
         /// The leader.
         from: NodeId,
@@ -215,6 +217,7 @@ pub enum Reason {
         id: ReadId,
     },
     /// The leader started a round of heartbeats to confirm its leadership for a read (§8).
+    #[doc(alias = "ReadIndexStarted")]
     ReadAsks {
         /// The read.
         id: ReadId,
@@ -254,6 +257,7 @@ pub enum Reason {
         by: EntriesRejection,
     },
     /// A follower rejected entries because its log differs, and the leader decreased its `next_index` (§5.3).
+    #[doc(alias = "NextIndexDecreased")]
     WentBack {
         /// The follower.
         to: NodeId,
@@ -372,6 +376,7 @@ pub enum IgnoreReason {
     /// The sender is not a member of the cluster.
     UnknownServer,
     /// No correct server sends this message: it is damaged or forged.
+    #[doc(alias = "InvalidMessage")]
     NotBelievable,
     /// The message is from an earlier term (§5.1).
     OldTerm {
@@ -386,20 +391,43 @@ pub enum IgnoreReason {
     /// The leader sent TimeoutNow, but this server is not a voter.
     NotAVoter,
     /// The chunk of a snapshot does not follow the last one.
+    #[doc(alias = "ChunkOutOfOrder")]
     OutOfPlace {
         /// The offset of the chunk that the server needs next.
         next_offset: u64,
     },
     /// The message answers a request that no longer matters, or tells a server to campaign that already does.
+    #[doc(alias = "StaleMessage")]
     NoLongerAsked,
     /// The sender claims to lead a term that has another leader. One of them was elected wrongly, and neither may
     /// overwrite the other's entries.
     SecondLeader,
     /// The request would remove committed entries.
+    #[doc(alias = "TruncatesCommitted")]
     CutsCommitted {
         /// The server's commit index.
         commit_index: Index,
     },
+}
+
+/// Variants of [`Reason`] and [`IgnoreReason`] by the names that the paper and other implementations use. They work in
+/// patterns and in expressions:
+///
+/// ```
+/// use raft_core::{Index, NodeId, Reason, aliases::NextIndexDecreased};
+///
+/// let reason = NextIndexDecreased { to: NodeId(2), next_index: Index(4) };
+/// assert!(matches!(reason, Reason::WentBack { .. }));
+/// ```
+pub mod aliases {
+    pub use super::IgnoreReason::{
+        CutsCommitted as TruncatesCommitted, NoLongerAsked as StaleMessage, NotBelievable as InvalidMessage,
+        OutOfPlace as ChunkOutOfOrder,
+    };
+    pub use super::Reason::{
+        ReadAsks as ReadIndexStarted, SnapshotGrew as SnapshotChunkReceived, ToldToStand as TimeoutNowReceived,
+        TransferTold as TimeoutNowSent, WentBack as NextIndexDecreased,
+    };
 }
 
 /// The same as [`IgnoreReason`].

@@ -84,7 +84,7 @@ enum Signal {
     },
     /// The leader has committed its own removal.
     LeaderRemoved,
-    ToldToStand(NodeId),
+    TimeoutNowReceived(NodeId),
     TransferBegan(NodeId),
     TransferAbandoned(NodeId),
 }
@@ -180,7 +180,7 @@ impl LivenessChecker {
                 },
                 Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
                 Reason::Removed { .. } => Signal::LeaderRemoved,
-                Reason::ToldToStand { .. } => Signal::ToldToStand(server),
+                Reason::ToldToStand { .. } => Signal::TimeoutNowReceived(server),
                 Reason::TransferBegan { to } => Signal::TransferBegan(to),
                 Reason::TransferAbandoned { to } => Signal::TransferAbandoned(to),
                 _ => return,
@@ -305,7 +305,7 @@ impl LivenessChecker {
             // The others time out, as they would after a crash.
             Signal::LeaderRemoved => self.is_led = false,
             // A target that does not reach the whole group can lose its election, and has deposed the leader.
-            Signal::ToldToStand(server) => {
+            Signal::TimeoutNowReceived(server) => {
                 if !self.group.contains(&server) {
                     self.reset();
                 }

@@ -21,7 +21,7 @@ impl<C: Command> Node<C> {
         // 1. "Reply false if term < currentTerm" (§5.1).
         if self.is_stale_leader(term) {
             if let Some(matched) = self.accept_own_removal(now, from, request, effects) {
-                return self.acknowledge(from, matched, Round(0), effects);
+                return self.acknowledge(from, matched, Round::NONE, effects);
             }
             let by = EntriesRejection::LowerTerm {
                 mine: self.current_term(),
@@ -32,7 +32,7 @@ impl<C: Command> Node<C> {
                 // The reply carries no round: if the old leader is elected again in this very term, it must not count
                 // as an answer to a heartbeat of that term.
                 let hint = self.conflict_hint(request.previous);
-                self.reject_entries(from, request.previous.index, hint, Round(0), effects);
+                self.reject_entries(from, request.previous.index, hint, Round::NONE, effects);
             }
             return;
         }

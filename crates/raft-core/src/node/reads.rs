@@ -9,6 +9,7 @@
 //! round.
 
 use super::Node;
+use crate::aliases::ReadIndexStarted;
 use crate::role::{Leader, PendingRead, Role};
 use crate::{Command, Effect, Effects, Instant, NodeId, ReadId, ReadMode, Reason, Refusal, Round, Rule, Timer};
 
@@ -55,7 +56,7 @@ impl<C: Command> Node<C> {
         self.expect_leader_mut()
             .reads
             .push_back(PendingRead { id, round, index });
-        effects.because(Reason::ReadAsks { id, round });
+        effects.because(ReadIndexStarted { id, round });
         self.broadcast_heartbeat(now, effects);
     }
 
@@ -96,7 +97,7 @@ impl<C: Command> Node<C> {
         let acked = |id: NodeId| match leader.progress.get(id) {
             Some(peer) => peer.acked_round,
             None if id == self.id => leader.round,
-            None => Round(0),
+            None => Round::NONE,
         };
         // Most replies confirm nothing. Checking that first is cheaper than computing the round that a majority has
         // answered.

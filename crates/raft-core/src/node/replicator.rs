@@ -101,7 +101,7 @@ impl<C: Command> Replicator<'_, C> {
         next_index: Index,
         effects: &mut Effects<C>,
     ) {
-        self.send_append_entries(to, peer, next_index, Entries::new, Round(0), effects);
+        self.send_append_entries(to, peer, next_index, Entries::new, Round::NONE, effects);
     }
 
     /// Sends one AppendEntries with these entries, the first of which has the index `next_index`. They are built in their

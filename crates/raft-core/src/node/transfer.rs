@@ -2,6 +2,7 @@
 //! election.
 
 use super::Node;
+use crate::aliases::{TimeoutNowReceived, TimeoutNowSent};
 use crate::role::{Role, Transfer};
 use crate::{Body, Command, Effect, Effects, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Timer};
 
@@ -36,7 +37,7 @@ impl<C: Command> Node<C> {
             // would lack the new entry and lose the election.
             transfer.timer = Timer::start(now, election_timeout_us);
             leader.end_lease();
-            effects.because(Reason::TransferTold { to: from });
+            effects.because(TimeoutNowSent { to: from });
             self.send(from, || Body::TimeoutNow, Seq(0), effects);
         }
     }
@@ -79,7 +80,7 @@ impl<C: Command> Node<C> {
         }
         // Increment the term even during the election delay of a two-stage election: the current term is the leader's.
         let term = self.increment_term();
-        effects.because(Reason::ToldToStand { from, term });
+        effects.because(TimeoutNowReceived { from, term });
         self.become_candidate(now, true, effects);
     }
 }

@@ -31,7 +31,7 @@ impl<C: Command> Node<C> {
     /// Whether the leader has gone back to earlier entries since it sent this round. Many such answers come at once from a
     /// server that was paused, and must not cause as many messages. Round zero is no answer to a heartbeat.
     pub(super) fn has_gone_back_since(&self, id: NodeId, round: Round) -> bool {
-        let window = self.narrow_windows.get(id).filter(|_| round > Round(0));
+        let window = self.narrow_windows.get(id).filter(|_| round > Round::NONE);
         window.is_some_and(|window| round < window.round)
     }
 

@@ -436,7 +436,7 @@ impl Happened {
         }
         for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
             self.work.set(self.work.get() + 1);
-            if let Some((key, value)) = written(&entry.payload)
+            if let Some((key, value)) = key_and_value(&entry.payload)
                 && let Some(places) = self.written.get_mut(&(key.clone(), value.clone()))
             {
                 places.insert((server.id(), index));
@@ -500,7 +500,7 @@ impl Happened {
     pub(super) fn has_logged(&self, node: &Node<kv::Command>, key: &Arc<str>, value: &Arc<str>) -> bool {
         let puts = |index: Index| {
             self.add_work(1);
-            let write = node.log().get(index).and_then(|entry| written(&entry.payload));
+            let write = node.log().get(index).and_then(|entry| key_and_value(&entry.payload));
             write == Some((key, value))
         };
         let places = self.written.get(&(key.clone(), value.clone()));
@@ -648,7 +648,7 @@ fn told(operation: &Operation, answer: &kv::Answer) -> Option<Told> {
 }
 
 /// The key and the value that an entry puts; none: it does something else.
-fn written(payload: &Payload<kv::Command>) -> Option<(&Arc<str>, &Arc<str>)> {
+fn key_and_value(payload: &Payload<kv::Command>) -> Option<(&Arc<str>, &Arc<str>)> {
     match payload {
         Payload::Command(command) => match &command.write {
             kv::Write::Put { key, value } => Some((key, value)),

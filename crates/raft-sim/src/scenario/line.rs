@@ -48,7 +48,7 @@ impl<'a> Source<'a> {
     }
 
     /// The original text between two positions of `ascii`.
-    fn written(&self, from: usize, to: usize) -> &'a str {
+    fn original(&self, from: usize, to: usize) -> &'a str {
         let place = |at: usize| {
             let place = self.places().get(self.chars_before(at));
             place.map_or(self.written.len(), |(_, written)| *written)
@@ -88,12 +88,12 @@ impl<'a> Line<'a> {
 
     /// The rest of the line as it was written.
     pub(super) fn rest_as_written(&self) -> &'a str {
-        self.source.written(self.at, self.source.ascii.len())
+        self.source.original(self.at, self.source.ascii.len())
     }
 
     /// What has been read since `start`, as it was written.
     pub(super) fn written_since(&self, start: &Line<'_>) -> &'a str {
-        self.source.written(start.at, self.at)
+        self.source.original(start.at, self.at)
     }
 
     /// Whether only a comment or nothing follows.
@@ -150,7 +150,7 @@ impl<'a> Line<'a> {
         let found = match self.peek() {
             _ if self.is_at_end() => String::new(),
             "" => self.rest_as_written().chars().take(1).collect(),
-            word => self.source.written(self.at, self.at + word.len()).to_string(),
+            word => self.source.original(self.at, self.at + word.len()).to_string(),
         };
         let is_chinese = found.chars().any(|char| char as u32 >= 0x2e80 && char.is_alphabetic());
         let error = self.error(ParseErrorKind::Expected { what, found });

@@ -16,7 +16,7 @@ pub(super) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
     let node = by.and_then(|id| world.server(id)?.node());
     Some(FailureKind::Refused {
         by,
-        request: said(command)?,
+        request: describe_request(command)?,
         why,
         wait_for: node.and_then(|node| wait_for(node, why)),
     })
@@ -25,7 +25,7 @@ pub(super) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
 /// The request that was refused in these events, and the server that refused it, if there was a leader.
 pub(super) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, String)> {
     let (command, by, _) = refused(events)?;
-    Some((by, said(command)?))
+    Some((by, describe_request(command)?))
 }
 
 /// The command that was refused in these events, the server that refused it, and why. The events of a command begin with the
@@ -63,7 +63,7 @@ fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index
 }
 
 /// What the command asks a leader to do, in the words of a script; none: nothing.
-pub(super) fn said(command: &Command) -> Option<String> {
+pub(super) fn describe_request(command: &Command) -> Option<String> {
     Some(match command {
         Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
             Change::AddVoter(id) => format!("add voter S{id}"),

@@ -94,7 +94,7 @@ impl Topic {
                 let servers = servers.map(|server| format!("S{} {}", server.id(), self.of(server)));
                 servers.collect::<Vec<_>>().join(", ")
             }
-            Topic::Members => said(&configuration(world)),
+            Topic::Members => describe_members(&configuration(world)),
             _ => self.of_servers(world),
         }
     }
@@ -103,33 +103,33 @@ impl Topic {
     fn of_servers(&self, world: &World) -> String {
         let mut groups: Vec<(String, Vec<NodeId>)> = Vec::new();
         for server in world.servers() {
-            let said = self.of(server);
-            match groups.iter_mut().find(|(other, _)| *other == said) {
+            let state = self.of(server);
+            match groups.iter_mut().find(|(other, _)| *other == state) {
                 Some((_, ids)) => ids.push(server.id()),
-                None => groups.push((said, vec![server.id()])),
+                None => groups.push((state, vec![server.id()])),
             }
         }
-        let groups = groups.into_iter().map(|(said, ids)| match &ids[..] {
-            [id] => format!("S{id} {said}"),
+        let groups = groups.into_iter().map(|(state, ids)| match &ids[..] {
+            [id] => format!("S{id} {state}"),
             [others @ .., last] => {
-                let said = match said.split_once(' ') {
+                let state = match state.split_once(' ') {
                     Some(("has", rest)) => format!("have {rest}"),
                     Some(("is", rest)) => format!("are {rest}"),
                     Some(("believes", rest)) => format!("believe {rest}"),
-                    _ => said,
+                    _ => state,
                 };
-                format!("{} and S{last} {said}", Who::List(others.to_vec()))
+                format!("{} and S{last} {state}", Who::List(others.to_vec()))
             }
-            [] => said,
+            [] => state,
         });
         groups.collect::<Vec<_>>().join("; ")
     }
 
     /// The state of a server, without its name.
     fn of(&self, server: &Server) -> String {
-        let said = self.of_running(server).unwrap_or_else(|| "is down".to_string());
+        let state = self.of_running(server).unwrap_or_else(|| "is down".to_string());
         let is_paused = *self == Topic::Roles && server.is_paused();
-        said + if is_paused { " (paused)" } else { "" }
+        state + if is_paused { " (paused)" } else { "" }
     }
 
     /// None: the server is down, and its disk does not say.
@@ -190,7 +190,7 @@ impl Topic {
                 fast @ 1.. => format!("has a clock that runs {} % fast", fast as f64 / 10_000.0),
                 slow => format!("has a clock that runs {} % slow", slow.unsigned_abs() as f64 / 10_000.0),
             },
-            Topic::KnownMembers => format!("believes {}", said(&server.configuration())),
+            Topic::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
             Topic::KnownLeaders => match node?.leader() {
                 Some(leader) => format!("believes S{leader} leads"),
                 None => "believes nobody leads".to_string(),
@@ -212,7 +212,7 @@ impl Topic {
 }
 
 /// The members of a configuration.
-fn said(members: &Configuration) -> String {
+fn describe_members(members: &Configuration) -> String {
     let learners = members.members().filter(|&id| !members.is_voter(id));
     let learners: String = learners.map(|id| format!("; S{id} is a learner")).collect();
     let joint = if members.is_joint() { ", in joint consensus" } else { "" };

@@ -5,7 +5,7 @@ use crate::scenario::error::ParseError;
 use crate::scenario::instruction::{Request, members};
 use crate::scenario::line::Line;
 use crate::scenario::message_filter::MessageFilter;
-use crate::scenario::refusal::said;
+use crate::scenario::refusal::describe_request;
 use crate::scenario::who::Who;
 
 impl Members {
@@ -236,7 +236,7 @@ impl ServerEvent {
         } else if line.accept("refused to") {
             let start = *line;
             let request = Request::parse(line)?.and_then(|(request, _)| request.plain_command());
-            let what = request.and_then(|command| said(&command));
+            let what = request.and_then(|command| describe_request(&command));
             ServerEvent::RefusedTo(what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?)
         } else if line.accept_any(&["removed", "cut off"]) {
             let entries = line.integer("a number of entries")?;
