@@ -10,7 +10,7 @@ crate::macros::texts! {
     server_alone(server) = "S{server} alone", "隔离 S{server}";
     leader_in_minority(leader) = "Leader S{leader} in a minority", "Leader S{leader} 在少数派一侧";
     server_in_minority(server) = "S{server} in a minority", "S{server} 在少数派一侧";
-    halves = "Two halves", "分成两半";
+    halves = "Two halves", "分成两组";
     three_groups = "Three groups", "分成三组";
     bridge = "Two sides, linked by one server", "两侧仅靠一个节点相连";
     each_alone = "Every server alone", "所有节点互相隔离";
@@ -65,7 +65,7 @@ crate::macros::texts! {
     check_quorum = "CheckQuorum", "CheckQuorum";
     check_quorum_does = "a leader that cannot reach a majority steps down", "Leader 联系不到过半节点时主动退位";
     lease_reads = "Lease reads", "租约读";
-    lease_reads_do = "the leader answers reads without asking the others", "Leader 不必询问其他节点就能答复读请求";
+    lease_reads_do = "the leader answers reads without asking the others", "Leader 不必询问其他节点就能响应读请求";
     announce_commits = "Announce commits immediately", "提交后立即通知";
     announce_commits_does = "not only with the next heartbeat", "不等下一次心跳";
 

@@ -55,28 +55,28 @@ crate::macros::texts! {
     /// The ends of the slider.
     slower_end = "slower", "慢";
     faster_end = "faster", "快";
-    slower(times_milli) = "{times_milli:n}× slower than real time", "慢放 {times_milli:n} 倍";
-    faster(times_milli) = "{times_milli:n}× faster than real time", "快放 {times_milli:n} 倍";
+    slower(times_milli) = "{times_milli:n}× slower than real time", "1/{times_milli:n} 倍速";
+    faster(times_milli) = "{times_milli:n}× faster than real time", "{times_milli:n} 倍速";
     real_time = "real time", "原速";
     // The same where there is less room.
-    slower_in_short(times_milli) = "{times_milli:n}× slower", "慢放 {times_milli:n} 倍";
-    faster_in_short(times_milli) = "{times_milli:n}× faster", "快放 {times_milli:n} 倍";
+    slower_in_short(times_milli) = "{times_milli:n}× slower", "1/{times_milli:n} 倍速";
+    faster_in_short(times_milli) = "{times_milli:n}× faster", "{times_milli:n} 倍速";
 
     // Below the ring.
     write(key: &str, value: &str) = "Write {key}={value}", "写入 {key}={value}";
     write_to_leader(leader) = "The client sends the write to the leader, S{leader}.", "客户端把写请求发给 Leader S{leader}。";
     follow_write = "Follow a write", "跟踪写入";
     follow_write_hint = "Follow the latest write step by step, from the request to the answer",
-        "从请求到答复，一步步跟踪最近一次写入";
+        "从请求到响应，一步步跟踪最近一次写入";
     read(key: &str) = "Read {key}", "读取 {key}";
     read_from_leader(leader) = "The leader, S{leader}, answers after a majority has confirmed that it still leads (ReadIndex).",
-        "Leader S{leader} 先向过半节点确认自己仍是 Leader，再答复（ReadIndex）。";
+        "Leader S{leader} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
     no_leader = "There is no leader now: the client asks one server after another.",
         "现在没有 Leader：客户端会逐个询问节点。";
     /// Beside the button that writes to the new leader, while an old one does not know of it.
     write_to(server) = "Write to S{server}", "写到 S{server}";
     write_to_old_leader(server) = "S{server} still believes that it leads: another client writes there.",
-        "S{server} 仍以为自己是 Leader：由另一个客户端写到那里。";
+        "S{server} 仍以为自己是 Leader：由另一个客户端向它写入。";
     undo(what: crate::Text) = "Undo: {what}", "撤销：{what}";
     nothing_to_undo = "Nothing to undo", "没有可撤销的操作";
     more = "More", "更多";

@@ -9,9 +9,9 @@ crate::macros::texts! {
     messages_hint = "Pause, and open a message in flight, or the next one that is sent (N)",
         "暂停，查看一条在途消息；若没有，就等下一条发出（N）";
     request(call: &str) = "{call} request", "{call} 请求";
-    reply(call: &str) = "{call} reply", "{call} 答复";
+    reply(call: &str) = "{call} reply", "{call} 响应";
     client_request = "Client request", "客户端请求";
-    client_answer = "Answer to a client", "给客户端的答复";
+    client_answer = "Answer to a client", "给客户端的响应";
     sent = "sent", "发出";
     arrives = "arrives", "到达";
     is_lost = "is lost", "丢失";
@@ -44,6 +44,6 @@ crate::macros::texts! {
     tries = "times sent", "已发送次数";
     queued = "queued requests", "排队中的请求";
     believed_leader = "believes the leader is", "它认为的 Leader";
-    history = "Requests and answers", "请求与答复";
+    history = "Requests and answers", "请求与响应";
     no_history = "No recent requests.", "近期没有请求。";
 }

@@ -29,9 +29,9 @@ crate::macros::texts! {
     client_asked(client, to) = "Client {client} sent its request to S{to}", "客户端 {client} 把请求发给 S{to}";
     request_arrived(server, client) = "S{server} received the request of client {client}", "S{server} 收到客户端 {client} 的请求";
     request_lost(client) = "The request of client {client} was lost", "客户端 {client} 的请求丢失";
-    answered(server, client) = "S{server} answered client {client}", "S{server} 答复客户端 {client}";
-    answer_lost(server, client) = "The answer of S{server} to client {client} was lost", "S{server} 给客户端 {client} 的答复丢失";
-    answer_arrived(client, from) = "Client {client} received the answer of S{from}", "客户端 {client} 收到 S{from} 的答复";
+    answered(server, client) = "S{server} answered client {client}", "S{server} 响应客户端 {client}";
+    answer_lost(server, client) = "The answer of S{server} to client {client} was lost", "S{server} 给客户端 {client} 的响应丢失";
+    answer_arrived(client, from) = "Client {client} received the answer of S{from}", "客户端 {client} 收到 S{from} 的响应";
     client_rejected(client, from) = "Client {client} was rejected by S{from}", "客户端 {client} 被 S{from} 拒绝";
     client_timed_out(client) = "Client {client} got no answer in time", "客户端 {client} 等待超时";
     sent(server, to) = "S{server} sent a message to S{to}", "S{server} 向 S{to} 发送消息";
@@ -54,8 +54,8 @@ crate::macros::texts! {
     entries_durable(server, first, last) = "Entries {first} to {last} are on the disk of S{server}", "条目 {first}–{last} 已在 S{server} 落盘";
     proposed(server, index) = "S{server} appended the command as entry {index}", "S{server} 把命令追加到日志，成为条目 {index}";
     restored(server, last_index) = "S{server} loaded the snapshot up to entry {last_index}", "S{server} 载入快照（截至条目 {last_index}）";
-    read_ready(server) = "S{server} can answer a read", "S{server} 可以答复读请求";
-    read_refused(server) = "S{server} cannot answer a read", "S{server} 无法答复读请求";
+    read_ready(server) = "S{server} can answer a read", "S{server} 可以响应读请求";
+    read_refused(server) = "S{server} cannot answer a read", "S{server} 无法响应读请求";
     follows(server, leader) = "S{server} follows S{leader}", "S{server} 跟随 S{leader}";
     counted_vote(server, from) = "S{server} counted the vote of S{from}", "S{server} 计入 S{from} 的选票";
     noted_denial(server, from) = "S{server} noted that S{from} did not vote for it", "S{server} 得知 S{from} 拒绝投票";

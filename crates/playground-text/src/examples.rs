@@ -63,10 +63,10 @@ crate::macros::texts! {
     /// Which guarantees of Raft did not hold.
     violated(properties: Vec<Text>) = "violated: {properties}", "已违反：{properties}";
     /// The head of a row with the answers to a client.
-    told(client) = "C{client} was told", "C{client} 得到的答复";
+    told(client) = "C{client} was told", "C{client} 得到的响应";
     told_but_lost(answer: Text) = "{answer}, but that was lost", "{answer}，却丢了";
     told_wrongly(answer: Text) = "{answer}, which is wrong", "{answer}，这是错的";
-    no_answer_yet(label: &str) = "no answer to {label} yet", "{label} 还没有答复";
+    no_answer_yet(label: &str) = "no answer to {label} yet", "{label} 还没有响应";
     in_term(role: Text, term) = "{role}, term {term}", "{role}，任期 {term}";
     with_detail(state: Text, detail: &str) = "{state}: {detail}", "{state}：{detail}";
     /// What a log contains.
@@ -80,5 +80,5 @@ crate::macros::texts! {
     playing(line, now, until) = "Playing the script: line {line}, {now} of at most {until} s", "正在运行脚本：第 {line} 行，{now} 秒 / 最多 {until} 秒";
     preparing(percent) = "Preparing the example: {percent} %", "正在准备示例：{percent}%";
     cancel = "Cancel", "取消";
-    with_rule(rule: Text) = "The same, with the rule on. {rule} Every guarantee holds.", "同样的过程，开启了这条规则：{rule}所有保证都成立。";
+    with_rule(rule: Text) = "The same, with the rule on. {rule} Every guarantee holds.", "过程不变，这次开启规则“{rule}”所有保证都成立。";
 }

@@ -13,7 +13,7 @@ crate::macros::texts! {
     // What follows a heading fits into one line of a phone.
     about_terms = "The number in a server counts elections: its term.", "节点里的数字是任期，每次选举都会进入新的任期。";
     /// After that, where there is room.
-    now_disturb = " Now try to disturb them.", "现在试着给它们捣乱。";
+    now_disturb = " Now try to disturb them.", "现在来制造点故障。";
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
     no_majority = "That is no majority: it cannot commit.", "这一侧不过半，无法提交。";
     /// The network is cut so that no part of it has a majority of running servers.
@@ -30,7 +30,7 @@ crate::macros::texts! {
     heading_healed(new, old) = "S{new} leads. S{old} has not heard of it yet.", "S{new} 是新的 Leader，S{old} 还没收到消息。";
     intro_healed(old) = "Then S{old} will follow, and what it could not commit is overwritten.", "收到后，S{old} 会成为 Follower，未提交的条目会被覆盖。";
     heading_overwritten(new, old) = "S{new} leads. S{old}’s entry was overwritten.", "S{new} 是 Leader，S{old} 的条目已被覆盖。";
-    will_ask_again = "Its client has no answer, and will ask again.", "客户端没有收到答复，会重发请求。";
+    will_ask_again = "Its client has no answer, and will ask again.", "客户端没有收到响应，会重发请求。";
     has_asked_again = "Its client sent it again: now it is committed.", "客户端重发了请求，这次提交了。";
     write = "Write a value and follow it into every log", "写入一个值，看它进入每一份日志";
     crash_leader = "Crash the leader: click it", "点击 Leader，让它宕机";

@@ -23,7 +23,7 @@ crate::macros::texts! {
     hold_link = "right-click or hold it", "右键点击或长按链路";
     open_link = "set its directions, latency and loss", "设置它的两个方向、延迟和丢包";
     draw_line = "draw a line across the ring", "画一条线穿过环";
-    split = "split the cluster; by finger, first choose Partition → Draw a line", "制造网络分区；用手指时先点“网络分区 → 画一条线”";
+    split = "split the cluster; by finger, first choose Partition → Draw a line", "制造网络分区；触屏上先点“网络分区 → 画一条线”";
     click_entry = "click an entry", "点击日志条目";
     open_entry = "see where it is stored, and whether and why it is committed", "查看它在哪些节点上、是否已提交、为什么";
 

@@ -30,7 +30,7 @@ crate::macros::texts! {
     acknowledges_entries(from, to, match_index) = "S{from} acknowledges to S{to} all entries up to {match_index}",
         "S{from} 向 S{to} 确认：条目 {match_index} 及之前的都已落盘";
     rejects_entries(from, to, previous_index) = "S{from} rejects the entries of S{to}: S{from} has no matching entry {previous_index}",
-        "S{from} 答复 S{to}：自己的日志中没有匹配的条目 {previous_index}";
+        "S{from} 响应 S{to}：自己的日志中没有匹配的条目 {previous_index}";
     requests_pre_vote(from, to, term, log: Text) =
         "S{from} asks S{to} whether it would vote for it in term {term}; the log of S{from} {log}",
         "S{from} 向 S{to} 请求预投票，准备在任期 {term} 竞选；S{from} 的日志{log}";

@@ -8,7 +8,7 @@ crate::macros::texts! {
         "“{given}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。";
     other_seed(seed) = "This is seed {seed} instead.", "现在改用随机种子 {seed}。";
     bad_speed(given: &str) = "“{given}” is not a speed: use a number from 0.1 (10× faster than real time) to 1000 (1000× slower).",
-        "“{given}”不是有效的速度：应为 0.1（快放 10 倍）到 1000（慢放 1000 倍）之间的数。";
+        "“{given}”不是有效的速度：应为 0.1（10 倍速）到 1000（1/1000 倍速）之间的数。";
     bad_nodes(given: &str, max) = "“{given}” is not a number of servers: use a whole number from 1 to {max}.",
         "“{given}”不是有效的节点数：应为 1 到 {max} 之间的整数。";
     bad_writes(given: &str, max) = "“{given}” is not a number of writes per second: use a whole number from 0 to {max}.",
@@ -29,7 +29,7 @@ crate::macros::texts! {
     bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, guide, guarantees, time, controls or all.",
         "演练场没有“{given}”这个部分：应为 ring、logs、guide、guarantees、time、controls 或 all。";
 
-    bad_file(why: &str) = "This file cannot be opened. As a scenario it has a mistake: {why}.", "这个文件打不开。作为场景，它有一处错误：{why}。";
+    bad_file(why: &str) = "This file cannot be opened. As a scenario it has a mistake: {why}.", "这个文件打不开。按场景文件读取时出错：{why}。";
     not_as_it_says(why: &str) = "This example does not do what it says: {why}.", "这个示例的实际过程与描述不符：{why}。";
     script_stopped(line, seconds, why: &str) = "This script takes too much, so it was stopped in line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
     script_cancelled = "The script was cancelled.", "脚本已取消。";

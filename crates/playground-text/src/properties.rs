@@ -32,10 +32,10 @@ crate::macros::texts! {
         "一个节点在某个索引处应用了条目后，其他节点在该索引处不会应用别的条目。§5.4.3";
     linearizability = "Linearizability", "线性一致性";
     linearizability_says = "Clients cannot tell the cluster from a single server that carries out each request between its call and its answer. §8",
-        "在客户端看来，集群就像单个节点，在请求与答复之间的某一时刻执行了请求。§8";
+        "在客户端看来，集群就像单个节点，在请求与响应之间的某一时刻执行了请求。§8";
     durability = "Durability", "写入不丢失";
     durability_says = "A write that was confirmed to a client is in the log of every later leader.",
-        "凡是已答复客户端成功的写入，之后每个 Leader 的日志中都有。";
+        "凡是已向客户端返回成功的写入，之后每个 Leader 的日志中都有。";
     leader_emerges = "Progress: a leader is elected", "活性：能选出 Leader";
     leader_emerges_says = "While everything works, a leader is soon elected and all servers follow it. The tick only says that the time limit has not passed.",
         "一切正常时，不久就会选出 Leader，所有节点都跟随它。打勾只表示还没超过期限。";
@@ -50,8 +50,8 @@ crate::macros::texts! {
     leader_replaced_says = "Another server is elected leader in a later term.", "在之后的任期，另一个节点当选 Leader。";
     write_committed = "a write is committed", "提交过写入";
     write_committed_says = "A client’s write is committed.", "客户端的写入得以提交。";
-    retry_answered = "a retry is answered", "重试的请求得到过答复";
-    retry_answered_says = "A client gets its answer after it has sent the request more than once.", "客户端多次发出同一请求，最终得到答复。";
+    retry_answered = "a retry is answered", "重试的请求得到过响应";
+    retry_answered_says = "A client gets its answer after it has sent the request more than once.", "客户端多次发出同一请求，最终得到响应。";
     snapshot_installed = "a snapshot is installed", "安装过快照";
     snapshot_installed_says = "A server installs the leader’s snapshot.", "有节点安装了 Leader 的快照。";
     members_changed = "the members change", "变更过成员";
@@ -74,7 +74,7 @@ crate::macros::texts! {
         "S{server} 在索引 {index} 应用了任期 {term} 的条目";
     told(client, serial, index) = "client {client} was told that its request {serial} is stored in entry {index}",
         "客户端 {client} 已得知请求 {serial} 写入成功，位于条目 {index}";
-    answered(client, serial) = "client {client} got an answer to its request {serial}", "客户端 {client} 的请求 {serial} 得到答复";
+    answered(client, serial) = "client {client} got an answer to its request {serial}", "客户端 {client} 的请求 {serial} 得到响应";
     no_write_explains = "no write explains this", "没有任何写入能解释这一点";
     works_since(us) = "everything has worked since {us:s} s", "自第 {us:s} 秒起一切正常";
     no_common_leader = "there is no leader that all servers follow", "还没有一个所有节点都跟随的 Leader";
@@ -84,13 +84,13 @@ crate::macros::texts! {
     // Why an answer is not linearizable.
     told_otherwise(client, serial, before, told) =
         "The answer to request {serial} of client {client} contradicts what client {before} had already read in the answer to its request {told}.",
-        "客户端 {client} 的请求 {serial} 得到的答复，与客户端 {before} 的请求 {told} 此前得到的答复矛盾。";
+        "客户端 {client} 的请求 {serial} 得到的响应，与客户端 {before} 的请求 {told} 此前得到的响应矛盾。";
     rival(client, serial, rival, other) =
         "Client {client} was told that its request {serial} found the expected value and changed it, but request {other} of client {rival} had changed the same value.",
         "客户端 {client} 得知请求 {serial} 发现值与期望相符并已执行，而客户端 {rival} 的请求 {other} 正是基于同一个值执行的。";
     seen_by(client, serial, witness, saw) =
         "Client {client} was told that its request {serial} was not carried out, but the answer to request {saw} of client {witness} shows that it was.",
-        "客户端 {client} 得知请求 {serial} 没有执行，而客户端 {witness} 的请求 {saw} 得到的答复表明它已执行。";
+        "客户端 {client} 得知请求 {serial} 没有执行，而客户端 {witness} 的请求 {saw} 得到的响应表明它已执行。";
     unexplained(client, serial) = "No write explains the answer to request {serial} of client {client}.",
-        "没有任何写入能解释客户端 {client} 的请求 {serial} 得到的答复。";
+        "没有任何写入能解释客户端 {client} 的请求 {serial} 得到的响应。";
 }

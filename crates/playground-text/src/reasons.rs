@@ -18,12 +18,12 @@ crate::macros::texts! {
         "{waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
     /// Explains a candidate that starts another election.
     no_majority(waited_ms) = "It won no majority within {waited_ms} ms: the vote was split, or too few servers answered.",
-        "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或答复太少）：重新选举。";
+        "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或响应太少）：重新选举。";
     /// Explains any timeout.
     made_to_time_out = "Somebody triggered the timeout by hand.", "超时由手动触发，不是定时器到期。";
     /// Explains a request that is sent again.
     no_reply = "No reply has arrived: a message may have been lost, or the other server is down.",
-        "没有收到答复：消息可能丢失了，对方也可能宕机了。";
+        "没有收到响应：消息可能丢失了，对方也可能宕机了。";
     /// Explains a new term.
     higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from S{from}: the higher term wins.",
         "它还在任期 {mine}，而 S{from} 已在任期 {theirs}：以更高的任期为准。";
@@ -99,7 +99,7 @@ crate::macros::texts! {
         "新 Leader 先追加一个本任期的空条目（no-op）：它提交时，之前任期的条目随之提交。";
     /// Explains entries that a follower appends.
     previous_matches(from, index, term) = "Its log matches that of S{from} up to there: both have entry {index} of term {term}.",
-        "双方都有任期 {term} 的条目 {index}，所以它的日志到这里与 S{from} 一致。";
+        "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
     /// The same of the first entries.
     from_first_entry(from) = "S{from} sent its log from the first entry on: there is nothing before it that could differ.",
         "S{from} 从第一个条目开始发送，前面没有可能不一致的内容。";
@@ -246,23 +246,23 @@ crate::macros::texts! {
     // Clients.
 
     /// Explains a write.
-    leader_takes_writes = "The leader handles writes, and answers when the entry is committed.", "写入由 Leader 处理，条目提交后才答复。";
+    leader_takes_writes = "The leader handles writes, and answers when the entry is committed.", "写入由 Leader 处理，条目提交后才响应。";
     /// Explains a read.
-    leader_takes_reads = "The leader answers when it is sure that it still leads.", "Leader 确认自己仍是 Leader 之后才答复。";
+    leader_takes_reads = "The leader answers when it is sure that it still leads.", "Leader 确认自己仍是 Leader 之后才响应。";
     /// Explains a read.
-    anybody_reads = "Any server can answer a local read, but the value may be outdated.", "本地读可以由任何节点答复，但可能读到旧值。";
+    anybody_reads = "Any server can answer a local read, but the value may be outdated.", "本地读可以由任何节点响应，但可能读到旧值。";
     /// Explains a request to the wrong server.
-    only_leaders_answer = "A server that does not lead rejects the request and names the leader.", "不是 Leader 的节点会拒绝请求，并说出谁是 Leader。";
+    only_leaders_answer = "A server that does not lead rejects the request and names the leader.", "不是 Leader 的节点会拒绝请求，并告知当前 Leader。";
     /// Explains a request that has to wait.
     one_request_at_a_time = "A client makes one request at a time, and this one still waits for an answer.",
-        "客户端一次只发一个请求，它还在等待上一个请求的答复。";
+        "客户端一次只发一个请求，它还在等待上一个请求的响应。";
     /// Explains a redirected client.
     leader_named(from, leader) = "S{from} named S{leader} as the leader.", "S{from} 说 Leader 是 S{leader}。";
     /// Explains a client that waits.
     no_leader_named(from) = "S{from} rejected the request and could not name a leader.", "S{from} 拒绝了请求，也不知道谁是 Leader。";
     /// Explains a client that tries again.
     no_answer_in_time = "No answer arrived in time. The request keeps its number, so that it is carried out only once.",
-        "没有及时收到答复。请求的编号不变，因此不会重复执行。";
+        "没有及时收到响应。请求的编号不变，因此不会重复执行。";
     /// Explains an outdated value.
     server_behind(from) = "S{from} had not yet applied what other servers had applied when the client asked.",
         "客户端发出请求时，S{from} 还没有应用其他节点已应用的条目。";
@@ -305,7 +305,7 @@ crate::macros::texts! {
     /// Explains a new server.
     empty_disk = "Its disk is empty: it waits for a leader to send it the log.", "它的磁盘是空的，等待 Leader 发来日志。";
     /// Explains a server that was made to time out.
-    clock_set_forward = "Its clock was set forward to the moment at which its timer runs out.", "它的时钟被拨到定时器到期的时刻。";
+    clock_set_forward = "Its clock was set forward to the moment at which its timer runs out.", "它的定时器被手动置为到期。";
     /// Explains a clock that was set forward.
     timers_run_out_early = "Timers that would have run out in between run out now.", "其间本该到期的定时器，现在立即到期。";
     /// Explains a clock that was set back.
@@ -356,5 +356,5 @@ crate::macros::texts! {
     hands_over(to) = "The leader transfers leadership to S{to}: first it sends the entries that S{to} lacks, then it tells it to start an election.",
         "Leader 要把领导权移交给 S{to}：先补齐它的日志，再让它立即竞选。";
     /// Explains a heartbeat.
-    read_waits = "Before it answers a read, the leader asks a majority to confirm that it still leads.", "答复读请求之前，Leader 要由过半节点确认自己仍是 Leader。";
+    read_waits = "Before it answers a read, the leader asks a majority to confirm that it still leads.", "响应读请求之前，Leader 要由过半节点确认自己仍是 Leader。";
 }

@@ -20,7 +20,7 @@ crate::macros::texts! {
     leader_in_full = "leader", "Leader（领导者）";
 
     // Below a server.
-    heartbeat_in(ms) = "heartbeat {ms} ms", "心跳 {ms} ms";
+    heartbeat_in(ms) = "heartbeat {ms} ms", "{ms} ms 后发心跳";
     timeout_in(ms) = "timeout in {ms} ms", "{ms} ms 后超时";
     /// Two-stage election: the random wait after the heartbeat timeout.
     election_in(ms) = "election in {ms} ms", "随机等待 {ms} ms";
@@ -29,7 +29,7 @@ crate::macros::texts! {
     votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
     writing_own_vote = "writing its own vote", "自己的选票正在落盘";
     /// What a crashed server still has.
-    kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "保留 {kept}/{had} 个条目";
+    kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘上保留 {kept}/{had} 个条目";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
     empty_log = "empty log", "日志为空";
 
@@ -49,8 +49,8 @@ crate::macros::texts! {
     // The votes of a candidate.
     vote_granted(voter) = "S{voter}: vote granted", "S{voter}：已投票";
     vote_denied(voter) = "S{voter}: vote denied", "S{voter}：拒绝投票";
-    vote_pending(voter) = "S{voter}: no reply yet", "S{voter}：等待答复";
-    vote_missing(voter) = "S{voter}: no reply, nothing in flight", "S{voter}：无答复，没有在途消息";
+    vote_pending(voter) = "S{voter}: no reply yet", "S{voter}：等待响应";
+    vote_missing(voter) = "S{voter}: no reply, nothing in flight", "S{voter}：无响应，没有在途消息";
 
     // The tooltip of a server.
     shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The circle around it is its timer. Click: crash it",
@@ -69,7 +69,7 @@ crate::macros::texts! {
     own_client = "yours", "你的客户端";
     automatic_client = "automatic", "自动写入";
     waits_for(what: &str) = "waits for {what}", "正在等待 {what}";
-    last_answer(what: &str) = "last answer {what}", "最近的答复 {what}";
+    last_answer(what: &str) = "last answer {what}", "最近的响应 {what}";
 
     // The legend of the ring.
     legend_term = "number: the term", "数字：任期";
@@ -88,10 +88,10 @@ crate::macros::texts! {
     legend_vote_request = "vote request", "请求投票";
     legend_vote_granted = "vote granted", "投票";
     legend_vote_denied = "vote denied", "拒绝投票";
-    legend_vote_pending = "no reply yet", "等待答复";
+    legend_vote_pending = "no reply yet", "等待响应";
     legend_vote_missing = "nothing in flight", "没有在途消息";
     legend_request = "client request", "客户端请求";
-    legend_answer = "answer to a client", "答复客户端";
+    legend_answer = "answer to a client", "响应客户端";
     legend_request_rejected = "request rejected", "拒绝客户端请求";
     legend_pre_vote = "PreVote request", "预投票请求";
     legend_pre_vote_granted = "would vote", "预投票同意";
@@ -107,7 +107,7 @@ crate::macros::texts! {
     legend_uncommitted = "dashed: not known to be committed", "虚线：还不知道已提交";
     legend_not_durable = "not on disk yet", "尚未落盘";
     legend_applied = "applied", "已应用";
-    legend_no_op = "entry that changes nothing", "空操作，不改变状态";
+    legend_no_op = "entry that changes nothing", "空条目，不改变状态";
     legend_match = "matchIndex: the follower has all up to here", "matchIndex：Follower 已有此处及之前的条目";
     legend_next = "nextIndex: the leader sends this one next", "nextIndex：Leader 接下来从这里发送";
     legend_differs = "differs from the leader", "与 Leader 不一致";

@@ -30,7 +30,7 @@ crate::macros::texts! {
     read_index_hint = "The leader first confirms with a majority that it still leads (§8)",
         "Leader 先向过半节点确认自己仍是 Leader（§8）";
     read_lease = "lease", "租约";
-    read_lease_hint = "While its lease is valid, the leader answers immediately", "租约有效期内，Leader 直接答复";
+    read_lease_hint = "While its lease is valid, the leader answers immediately", "租约有效期内，Leader 直接响应";
     read_local = "local", "本地";
     read_local_hint = "The server answers from its own state: the value may be outdated",
         "直接读取它自己的状态机：可能读到旧值";

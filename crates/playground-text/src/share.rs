@@ -5,7 +5,7 @@ crate::macros::texts! {
 
     share = "Share", "分享";
     link = "Copy a link to this moment", "复制此刻的链接";
-    link_hint = "whoever opens it sees exactly this", "打开后看到的与现在完全相同";
+    link_hint = "opens exactly this moment", "打开后看到的与现在完全相同";
     for_your_page = "For your own page", "放进自己的网页";
     element = "Copy the element", "复制元素代码";
     element_hint = "two lines of HTML", "两行 HTML";
@@ -19,10 +19,10 @@ crate::macros::texts! {
     file = "As a file", "文件";
     save = "Save to a file", "保存到文件";
     save_hint = "opens again at this moment", "打开后回到此刻";
-    trace = "Save as a trace", "保存为跟踪文件";
+    trace = "Save as a trace", "保存为事件记录（trace）";
     trace_hint = "each event as a line of JSON", "每个事件一行 JSON";
     open = "Open a file", "打开文件";
-    open_hint = "a saved one, your own scenario, or a trace of your own Raft", "保存过的文件、自己写的场景，或自己的 Raft 的跟踪文件";
+    open_hint = "a saved one, your own scenario, or a trace of your own Raft", "保存过的文件、自己写的场景，或自己的 Raft 的事件记录（trace）";
     copied = "Copied.", "已复制。";
     copied_long(length) = "Copied, but the link has {length} characters, and some programs cut long links. A file is safer.",
         "已复制，但链接有 {length} 个字符，有些软件会截断长链接。用文件更稳妥。";

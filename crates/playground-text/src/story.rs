@@ -72,8 +72,8 @@ crate::macros::texts! {
 
     queued_read(server) = "S{server} queued a read", "S{server} 让读请求排队等待";
     confirms_leadership(server) = "S{server} asked the others to confirm that it still leads, to answer a read",
-        "S{server} 请其他节点确认它仍是 Leader，以便答复读请求";
-    answered(server, client, answer: Text) = "S{server} answered client {client}: {answer}", "S{server} 答复客户端 {client}：{answer}";
+        "S{server} 请其他节点确认它仍是 Leader，以便响应读请求";
+    answered(server, client, answer: Text) = "S{server} answered client {client}: {answer}", "S{server} 响应客户端 {client}：{answer}";
     written(label: &str) = "{label} is written", "{label} 已写入";
     not_written(label: &str) = "{label} is not written", "{label} 未写入";
     value(key: &str, value: &str) = "{key} = {value}", "{key} = {value}";
@@ -102,7 +102,7 @@ crate::macros::texts! {
     client_waits(client) = "Client {client} will try again soon", "客户端 {client} 稍后重试";
     client_retried(client, to) = "Client {client} sent its request again, to S{to}", "客户端 {client} 重发请求，发给 S{to}";
     client_received(client, from, answer: Text) = "Client {client} received the answer of S{from}: {answer}",
-        "客户端 {client} 收到 S{from} 的答复：{answer}";
+        "客户端 {client} 收到 S{from} 的响应：{answer}";
     client_read_outdated(client, answer: Text) = "Client {client} read an outdated value: {answer}", "客户端 {client} 读到旧值：{answer}";
 
     // What was lost.
@@ -112,13 +112,13 @@ crate::macros::texts! {
     // The messages for `lost_message`.
 
     vote_request = "a request for its vote", "投票请求";
-    vote_reply = "a reply about its vote", "投票答复";
+    vote_reply = "a reply about its vote", "投票响应";
     pre_vote_request = "a request for a pre-vote", "预投票请求";
-    pre_vote_reply = "a reply about a pre-vote", "预投票答复";
+    pre_vote_reply = "a reply about a pre-vote", "预投票响应";
     log_entries = "entries", "日志条目";
     snapshot_piece = "a piece of its snapshot", "快照分块";
     timeout_now = "the order to start an election", "竞选指令";
-    lost_answer(server, client) = "S{server} answered client {client}, but the answer was lost", "S{server} 给客户端 {client} 的答复丢失";
+    lost_answer(server, client) = "S{server} answered client {client}, but the answer was lost", "S{server} 给客户端 {client} 的响应丢失";
     lost_request(client, to) = "Client {client} sent S{to} a request, but the request was lost", "客户端 {client} 发给 S{to} 的请求丢失";
 
     // What was done to servers.
@@ -146,7 +146,7 @@ crate::macros::texts! {
     // What was done to the network.
 
     cut_link(server, to) = "S{server} cannot reach S{to} any more", "S{server} 发往 S{to} 的消息无法送达";
-    healed_link(server, to) = "S{server} can reach S{to} again", "S{server} 发往 S{to} 的消息又能送达";
+    healed_link(server, to) = "S{server} can reach S{to} again", "S{server} 到 S{to} 的链路已恢复";
     /// `groups` is as in `S1 S2 | S3`.
     partitioned(groups: &str) = "The network was partitioned: {groups}", "网络分区：{groups}";
     healed_all = "All links were healed", "所有链路恢复连通";

@@ -89,7 +89,7 @@ crate::macros::texts! {
     legend_crashes = "crashes", "宕机";
     legend_starts = "starts", "启动";
     legend_request = "receives a client request", "收到客户端请求";
-    legend_answer = "answers a client", "答复客户端";
+    legend_answer = "answers a client", "响应客户端";
     legend_violated = "violates a guarantee", "违反保证";
 
     // The marks on the slider.

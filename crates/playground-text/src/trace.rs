@@ -14,20 +14,20 @@ crate::macros::texts! {
     // What cannot be opened.
     no_events(name: &str, example: &str) =
         "{name} has no events of Raft servers. Each line of a trace is JSON with a time and a server, such as {example}",
-        "{name} 里没有 Raft 节点的事件。跟踪文件的每一行都是 JSON，包含时间和节点，例如 {example}";
+        "{name} 里没有 Raft 节点的事件。事件记录的每一行都是 JSON，包含时间和节点，例如 {example}";
     too_large(name: &str, mb, max) = "{name} is too large: it has {mb} MB, and up to {max} MB can be opened here.",
         "{name} 太大：共 {mb} MB，这里最多能打开 {max} MB。";
     too_many_events(name: &str, max: &str) = "{name} is too large: up to {max} events can be opened here.",
         "{name} 太大：这里最多能打开 {max} 个事件。";
     elsewhere(name: &str) = "{name} is on another site. An address can only name a trace on this one; download it, and drop it here.",
-        "{name} 在别的网站上。地址中只能写本站的跟踪文件；请先下载，再拖到这里。";
+        "{name} 在别的网站上。地址中只能写本站的事件记录；请先下载，再拖到这里。";
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
 
     // What is open.
     summary(servers, events: &str, seconds: &str) = "{servers} {servers|server|servers} · {events} events · {seconds} s",
         "{servers} 个节点 · {events} 个事件 · {seconds} 秒";
     open_another = "Open another…", "打开另一个…";
-    close = "Close the trace", "关闭跟踪";
+    close = "Close the trace", "关闭事件记录";
     run = "Run", "运行";
     run_number(number) = "Run {number}", "第 {number} 次运行";
     guessed_run(line) =
@@ -47,7 +47,7 @@ crate::macros::texts! {
     // The guarantees that only a trace is checked for, and what is shown of a broken one.
     guarantees = "Guarantees", "保证";
     all_hold = "No guarantee is broken", "没有违反任何保证";
-    checked(guarantees: Vec<Text>) = "As far as the trace tells, these hold: {guarantees}.", "就记录所及，以下各条都成立：{guarantees}。";
+    checked(guarantees: Vec<Text>) = "As far as the trace tells, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";
     one_vote_per_term = "One Vote per Term", "每个任期一票";
     one_vote_per_term_says = "A server votes for at most one candidate in a term. §5.2", "一个节点在一个任期内最多投一票。§5.2";
     terms_never_fall = "Terms Never Fall", "任期不减小";
@@ -121,10 +121,10 @@ crate::macros::texts! {
 
     // What is usually wrong in a program that breaks a rule.
     blame_one_vote_per_term = "a server grants its vote although it has voted for another candidate", "节点已经投票给别的 Candidate，却又投了一次";
-    blame_persist_vote = "a server answers before it has saved its term and its vote", "节点还没有保存任期和选票就答复了";
+    blame_persist_vote = "a server answers before it has saved its term and its vote", "节点还没有保存任期和选票就响应了";
     blame_record_own_vote = "a candidate does not record the vote for itself", "Candidate 没有记录投给自己的一票";
     blame_match_vote_term = "a candidate counts votes of earlier terms", "Candidate 把旧任期的选票也算了进去";
-    blame_distinct_votes = "a candidate counts a vote twice when its reply arrives twice", "答复重复送达时，同一票被算了两次";
+    blame_distinct_votes = "a candidate counts a vote twice when its reply arrives twice", "响应重复送达时，同一票被算了两次";
     blame_majority = "a server takes half of the servers for a majority", "节点把半数当成了过半";
     blame_log_up_to_date = "a server votes without comparing the logs", "节点不比较日志就投票";
     blame_compare_term_first = "a server compares the lengths of the logs before their last terms", "节点先比日志长度，再比末尾条目的任期";

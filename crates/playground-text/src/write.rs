@@ -19,7 +19,7 @@ crate::macros::texts! {
     stored = "The followers write the entry to disk", "Follower 将条目落盘";
     committed = "The entry is stored on a majority: the leader commits it", "条目已在过半节点上落盘：Leader 提交";
     applied = "The leader applies the entry", "Leader 把条目应用到状态机";
-    answered = "The client receives the answer", "客户端收到答复";
+    answered = "The client receives the answer", "客户端收到响应";
     learned = "The others learn of the commit and apply the entry: no longer dashed",
         "其他节点得知已提交，也应用该条目：虚线框变为实线";
 
@@ -50,11 +50,11 @@ crate::macros::texts! {
         "它的位置上已提交了任期 {term} 的条目。客户端会重发请求。";
     safe_unanswered =
         "Committed, but the client has no answer yet. If it asks again, the write is still applied only once.",
-        "已提交，不会丢失。客户端尚未收到答复；即使它重发请求，这次写入也只执行一次。";
+        "已提交，不会丢失。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
     safe = "Committed, and the client has its answer: it survives the crash of any minority.",
-        "已提交，客户端也已收到答复：即使少数节点宕机，也不会丢失。";
+        "已提交，客户端也已收到响应：即使少数节点宕机，也不会丢失。";
     stuck = "No further progress in the next 2 s, unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
     stuck_safe =
         "Committed, and the client has its answer. The other servers are down, paused or unreachable, and will catch up later.",
-        "已提交，客户端也已收到答复。其余节点已宕机、暂停或无法联系，以后会补齐。";
+        "已提交，客户端也已收到响应。其余节点已宕机、暂停或无法联系，以后会补齐。";
 }

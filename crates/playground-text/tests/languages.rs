@@ -10,6 +10,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "JSON",
     "MB",
     "iframe",
+    "trace",
     "PNG",
     "SVG",
     "Raft",

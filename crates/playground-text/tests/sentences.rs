@@ -65,7 +65,7 @@ fn clients_and_servers_are_named_alike_in_one_sentence() {
     check(
         &story::client_received(1, 2, story::written("x=1")),
         "Client 1 received the answer of S2: x=1 is written",
-        "客户端 1 收到 S2 的答复：x=1 已写入",
+        "客户端 1 收到 S2 的响应：x=1 已写入",
     );
 }
 

@@ -117,12 +117,12 @@ mod tests {
     #[test]
     fn a_speed_is_told_beside_real_time() {
         for (milli, en, zh) in [
-            (1_000_000, "1000× slower than real time", "慢放 1000 倍"),
-            (25_000, "25× slower than real time", "慢放 25 倍"),
-            (2_500, "2.5× slower than real time", "慢放 2.5 倍"),
+            (1_000_000, "1000× slower than real time", "1/1000 倍速"),
+            (25_000, "25× slower than real time", "1/25 倍速"),
+            (2_500, "2.5× slower than real time", "1/2.5 倍速"),
             (1_000, "real time", "原速"),
-            (330, "3× faster than real time", "快放 3 倍"),
-            (100, "10× faster than real time", "快放 10 倍"),
+            (330, "3× faster than real time", "3 倍速"),
+            (100, "10× faster than real time", "10 倍速"),
         ] {
             assert_eq!(speed_text(milli).text(Lang::En), en);
             assert_eq!(speed_text(milli).text(Lang::Zh), zh);
