@@ -667,6 +667,7 @@ mod tests {
             at: world.now(),
             step: world.steps(),
             cause: None,
+            reason: None,
             server: Some(NodeId(2)),
             kind: EventKind::Because(Reason::ElectionTimedOut { term, waited_us: 0 }),
         });

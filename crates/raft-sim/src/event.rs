@@ -20,6 +20,9 @@ pub struct Event {
     pub step: u64,
     /// The event that caused it; none: it came from outside, or from the start of the cluster.
     pub cause: Option<EventId>,
+    /// The decision of the server that it carries out: an event of the kind [`EventKind::Because`], which names itself. It
+    /// is not part of the trace hash.
+    pub reason: Option<EventId>,
     /// The server on which it happened.
     pub server: Option<NodeId>,
     /// What happened.

@@ -248,6 +248,7 @@ mod tests {
                         at: Instant(event),
                         step: event,
                         cause: None,
+                        reason: None,
                         server: None,
                         kind: kind(client, serial),
                     });

@@ -64,6 +64,8 @@ pub struct World {
     queue: EventQueue,
     /// None: the properties are not checked, which is faster.
     properties: Option<Properties>,
+    /// The decision whose effects are being carried out; none between steps.
+    reason: Option<EventId>,
     /// Empty between steps. It is kept for its memory.
     effects: Effects<kv::Command>,
 }
@@ -138,6 +140,7 @@ impl World {
             clients: Vec::new(),
             queue: EventQueue::default(),
             properties,
+            reason: None,
             effects: Effects::new(),
             settings: Arc::new(config.raft.clone()),
             config: Arc::new(config),
@@ -254,6 +257,7 @@ impl World {
             at: self.now,
             step: self.steps,
             cause,
+            reason: self.reason,
             server,
             kind,
         };

@@ -101,23 +101,13 @@ impl Timeline {
         chain
     }
 
-    /// The decision of the node that led to an event: the last one before it in the same step. If the event had to wait
-    /// for a disk write, the decision that started the write.
+    /// The decision that an event names as its [reason](Event::reason).
     #[must_use]
     pub fn reason(&self, id: EventId) -> Option<Reason> {
-        let events = self.events_around(id);
-        let pos = events.binary_search_by_key(&id, |event| event.id).ok()?;
-        let Event { step, server, .. } = events[pos];
-        let before = events[..=pos].iter().rev();
-        let own = before.take_while(|it| it.step == step).filter(|it| it.server == server);
-        for event in own {
-            match event.kind {
-                EventKind::Because(reason) => return Some(reason),
-                EventKind::WriteDurable { .. } => return self.reason(event.cause?),
-                _ => {}
-            }
+        match self.chain(id, 2, |event, _| event.reason).pop()?.kind {
+            EventKind::Because(reason) => Some(reason),
+            _ => None,
         }
-        None
     }
 
     /// The decisions of a server in the step of an event, from that event on.

@@ -73,10 +73,12 @@ impl World {
         let disk = &server.disk;
         let released: Vec<_> = running
             .held
-            .extract_if(.., |(after, _)| disk.is_durable(*after))
+            .extract_if(.., |(after, ..)| disk.is_durable(*after))
             .collect();
-        for (_, message) in released {
+        for (_, reason, message) in released {
+            self.reason = reason;
             self.send(Arc::unwrap_or_clone(message), cause, observer);
         }
+        self.reason = None;
     }
 }

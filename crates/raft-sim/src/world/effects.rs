@@ -47,6 +47,7 @@ impl World {
                     self.answer_read(pos, read, Err(why), refused, observer);
                 }
                 Effect::Because(reason) => {
+                    self.reason = Some(EventId(self.events + 1));
                     let decided = self.emit(event, id, EventKind::Because(reason), observer);
                     if let Reason::Elected { .. } = reason {
                         self.check_properties(decided, observer, |properties, servers, found| {
@@ -56,6 +57,7 @@ impl World {
                 }
             }
         }
+        self.reason = None;
     }
 
     /// Starts a disk write.
@@ -112,7 +114,7 @@ impl World {
             self.send(message, cause, observer);
         } else {
             let running = server.running.as_mut().expect("only a running node sends");
-            running.held.push((after, Arc::new(message)));
+            running.held.push((after, self.reason, Arc::new(message)));
         }
     }
 

@@ -119,7 +119,7 @@ impl World {
     pub fn held(&self, id: NodeId) -> impl Iterator<Item = &Message<kv::Command>> {
         let running = self.server(id).and_then(|server| server.running.as_ref());
         let held = running.map_or(&[][..], |running| &running.held);
-        held.iter().map(|(_, message)| &**message)
+        held.iter().map(|(.., message)| &**message)
     }
 
     /// All clients that have made a call, by number.

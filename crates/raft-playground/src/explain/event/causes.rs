@@ -204,10 +204,10 @@ fn chain_of_lines(
         last_step = cause.step;
         // If the story no longer has a line for this step, an election is most informative, or else the first event of
         // the step.
-        let of_step = before.iter().take_while(|other| other.step == last_step).count();
+        let (same_step, earlier) = before.split_at(before.partition_point(|other| other.step == last_step));
         let is_elected = matches!(cause.kind, EventKind::Because(Reason::Elected { .. }));
-        let (cause, before) = match of_step {
-            count @ 1.. if told.is_none() && !is_elected => (&before[count - 1], &before[count..]),
+        let (cause, before) = match same_step.last() {
+            Some(first) if told.is_none() && !is_elected => (first, earlier),
             _ => (cause, before),
         };
         (later, rest) = (cause, before);

@@ -18,6 +18,7 @@ fn story_line(kinds: &[EventKind]) -> Option<Story> {
         at: Instant(3_000),
         step: 1,
         cause: None,
+        reason: None,
         server: Some(NodeId(1)),
         kind: kind.clone(),
     });
