@@ -59,6 +59,14 @@ crate::macros::texts! {
     follows(server, leader) = "S{server} follows S{leader}", "S{server} 跟随 S{leader}";
     counted_vote(server, from) = "S{server} counted the vote of S{from}", "S{server} 计入 S{from} 的选票";
     noted_denial(server, from) = "S{server} noted that S{from} did not vote for it", "S{server} 得知 S{from} 拒绝投票";
-    decided(server) = "S{server} made a decision", "S{server} 作出决定";
+    counted_pre_vote(server, from) = "S{server} counted the pre-vote of S{from}", "S{server} 计入 S{from} 的预投票";
+    sent_heartbeats(server) = "S{server} sent heartbeats", "S{server} 发送心跳";
+    appended(server, index, term) = "S{server} appended entry {index} of term {term}", "S{server} 追加任期 {term} 的条目 {index}";
+    accepted(server, from, index, appended, deleted) = "S{server} accepted the log of S{from} up to entry {index}: {appended} appended, {deleted} deleted",
+        "S{server} 接受 S{from} 截至条目 {index} 的日志：追加 {appended} 个，删除 {deleted} 个";
+    matched(server, from, index) = "S{server} set matchIndex for S{from} to {index}", "S{server} 把 S{from} 的 matchIndex 更新为 {index}";
+    committed(server, index) = "S{server} committed up to entry {index}", "S{server} 提交到条目 {index}";
+    has_bytes(server, from, bytes) = "S{server} has {bytes} bytes of the snapshot of S{from}", "S{server} 已收到 S{from} 快照的 {bytes} 字节";
+    has_snapshot(server, from, bytes) = "S{server} has all {bytes} bytes of the snapshot of S{from}", "S{server} 已收齐 S{from} 的快照，共 {bytes} 字节";
     violated = "A guarantee was violated", "违反了一条保证";
 }

@@ -83,7 +83,7 @@ crate::macros::texts! {
 
     // Why an answer is not linearizable.
     told_otherwise(client, serial, before, told) =
-        "The answer to request {serial} of client {client} contradicts what client {before} had already read in the answer to its request {told}.",
+        "The answer to request {serial} of client {client} contradicts what client {before} had already been told in the answer to its request {told}.",
         "客户端 {client} 的请求 {serial} 得到的响应，与客户端 {before} 的请求 {told} 此前得到的响应矛盾。";
     rival(client, serial, rival, other) =
         "Client {client} was told that its request {serial} found the expected value and changed it, but request {other} of client {rival} had changed the same value.",

@@ -28,8 +28,8 @@ crate::macros::texts! {
     higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from S{from}: the higher term wins.",
         "它还在任期 {mine}，而 S{from} 已在任期 {theirs}：以更高的任期为准。";
     /// Explains a vote.
-    vote_free(to) = "It had not voted in this term (first come, first served), and the log of S{to} is at least as up-to-date as its own.",
-        "它在本任期还没有投票（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
+    vote_free(to) = "It has not voted for another candidate in this term (first come, first served), and the log of S{to} is at least as up-to-date as its own.",
+        "它在本任期没有投给别人（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate of term {theirs}, but this is already term {mine}.",
         "S{to} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
@@ -80,8 +80,8 @@ crate::macros::texts! {
     removed(index) = "The configuration in entry {index} is committed, and this server is not a voter in it.",
         "条目 {index} 中的配置已提交，它不再是投票成员。";
     /// Explains why a removed server starts no more elections.
-    removal_reported(from) = "S{from} knows a committed configuration without it. A removed server starts no more elections.",
-        "S{from} 知道一份已提交的配置，其中没有它。被移除的节点不再发起选举。";
+    removal_reported(from, index) = "S{from} knows a configuration without it, committed by entry {index}. A removed server starts no more elections.",
+        "S{from} 知道一份截至条目 {index} 已提交的配置，其中没有它。被移除的节点不再发起选举。";
     /// Explains why a server with a slow disk starts no election.
     disk_is_busy = "Its disk is still writing its last term and vote, so it could not save a vote in a new term.",
         "磁盘还没写完上一次的任期和选票，新任期的选票也存不下来。";
@@ -130,13 +130,15 @@ crate::macros::texts! {
     /// Explains a commit that Raft would not make.
     stored_on_too_few(index, count, of) = "Entry {index} of its own term is stored on only {count} of {of} servers: no majority, but a rule is switched off.",
         "本任期的条目 {index} 只在 {of} 个节点中的 {count} 个上落盘，未过半；但有规则已关闭。";
+    /// The same where the size of the cluster is not known.
+    replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
     of_earlier_term(entry_term, current_term) = "It is stored on a majority, but it is of term {entry_term}: it commits together with an entry of the leader’s own term {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "S{from} told it that all entries up to {index} are committed.", "S{from} 通知它：条目 {index} 及之前的条目都已提交。";
     /// Explains an ignored message.
-    second_leader = "It leads this term itself: a term cannot have a second leader.", "它自己就是这个任期的 Leader：同一任期不该有第二个。";
+    second_leader = "This term already has another leader: a term cannot have a second leader.", "这个任期已有 Leader：同一任期不该有第二个。";
     /// Explains an ignored message.
     deletes_committed(commit_index) = "That would delete committed entries: everything up to entry {commit_index} is committed.",
         "这会删除已提交的条目：条目 {commit_index} 及之前的都已提交。";
@@ -145,6 +147,11 @@ crate::macros::texts! {
     /// Explains an ignored message.
     piece_out_of_order(next_offset) = "That piece of the snapshot is out of order: the next one starts at byte {next_offset}.",
         "这一块快照的顺序不对：下一块应从第 {next_offset} 字节开始。";
+    for_another_server = "The message is for another server.", "这条消息是发给其他节点的。";
+    from_no_member = "The sender is not another member of the cluster.", "发送方不是集群的其他成员。";
+    invalid_message = "No correct server sends such a message.", "正常的节点不会发出这样的消息。";
+    term_is_over(term) = "The message is of term {term}, which is over.", "这条消息属于任期 {term}，该任期已经结束。";
+    stale_message = "The message is outdated.", "这条消息已经过时。";
 
     // Crashes.
 
@@ -179,10 +186,11 @@ crate::macros::texts! {
     members_change(index) = "A change of the members is replicated like a write: the leader appends it to its own log, here as entry {index}.",
         "成员变更和写入一样要复制：Leader 先把它追加到自己的日志（条目 {index}）。";
     /// Explains a joint configuration.
-    joint_consensus = "Until the change is complete, every decision needs a majority of the old voters and a majority of the new ones.",
-        "成员变更完成之前，每个决定都要旧配置和新配置分别过半同意。";
+    joint_consensus(index) = "Until the change in entry {index} is complete, every decision needs a majority of the old voters and a majority of the new ones.",
+        "条目 {index} 的成员变更完成之前，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains another configuration.
-    latest_configuration = "A server uses the latest configuration in its log, committed or not.", "节点使用日志中最新的配置，不必等到提交。";
+    latest_configuration(index) = "A server uses the latest configuration in its log, committed or not: that of entry {index}.",
+        "节点使用日志中最新的配置（条目 {index}），不必等到提交。";
     /// Explains another configuration.
     configuration_deleted = "The entry that changed it was deleted: the configuration before it applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";

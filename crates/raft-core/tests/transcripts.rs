@@ -1,8 +1,9 @@
 //! Transcripts: one script per behaviour, named by its topic first.
 //!
 //! A script holds commands for a cluster and, below each `---`, their output, for readers who know the paper but not
-//! necessarily Rust. After a change of the core, `UPDATE_GOLDENFILES=1 cargo test -p raft-core` rewrites the output;
-//! read the differences before you commit them.
+//! necessarily Rust. A line with `*` is a decision in the words of the playground, which this crate does not know. Here
+//! only its place counts. `UPDATE_GOLDENFILES=1 cargo test -p raft-playground --test transcripts` rewrites the output, and
+//! without the variable it compares the words, too.
 
 mod script;
 mod server;
@@ -12,10 +13,28 @@ use std::fs;
 use std::path::PathBuf;
 
 use raft_core::Rule;
-use script::{Player, REASONS, REFUSALS};
+use script::{DECISION, Player, REASONS, REFUSALS};
 
 fn folder() -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "transcripts"].iter().collect()
+}
+
+/// A script without the words of its decisions.
+fn read(name: &str) -> String {
+    let script = fs::read_to_string(folder().join(name)).unwrap();
+    let lines = script
+        .lines()
+        .map(|line| if line.starts_with(DECISION) { DECISION } else { line });
+    lines.flat_map(|line| [line, "\n"]).collect()
+}
+
+fn check(name: &str) {
+    let script = read(name);
+    let played = goldenscript::generate(&mut Player::default(), &script).unwrap();
+    for (number, (played, expected)) in (1..).zip(played.lines().zip(script.lines())) {
+        assert_eq!(played, expected, "{name}, line {number}");
+    }
+    assert_eq!(played, script);
 }
 
 /// Defines one test per script, and the list of all scripts.
@@ -24,7 +43,7 @@ macro_rules! transcripts {
         $(
             #[test]
             fn $name() {
-                goldenscript::run(&mut Player::default(), folder().join(stringify!($name))).unwrap();
+                check(stringify!($name));
             }
         )*
 
@@ -292,7 +311,7 @@ fn every_rule_that_is_off_changes_what_happens() {
         let start = format!("without_{}_", rule.id().replace('-', "_"));
         let name = TRANSCRIPTS.iter().find(|name| name.starts_with(&start));
         let name = name.unwrap_or_else(|| panic!("no script begins with {start}"));
-        let off = fs::read_to_string(folder().join(name)).unwrap();
+        let off = read(name);
         let on = off.replace(&format!(" without={}", rule.id()), "");
         assert_ne!(on, off, "{name} does not switch its rule off");
         // With the rule on, the rest of the script may fail.

@@ -62,11 +62,6 @@ pub fn play_through(script: &Script, until: Instant) -> (Recording, World) {
 /// Replays a recording up to a moment. Returns all events and the world.
 #[must_use]
 pub fn watch(recording: &Recording, moment: Moment) -> (Vec<Event>, World) {
-    watch_each_step(recording, moment, |_| ())
-}
-
-/// Like [`watch`], and calls `look` after each step.
-pub fn watch_each_step(recording: &Recording, moment: Moment, mut look: impl FnMut(&World)) -> (Vec<Event>, World) {
     let mut events = Vec::new();
     let mut world = World::new(recording.config.clone(), recording.seed);
     let mut commands = recording.commands.iter().peekable();
@@ -82,7 +77,6 @@ pub fn watch_each_step(recording: &Recording, moment: Moment, mut look: impl FnM
             None if world.step(&mut events) => (),
             None => break,
         }
-        look(&world);
     }
     if world.next_step_at().is_none_or(|next| next > moment.at) {
         world.advance_to(moment.at, &mut events);

@@ -2,10 +2,12 @@
 
 use std::fmt::Write;
 
+use playground_text::Lang;
 use raft_core::{Reason, Rule};
+use raft_playground::model::property::contradiction;
 use raft_sim::{Command, Config, Event, EventKind, Instant, Moment, NodeId, Observer, Recording, World};
 
-use crate::report::{describe_fact, link};
+use crate::report::link;
 use crate::rules::{RuleSearch, SEARCHES, SEEDS_MAX, STARTS, SearchResult};
 use crate::script::{Script, play_through, watch};
 
@@ -88,11 +90,10 @@ fn explanation(search: &RuleSearch, row: &Row) -> String {
     let bias = if search.bias.is_empty() { "none" } else { search.bias };
     let mut text = format!("- **{}**. Bias: {bias}.", search.rule.id());
     if let Some((recording, moment)) = &row.history {
-        let (events, world) = watch(recording, *moment);
+        let (_, world) = watch(recording, *moment);
         let properties = world.properties().expect("the world checks its properties");
         if let Some(violation) = properties.violation(search.breaks) {
-            let [one, other] = violation.facts.map(|fact| describe_fact(&fact, &events));
-            let _ = write!(text, " Found: {one}; {other}.");
+            let _ = write!(text, " Found: {}", contradiction(violation.facts).sentence(Lang::En));
         }
     }
     if row.seeds.is_none()

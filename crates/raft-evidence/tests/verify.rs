@@ -64,16 +64,18 @@ fn steps_without(rule: Rule) -> Vec<String> {
 }
 
 #[test]
-fn counterexamples_use_the_words_of_the_paper() {
+fn counterexamples_use_the_words_of_the_page() {
     let steps = steps_without(Rule::PersistVote);
     let expected = "\
-S1 times out: becomes a candidate in term 1, 1 of 2 needed votes
-S2 times out: becomes a candidate in term 1, 1 of 2 needed votes
-S3 receives RequestVote of term 1 from S1 (its log is empty): adopts term 1, votes for S1 in term 1
-S1 receives the vote of term 1 from S3: 2 of 2 needed votes, becomes the leader of term 1, appends 1@1
-S3 crashes and restarts (lost: nothing)
-S3 receives RequestVote of term 1 from S2 (its log is empty): votes for S2 in term 1
-S2 receives the vote of term 1 from S3: 2 of 2 needed votes, becomes the leader of term 1, appends 1@1
+A timer of S1 ran out
+A timer of S2 ran out
+S1 asks S3 for its vote in term 1; the log of S1 is empty
+S3 votes for S1 in term 1
+S3 crashed and restarted; pending writes: 0 saved, 0 lost
+S2 asks S3 for its vote in term 1; the log of S2 is empty
+S3 votes for S2 in term 1
 Election Safety is violated: leaders were S1 in term 1, S2 in term 1";
-    assert_eq!(steps.join("\n"), expected);
+    let events: Vec<&str> = steps.iter().filter_map(|step| step.lines().next()).collect();
+    assert_eq!(events.join("\n"), expected);
+    assert!(steps[5].contains("S3 voted for S2 in term 1."), "{}", steps[5]);
 }

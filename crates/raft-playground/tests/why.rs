@@ -1319,7 +1319,7 @@ fn an_answer_from_the_past_is_told_with_the_answer_it_contradicts_and_accuses_wh
     let facts = broken.facts.sentence(Lang::En);
     assert_eq!(
         facts,
-        "The answer to request 1 of client 3 contradicts what client 2 had already read in the answer to \
+        "The answer to request 1 of client 3 contradicts what client 2 had already been told in the answer to \
          its request 1."
     );
     let answers: Vec<String> = broken.answers.iter().map(|line| line.what.text(Lang::En)).collect();

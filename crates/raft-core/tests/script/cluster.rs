@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use raft_core::{
-    Configuration, Effect, Entry, Index, Input, Instant, Message, NodeId, Payload, Position, Role, Settings, Stable,
-    Term,
+    Configuration, Effect, Entry, Index, Input, Instant, Message, NodeId, Payload, Position, Reason, Role, Settings,
+    Stable, Term,
 };
 
 use super::words::{self, S};
@@ -16,8 +16,15 @@ use crate::server::{Persisted, Server};
 /// The error of a command that cannot be carried out.
 pub(crate) type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
+/// Begins a line about a decision.
+pub(crate) const DECISION: &str = "* ";
+
+/// Puts a decision of a server into words.
+pub(crate) type Describe = fn(NodeId, &Reason) -> String;
+
 #[derive(Default)]
 pub(crate) struct Cluster {
+    pub(crate) describe: Option<Describe>,
     settings: Settings,
     /// Whether the transcript shows the rounds of messages.
     shows_rounds: bool,
@@ -355,7 +362,8 @@ impl Cluster {
                 }
                 Effect::Because(reason) => {
                     self.kinds.push(words::reason_kind(&reason));
-                    self.show(words::reason(id, &reason));
+                    let words = self.describe.map(|describe| describe(id, &reason));
+                    self.show(format_args!("{DECISION}{}", words.unwrap_or_default()));
                 }
             }
         }

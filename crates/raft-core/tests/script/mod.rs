@@ -15,6 +15,7 @@ use raft_core::{
     ReadMode, Round, Rule, Settings, Snapshot, Term,
 };
 
+pub(crate) use cluster::DECISION;
 use cluster::{Cluster, Result, Which, parse_entries, parse_members, parse_place};
 pub(crate) use words::{REASONS, REFUSALS};
 
@@ -227,6 +228,8 @@ pub(crate) enum Command {
 #[derive(Default)]
 pub(crate) struct Player {
     cluster: Cluster,
+    /// Without it, lines about decisions have no words.
+    pub(crate) describe: Option<cluster::Describe>,
     /// The kinds of reasons that the transcript shows.
     pub(crate) shown: BTreeSet<&'static str>,
 }
@@ -302,6 +305,7 @@ impl Player {
                     return Err("the number of members differs from the number of servers".into());
                 }
                 *cluster = Cluster::new(&configuration, settings, *rounds);
+                cluster.describe = self.describe;
             }
             Command::Disk {
                 server,

@@ -9,7 +9,7 @@ use raft_sim::{EventId, EventKind};
 
 use self::causes::{Cause, causes, chain};
 pub(crate) use self::votes::select_vote;
-pub(crate) use self::words::generic_text;
+pub(crate) use self::words::{durable, generic_text};
 use super::history::History;
 use super::reason;
 use super::story::Narrator;

@@ -1,10 +1,10 @@
 //! Converts messages between servers, and roles, from the simulator's types to those of the model.
 
-use playground_text::{Text, messages};
-use raft_core::{Body, Index, Node, Role as CoreRole};
+use playground_text::{Arg, Text, messages};
+use raft_core::{Body, Entry, Node, Role as CoreRole};
 use raft_sim::{InFlight, Packet, kv};
 
-use super::story::log_end;
+use super::refusals::log_end;
 use crate::model::{Message, MessageKind, Role, label};
 
 pub(crate) fn role(server: &raft_sim::Server) -> Role {
@@ -27,7 +27,7 @@ pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_
 
 pub(crate) fn message((in_flight, message): (&InFlight, &raft_core::Message<kv::Command>)) -> Message {
     let ends = [message.from.0, message.to.0, message.term.0];
-    message_in_flight(in_flight, ends, kind(message), text(message))
+    message_in_flight(in_flight, ends, kind(message), text(message, label::entry_name))
 }
 
 pub(crate) fn message_in_flight(
@@ -91,7 +91,8 @@ pub(crate) fn short_text(message: &raft_core::Message<kv::Command>) -> Text {
     }
 }
 
-fn text(message: &raft_core::Message<kv::Command>) -> Text {
+/// A message with its terms and indexes. `name` names an entry that travels alone.
+pub(crate) fn text<C>(message: &raft_core::Message<C>, name: impl Fn(&Entry<C>) -> Arg) -> Text {
     let (from, to, term) = (message.from.0, message.to.0, message.term.0);
     match &message.body {
         Body::RequestVote { last, .. } => messages::requests_vote(from, to, term, log_end(*last)),
@@ -102,8 +103,10 @@ fn text(message: &raft_core::Message<kv::Command>) -> Text {
         }
         Body::AppendEntries(request) => {
             let previous = request.previous;
-            let last = Index(previous.index.0 + request.entries.len() as u64);
-            let entries = label::entries_name(request.entries.first(), previous.index.next(), last);
+            let entries = match (request.entries.first(), request.entries.len() as u64) {
+                (Some(entry), 1) => name(entry),
+                (_, count) => messages::entries(previous.index.0 + 1, previous.index.0 + count).into(),
+            };
             match previous.index.0 {
                 0 => messages::sends_first_entries(from, to, entries),
                 index => messages::sends_entries(from, to, entries, index, previous.term.0),

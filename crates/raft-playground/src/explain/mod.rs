@@ -2,8 +2,10 @@
 //!
 //! Everything here reads a [`history::History`] and does not depend on the simulator's `Timeline`.
 
+pub(crate) mod decision;
 pub(crate) mod event;
 pub(crate) mod flight;
 pub(crate) mod history;
 pub(crate) mod reason;
+mod refusals;
 pub(crate) mod story;

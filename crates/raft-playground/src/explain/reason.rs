@@ -1,11 +1,11 @@
-//! The reasons for messages and counted votes, which are too many for the story.
+//! Why a server sent a message. Mostly that is the reason of its decision.
 
 use playground_text::{Text, reasons};
-use raft_core::Reason;
+use raft_core::{NodeId, Reason};
 use raft_sim::EventId;
 
+use super::decision::Decision;
 use super::history::History;
-use super::story::{denied, rejected};
 use crate::model::Section::{self, Dissertation, Paper};
 
 /// The decision that led to an event as a sentence, and where to read about it.
@@ -18,22 +18,17 @@ pub(crate) fn why(history: &impl History, event: u64, server: u64) -> Option<(Te
         Reason::FollowerMatched { from, matched } => (reasons::follower_acknowledged(from.0, matched.0), Paper("5.3")),
         Reason::MajorityMatched { index, .. } => (reasons::entry_committed(index.0), Paper("5.3")),
         Reason::WentBack { to, next_index } => (reasons::resends_from(to.0, next_index.0), Paper("5.3")),
-        Reason::EntriesRejected { from, by } => rejected(from.0, by),
         Reason::ElectionTimedOut { term, .. }
         | Reason::ElectionDelayEnded { term, .. }
         | Reason::ToldToStand { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
         Reason::PreVoteBegan { next_term, .. } => (reasons::asks_before_election(next_term.0), Dissertation("9.6")),
-        Reason::VotesAskedAgain { .. } => (reasons::no_reply(), Paper("5.1")),
-        Reason::VoteGranted { to, .. } => (reasons::vote_free(to.0), Paper("5.4.1")),
-        Reason::PreVoteGranted { to, .. } => (reasons::no_leader_heard(to.0), Dissertation("9.6")),
-        Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => denied(server, to.0, by),
-        Reason::VoteCounted { votes, needed, .. } => (reasons::votes_so_far(votes, needed), Paper("5.2")),
-        Reason::PreVoteCounted { votes, needed, .. } => (reasons::votes_so_far(votes, needed), Dissertation("9.6")),
-        Reason::SnapshotNeeded { to, .. } => (reasons::entries_compacted(to.0), Paper("7")),
         Reason::SnapshotGrew { .. } => (reasons::next_piece(), Paper("7")),
         Reason::SnapshotInstalled { last, .. } => (reasons::log_matches(last.index.0), Paper("7")),
         Reason::TransferBegan { to } | Reason::TransferTold { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
         Reason::ReadAsks { .. } => (reasons::read_waits(), Paper("8")),
-        _ => return None,
+        reason => {
+            let Decision { why, section, .. } = Decision::of(NodeId(server), &reason);
+            (why?, section)
+        }
     })
 }

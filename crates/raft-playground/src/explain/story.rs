@@ -8,7 +8,6 @@ mod clients;
 mod commands;
 mod decisions;
 mod network;
-mod refusals;
 mod step;
 #[cfg(test)]
 mod tests;
@@ -20,7 +19,6 @@ use raft_core::{Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial};
 
 use self::network::notable_message;
-pub(crate) use self::refusals::{denied, log_end, rejected};
 use self::step::Step;
 pub(crate) use self::step::is_made_to_time_out;
 use crate::explain::history::History;

@@ -20,6 +20,7 @@ pub(crate) mod on_demand;
 #[cfg(not(target_family = "wasm"))]
 mod outcomes;
 mod properties;
+pub mod report;
 mod script;
 mod servers;
 pub(crate) mod shared;

@@ -14,7 +14,10 @@ const MAY_USE: &[(&str, &[&str])] = &[
         "raft-playground",
         &["playground-text", "raft-core", "raft-sim", "raft-trace"],
     ),
-    ("raft-evidence", &["raft-core", "raft-sim"]),
+    (
+        "raft-evidence",
+        &["playground-text", "raft-core", "raft-playground", "raft-sim"],
+    ),
     ("raft-trace", &["playground-text", "raft-core", "raft-sim"]),
     ("web", &["playground-text", "raft-playground"]),
     ("xtask", &[]),

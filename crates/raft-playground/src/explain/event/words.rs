@@ -1,9 +1,10 @@
 //! Texts for events that have no line in the story.
 
 use playground_text::{Text, events, messages, story};
-use raft_core::{Reason, Seq, Write};
+use raft_core::{NodeId, Reason, Write};
 use raft_sim::{Event, EventKind, MessageId};
 
+use crate::explain::decision::Decision;
 use crate::explain::flight::{between_servers, short_text};
 use crate::explain::history::History;
 
@@ -35,7 +36,7 @@ pub(super) fn event_text(history: &impl History, event: &Event, cause: Option<&E
         }
         EventKind::WriteDurable { seq } => {
             let issued = cause.filter(|cause| matches!(cause.kind, EventKind::WriteIssued { .. }));
-            issued.and_then(|issued| durable(history, issued, *seq))
+            issued.and_then(|issued| durable(server, &history.write_issued(issued, *seq)?))
         }
         _ => None,
     };
@@ -49,15 +50,9 @@ fn message_sent(history: &impl History, with: &Event, message: MessageId) -> Opt
     Some(short_text(message))
 }
 
-/// What became durable with a disk write that began in an event.
-fn durable(history: &impl History, issued: &Event, seq: Seq) -> Option<Text> {
-    let server = issued.server?.0;
-    let Write {
-        hard_state,
-        snapshot,
-        suffix,
-    } = history.write_issued(issued, seq)?;
-    let suffix = suffix.filter(|suffix| !suffix.entries.is_empty());
+/// What a disk write has made durable.
+pub(crate) fn durable<C>(server: u64, write: &Write<C>) -> Option<Text> {
+    let suffix = write.suffix.as_ref().filter(|suffix| !suffix.entries.is_empty());
     if let Some(suffix) = suffix {
         let (first, count) = (suffix.first_index.0, suffix.entries.len() as u64);
         return Some(match count {
@@ -65,10 +60,10 @@ fn durable(history: &impl History, issued: &Event, seq: Seq) -> Option<Text> {
             _ => events::entries_durable(server, first, first + count - 1),
         });
     }
-    if let Some(write) = snapshot {
+    if let Some(write) = &write.snapshot {
         return Some(events::snapshot_durable(server, write.snapshot.last.index.0));
     }
-    let hard_state = hard_state?;
+    let hard_state = write.hard_state?;
     let term = hard_state.current_term.0;
     Some(match hard_state.voted_for {
         Some(vote) => events::vote_durable(server, term, vote.0),
@@ -110,19 +105,7 @@ pub(crate) fn generic_text(event: &Event) -> Text {
         EventKind::Restored { last } => events::restored(server, last.index.0),
         EventKind::ReadReady { .. } => events::read_ready(server),
         EventKind::ReadRefused { .. } => events::read_refused(server),
-        EventKind::Because(reason) => match *reason {
-            Reason::Elected { term, .. } => story::elected(server, term.0),
-            Reason::HeartbeatDue => events::heartbeat_timer_ran_out(server),
-            Reason::VoteCounted { from, granted, .. } | Reason::PreVoteCounted { from, granted, .. } if granted => {
-                events::counted_vote(server, from.0)
-            }
-            Reason::VoteCounted { from, .. } | Reason::PreVoteCounted { from, .. } => {
-                events::noted_denial(server, from.0)
-            }
-            Reason::HigherTerm { theirs, .. } => story::moved_to_term(server, theirs.0),
-            Reason::LeaderHeard { leader, .. } => events::follows(server, leader.0),
-            _ => events::decided(server),
-        },
+        EventKind::Because(reason) => Decision::of(NodeId(server), reason).what,
         EventKind::Violated(_) => events::violated(),
     }
 }

@@ -4,9 +4,9 @@ use playground_text::{Text, reasons, story};
 use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal};
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
 
-use super::refusals::refusal;
 use super::step::Step;
 use crate::explain::history::History;
+use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::{Answer, Role, Story, Who, label};
 

@@ -92,11 +92,11 @@ fn a_change_of_the_members_is_in_the_story() {
     check(
         in_force(false),
         "S1 switched to a configuration of 4 voters / A server uses the latest configuration in its log, \
-         committed or not. / §6",
+         committed or not: that of entry 19. / §6",
     );
     check(
         in_force(true),
-        "S1 entered joint consensus, on the way to 4 voters / Until the change is complete, every decision \
+        "S1 entered joint consensus, on the way to 4 voters / Until the change in entry 19 is complete, every decision \
          needs a majority of the old voters and a majority of the new ones. / §6",
     );
     let cut_off = Reason::EntriesAccepted {

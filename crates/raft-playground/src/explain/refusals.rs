@@ -1,6 +1,7 @@
 //! Why servers deny votes, reject entries and requests, and ignore messages.
 
 use playground_text::{Text, messages, reasons};
+use raft_core::aliases::{ChunkOutOfOrder, InvalidMessage, StaleMessage, TruncatesCommitted};
 use raft_core::{EntriesRejection, IgnoreReason, Position, Refusal, VoteDenial};
 
 use crate::model::Section::{self, Dissertation, Paper};
@@ -53,21 +54,19 @@ pub(crate) fn rejected(from: u64, by: EntriesRejection) -> (Text, Section) {
     }
 }
 
-/// Why a server ignored a message. `None` for common cases, such as late replies.
-pub(super) fn ignored(by: IgnoreReason) -> Option<(Text, Section)> {
+/// Why a server ignored a message.
+pub(super) fn ignored(by: IgnoreReason) -> (Text, Section) {
     match by {
-        IgnoreReason::SecondLeader => Some((reasons::second_leader(), Paper("5.2"))),
-        IgnoreReason::CutsCommitted { commit_index } => {
-            Some((reasons::deletes_committed(commit_index.0), Paper("5.4")))
-        }
-        IgnoreReason::LeaderAlive { heard_us_ago } => Some((leader_alive(heard_us_ago), Dissertation("4.2.3"))),
-        IgnoreReason::NotAVoter => Some((reasons::not_a_voter(), Dissertation("4.2.1"))),
-        IgnoreReason::OutOfPlace { next_offset } => Some((reasons::piece_out_of_order(next_offset), Paper("7"))),
-        IgnoreReason::NotForMe
-        | IgnoreReason::UnknownServer
-        | IgnoreReason::NotBelievable
-        | IgnoreReason::OldTerm { .. }
-        | IgnoreReason::NoLongerAsked => None,
+        IgnoreReason::SecondLeader => (reasons::second_leader(), Paper("5.2")),
+        TruncatesCommitted { commit_index } => (reasons::deletes_committed(commit_index.0), Paper("5.4")),
+        IgnoreReason::LeaderAlive { heard_us_ago } => (leader_alive(heard_us_ago), Dissertation("4.2.3")),
+        IgnoreReason::NotAVoter => (reasons::not_a_voter(), Dissertation("4.2.1")),
+        ChunkOutOfOrder { next_offset } => (reasons::piece_out_of_order(next_offset), Paper("7")),
+        IgnoreReason::NotForMe => (reasons::for_another_server(), Paper("5.1")),
+        IgnoreReason::UnknownServer => (reasons::from_no_member(), Paper("6")),
+        InvalidMessage => (reasons::invalid_message(), Paper("2")),
+        IgnoreReason::OldTerm { theirs } => (reasons::term_is_over(theirs.0), Paper("5.1")),
+        StaleMessage => (reasons::stale_message(), Paper("5.1")),
     }
 }
 

@@ -1,0 +1,67 @@
+//! What the page says, as plain English for the tools: a whole history, or single messages, writes and decisions.
+
+use playground_text::{Lang, messages};
+use raft_core::{Body, Message, NodeId, Write};
+use raft_sim::{EventKind, Moment, Recording, Timeline};
+
+use super::properties::properties;
+pub use crate::explain::decision::Decision;
+use crate::explain::story::Narrator;
+use crate::explain::{event, flight};
+use crate::model::StoryKind::{Crashed, Elected, Restarted};
+use crate::model::details::{EventDetails, Line};
+
+/// So many of the latest events are all listed. Of earlier ones, as many commands, crashes and elections.
+const LATEST: usize = 40;
+
+/// The list of events up to a moment, and each violated guarantee with what led to it.
+#[must_use]
+pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
+    let mut timeline = Timeline::replay(recording.clone());
+    let mut narrator = Narrator::new(&timeline);
+    while timeline.moment().step < moment.step && timeline.step_forward() {
+        narrator.update(&timeline);
+    }
+    let all = narrator.lines_between(0, u64::MAX);
+    let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST));
+    let earlier = earlier.iter().rev().filter(|line| {
+        matches!(line.event.kind, EventKind::Commanded(_)) || matches!(line.story.kind, Crashed | Elected | Restarted)
+    });
+    let shown: Vec<_> = latest.iter().rev().chain(earlier.take(LATEST)).collect();
+    let mut lines = vec![format!("Events ({} of the last {}):", shown.len(), all.len())];
+    for story in shown.iter().rev().map(|line| &line.story) {
+        let why = story.why.as_ref().map(|why| why.text(Lang::En)).unwrap_or_default();
+        lines.push(timed(story.at_us, &format!("{}. {why}", story.what.text(Lang::En))));
+    }
+    for property in properties(&timeline, None) {
+        let Some(violation) = property.violation else { continue };
+        let [name, facts] = [property.name, violation.facts].map(|text| text.sentence(Lang::En));
+        let line = |line: &Line| timed(line.at_us, &line.what.text(Lang::En));
+        lines.extend([format!("{name} is violated:"), timed(violation.at_us, &facts)]);
+        lines.extend(violation.answers.iter().map(line));
+        lines.push("What led to it, latest first:".to_owned());
+        let details = EventDetails::of(&timeline, &narrator, violation.event);
+        lines.extend(details.iter().flat_map(|details| details.causes.iter().map(line)));
+    }
+    lines
+}
+
+fn timed(at_us: u64, text: &str) -> String {
+    format!("  {}.{:06}  {}", at_us / 1_000_000, at_us % 1_000_000, text.trim_end())
+}
+
+/// A message with any kind of commands. Entries are named by their indexes.
+#[must_use]
+pub fn message<C>(message: &Message<C>) -> String {
+    let first = match &message.body {
+        Body::AppendEntries(request) => request.previous.index.next().0,
+        _ => 0,
+    };
+    flight::text(message, |_| messages::entry(first).into()).text(Lang::En)
+}
+
+/// What a disk write has made durable; none if it only deletes entries.
+#[must_use]
+pub fn durable<C>(server: NodeId, write: &Write<C>) -> Option<String> {
+    Some(event::durable(server.0, write)?.text(Lang::En))
+}
