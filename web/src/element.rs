@@ -33,7 +33,7 @@ pub fn style_sheet() -> String {
 #[wasm_bindgen(js_name = languageOf)]
 #[must_use]
 pub fn language_of(attributes: &JsValue) -> String {
-    file_tag(Attributes::of(attributes).language()).to_owned()
+    Attributes::of(attributes).language().file_tag().to_owned()
 }
 
 /// Installs the texts of a language, which the script loads from a separate file: all of them, or those of the first
@@ -54,14 +54,6 @@ pub fn install_texts(tag: &str, table: &str, is_whole: bool) {
 #[wasm_bindgen(js_name = onLate)]
 pub fn on_late(load_texts: js_sys::Function) {
     late::on_load(load_texts);
-}
-
-/// The language as it appears in the name of the file with its texts.
-fn file_tag(lang: Lang) -> &'static str {
-    match lang {
-        Lang::En => "en",
-        Lang::Zh => "zh",
-    }
 }
 
 /// The texts of the panel that is shown after a panic. The script has to ask for them before, while the program still
@@ -400,12 +392,12 @@ impl Host {
 
     /// Asks the script for the texts of a language. It answers with [`Playground::texts_arrived`].
     pub(crate) fn ask_for_texts(&self, lang: Lang) {
-        self.tell("texts", &file_tag(lang));
+        self.tell("texts", &lang.file_tag());
     }
 
     /// Asks the script for the examples in a language. It answers with [`Playground::examples_arrived`].
     pub(crate) fn ask_for_examples(&self, lang: Lang) {
-        self.tell("examples", &file_tag(lang));
+        self.tell("examples", &lang.file_tag());
     }
 
     /// Makes the script dispatch an event.

@@ -8,17 +8,12 @@ use playground_text::{Lang, first_table, table};
 
 fn main() -> std::io::Result<()> {
     let folder = env::args().nth(1).expect("the folder to write to");
-    for (table, name) in [
-        (first_table(Lang::En), "text.en.js"),
-        (first_table(Lang::Zh), "text.zh.js"),
-        (table(Lang::En), "texts.en.js"),
-        (table(Lang::Zh), "texts.zh.js"),
-    ] {
-        assert!(
-            !table.contains(['`', '\\', '$']),
-            "a text cannot stand in a script as it is"
-        );
-        fs::write(Path::new(&folder).join(name), format!("export default `{table}`;\n"))?;
+    for lang in Lang::ALL {
+        for (name, table) in [("text", first_table(lang)), ("texts", table(lang))] {
+            let table = table.replace('\\', "\\\\").replace('`', "\\`").replace('$', "\\$");
+            let file = Path::new(&folder).join(format!("{name}.{}.js", lang.file_tag()));
+            fs::write(file, format!("export default `{table}`;\n"))?;
+        }
     }
     Ok(())
 }

@@ -1,4 +1,20 @@
-//! The languages of the page.
+//! The languages of the page: English, Chinese, and one for each folder in `languages/`.
+
+#[cfg(not(target_family = "wasm"))]
+use crate::Translation;
+
+/// What a language has besides its texts.
+pub(crate) struct About {
+    tag: &'static str,
+    /// In the language itself.
+    #[allow(dead_code, reason = "the page finds it among its texts")]
+    pub(crate) name: &'static str,
+    comma: &'static str,
+    /// What stands between the items of a list, and before the last one.
+    pub(crate) list: [&'static str; 2],
+}
+
+include!(concat!(env!("OUT_DIR"), "/added.rs"));
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Lang {
@@ -7,10 +23,21 @@ pub enum Lang {
     En,
     /// Simplified Chinese.
     Zh,
+    /// The language of a folder. Texts that it lacks are English.
+    Added(u8),
 }
 
 impl Lang {
-    pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
+    pub const ALL: [Lang; 2 + ADDED.len()] = {
+        let mut all = [Lang::En; 2 + ADDED.len()];
+        all[1] = Lang::Zh;
+        let mut place = 2;
+        while place < all.len() {
+            all[place] = Lang::Added(place as u8 - 2);
+            place += 1;
+        }
+        all
+    };
 
     /// The language that a tag such as `zh-CN` or `en_GB` names (RFC 5646), if the page has it.
     ///
@@ -18,6 +45,16 @@ impl Lang {
     #[must_use]
     pub fn from_tag(tag: &str) -> Option<Lang> {
         let tag = tag.trim().to_ascii_lowercase();
+        // Backwards, so that `pt-BR` is tried before `pt`.
+        let added = Lang::ALL[2..].iter().rev().find(|lang| {
+            let mut parts = tag.split(['-', '_']);
+            lang.tag()
+                .split('-')
+                .all(|own| parts.next().is_some_and(|part| own.eq_ignore_ascii_case(part)))
+        });
+        if added.is_some() {
+            return added.copied();
+        }
         let mut parts = tag.split(['-', '_']);
         let language = parts.next()?;
         let is_traditional = parts
@@ -30,31 +67,73 @@ impl Lang {
         }
     }
 
+    /// Its place in [`Lang::ALL`].
+    #[must_use]
+    pub fn index(self) -> usize {
+        match self {
+            Lang::En => 0,
+            Lang::Zh => 1,
+            Lang::Added(place) => 2 + usize::from(place),
+        }
+    }
+
+    pub(crate) fn about(self) -> &'static About {
+        match self {
+            Lang::En => &About {
+                tag: "en",
+                name: "English",
+                comma: ", ",
+                list: [", ", " and "],
+            },
+            Lang::Zh => &About {
+                tag: "zh-CN",
+                name: "中文",
+                comma: "，",
+                list: ["、", "和"],
+            },
+            Lang::Added(place) => &ADDED[usize::from(place)],
+        }
+    }
+
     /// The value of the attribute `lang`.
     #[must_use]
     pub fn tag(self) -> &'static str {
-        match self {
-            Lang::En => "en",
-            Lang::Zh => "zh-CN",
-        }
+        self.about().tag
+    }
+
+    /// The language in the names of files, as in `texts.zh.js`.
+    #[must_use]
+    pub fn file_tag(self) -> &'static str {
+        if self == Lang::Zh { "zh" } else { self.tag() }
     }
 
     /// The separator of an enumeration of facts.
     #[must_use]
     pub fn comma(self) -> &'static str {
-        match self {
-            Lang::En => ", ",
-            Lang::Zh => "，",
-        }
+        self.about().comma
     }
 
     /// The language that the button switches to.
     #[must_use]
     pub fn other(self) -> Lang {
-        match self {
-            Lang::En => Lang::Zh,
-            Lang::Zh => Lang::En,
-        }
+        Lang::ALL[(self.index() + 1) % Lang::ALL.len()]
+    }
+
+    /// Its `texts.txt` and `examples.txt`; empty for English and Chinese.
+    ///
+    /// # Panics
+    ///
+    /// If a line of them cannot be read.
+    #[cfg(not(target_family = "wasm"))]
+    #[must_use]
+    pub fn translations(self) -> [Translation<'static>; 2] {
+        let Lang::Added(place) = self else {
+            return Default::default();
+        };
+        let [texts, examples] = FILES[usize::from(place)];
+        [("texts", texts), ("examples", examples)].map(|(name, text)| {
+            Translation::parse(format!("{}/{name}.txt", self.tag()), text).unwrap_or_else(|error| panic!("{error}"))
+        })
     }
 }
 
@@ -72,7 +151,7 @@ mod tests {
             ("zh-Hans-TW", Some(Lang::Zh)),
             ("zh-TW", None),
             ("zh-Hant", None),
-            ("de", None),
+            ("xx", None),
             ("", None),
         ] {
             assert_eq!(Lang::from_tag(tag), lang, "{tag}");

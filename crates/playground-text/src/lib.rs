@@ -2,7 +2,7 @@
 //!
 //! A [`Text`] is the number of a template with its arguments. A function with the name of the text, such as
 //! [`story::elected`], creates it, and [`Text::text`] formats it in a language. It is a compile error if a text lacks a
-//! language, or if a template names an unknown argument or leaves one out.
+//! language, or if a template names an unknown argument or leaves one out. More languages are folders in `languages/`.
 //!
 //! Native programs contain all languages. The page contains none: it loads the table of the user's language from a file,
 //! and calls [`install`]. A shorter table, for [`install_first`], has the texts of the first picture. The last topic is in
@@ -27,12 +27,16 @@ mod macros;
 mod table;
 mod template;
 mod text;
+#[cfg(not(target_family = "wasm"))]
+mod translation;
 
 pub use lang::Lang;
 #[cfg(not(target_family = "wasm"))]
-pub use table::{all, first_table, names, table};
+pub use table::{all, first_table, missing, names, table};
 pub use table::{install, install_first, install_trace, is_installed};
 pub use text::{Arg, Text};
+#[cfg(not(target_family = "wasm"))]
+pub use translation::Translation;
 
 macros::topics! {
     controls,

@@ -7,7 +7,7 @@ use crate::{Arg, Lang};
 pub(crate) struct Template {
     pub(crate) name: &'static str,
     pub(crate) args: &'static [&'static str],
-    /// In the order of [`Lang::ALL`].
+    /// English and Chinese.
     pub(crate) texts: [&'static str; 2],
 }
 
@@ -23,7 +23,7 @@ pub(crate) const fn check(topic: &str, templates: &[Template]) {
 }
 
 /// An error begins with `which` text it is about.
-const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
+pub(crate) const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
     let text = template.as_bytes();
     if text.is_empty() {
         fail(which, " is empty");
@@ -149,10 +149,7 @@ fn write(arg: &Arg, form: &str, lang: Lang, out: &mut String) {
         Arg::Word(word) => append(word, lang, out),
         Arg::Text(text) => text.write(lang, out),
         Arg::List(texts) => {
-            let (comma, and) = match lang {
-                Lang::En => (", ", " and "),
-                Lang::Zh => ("、", "和"),
-            };
+            let [comma, and] = lang.about().list;
             for (place, text) in texts.iter().enumerate() {
                 if place > 0 {
                     append(if place + 1 == texts.len() { and } else { comma }, lang, out);

@@ -1,6 +1,9 @@
-//! Rules that every template must follow.
+//! Rules that every template must follow, and a language that is added as a folder.
 
 use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
 
 use playground_text::{Lang, all, names, table};
 
@@ -89,7 +92,7 @@ fn is_chinese(letter: char) -> bool {
 
 #[test]
 fn a_text_stands_on_its_line() {
-    for lang in Lang::ALL {
+    for lang in [Lang::En, Lang::Zh] {
         let loaded = names().filter(|(topic, _)| *topic != "trace");
         assert_eq!(table(lang).lines().count(), loaded.count(), "{lang:?}");
     }
@@ -129,5 +132,49 @@ fn chinese_has_chinese_punctuation() {
             let is_spaced = matches!(pair[0], '，' | '。' | '；' | '：' | '、' | '！' | '？') && pair[1] == ' ';
             assert!(!is_spaced || text.contains('{'), "{name}: {text}");
         }
+    }
+}
+
+/// Writes the tables as the build of the page does, with a German `texts.txt`. Returns the Chinese and the German one.
+fn build_with(texts: &str) -> Result<[String; 2], String> {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("german");
+    fs::create_dir_all(folder.join("languages/de")).unwrap();
+    fs::write(folder.join("languages/de/texts.txt"), texts).unwrap();
+    let output = Command::new(env!("CARGO"))
+        .args(["run", "--offline", "--example", "tables"])
+        .arg(&folder)
+        .env("PLAYGROUND_LANGUAGES", folder.join("languages"))
+        .env("CARGO_TARGET_DIR", folder.join("target"))
+        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
+        .output()
+        .unwrap();
+    match output.status.success() {
+        true => Ok(["texts.zh.js", "texts.de.js"].map(|name| fs::read_to_string(folder.join(name)).unwrap())),
+        false => Err(String::from_utf8_lossy(&output.stderr).into()),
+    }
+}
+
+#[test]
+fn a_folder_is_a_language_and_what_it_lacks_is_english() {
+    let [chinese, german] =
+        build_with("language.name = Deutsch\nstory.elected = S{server} führt in Term {term}").unwrap();
+    assert!(german.contains("\nS{0} führt in Term {1}\n") && german.contains("\nS{0} crashed\n"));
+    assert!(
+        chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
+        "the button leads through all"
+    );
+    for (texts, expected) in [
+        (
+            "\nstory.elected = S{server}",
+            "de/texts.txt:2: story.elected leaves out an argument",
+        ),
+        (
+            "story.chosen = gewählt",
+            "de/texts.txt:1: story.chosen is not the name of a text",
+        ),
+        ("Deutsch", "de/texts.txt:1: expected `name = words`"),
+    ] {
+        let error = build_with(texts).unwrap_err();
+        assert!(error.contains(expected), "{error}");
     }
 }

@@ -11,7 +11,8 @@ use raft_sim::scenarios::all;
 fn main() -> std::io::Result<()> {
     let folder = env::args().nth(1).expect("the folder to write to");
     let folder = Path::new(&folder);
-    for (lang, name) in [(Lang::En, "examples.en.js"), (Lang::Zh, "examples.zh.js")] {
+    for lang in Lang::ALL {
+        let name = format!("examples.{}.js", lang.file_tag());
         let file = quoted(&library(lang).write());
         fs::write(folder.join(name), format!("export default {file};\n"))?;
     }

@@ -395,7 +395,7 @@ fn rules_are_switched_and_all_come_back() {
             let [says, without] = rule_texts(rule).map(|text| text.text(lang));
             assert!(says != without && says.ends_with(['.', '。']));
             assert!(
-                without.starts_with(["Without it, ", "关闭后，"][lang as usize]) && without.ends_with(['.', '。']),
+                without.starts_with(["Without it, ", "关闭后，"][lang.index()]) && without.ends_with(['.', '。']),
                 "{without}"
             );
         }

@@ -27,8 +27,8 @@ pub struct Server {
 pub(crate) struct Running {
     pub(crate) node: Node<kv::Command>,
     pub(crate) state: kv::State,
-    /// Messages that must not leave before a write is durable, oldest first. A stalled disk can hold thousands; they
-    /// are shared with the checkpoints.
+    /// Messages that must not leave before a write is durable, with their reasons, oldest first. A stalled disk can hold
+    /// thousands; they are shared with the checkpoints.
     pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
     /// When the node must be called next, in the world's time, and the event that set the timer.
     pub(crate) timer: Option<(Instant, EventId)>,

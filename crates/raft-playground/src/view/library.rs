@@ -16,7 +16,7 @@ pub use included::library;
 mod included {
     use std::sync::OnceLock;
 
-    use playground_text::examples as words;
+    use playground_text::{Translation, examples as words};
     use raft_core::Rule;
     use raft_sim::scenario::Play;
     use raft_sim::scenarios::{CHAPTERS, Included, SYNONYMS};
@@ -35,40 +35,61 @@ mod included {
     #[must_use]
     pub fn library(lang: Lang) -> Library {
         // As text, because several threads share it.
-        static FILES: OnceLock<[String; 2]> = OnceLock::new();
-        let [en, zh] = FILES.get_or_init(|| {
+        static FILES: OnceLock<[String; Lang::ALL.len()]> = OnceLock::new();
+        let files = FILES.get_or_init(|| {
             libraries().map(|library| {
                 let file = library.write();
                 debug_assert_eq!(Library::read(&file), Some(library), "a library survives its file");
                 file
             })
         });
-        let file = if lang == Lang::En { en } else { zh };
-        Library::read(file).expect("a library can be read")
+        Library::read(&files[lang.index()]).expect("a library can be read")
     }
 
-    /// Plays all scenarios, once for both languages.
-    fn libraries() -> [Library; 2] {
-        let [mut en, mut zh] = [Vec::new(), Vec::new()];
-        for chapter in CHAPTERS {
-            let examples = chapter
-                .scenarios
-                .iter()
-                .map(examples)
-                .map(|[en, zh]| (Rc::new(en), Rc::new(zh)));
-            let (examples_en, examples_zh) = examples.unzip();
-            let told = |title: &str, examples| Chapter {
-                title: title.into(),
-                is_course: chapter.is_course,
-                examples,
-            };
-            en.push(told(chapter.en, examples_en));
-            zh.push(told(chapter.zh, examples_zh));
+    /// Plays all scenarios, once for all languages.
+    fn libraries() -> [Library; Lang::ALL.len()] {
+        let played = CHAPTERS.iter().map(|it| it.scenarios.iter().map(examples).collect());
+        let played: Vec<Vec<_>> = played.collect();
+        Lang::ALL.map(|lang| {
+            let [_, mut translation] = lang.translations();
+            let chapters = CHAPTERS.iter().zip(&played).map(|(chapter, played)| {
+                let title = if lang == Lang::Zh { chapter.zh } else { chapter.en };
+                let examples = played.iter().map(|all| all[lang.index()].clone());
+                Chapter {
+                    title: translation.get(chapter.en).unwrap_or(title).into(),
+                    is_course: chapter.is_course,
+                    examples: examples.map(|it| translated(it, &mut translation)).collect(),
+                }
+            });
+            let library = Library::new(chapters.collect(), SYNONYMS);
+            translation.assert_all_used();
+            library
+        })
+    }
+
+    /// Replaces the texts that the `examples.txt` of an added language has.
+    fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Example> {
+        let mut replace = |name: &str, text: &mut Rc<str>| {
+            if let Some(words) = translation.get(&format!("{}.{name}", example.id)) {
+                *text = words.into();
+            }
+        };
+        replace("title", &mut example.title);
+        replace("text", &mut example.text);
+        if let Some(with_rule) = &mut example.with_rule {
+            replace("title", &mut Rc::make_mut(with_rule).title);
         }
-        [en, zh].map(|chapters| Library::new(chapters, SYNONYMS))
+        for (number, stop) in (1..).zip(&mut example.stops) {
+            replace(&format!("caption.{number}"), &mut stop.text);
+        }
+        for (number, (question, answer)) in (1..).zip(&mut example.questions) {
+            replace(&format!("question.{number}"), question);
+            replace(&format!("answer.{number}"), answer);
+        }
+        Rc::new(example)
     }
 
-    fn examples(included: &Included) -> [Example; 2] {
+    fn examples(included: &Included) -> [Example; Lang::ALL.len()] {
         let scenario = included.scenario();
         let history = History::of(&scenario);
         if let Some(failure) = history.play.failures.first() {
@@ -77,7 +98,7 @@ mod included {
         let rules = scenario.config.raft.rules;
         let rule = Rule::ALL.iter().find(|rule| !rules.has(**rule));
         let with_rule = rule.map(|rule| WithRule::of(*rule, &scenario, &history));
-        [Lang::En, Lang::Zh].map(|lang| {
+        Lang::ALL.map(|lang| {
             let mut example = history.told(&scenario, lang);
             example.id = included.name.into();
             if let Some(with_rule) = &with_rule {
@@ -175,14 +196,14 @@ pub(super) fn told(
 ) -> Example {
     let in_lang = |text: &LocalizedText, lang: Lang| -> Rc<str> {
         match lang {
-            Lang::En => text.en.as_str(),
+            Lang::En | Lang::Added(_) => text.en.as_str(),
             Lang::Zh => text.zh.as_str(),
         }
         .into()
     };
-    let said = |text: &LocalizedText| in_lang(text, lang);
+    let local = |text: &LocalizedText| in_lang(text, lang);
     let stop = |stop: &raft_sim::scenario::Stop| Stop {
-        text: said(&stop.text),
+        text: local(&stop.text),
         is_question: stop.is_question,
         servers: stop.servers.iter().map(|server| server.0).collect(),
         entries: stop.entries.iter().map(|index| index.0).collect(),
@@ -193,22 +214,22 @@ pub(super) fn told(
     if stops.is_empty() {
         // A scenario without captions is shown to its end.
         stops.push(Stop {
-            text: said(&scenario.text),
+            text: local(&scenario.text),
             ..at(end)
         });
     }
     let questions = scenario.questions.iter();
     let also = questions.clone().map(|it| &it.question).chain([&scenario.title]);
-    let also = also.map(|text| in_lang(text, lang.other()));
+    let also = also.map(|text| in_lang(text, if lang == Lang::En { Lang::Zh } else { Lang::En }));
     let keywords = [&scenario.keywords.en, &scenario.keywords.zh];
     let keywords = keywords.into_iter().flat_map(|words| words.split([',', '，', '、']));
     let also: Vec<Rc<str>> = also.chain(keywords.map(|words| words.trim().into())).collect();
     Example {
         id: Rc::default(),
-        title: said(&scenario.title),
-        text: said(&scenario.text),
+        title: local(&scenario.title),
+        text: local(&scenario.text),
         code,
-        questions: questions.map(|it| (said(&it.question), said(&it.answer))).collect(),
+        questions: questions.map(|it| (local(&it.question), local(&it.answer))).collect(),
         also: also.join("\n").into(),
         with_rule: None,
         outcomes: Vec::new(),

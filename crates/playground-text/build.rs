@@ -1,0 +1,47 @@
+//! Lists the added languages: the folders in `languages/`, or in the folder that `PLAYGROUND_LANGUAGES` names.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+#[path = "src/translation.rs"]
+#[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]
+mod translation;
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let root = PathBuf::from(env::var_os("PLAYGROUND_LANGUAGES").unwrap_or("languages".into()));
+    println!("cargo::rerun-if-env-changed=PLAYGROUND_LANGUAGES");
+    println!("cargo::rerun-if-changed={}", root.display());
+    let found = fs::read_dir(&root).map_err(|error| format!("{}: {error}", root.display()))?;
+    let mut folders: Vec<PathBuf> = found.flatten().map(|it| it.path()).filter(|it| it.is_dir()).collect();
+    folders.sort();
+    let (mut added, mut files) = (String::new(), Vec::new());
+    for folder in folders {
+        let tag = folder.file_name().unwrap_or_default().to_string_lossy();
+        let is_tag = tag
+            .chars()
+            .all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
+        if !is_tag || ["en", "zh", "zh-CN"].contains(&&*tag) {
+            return Err(format!(
+                "{}: name the folder by the tag of a new language, as de or pt-BR",
+                folder.display()
+            )
+            .into());
+        }
+        let read = |name: &str| match fs::read_to_string(folder.join(name)) {
+            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(String::new()),
+            text => text.map_err(|error| format!("{tag}/{name}: {error}")),
+        };
+        let [texts, examples] = [read("texts.txt")?, read("examples.txt")?];
+        let mut words = translation::Translation::parse(format!("{tag}/texts.txt"), &texts)?;
+        let name = words.get("language.name").unwrap_or(&tag);
+        let comma = words.get("language.comma").unwrap_or(", ");
+        let and = words.get("language.and").unwrap_or(" and ");
+        added += &format!("About {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
+        files.push([texts, examples]);
+    }
+    let code = format!(
+        "const ADDED: &[About] = &[{added}];\n\
+         #[cfg(not(target_family = \"wasm\"))]\nconst FILES: &[[&str; 2]] = &{files:?};\n"
+    );
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("added.rs"), code)?)
+}
