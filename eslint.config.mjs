@@ -28,12 +28,7 @@ export default defineConfig([
     },
   },
   {
-    // Pages load the element as a module or as a classic script, so its source must be valid as both.
-    files: ['web/element/raft-playground.js'],
-    languageOptions: { sourceType: 'script', globals: globals.browser },
-  },
-  {
-    files: ['web/element/{beside,easel,files,print,scenario,share,surroundings}.js', 'web/{one-file,page}/*.js'],
+    files: ['web/{element,one-file,page}/*.js'],
     languageOptions: { globals: globals.browser },
   },
   {

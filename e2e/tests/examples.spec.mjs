@@ -39,7 +39,7 @@ test('a question leads to an example, which is told in steps @chromium', async (
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-isolated('a link leads to a step, in the language of whoever opens it @chromium', async ({ page }) => {
+isolated('a link leads to a step, in the language of the reader who opens it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=split-vote&step=2');
   await expect(guide(playground)).toContainText('Two votes each, and three are needed.');
   await playground.button('中文').click();

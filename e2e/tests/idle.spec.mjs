@@ -1,4 +1,4 @@
-// No work without need: whoever cannot be seen or stands still asks for no picture of the screen.
+// No work without need: a playground that cannot be seen or stands still asks for no picture of the screen.
 
 import { expect, isolated as test, Playground } from './playground.mjs';
 

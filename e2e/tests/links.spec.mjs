@@ -63,7 +63,7 @@ test('a reload after a link keeps the cluster that was chosen since @chromium', 
   await expect(again.shapes()).toHaveCount(7);
 });
 
-test('whoever does something to the cluster of a link takes the link out of the address @chromium', async ({ page }) => {
+test('a reader who does something to the cluster of a link takes the link out of the address @chromium', async ({ page }) => {
   const { code } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.button('Previous event').click();

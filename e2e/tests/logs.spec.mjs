@@ -81,7 +81,7 @@ slowly('the end is not lost when the table is looked at while it is half drawn',
   await expect(playground.button('To the end')).toHaveCount(0);
 });
 
-slowly('whoever scrolls back while the table is half drawn is not brought to its end', async ({ page, drawSlowly }) => {
+slowly('a reader who scrolls back while the table is half drawn is not brought to its end', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 4_000_000);
   await drawSlowly();
   await playground.host.evaluate(({ shadowRoot }) => {
@@ -123,7 +123,7 @@ test('who scrolls back by little stays there, sees the state, and finds the end 
   // It follows again.
   await playground.call('seek', 5_000_000);
   await expect.poll(left).toBeGreaterThan(end + 100);
-  // And whoever is on the button when it goes by itself is in the table then.
+  // And a reader who is on the button when it goes by itself is in the table then.
   await scroller.evaluate((scroller) => scroller.scrollTo(300, 0));
   await button.focus();
   await scroller.evaluate((scroller) => scroller.scrollTo(scroller.scrollWidth, 0));

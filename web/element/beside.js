@@ -12,7 +12,7 @@ export function drawBeside(playground, root) {
   const address = import.meta.url;
   // If everything is in one file, there is no script that a worker could run.
   if (!new URL(address).pathname.endsWith(".js")) return;
-  // Pages may ask for a name of whoever starts scripts.
+  // Pages may ask for the name of a policy that starts scripts.
   const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("raft-playground", {
     createScriptURL: (/** @type {string} */ own) => own,
   });
@@ -33,7 +33,7 @@ if (!("document" in globalThis) && "requestAnimationFrame" in globalThis) {
    */
   let told = [];
   /**
-   * Whoever is slow draws only the last ones.
+   * A slow worker draws only the last ones.
    * @type {Float32Array | undefined}
    */
   let marks;

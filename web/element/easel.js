@@ -1,6 +1,6 @@
 // Draws what moves in the ring. It does so in the page, or in a worker: `beside.js`.
 
-// Each mark is so many numbers, see `web/src/easel.rs`.
+// Each mark is so many numbers, see `web/src/ring/easel.rs`.
 const LENGTH = 7;
 const [ARC, LINE] = [-1, -2];
 const TOP = -Math.PI / 2;

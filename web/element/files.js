@@ -59,7 +59,6 @@ function source(name, open) {
         throw error;
       }
     },
-    pause: () => new Promise((done) => setTimeout(done)),
     stop: async () => reader?.cancel(),
   };
 }

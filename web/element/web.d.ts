@@ -1,4 +1,4 @@
-// The types of web.js, which wasm-bindgen makes of `web/src/element.rs` when the page is built.
+// The types of web.js, which wasm-bindgen makes of `web/src/element/mod.rs` when the page is built.
 
 /** Fetches and starts the program. */
 export default function init(): Promise<unknown>;
@@ -79,8 +79,6 @@ export interface TraceSource {
   open(): Promise<number | undefined>;
   /** Gives the next bytes, or nothing at the end. */
   next(): Promise<Uint8Array | undefined>;
-  /** Lets the browser do something else. */
-  pause(): Promise<unknown>;
   /** Ends the reading, complete or not. */
   stop(): Promise<unknown>;
 }
@@ -95,7 +93,7 @@ export type Notice =
   | ["share", [kind: string, example: string]]
   // A trace is open.
   | ["trace", null]
-  // A script takes long, and can be cancelled.
+  // Something takes long, and can be cancelled.
   | ["busy", null]
   | ["chosen", Choice]
   | ["change", { kind: string; server: number | null; atUs: number; text: string }]
@@ -104,7 +102,7 @@ export type Notice =
 /** An attribute that the reader has set on the page, and its value. */
 export type Choice = [name: string, value: string];
 
-/** `web/src/snapshot.rs` has all fields. */
+/** `web/src/app/snapshot.rs` has all fields. */
 export interface Snapshot {
   [field: string]: unknown;
   nowUs: number;

@@ -32,7 +32,7 @@ crate::macros::texts! {
     bad_file(why: &str) = "This file cannot be opened. As a scenario it has a mistake: {why}.", "这个文件打不开。按场景文件读取时出错：{why}。";
     not_as_it_says(why: &str) = "This example does not do what it says: {why}.", "这个示例的实际过程与描述不符：{why}。";
     script_stopped(line, seconds, why: &str) = "This script takes too much, so it was stopped in line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
-    script_cancelled = "The script was cancelled.", "脚本已取消。";
+    cancelled = "Loading was cancelled.", "已取消加载。";
     no_example(given: &str) = "There is no example “{given}”.", "没有“{given}”这个示例。";
 
     // Links.

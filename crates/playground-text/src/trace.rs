@@ -9,7 +9,6 @@ crate::macros::texts! {
     reading(name: &str, percent) = "Reading {name}: {percent} %", "正在读取 {name}：{percent}%";
     reading_lines(name: &str, events: &str) = "Reading {name}: {events} events so far", "正在读取 {name}：已有 {events} 个事件";
     checking(name: &str, percent) = "Checking {name}: {percent} %", "正在检查 {name}：{percent}%";
-    cancel = "Cancel", "取消";
 
     // What cannot be opened.
     no_events(name: &str, example: &str) =

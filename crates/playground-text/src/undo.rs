@@ -10,6 +10,7 @@ crate::macros::texts! {
     time_out(server) = "time out S{server}", "S{server} 超时";
     clock(server) = "set the clock of S{server}", "调整 S{server} 的时钟";
     disk(server) = "set the disk of S{server}", "调整 S{server} 的磁盘";
+    fault(server) = "the fault of S{server}", "S{server} 的故障";
     disks = "set all disks", "调整磁盘";
     snapshot(server) = "take a snapshot on S{server}", "S{server} 生成快照";
     link(a, b) = "change the link between S{a} and S{b}", "改变 S{a} 与 S{b} 之间的链路";

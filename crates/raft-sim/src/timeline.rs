@@ -40,8 +40,6 @@ pub struct Timeline {
     end: Moment,
     /// Oldest first. The first one is the start of the cluster.
     checkpoints: Vec<Player>,
-    /// Makes a checkpoint. `None` in a [plain](Timeline::plain) timeline.
-    copy: Option<fn(&Player) -> Player>,
     journal: Journal,
     /// The branches that were left, the one left longest ago first.
     branches: Vec<Branch>,
@@ -59,44 +57,21 @@ impl Timeline {
     /// If `config` does not pass [`Config::check`].
     #[must_use]
     pub fn new(config: Config, seed: u64) -> Timeline {
-        let mut timeline = Timeline::plain(config, seed);
-        timeline.complete();
-        timeline
-    }
-
-    /// Starts a new history that can only go on, until it is told to do something else. A program that shows one before it
-    /// has loaded all of its code needs much less for this.
-    ///
-    /// # Panics
-    ///
-    /// If `config` does not pass [`Config::check`].
-    #[must_use]
-    pub fn plain(config: Config, seed: u64) -> Timeline {
         let recording = Recording {
             config,
             seed,
             commands: Vec::new(),
         };
-        let [start, player] = [(), ()].map(|()| Player::without_commands(&recording, &mut ()));
+        let player = Player::new(&recording);
         Timeline {
             end: player.world.moment(),
-            checkpoints: vec![start],
-            copy: None,
+            checkpoints: vec![player.clone()],
             journal: Journal::starting_after(player.world.events()),
             branches: Vec::new(),
             branch_number: 1,
             branches_begun: 1,
             recording,
             player,
-        }
-    }
-
-    /// Makes a plain timeline a usual one.
-    fn complete(&mut self) {
-        if self.copy.is_none() {
-            self.copy = Some(Player::clone);
-            let players = self.checkpoints.iter_mut().chain([&mut self.player]);
-            players.for_each(Player::allow_commands);
         }
     }
 
@@ -258,10 +233,8 @@ impl Timeline {
 
     fn maybe_checkpoint(&mut self) {
         let last = self.checkpoints.last().expect("the first checkpoint is never removed");
-        if self.player.world.steps() >= last.world.steps() + STEPS_PER_CHECKPOINT
-            && let Some(copy) = self.copy
-        {
-            self.checkpoints.push(copy(&self.player));
+        if self.player.world.steps() >= last.world.steps() + STEPS_PER_CHECKPOINT {
+            self.checkpoints.push(self.player.clone());
         }
         if self.player.world.steps().is_multiple_of(STEPS_PER_CHECKPOINT) {
             let keep_after = self.player.world.steps().saturating_sub(2 * STEPS_PER_CHECKPOINT);
@@ -275,7 +248,6 @@ impl Timeline {
     /// It is the last such checkpoint if that lies at least [`REMEMBERED_US`] before `at`, the time of the target.
     /// Otherwise it is the one before, so that the events just before the target are seen again on the way.
     fn jump(&mut self, back: bool, at: Instant, is_before: impl Fn(&World) -> bool) {
-        self.complete();
         let count = |is_counted: &dyn Fn(&World) -> bool| {
             self.checkpoints
                 .partition_point(|checkpoint| is_counted(&checkpoint.world))
@@ -312,7 +284,6 @@ impl Timeline {
             }
             self.forget_future();
         }
-        self.complete();
         self.recording.commands.push((moment, command));
         self.execute_next_step();
         self.extend_end();

@@ -36,8 +36,7 @@ fn straight(recording: &Recording, moment: Moment) -> Timeline {
 fn any_walk_arrives_where_the_straight_way_does() {
     for seed in 0..20 {
         let mut random = Random::new(seed);
-        let begin = [Timeline::new, Timeline::plain][seed as usize % 2];
-        let mut timeline = begin(busy(), seed);
+        let mut timeline = Timeline::new(busy(), seed);
         for step in 0..60 {
             match random.between(0, 7) {
                 0 | 1 => {

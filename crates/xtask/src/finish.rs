@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use crate::args::Flags;
+use crate::files;
 use crate::notices;
 use crate::page;
 use crate::process::{self, Outcome};
@@ -20,7 +21,7 @@ const STEPS: &[fn(&Path) -> Outcome] = &[
     split::split_program,
     write_texts,
     write_examples,
-    write_version,
+    write_element,
     minify_scripts,
     notices::write,
 ];
@@ -43,13 +44,24 @@ fn write_examples(folder: &Path) -> Outcome {
     process::run(process::cargo(write).arg(folder))
 }
 
-/// Writes the version into the script of the element, which warns if a page has two.
-fn write_version(folder: &Path) -> Outcome {
+/// Joins the script of the element. It gets the version, and warns if a page has two.
+fn write_element(folder: &Path) -> Outcome {
+    // esbuild would also join what is loaded on demand, so it sees those imports as calls of a function.
+    const HIDDEN_IMPORT: &str = "importOnDemand(";
     let version = env::var(page::VERSION).unwrap_or_else(|_| env!("CARGO_PKG_VERSION").to_owned());
     let line = |version: &str| format!("const VERSION = {version:?};");
-    change(&folder.join(ELEMENT), |script| {
-        script.replace(&line("0.0.0"), &line(&version))
-    })
+    let mut scripts = files::read(&process::root().join("web/element"))?;
+    for script in scripts.values_mut() {
+        let text = String::from_utf8_lossy(script).replace(&line("0.0.0"), &line(&version));
+        *script = text.replace("import(", HIDDEN_IMPORT).into_bytes();
+    }
+    let sources = process::root().join("target/element");
+    files::write(&sources, &scripts)?;
+    let mut esbuild = process::script("esbuild");
+    esbuild.env("PATH", tools::path()).current_dir(sources);
+    esbuild.args([ELEMENT, "--bundle", "--format=iife", "--log-level=error"]);
+    let joined = process::read(esbuild)?.replace(HIDDEN_IMPORT, "import(");
+    fs::write(folder.join(ELEMENT), joined).map_err(|error| format!("{ELEMENT}: {error}"))
 }
 
 /// Makes the scripts short. Each has inside what it imports, so that a failed download concerns only one file, and can be
@@ -86,10 +98,4 @@ fn esbuild(folder: &Path, scripts: &[&str], options: &[&[&str]]) -> Outcome {
     let mut esbuild = process::script("esbuild");
     esbuild.env("PATH", tools::path()).current_dir(folder);
     process::run(esbuild.args(scripts).args(options.concat()))
-}
-
-fn change(path: &Path, edit: impl Fn(&str) -> String) -> Outcome {
-    let problem = |error| format!("{}: {error}", path.display());
-    let text = fs::read_to_string(path).map_err(problem)?;
-    fs::write(path, edit(&text)).map_err(problem)
 }

@@ -1,6 +1,6 @@
 //! Splits the program into a file for the first frame, and files that the page loads later.
 //!
-//! `web/src/late.rs` defines what is loaded later. The program must be split between cargo and wasm-bindgen, but Trunk
+//! `web/src/app/late.rs` defines what is loaded later. The program must be split between cargo and wasm-bindgen, but Trunk
 //! has no hook there. So this starts again from the output of cargo, and replaces the files that Trunk has produced.
 
 use std::fs;

@@ -1,40 +1,75 @@
-//! Traces of other programs, which take the place of the cluster while one is open.
+//! Reads and writes traces. This code is loaded for the first one.
 
-use std::rc::Rc;
+use js_sys::{Function, Promise, Reflect, Uint8Array};
+use playground_text::{Text, trace as words};
+use raft_playground::session::{Moment, Player, Recording};
+use raft_playground::trace::{Opening, write};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use yew::platform::spawn_local;
 
-use raft_playground::session::Action;
-use yew::prelude::*;
+use super::Msg;
+use super::host::Host;
+use super::job::Worker;
 
-use super::App;
-use crate::tabs::Tab;
-use crate::{late, trace};
+/// The browser gives the file in pieces of megabytes. So much is read in about a millisecond.
+const PIECE_BYTES: usize = 16_384;
 
-impl App {
-    pub(super) fn update_trace(&mut self, ctx: &Context<App>, msg: trace::Msg) {
-        let traces = self.traces.get_mut();
-        match msg {
-            trace::Msg::Read(source) => {
-                late::run(trace::Task::Read(source, traces.begin()), ctx.link());
-                late::load();
-            }
-            trace::Msg::Progress(progress) => traces.note(progress),
-            trace::Msg::Opened(opened) => {
-                traces.progress = None;
-                match opened {
-                    Ok(player) => {
-                        traces.player = Some(player);
-                        self.session.get_mut().update(Action::Pause);
-                        (self.problems, self.tab, self.awaits_play) = (Rc::new([]), Tab::Example, false);
-                        ctx.props().host.tell("trace", &());
-                    }
-                    Err(problem) => self.complain(ctx, Rc::new([problem])),
-                }
-            }
-            trace::Msg::Cancel => traces.cancel(),
-            trace::Msg::Close => {
-                (traces.player, self.tab) = (None, Tab::Story);
-                ctx.props().host.chosen("trace", "");
+pub(super) enum Task {
+    /// Reads a file from an object of `files.js`.
+    Read(JsValue, Worker),
+    /// Saves the simulation up to a moment.
+    Write(Box<(Recording, Moment)>, Host),
+}
+
+pub(super) fn run(task: Task) {
+    match task {
+        Task::Read(source, worker) => spawn_local(read(source, worker)),
+        Task::Write(history, host) => host.tell("share", &["trace", &write(&history.0, history.1)]),
+    }
+}
+
+async fn read(source: JsValue, mut worker: Worker) {
+    let opened = open(&source, &mut worker).await.transpose();
+    // Ends the download, if that is not complete.
+    let _ = call(&source, "stop").await;
+    if let Some(opened) = opened {
+        worker.finish(opened.map_or_else(Msg::Failed, Msg::TraceOpened));
+    }
+}
+
+/// Nothing if it is cancelled.
+async fn open(source: &JsValue, worker: &mut Worker) -> Result<Option<Box<dyn Player>>, Text> {
+    let get = |name: &str| Reflect::get(source, &name.into()).unwrap_or_default();
+    let name = get("name").as_string().unwrap_or_default();
+    let problem = |why: JsValue| {
+        let why = why.dyn_ref::<js_sys::Error>().map(|why| String::from(why.message()));
+        words::not_read(&name, &why.unwrap_or_default())
+    };
+    if get("isElsewhere").is_truthy() {
+        return Err(words::elsewhere(&name));
+    }
+    let size = call(source, "open").await.map_err(problem)?;
+    let mut opening = Opening::new(&name, size.as_f64().map(|size| size as u64))?;
+    worker.show(opening.progress());
+    while let Ok(piece) = call(source, "next").await.map_err(problem)?.dyn_into::<Uint8Array>() {
+        for piece in piece.to_vec().chunks(PIECE_BYTES) {
+            opening.push(piece)?;
+            if !worker.rest(|| opening.progress()).await {
+                return Ok(None);
             }
         }
     }
+    while opening.advance() {
+        if !worker.rest(|| opening.progress()).await {
+            return Ok(None);
+        }
+    }
+    Ok(Some(Box::new(opening.finish()?)))
+}
+
+/// Calls a method of the source, and waits for what it promises.
+async fn call(source: &JsValue, method: &str) -> Result<JsValue, JsValue> {
+    let method: Function = Reflect::get(source, &method.into())?.dyn_into()?;
+    JsFuture::from(Promise::resolve(&method.call0(source)?)).await
 }

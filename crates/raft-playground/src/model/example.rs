@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::rc::Rc;
 
 use super::example_search::Index;
-use super::tour::Task;
+use super::tour::{Subject, Task};
 
 /// The example in which the user acts.
 pub const TOUR: &str = "tour";
@@ -277,6 +277,7 @@ pub struct OpenExample {
     pub is_at_stop: bool,
     /// In the tour: what the user is to do next.
     pub task: Option<Task>,
+    pub subject: Option<Subject>,
 }
 
 impl OpenExample {

@@ -16,3 +16,12 @@ pub enum Task {
     CutLeaderOff,
     Heal,
 }
+
+/// What the page points out in a step of the tour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The first candidate, which may lead meanwhile.
+    Candidate,
+    /// The empty entry with which the first leader begins its term.
+    NoOp,
+}

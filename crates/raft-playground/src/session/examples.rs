@@ -334,6 +334,7 @@ impl Session {
                 stop == Some(self.timeline.moment()) && !self.is_another_history()
             },
             task: self.tour_task(),
+            subject: self.tour_subject(),
         })
     }
 }
@@ -404,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_leaves_an_example_can_return() {
+    fn a_user_who_leaves_an_example_can_return() {
         let library = library(Lang::En);
         let mut session = open(&library, "partition", 1);
         let hash = session.trace_hash();

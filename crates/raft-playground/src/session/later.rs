@@ -6,7 +6,7 @@
 use std::sync::OnceLock;
 
 use playground_text::Text;
-use raft_sim::{Config, Moment, Timeline};
+use raft_sim::{Moment, Timeline};
 
 use super::{Action, Session};
 use crate::explain::story::Narrator;
@@ -17,7 +17,6 @@ use crate::view::on_demand;
 /// The entry points of that code. Nothing else may call these functions, or the linker would put them into the first
 /// file.
 pub(super) struct Later {
-    pub(super) timeline: fn(Config, u64) -> Timeline,
     pub(super) update: fn(&mut Session, Action),
     pub(super) narrator: fn(&Timeline) -> Narrator,
     pub(super) tell: fn(&mut Narrator, &Timeline),
@@ -37,7 +36,6 @@ static INSTALLED: OnceLock<Later> = OnceLock::new();
 pub fn install() {
     on_demand::install();
     INSTALLED.get_or_init(|| Later {
-        timeline: Timeline::new,
         update: Session::carry_out,
         narrator: Narrator::new,
         tell: Narrator::update,
@@ -47,7 +45,7 @@ pub fn install() {
         arrive_at_stop: Session::arrive_at_stop,
         check_steps: Session::check_steps,
         first_steps: Session::show_first_steps,
-        next_cluster: |session| Timeline::plain(session.config(), session.seed()),
+        next_cluster: |session| Timeline::new(session.config(), session.seed()),
     });
 }
 

@@ -43,6 +43,7 @@ pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
     speed_in_short, speed_step, speed_text,
 };
+pub use tour::TOUR_STEPS;
 
 pub use crate::model::Action;
 
@@ -113,8 +114,7 @@ impl Session {
     /// If `config` does not pass [`Config::check`].
     #[must_use]
     pub fn with_config(config: Config, seed: u64) -> Session {
-        let begin = later::installed().map_or(Timeline::plain as fn(_, _) -> _, |later| later.timeline);
-        let timeline = begin(config, seed);
+        let timeline = Timeline::new(config, seed);
         let mut session = Session {
             playing: false,
             slowdown_milli: SLOWDOWN_MILLI_DEFAULT,

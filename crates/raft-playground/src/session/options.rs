@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn options_are_asked_for_by_the_element() {
-        let element = include_str!("../../../../web/element/raft-playground.js");
+        let element = include_str!("../../../../web/element/attributes.js");
         let (_, asked) = element.split_once("const ASKED = [").unwrap();
         let (asked, _) = asked.split_once(']').unwrap();
         assert!(OPTIONS.iter().all(|name| asked.contains(&format!("\"{name}\""))));

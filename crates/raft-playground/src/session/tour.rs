@@ -1,4 +1,4 @@
-//! The tour: an example in which the user acts. Each step is done when the cluster shows it, by whichever way. Whoever does
+//! The tour: an example in which the user acts. Each step is done when the cluster shows it, by whichever way. A user who does
 //! something else is told at each moment what is missing.
 
 use raft_core::{Index, NodeId, Payload};
@@ -7,26 +7,84 @@ use raft_sim::{Command, Server, ServerSummary, World};
 use super::Session;
 use super::first_steps::has_leader_in_minority;
 use crate::model::Action;
-use crate::model::tour::Task;
+use crate::model::tour::{Subject, Task};
 
-/// The step in which a write has to wait, and how long one has to see that.
-const LAST: usize = 8;
+/// So long the user sees that a write without a majority waits.
 const WAIT_US: u64 = 200_000;
 /// A client that has lost its server asks the next one only after 20 s. Nobody waits for that.
-const PATIENCE_US: u64 = 1_000_000;
+const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
+
+/// A step. Its caption is in `tour.raft`.
+struct Step {
+    /// Whether the cluster shows what the step is about.
+    is_done: fn(&Situation) -> bool,
+    /// What the user has to do before time runs on, if anything.
+    task: fn(&Situation) -> Option<Task>,
+    subject: Option<Subject>,
+}
+
+/// The last caption is no step: it only looks back.
+pub const TOUR_STEPS: usize = STEPS.len();
+
+const STEPS: &[Step] = &[
+    // A timer runs out.
+    Step {
+        is_done: |now| now.servers.iter().any(|server| ServerSummary::of(server).term.0 > 0),
+        task: |now| now.repair(),
+        subject: None,
+    },
+    // A leader is elected.
+    Step {
+        is_done: |now| now.is_led(),
+        task: |now| now.repair(),
+        subject: Some(Subject::Candidate),
+    },
+    // A write reaches every state machine.
+    Step {
+        is_done: |now| now.servers.iter().all(|server| keys(server) > 0),
+        task: |now| now.repair().or(now.restart()).or(now.write_once()),
+        subject: Some(Subject::NoOp),
+    },
+    // The leader crashes.
+    Step {
+        is_done: |now| now.has_replaced_leader() && now.is_led(),
+        task: |now| now.repair().or(now.crash_leader()),
+        subject: None,
+    },
+    // It restarts and catches up.
+    Step {
+        is_done: |now| now.all_agree(),
+        task: |now| now.repair().or(now.restart()),
+        subject: None,
+    },
+    // A leader in a minority cannot commit.
+    Step {
+        is_done: |now| now.old_leader().is_some_and(|old| now.has_pending_write(old)),
+        task: |now| now.restart().or(now.write_to_minority()),
+        subject: None,
+    },
+    // The partition heals.
+    Step {
+        is_done: |now| !now.is_cut() && now.all_agree() && (!now.is_waiting() || now.quiet_us >= ANSWER_WAIT_US_MAX),
+        task: |now| now.restart().or(now.write_and_heal()),
+        subject: None,
+    },
+    // Too many are down, and a write waits.
+    Step {
+        is_done: |now| !now.has_majority() && now.is_waiting() && now.quiet_us >= WAIT_US,
+        task: |now| now.crash_and_write(),
+        subject: None,
+    },
+];
 
 impl Session {
+    pub(super) fn tour_subject(&self) -> Option<Subject> {
+        self.step_to_do()?.subject
+    }
+
     /// Goes on to the next step of the tour if the user has done this one.
     pub(super) fn check_tour(&mut self) {
-        let Some(step) = self.tour_step() else { return };
-        let situation = self.situation();
-        let is_done = situation.has_shown(step)
-            && match step {
-                7 => !situation.is_waiting() || situation.quiet_us >= PATIENCE_US,
-                LAST => situation.quiet_us >= WAIT_US,
-                _ => true,
-            };
-        if is_done {
+        if self.step_to_do().is_some_and(|step| (step.is_done)(&self.situation())) {
             self.end_tour_step();
         }
     }
@@ -34,7 +92,7 @@ impl Session {
     /// What the user is to do next.
     pub(super) fn tour_task(&self) -> Option<Task> {
         let step = self.step_to_do()?;
-        Some(match self.situation().task(step) {
+        Some(match (step.task)(&self.situation()) {
             Some(task) => task,
             None if self.playing => Task::Watch,
             None if self.wrote_too_early() => Task::PlayBeforeWriting,
@@ -48,9 +106,8 @@ impl Session {
         asks && self.step_to_do().is_some() && self.world().leader().is_none() && self.situation().has_majority()
     }
 
-    /// The last caption only looks back.
-    fn step_to_do(&self) -> Option<usize> {
-        self.tour_step().filter(|step| (1..=LAST).contains(step))
+    fn step_to_do(&self) -> Option<&'static Step> {
+        STEPS.get(self.tour_step()?.checked_sub(1)?)
     }
 
     fn situation(&self) -> Situation<'_> {
@@ -82,57 +139,46 @@ struct Situation<'a> {
 }
 
 impl Situation<'_> {
-    /// Whether the cluster shows what a step is about.
-    fn has_shown(&self, step: usize) -> bool {
-        match step {
-            // A timer has run out.
-            1 => self.servers.iter().any(|server| ServerSummary::of(server).term.0 > 0),
-            2 => self.is_led(),
-            // A write is in every state.
-            3 => self.servers.iter().all(|server| keys(server) > 0),
-            4 => self.has_replaced_leader() && self.is_led(),
-            // The restarted server has caught up.
-            5 => self.down.is_empty() && self.is_led() && self.is_equal(),
-            6 => self.old_leader().is_some_and(|old| self.has_pending_write(old)),
-            7 => !self.is_cut() && self.down.is_empty() && self.is_led() && self.is_equal(),
-            // Too many are down, and somebody waits.
-            LAST => !self.has_majority() && self.is_waiting(),
-            _ => false,
+    /// Brings back a majority, and then the network.
+    fn repair(&self) -> Option<Task> {
+        let restart = self.restart().filter(|_| !self.has_majority());
+        restart.or(self.is_cut().then_some(Task::Heal))
+    }
+
+    fn restart(&self) -> Option<Task> {
+        self.down.first().map(|server| Task::Restart(server.0))
+    }
+
+    fn write_once(&self) -> Option<Task> {
+        (!self.asks(self.leader?) && !self.has_write(self.leader?)).then_some(Task::Write)
+    }
+
+    fn crash_leader(&self) -> Option<Task> {
+        (!self.has_replaced_leader()).then_some(Task::CrashLeader(self.leader?.0))
+    }
+
+    fn write_to_minority(&self) -> Option<Task> {
+        match (self.old_leader(), self.leader) {
+            (Some(old), _) => (!self.asks(old)).then_some(Task::WriteTo(old.0)),
+            (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Task::CutLeaderOff),
+            (None, Some(leader)) => (!self.asks(leader) && !self.has_pending_write(leader)).then_some(Task::Write),
+            (None, None) => None,
         }
     }
 
-    /// What the user has to do before time runs on, if anything.
-    fn task(&self, step: usize) -> Option<Task> {
-        let restart = self.down.first().map(|server| Task::Restart(server.0));
-        let leader = self.leader;
-        match step {
-            LAST if !self.has_majority() => (!self.is_waiting()).then_some(Task::Write),
-            _ if !self.has_majority() => restart,
-            1..=5 | LAST if self.is_cut() => Some(Task::Heal),
-            LAST if leader.is_none_or(|leader| self.asks(leader)) => None,
-            LAST => Some(if self.has_just_crashed {
-                Task::Write
-            } else {
-                Task::CrashAnother
-            }),
-            3 | 5 | 6 | 7 if restart.is_some() => restart,
-            3 => leader
-                .filter(|&leader| !self.asks(leader) && !self.has_write(leader))
-                .map(|_| Task::Write),
-            4 => leader
-                .filter(|_| !self.has_replaced_leader())
-                .map(|leader| Task::CrashLeader(leader.0)),
-            6 => match (self.old_leader(), leader) {
-                (Some(old), _) => (!self.asks(old)).then_some(Task::WriteTo(old.0)),
-                (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Task::CutLeaderOff),
-                (None, Some(leader)) => (!self.asks(leader) && !self.has_pending_write(leader)).then_some(Task::Write),
-                (None, None) => None,
-            },
-            7 if self.is_cut() => {
-                let wrote = leader.is_none_or(|leader| self.asks(leader) || self.has_write_of_its_term(leader));
-                Some(if wrote { Task::Heal } else { Task::Write })
-            }
-            _ => None,
+    fn write_and_heal(&self) -> Option<Task> {
+        let has_write = |leader| self.asks(leader) || self.has_write_of_its_term(leader);
+        let wrote = self.leader.is_none_or(has_write);
+        self.is_cut().then_some(if wrote { Task::Heal } else { Task::Write })
+    }
+
+    fn crash_and_write(&self) -> Option<Task> {
+        match self.leader {
+            _ if !self.has_majority() => (!self.is_waiting()).then_some(Task::Write),
+            _ if self.is_cut() => Some(Task::Heal),
+            leader if self.asks(leader?) => None,
+            _ if self.has_just_crashed => Some(Task::Write),
+            _ => Some(Task::CrashAnother),
         }
     }
 
@@ -151,7 +197,7 @@ impl Situation<'_> {
     /// Whether a client waits for an answer of this server, and may get it soon.
     fn asks(&self, server: NodeId) -> bool {
         let mut calls = self.world.clients().iter().filter_map(|client| client.call());
-        self.quiet_us < PATIENCE_US && calls.any(|call| call.asked == server)
+        self.quiet_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
     }
 
     /// Whether all servers that are up follow the same leader.
@@ -160,8 +206,10 @@ impl Situation<'_> {
         self.leader.is_some() && nodes.all(|node| node.leader() == self.leader)
     }
 
-    fn is_equal(&self) -> bool {
-        self.servers.iter().all(|server| keys(server) == keys(&self.servers[0]))
+    /// Whether all servers are up, follow one leader, and have applied the same.
+    fn all_agree(&self) -> bool {
+        let is_equal = self.servers.iter().all(|server| keys(server) == keys(&self.servers[0]));
+        self.down.is_empty() && self.is_led() && is_equal
     }
 
     /// Whether somebody leads in a later term than that of a server that is down.
@@ -261,7 +309,7 @@ mod tests {
         panic!("step {until} is not reached: {task:?}");
     }
 
-    /// Whoever does something else first is led back to the step.
+    /// A user who does something else first is led back to the step.
     #[test]
     fn the_guide_always_leads_to_the_end_of_a_step() {
         let wrong = [
@@ -279,7 +327,7 @@ mod tests {
             vec![Action::Do(Command::HealAll), Action::Play],
         ];
         let tour = library(Lang::En).find(TOUR).unwrap();
-        for step in 1..=LAST {
+        for step in 1..=TOUR_STEPS {
             for actions in &wrong {
                 let mut session = begun(&tour);
                 obey(&mut session, step);
@@ -287,7 +335,7 @@ mod tests {
                 (0..100).for_each(|_| session.tick(FRAME_US));
                 obey(&mut session, step + 1);
                 assert!(!session.is_playing(), "time stops after step {step}");
-                obey(&mut session, LAST + 1);
+                obey(&mut session, TOUR_STEPS + 1);
             }
         }
     }

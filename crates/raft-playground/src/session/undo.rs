@@ -191,8 +191,6 @@ fn name(commands: &[Command]) -> Text {
             server: Some(server), ..
         }
         | Command::StallDisk { server }
-        | Command::FailWrite { server }
-        | Command::EraseDisk { server }
         | Command::UnstallDisk { server } => words::disk(server.0),
         Command::SetDisk { server: None, .. } => words::disks(),
         Command::TakeSnapshot { server } => words::snapshot(server.0),
@@ -216,6 +214,9 @@ fn name(commands: &[Command]) -> Text {
         Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => words::transfer(to.0),
         Command::SetRule { .. } => words::rule(),
         Command::SetSettings(_) | Command::SetServerSettings { .. } => words::option(),
+        fault => fault
+            .server()
+            .map_or_else(words::network, |server| words::fault(server.0)),
     }
 }
 

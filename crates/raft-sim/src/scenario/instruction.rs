@@ -3,6 +3,7 @@
 mod commands;
 mod parse;
 mod request;
+mod server_action;
 
 use raft_core::Rule;
 use raft_core::session::ClientId;
@@ -13,6 +14,7 @@ use super::who::Who;
 use crate::{DiskConfig, Operation};
 
 pub use request::Request;
+pub use server_action::ServerAction;
 
 pub(super) use parse::{drift_ppm, rule};
 pub(super) use request::members;
@@ -75,37 +77,6 @@ pub struct LinkEnds {
     pub to: Who,
     /// Whether it includes the links in the other direction.
     pub both_ways: bool,
-}
-
-/// An action on a server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ServerAction {
-    /// Crashes it.
-    Crash,
-    /// Crashes it in the middle of a disk write.
-    CrashWhileWriting,
-    /// Restarts it.
-    Restart,
-    /// Pauses it.
-    Pause,
-    /// Resumes it.
-    Resume,
-    /// Lets its next timer expire now; that of a candidate, for the election.
-    TimeOut,
-    /// Stalls its disk.
-    Stall,
-    /// Ends the stall of its disk.
-    Unstall,
-    /// Makes its next disk write fail.
-    FailWrite,
-    /// Erases its disk. A running server crashes.
-    Erase,
-    /// Lets it take a snapshot.
-    Snapshot,
-    /// Cuts all its links.
-    Isolate,
-    /// Restores all its links.
-    Rejoin,
 }
 
 /// A group of a partition.

@@ -6,10 +6,16 @@ use std::path::Path;
 use crate::process;
 
 /// A crate, and its modules from the lowest layer up.
-const CRATES: &[(&str, &[&str])] = &[(
-    "crates/raft-playground/src",
-    &["model", "explain", "view", "layout", "palette", "session", "trace"],
-)];
+const CRATES: &[(&str, &[&str])] = &[
+    (
+        "crates/raft-playground/src",
+        &["model", "explain", "view", "layout", "palette", "session", "trace"],
+    ),
+    (
+        "web/src",
+        &["ui", "menus", "ring", "logs", "time", "guide", "page", "app", "element"],
+    ),
+];
 
 /// Types that only some modules may use, so that the others also work with another source of histories.
 const RESERVED: &[(&str, &[&str])] = &[("Timeline", &["view", "session"]), ("World", &["view", "session"])];

@@ -131,43 +131,6 @@ impl LinkEnds {
     }
 }
 
-impl ServerAction {
-    /// Why the action can do nothing to this server.
-    fn problem(self, id: NodeId, world: &World) -> Option<FailureKind> {
-        let is_writing = world.server(id).is_some_and(|server| server.disk().pending() > 0);
-        (self == ServerAction::CrashWhileWriting && !is_writing).then_some(FailureKind::NotWriting(id))
-    }
-
-    fn commands(self, server: NodeId, world: &World) -> Vec<Command> {
-        let others = || {
-            world
-                .servers()
-                .iter()
-                .map(Server::id)
-                .filter(move |&other| other != server)
-        };
-        let all_links = |cut| {
-            let ways = others().flat_map(move |other| [(server, other), (other, server)]);
-            ways.map(|way| link_command(way, cut)).collect()
-        };
-        vec![match self {
-            ServerAction::Crash => Command::Crash { server },
-            ServerAction::CrashWhileWriting => Command::CrashWhileWriting { server },
-            ServerAction::Restart => Command::Restart { server },
-            ServerAction::Pause => Command::Pause { server },
-            ServerAction::Resume => Command::Resume { server },
-            ServerAction::TimeOut => Command::TimeOut { server },
-            ServerAction::Stall => Command::StallDisk { server },
-            ServerAction::Unstall => Command::UnstallDisk { server },
-            ServerAction::FailWrite => Command::FailWrite { server },
-            ServerAction::Erase => Command::EraseDisk { server },
-            ServerAction::Snapshot => Command::TakeSnapshot { server },
-            ServerAction::Isolate => return all_links(true),
-            ServerAction::Rejoin => return all_links(false),
-        }]
-    }
-}
-
 impl LinkChange {
     fn command(self, on: Links) -> Command {
         match self {
@@ -179,7 +142,7 @@ impl LinkChange {
     }
 }
 
-fn link_command((from, to): (NodeId, NodeId), cut: bool) -> Command {
+pub(super) fn link_command((from, to): (NodeId, NodeId), cut: bool) -> Command {
     if cut {
         Command::Cut { from, to }
     } else {

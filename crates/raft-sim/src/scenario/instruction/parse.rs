@@ -18,21 +18,7 @@ const LINK_SETTINGS: [&str; 4] = ["latency", "loss", "duplication", "reordering"
 
 impl Instruction {
     pub(in crate::scenario) fn parse(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        for (words, act) in [
-            ("restart", ServerAction::Restart),
-            ("pause", ServerAction::Pause),
-            ("resume", ServerAction::Resume),
-            ("time out", ServerAction::TimeOut),
-            ("timeout", ServerAction::TimeOut),
-            ("stall the disk of", ServerAction::Stall),
-            ("unstall the disk of", ServerAction::Unstall),
-            ("fail the next write of", ServerAction::FailWrite),
-            ("erase the disk of", ServerAction::Erase),
-            ("take a snapshot on", ServerAction::Snapshot),
-            ("isolate", ServerAction::Isolate),
-            ("cut off", ServerAction::Isolate),
-            ("rejoin", ServerAction::Rejoin),
-        ] {
+        for &(words, act) in ServerAction::PHRASES {
             if line.accept(words) {
                 return Who::parse_joined(line).map(|who| Instruction::To(act, who));
             }

@@ -1,0 +1,38 @@
+// Checks what scripts pass to the methods of the element.
+
+/**
+ * @param {string} name
+ * @param {string} text
+ * @param {number} least
+ * @param {number} most
+ */
+export function checkText(name, text, least, most) {
+  if (typeof text !== "string") throw new TypeError(`write(key, value): ${name} must be a string.`);
+  if (text.length < least || text.length > most) {
+    throw new RangeError(`write(key, value): ${name} must have ${least} to ${most} characters, and has ${text.length}.`);
+  }
+}
+
+/**
+ * @param {string} call
+ * @param {number} server
+ * @param {import("./web.js").Snapshot} snapshot
+ */
+export function checkServer(call, server, { servers: { length } }) {
+  if (!Number.isInteger(server)) throw new TypeError(`${call}: each server must be a whole number.`);
+  if (server < 1 || server > length) throw new RangeError(`${call}: servers are numbered from 1 to ${length}, and ${server} is none.`);
+}
+
+/**
+ * @param {number[][]} groups
+ * @param {import("./web.js").Snapshot} snapshot
+ */
+export function checkGroups(groups, snapshot) {
+  if (!Array.isArray(groups) || !groups.every(Array.isArray)) {
+    throw new TypeError("partition(groups): groups must be lists of servers, as in [[1, 2], [3, 4, 5]].");
+  }
+  const servers = groups.flat();
+  for (const server of servers) checkServer("partition(groups)", server, snapshot);
+  const twice = servers.find((server, place) => servers.indexOf(server) !== place);
+  if (twice) throw new RangeError(`partition(groups): server ${twice} is in two groups.`);
+}

@@ -1,0 +1,130 @@
+// The attributes of the element: what they ask of the program, their properties, and misspelled names.
+
+import { GUIDE, REMEMBERED, TOUR, linked, linkedExample, parseLink, remembered } from "./address.js";
+
+// What the program reads of the element.
+const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
+export const OBSERVED = [...LIVE, "example", "trace", "readonly", "loading"];
+const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
+// Each of them says which history is shown.
+export const HISTORY = ["state", "example", "trace", "seed", "nodes", "writes-per-second"];
+// What the address of the page may ask for: the seed and the options of the cluster, see `session/options.rs`.
+const ASKED = [
+  "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
+  "announce-commits", "rules-off", "latency-min", "latency-max", "loss", "duplication", "reordering", "disk-write",
+];
+
+/**
+ * @param {HTMLElement} element
+ * @param {string} seed For an author who names none.
+ * @param {typeof import("./surroundings.js") | undefined} surroundings
+ */
+export function readAttributes(element, seed, surroundings) {
+  const fullPage = element.hasAttribute("full-page");
+  const { code, example } = asked(element);
+  const attributes = LIVE.map((name) => [name, element.getAttribute(name)]).filter(([name]) => name !== "state" || !example);
+  attributes.push(["state", code ?? null]);
+  if (fullPage) {
+    // Only the page itself may be asked by its address and remembers; an embed never looks there.
+    const query = new URLSearchParams(location.search);
+    attributes.push(...REMEMBERED.map((name) => [name, remembered(name)]), ...ASKED.map((name) => [name, query.get(name)]));
+    attributes.push(["state", linked()], [TOUR, remembered(TOUR)]);
+  } else {
+    // Somebody may put it elsewhere before its history is worth keeping: there it is the same.
+    attributes.unshift(["seed", seed]);
+    if (followsPage(element)) attributes.push(["theme", surroundings?.themeAround(element) ?? ""]);
+  }
+  return {
+    // What comes later counts, if it says anything.
+    ...Object.fromEntries(attributes.filter(([, value]) => value?.trim())),
+    languages: languages(element),
+    autoplay: element.hasAttribute("autoplay"),
+    readonly: element.hasAttribute("readonly"),
+    fullPage,
+    firstVisit: fullPage && !location.search && !linked() && !linkedExample() && !remembered(GUIDE),
+  };
+}
+
+/** @param {HTMLElement} element */
+export function followsPage(element) {
+  return !element.hasAttribute("full-page") && ["", "auto"].includes(element.getAttribute("theme")?.trim() ?? "");
+}
+
+/**
+ * The history that the attributes ask for, if it is a certain one.
+ * @param {HTMLElement} element
+ */
+export function asked(element) {
+  const [state, example] = ["state", "example"].map((name) => element.getAttribute(name) ?? "");
+  return parseLink(example ? `#example=${example.replace(/^.*#example=/, "")}` : state);
+}
+
+/** @param {HTMLElement} element */
+export function languages(element) {
+  const around = element.parentElement?.closest("[lang]")?.getAttribute("lang");
+  return element.hasAttribute("full-page") || !around ? [...navigator.languages] : [around, ...navigator.languages];
+}
+
+/**
+ * What was set before the script came is taken over, and a misspelled name is told.
+ * @param {HTMLElement} element
+ */
+export function takeOver(element) {
+  for (const name of Object.keys(element)) {
+    if (!(name in Object.getPrototypeOf(element))) continue;
+    const value = Reflect.get(element, name);
+    Reflect.deleteProperty(element, name);
+    Reflect.set(element, name, value);
+  }
+  const known = [...OBSERVED, "autoplay", "full-page"];
+  for (const name of element.getAttributeNames()) {
+    if (known.includes(name) || name in HTMLElement.prototype || /^(class|role|is|part|slot|data-|aria-|on)/.test(name)) continue;
+    const meant = known.find((other) => distance(name.replace(/[-_]/g, ""), other.replaceAll("-", "")) < 2);
+    if (meant) console.warn(`<raft-playground> has no attribute "${name}". Did you mean "${meant}"?`);
+  }
+}
+
+/**
+ * How many letters have to change, or change places with the next one, to make one name of another.
+ * @param {string} one
+ * @param {string} other
+ */
+function distance(one, other) {
+  const rows = [Array.from({ length: other.length + 1 }, (_, place) => place)];
+  for (const [line, letter] of [...one].entries()) {
+    const [row, before] = [rows[line], rows[line - 1]];
+    const next = [line + 1];
+    for (const [place, against] of [...other].entries()) {
+      const swapped = letter === other[place - 1] && one[line - 1] === against ? before[place - 1] + 1 : Infinity;
+      next.push(Math.min(row[place] + Number(letter !== against), row[place + 1] + 1, next[place] + 1, swapped));
+    }
+    rows.push(next);
+  }
+  return rows[one.length][other.length];
+}
+
+/**
+ * Each attribute is a property too, except `lang`, which every element has. Without a value, the attribute goes.
+ * @param {HTMLElement} prototype
+ */
+export function defineProperties(prototype) {
+  for (const name of [...LIVE, "example", "trace", "loading"].filter((name) => name !== "lang")) {
+    Object.defineProperty(prototype, name.replace(/-./g, ([, letter]) => letter.toUpperCase()), {
+      get() { return this.getAttribute(name); },
+      set(value) {
+        if (value === undefined || value === null) this.removeAttribute(name);
+        else this.setAttribute(name, value);
+      },
+      configurable: true,
+      enumerable: true,
+    });
+  }
+  for (const [name, property] of Object.entries(FLAGS)) {
+    Object.defineProperty(prototype, property, {
+      get() { return this.hasAttribute(name); },
+      set(value) { this.toggleAttribute(name, Boolean(value)); },
+      configurable: true,
+      enumerable: true,
+    });
+  }
+}

@@ -1,0 +1,95 @@
+// The style sheets of all elements: the frame that reserves their room, and the rules of the program.
+
+// The height follows from the width and from the parts that are shown, so that nothing on the page moves when the
+// playground starts. An author can give the element another height.
+const FRAME = `
+  :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0 }
+  :host([hidden]) { display: none }
+  :host([show]) { --top: 0; --ring: 0; --guide: 0; --controls: 0 }
+  :host(:is([show~="ring"], [show~="guide"])) { --top: 1 }
+  :host([show~="ring"]) { --ring: 1 }
+  :host([show~="guide"]) { --guide: 1 }
+  :host([show~="controls"]) { --controls: 1 }
+  :host([show~="logs"]) { --logs: 1 }
+  :host([show~="time"]) { --time: 1 }
+  :host([show~="guarantees"]) { --tabs: 1 }
+  .width { container-type: inline-size; height: 100% }
+  .place {
+    display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); min-height: 100%; max-height: 100%;
+    --rest: var(--logs) * 200px + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
+    height: calc(var(--ring) * min(104cqw, 420px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest));
+  }
+  @container (min-width: 520px) {
+    .place { height: calc(var(--top) * clamp(340px, 52cqw, 420px) + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
+  }
+  :host([show~="all"]) .place { height: 620px }
+  @container (min-width: 600px) {
+    :host([show~="all"]) .place { height: clamp(500px, 62cqw, 760px) }
+  }
+  :host([full-page]) { margin: 0 }
+  /* Out of sight it costs nothing. What is cut then leaves room for the ring around what has the focus. */
+  :host(:not([full-page])) .place { content-visibility: auto; overflow-clip-margin: 4px }
+  :host([full-page]) .place { height: 100vh; height: 100dvh }
+  .place > * { grid-area: 1 / 1; min-width: 0; min-height: 0 }
+  .place > slot { display: block }
+  .place > slot ~ .mount { visibility: hidden }
+  .sheet { display: none }
+  @media print {
+    .sheet { display: block; break-inside: avoid; print-color-adjust: exact }
+    .sheet svg { display: block; width: min(100%, 12cm); height: auto; margin: auto; overflow: visible }
+    .sheet svg > rect { fill: none }
+    .sheet canvas { display: block; width: 100%; height: 100% }
+    .sheet.dark canvas { filter: invert(1) hue-rotate(180deg) }
+    .sheet + .place { display: none }
+    .place:not(:has(.mount)) { height: auto }
+  }
+  .failure {
+    margin: 0 0 12px; padding: 12px 16px; border: 1px solid #b0201a; border-radius: 10px;
+    background: Canvas; color: CanvasText; font: 15px/1.5 system-ui, sans-serif; overflow-wrap: anywhere;
+  }
+  .failure p { margin: 0 }
+  .failure button {
+    margin-top: 8px; padding: 4px 12px; border: 1px solid; border-radius: 6px;
+    background: none; color: inherit; font: inherit;
+  }`;
+
+/**
+ * All elements that are in a document.
+ * @type {Set<import("./element.js").RaftPlayground>}
+ */
+export const elements = new Set();
+/** The style rules of the program. */
+let rules = "";
+/** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
+const styles = new WeakMap();
+
+/**
+ * The style sheets of all elements in a document: each works only in the document that has made it.
+ * @param {Document} document
+ */
+export function sheetsOf(document) {
+  const view = document.defaultView;
+  if (!view) return [];
+  let style = styles.get(document);
+  if (!style) {
+    style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
+    style.sheets[0].replaceSync(FRAME);
+    styles.set(document, style);
+    // A frame or a window that goes away does not tell its elements.
+    if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));
+  }
+  if (style.rules !== rules) style.sheets[1].replaceSync(rules);
+  style.rules = rules;
+  return style.sheets;
+}
+
+/** @param {Document} document */
+function removeFrom(document) {
+  for (const element of [...elements]) if (element.ownerDocument === document) element.remove();
+}
+
+/** @param {string} added */
+export function addRules(added) {
+  rules += added;
+  for (const { ownerDocument } of elements) sheetsOf(ownerDocument);
+}

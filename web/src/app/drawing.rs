@@ -1,0 +1,203 @@
+//! Takes over each new scene, and decides how much of it is rendered in this frame.
+
+use std::rc::Rc;
+
+use playground_text::controls;
+use raft_playground::model::{MarkKind, Scene, Server};
+use raft_playground::view::{DrawScheduler, Turn};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::frames::{self, Frames};
+use super::host::Changed;
+use super::{App, Msg, late};
+use crate::page::painter::Painter;
+use crate::ui::Intent;
+
+/// The scene on the screen, and what brings the next one there.
+pub(super) struct Drawing {
+    pub(super) scene: Rc<Scene>,
+    /// The servers as they are rendered: without what moves in them.
+    pub(super) servers: Rc<[Server]>,
+    pub(super) phase: Phase,
+    /// Spreads the work of rendering over several frames; none if the user prefers reduced motion.
+    pub(super) scheduler: Option<DrawScheduler>,
+    pub(super) painter: Painter,
+    pub(super) frames: Frames,
+}
+
+/// How far the screen is with showing the latest scene.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Phase {
+    /// A render has not ended: Yew lets the browser do something else in between if it takes long.
+    Rendering(Pace),
+    /// Some parts may still show the time before the last seek. The next one follows when the browser is idle.
+    Behind,
+    Shown,
+}
+
+/// How much of a new scene is rendered in one frame.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Pace {
+    /// While time runs, the parts beside the ring take turns, and may be a little old.
+    Playing,
+    /// While the user drags the time, only the ring.
+    Seeking,
+    /// After that, one of the other parts.
+    CatchingUp,
+    Whole,
+}
+
+impl Drawing {
+    pub(super) fn is_rendering(&self) -> bool {
+        matches!(self.phase, Phase::Rendering(_))
+    }
+
+    /// The components are going to render, for whatever reason.
+    pub(super) fn begin_render(&mut self) {
+        self.phase = Phase::Rendering(match self.phase {
+            Phase::Rendering(pace) => pace,
+            Phase::Behind => Pace::Seeking,
+            Phase::Shown if self.scene.playing => Pace::Playing,
+            Phase::Shown => Pace::Whole,
+        });
+    }
+
+    /// All is on the screen that was due at this pace.
+    fn settle(&mut self, pace: Pace, ctx: &Context<App>) {
+        self.phase = Phase::Shown;
+        if matches!(pace, Pace::Seeking | Pace::CatchingUp) && self.scheduler.is_some() {
+            self.phase = Phase::Behind;
+            self.frames.request_idle(&ctx.link().callback(|()| Msg::CatchUp));
+        }
+    }
+}
+
+impl App {
+    /// Takes over the scene of the session. Returns whether the components have to render it.
+    pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
+        let notices = self.player().notices();
+        let scene = self.next_scene(pace);
+        let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
+        if changed && scene.differs_in_motion_only(&self.drawing.scene) {
+            self.drawing.painter.update_motion(&scene);
+            changed = false;
+        } else if changed && !have_same_structure(&scene.servers, &self.drawing.servers) {
+            if scene.servers.len() != self.drawing.servers.len() {
+                ctx.link().send_message(Msg::Resized);
+            }
+            self.drawing.servers = Rc::clone(&scene.servers);
+        }
+        if changed {
+            let root = self.root.element();
+            self.panels.log_scroll.note_focus(root.as_ref());
+            self.panels.focus.note(root.as_ref(), &self.drawing.scene, &scene);
+        }
+        if scene.branches > self.drawing.scene.branches {
+            changed |= self.announcer.say(controls::new_branch().text(self.ui.lang));
+        }
+        let has_done_all = |scene: &Scene| scene.first_steps.iter().all(|step| step.is_done);
+        if has_done_all(&scene) && !has_done_all(&self.drawing.scene) {
+            // The next visit does not begin with them.
+            ctx.props().host.chosen("guide", "seen");
+        }
+        self.drawing.scene = scene;
+        self.keep_example(&ctx.props().host);
+        for notice in notices {
+            ctx.props().host.tell("change", &Changed::of(&notice, self.ui.lang));
+            if notice.kind != MarkKind::Committed {
+                changed |= self.announcer.say(notice.text.text(self.ui.lang));
+            }
+        }
+        let is_running = self.drawing.scene.playing && self.viewport.is_visible();
+        self.drawing.frames.set_running(is_running);
+        changed |= self.is_legend_open() && late::add_signs(&mut self.panels.signs, &self.drawing.scene, &[]);
+        if changed || self.drawing.is_rendering() {
+            self.drawing.phase = Phase::Rendering(pace);
+        } else {
+            self.drawing.settle(pace, ctx);
+        }
+        changed
+    }
+
+    fn next_scene(&mut self, pace: Pace) -> Rc<Scene> {
+        let (turn, latest) = match pace {
+            Pace::Playing => (Turn::Playing, self.player().scene_while_playing()),
+            Pace::Seeking if self.drawing.scheduler.is_some() => (Turn::Seeking, self.player().ring_scene()),
+            Pace::CatchingUp => (Turn::CatchingUp, self.player().scene()),
+            Pace::Seeking | Pace::Whole => return self.player().scene(),
+        };
+        match &mut self.drawing.scheduler {
+            Some(scheduler) => scheduler.next_scene(turn, &self.drawing.scene, &latest),
+            None => latest,
+        }
+    }
+
+    /// Like [`App::refresh`], and paints what moves if no render will.
+    pub(super) fn show(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
+        let (changed, now) = (self.refresh(ctx, pace), self.now());
+        if pace != Pace::Playing && self.needs_late() {
+            late::load();
+        }
+        match pace {
+            _ if changed => {}
+            Pace::Playing => self.drawing.painter.paint(now),
+            _ => self.drawing.painter.paint_all(now),
+        }
+        changed
+    }
+
+    /// The components have rendered the scene.
+    pub(super) fn end_render(&mut self, ctx: &Context<App>, root: &Element) {
+        let Phase::Rendering(pace) = self.drawing.phase else {
+            return;
+        };
+        let (now, scene) = (self.now(), Rc::clone(&self.drawing.scene));
+        let is_running = pace == Pace::Playing && scene.playing;
+        self.drawing.painter.bind(root, &scene, self.ui.lang, now, is_running);
+        self.drawing.settle(pace, ctx);
+        if pace == Pace::CatchingUp {
+            let root = root.clone();
+            frames::after_yew(ctx.link().callback(move |()| {
+                // Asking for a size makes the browser lay out while it is idle, and not in the frame of the next seek.
+                root.client_width();
+                Msg::LogsRendered(Rc::clone(&scene))
+            }));
+        } else {
+            self.logs_rendered(&scene);
+        }
+    }
+
+    pub(super) fn logs_rendered(&mut self, scene: &Scene) {
+        let root = self.root.element();
+        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs)) {
+            self.ui.send(Intent::LogsScrolled);
+        }
+    }
+
+    fn is_legend_open(&self) -> bool {
+        let root = self.root.element().filter(|_| !self.panels.signs.is_empty());
+        root.is_some_and(|root| {
+            root.query_selector("#signs:popover-open")
+                .is_ok_and(|open| open.is_some())
+        })
+    }
+
+    /// After a seek, renders the next part when the browser has time, so that the ring follows a pointer that is dragged.
+    pub(super) fn catch_up(&mut self, ctx: &Context<App>) {
+        if self.drawing.phase != Phase::Behind {
+            return;
+        }
+        if Rc::ptr_eq(&self.player().scene(), &self.drawing.scene) {
+            self.drawing.phase = Phase::Shown;
+        } else {
+            frames::after_yew(ctx.link().callback(|()| Msg::NextPart));
+        }
+    }
+}
+
+/// Whether servers differ only in what moves.
+fn have_same_structure(some: &[Server], others: &[Server]) -> bool {
+    let mut pairs = some.iter().zip(others);
+    some.len() == others.len() && pairs.all(|(one, other)| one.differs_in_motion_only(other))
+}

@@ -1,0 +1,96 @@
+//! What the program tells the script of the element; `Notice` in `web.d.ts` lists it.
+
+use playground_text::{Lang, controls};
+use raft_playground::model::MarkKind;
+use raft_playground::session::Notice;
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::JsValue;
+
+/// The script of the element: called with the name of an event and its detail.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Host(pub(crate) js_sys::Function);
+
+impl Host {
+    /// Tells the script that the user has changed a setting on the page, as the name and the value of an attribute.
+    pub(crate) fn chosen(&self, name: &str, value: &str) {
+        self.tell("chosen", &[name, value]);
+    }
+
+    /// Asks the script for the texts of a language. It answers with `textsArrived`.
+    pub(crate) fn ask_for_texts(&self, lang: Lang) {
+        self.tell("texts", &lang.file_tag());
+    }
+
+    /// Asks the script for the examples in a language. It answers with `examplesArrived`.
+    pub(crate) fn ask_for_examples(&self, lang: Lang) {
+        self.tell("examples", &lang.file_tag());
+    }
+
+    pub(super) fn error(&self, message: String) {
+        self.tell("error", &Failure { message });
+    }
+
+    /// Makes the script dispatch an event.
+    pub(crate) fn tell(&self, event: &str, detail: &impl Serialize) {
+        if let Ok(detail) = plain(detail) {
+            let _ = self.0.call2(&JsValue::NULL, &event.into(), &detail);
+        }
+    }
+}
+
+/// Serializes maps as objects, not as `Map`s.
+pub(crate) fn plain(value: &impl Serialize) -> Result<JsValue, serde_wasm_bindgen::Error> {
+    value.serialize(&Serializer::json_compatible())
+}
+
+/// The detail of the event `change`, which reports what has happened in the cluster.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Changed {
+    kind: &'static str,
+    /// `None` if it concerns the cluster as a whole.
+    server: Option<u64>,
+    at_us: u64,
+    text: String,
+}
+
+impl Changed {
+    pub(crate) fn of(notice: &Notice, lang: Lang) -> Changed {
+        let kind = match notice.kind {
+            MarkKind::Elected => "elected",
+            MarkKind::Crashed => "crashed",
+            MarkKind::Restarted => "restarted",
+            MarkKind::Committed => "committed",
+            MarkKind::Violated => "violated",
+        };
+        Changed {
+            kind,
+            server: notice.who.server(),
+            at_us: notice.at_us,
+            text: notice.text.text(lang),
+        }
+    }
+}
+
+/// The language of the playground.
+#[derive(Serialize)]
+pub(super) struct Spoken {
+    lang: &'static str,
+    /// The name of the page in it.
+    title: String,
+}
+
+impl Spoken {
+    pub(super) fn of(lang: Lang) -> Spoken {
+        Spoken {
+            lang: lang.tag(),
+            title: controls::title().text(lang),
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct Failure {
+    message: String,
+}

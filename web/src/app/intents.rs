@@ -1,0 +1,181 @@
+//! Does what the user asks for.
+
+use std::rc::Rc;
+
+use playground_text::problems;
+use raft_playground::model::{Selection, TimePanel};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::drawing::Pace;
+use super::examples::{self, Place};
+use super::host::Spoken;
+use super::{App, Msg, late, traces};
+use crate::guide::story;
+use crate::menus::share::Shared;
+use crate::menus::{help, menu};
+use crate::page::frame;
+use crate::page::options::{Theme, random_seed};
+use crate::ui::{Intent, Tab};
+
+impl App {
+    /// Returns whether the components have to render.
+    pub(super) fn on_intent(&mut self, ctx: &Context<App>, intent: Intent) -> bool {
+        let host = &ctx.props().host;
+        match intent {
+            Intent::Act(action) => return self.on_action(ctx, action),
+            Intent::NewCluster => {
+                self.problems = Rc::new([]);
+                self.on_action(ctx, Action::Reset { seed: random_seed() });
+            }
+            Intent::OtherLanguage => {
+                self.appearance.next_lang = Some((self.ui.lang.other(), true));
+                self.change_language(ctx);
+            }
+            Intent::OtherTheme => {
+                self.appearance.theme = if self.appearance.is_dark() {
+                    Theme::Light
+                } else {
+                    Theme::Dark
+                };
+                host.chosen("theme", self.appearance.theme.name());
+            }
+            Intent::Help => {
+                if let Some(root) = self.root.element() {
+                    late::when_loaded(&root.clone(), move || help::open(&root));
+                }
+            }
+            Intent::OpenMenu(shape, at) => late::when_loaded(&shape.clone(), move || menu::open(&shape, at)),
+            Intent::ToggleLecture => {
+                self.appearance.is_lecture = !self.appearance.is_lecture;
+                // The second file has its styles.
+                late::load();
+                if let Some(root) = self.root.element() {
+                    frame::set_full_screen(&root, self.appearance.is_lecture);
+                }
+                // What has room changes even if the playground has had the whole screen before.
+                ctx.link().send_message(Msg::Resized);
+            }
+            Intent::Tab(tab) => {
+                if tab != Tab::Start {
+                    // A user who has gone on from the first steps does not begin with them again.
+                    host.chosen("guide", "seen");
+                }
+                self.panels.tab = tab;
+                let shows_diagram = self.drawing.scene.diagram.is_some();
+                if self.appearance.frame.has_diagram_tab() && (tab == Tab::Time) != shows_diagram {
+                    self.ui.send(Action::TogglePanel(TimePanel::Diagram));
+                }
+            }
+            Intent::OpenLegend => {
+                self.panels.signs = Rc::default();
+                let latest = match self.drawing.scene.trace {
+                    Some(_) => Vec::new(),
+                    None => late::latest_messages(self.session.get_mut()),
+                };
+                late::add_signs(&mut self.panels.signs, &self.drawing.scene, &latest);
+            }
+            Intent::Share("trace") => {
+                let history = Box::new(self.session.get_mut().recorded());
+                late::run(traces::Task::Write(history, host.clone()), ctx.link());
+            }
+            Intent::Share(kind) => {
+                self.panels.shared = Shared::Nothing;
+                host.tell("share", &[kind, &self.place_in_example()]);
+            }
+            // The servers of a trace cannot be parted.
+            Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
+            Intent::Draw(draw) => {
+                let before = self.partitioning;
+                if let Some(action) = self.partitioning.draw(draw, self.drawing.scene.servers.len()) {
+                    self.ui.send(action);
+                }
+                return before != self.partitioning;
+            }
+            Intent::DrawLine => self.partitioning.is_asked_for ^= true,
+            Intent::LogsScrolled => {
+                let (root, is_rendering) = (self.root.element(), self.drawing.is_rendering());
+                return root.is_some_and(|root| self.panels.log_scroll.measure(&root, is_rendering));
+            }
+            Intent::StoryScrolled(list) => {
+                let seen = story::Window::of(&list);
+                return std::mem::replace(&mut self.panels.lines, seen) != seen;
+            }
+            Intent::Point(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
+            Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
+            Intent::Search(query) => self.panels.query = query,
+            Intent::OpenExample(id, step) => {
+                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Place::new(step, None)));
+            }
+            Intent::Cancel => {
+                self.job.cancel();
+                // The address leads to what is open, and a script need not wait for `ready` any longer.
+                host.chosen("example", &self.address.example);
+                host.error(problems::cancelled().text(self.ui.lang));
+            }
+            Intent::CloseTrace => {
+                self.trace.take();
+                self.panels.tab = Tab::Story;
+                host.chosen("trace", "");
+                self.refresh(ctx, Pace::Whole);
+            }
+        }
+        true
+    }
+
+    fn on_action(&mut self, ctx: &Context<App>, action: Action) -> bool {
+        let (host, changes_cluster) = (&ctx.props().host, action.changes_cluster());
+        if self.appearance.is_readonly && changes_cluster {
+            return false;
+        }
+        let pace = match action {
+            Action::SeekTo { .. } => Pace::Seeking,
+            _ => Pace::Whole,
+        };
+        let tab = match action {
+            Action::OpenExample { .. } => Some(Tab::Example),
+            Action::CloseExample => Some(Tab::Story),
+            // There it is told what breaks them.
+            Action::Select(Selection::Guarantees) if self.drawing.scene.trace.is_some() => Some(Tab::Example),
+            _ => None,
+        };
+        let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
+        self.act(action);
+        if self.awaits_play && is_first_try {
+            self.session.get_mut().update(Action::Play);
+        }
+        self.awaits_play &= !self.session.get_mut().is_playing();
+        if let Some(tab) = tab {
+            host.chosen("guide", "seen");
+            self.panels.tab = tab;
+        }
+        if changes_cluster {
+            // What is shown is no longer what the link shows, so the address no longer says so.
+            host.chosen("state", "");
+        }
+        self.keep_options(host);
+        self.show(ctx, pace)
+    }
+
+    /// Switches to the next language, or asks for its texts first: until they are there, the old one stays.
+    pub(super) fn change_language(&mut self, ctx: &Context<App>) {
+        let Some((lang, is_chosen)) = self.appearance.next_lang else {
+            return;
+        };
+        let host = &ctx.props().host;
+        if !playground_text::is_installed(lang) {
+            host.ask_for_texts(lang);
+            return;
+        }
+        self.appearance.next_lang = None;
+        self.ui.lang = lang;
+        self.announcer.text = AttrValue::default();
+        host.tell("lang", &Spoken::of(lang));
+        if self.drawing.scene.example.is_some() {
+            ctx.link().send_message(Msg::Examples(examples::Msg::Load));
+        }
+        if is_chosen {
+            host.chosen("lang", lang.tag());
+        }
+    }
+}

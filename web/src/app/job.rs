@@ -1,0 +1,95 @@
+//! Long work, such as playing a script or reading a trace. It is done in slices, so that the page goes on to answer, shows the
+//! progress, and can cancel it.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use std::time::Duration;
+
+use js_sys::Date;
+use playground_text::{Text, examples};
+use yew::html::Scope;
+use yew::platform::time::sleep;
+use yew::prelude::*;
+
+use super::{App, Msg};
+use crate::ui::{Intent, Ui};
+
+/// The page does not answer for so long.
+const SLICE_MS: f64 = 16.0;
+/// Most jobs are done before anybody would notice them.
+const SHOWN_AFTER_MS: f64 = 400.0;
+/// So often the progress is shown.
+const PROGRESS_MS: f64 = 200.0;
+
+type Progress = RefCell<Option<Text>>;
+
+/// The job of a playground, if it has one. A new one cancels the one before.
+#[derive(Default)]
+pub(super) struct Job(RefCell<Rc<Progress>>);
+
+impl Job {
+    pub(super) fn begin(&self, app: &Scope<App>) -> Worker {
+        self.cancel();
+        Worker {
+            progress: Rc::downgrade(&self.0.borrow()),
+            app: app.clone(),
+            rest_at: Date::now() + SLICE_MS,
+            show_at: Date::now() + SHOWN_AFTER_MS,
+        }
+    }
+
+    pub(super) fn cancel(&self) {
+        self.0.take();
+    }
+
+    /// How far it is, with a button that cancels it.
+    pub(super) fn view(&self, ui: &Ui) -> Option<Html> {
+        let progress = self.0.borrow().borrow().as_ref()?.text(ui.lang);
+        Some(html! {
+            <div class="reading">
+                <p role="status">{ progress }</p>
+                <button onclick={ui.click(Intent::Cancel)}>{ examples::cancel().text(ui.lang) }</button>
+            </div>
+        })
+    }
+}
+
+/// The side of a job that does the work.
+pub(super) struct Worker {
+    /// Gone when the job is cancelled.
+    progress: Weak<Progress>,
+    app: Scope<App>,
+    rest_at: f64,
+    show_at: f64,
+}
+
+impl Worker {
+    /// Lets the page answer if the slice is over. Returns whether the work is to go on.
+    pub(super) async fn rest(&mut self, progress: impl FnOnce() -> Text) -> bool {
+        let now = Date::now();
+        if now >= self.rest_at {
+            if now >= self.show_at {
+                self.show_at = now + PROGRESS_MS;
+                self.show(progress());
+            }
+            sleep(Duration::ZERO).await;
+            self.rest_at = Date::now() + SLICE_MS;
+        }
+        self.progress.strong_count() > 0
+    }
+
+    pub(super) fn show(&self, progress: Text) {
+        if let Some(shown) = self.progress.upgrade() {
+            let is_first = shown.replace(Some(progress)).is_none();
+            self.app.send_message(Msg::Progress { is_first });
+        }
+    }
+
+    /// Sends the result, unless the job was cancelled.
+    pub(super) fn finish(self, result: Msg) {
+        if let Some(shown) = self.progress.upgrade() {
+            shown.take();
+            self.app.send_message(result);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! Handles keys: first those with a meaning for the focused element, then the shortcuts of the controls.
+
+use std::cell::Cell;
+
+use raft_playground::layout::SERVERS_MAX;
+use raft_playground::model::{Selection, TimePanel};
+use raft_playground::session::Action;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::html::Scope;
+use yew::prelude::*;
+
+use crate::app::App;
+use crate::guide::panel_focus;
+use crate::logs;
+use crate::menus::controls::{Control, Does};
+use crate::menus::menu;
+use crate::ring::links;
+use crate::ui::{Intent, dom, popover};
+
+/// The kind of element that has the focus.
+#[derive(Clone, Copy)]
+enum Focus {
+    Server(u64),
+    /// A link between two servers in the ring.
+    Link(u64, u64),
+    /// An entry of a log: a button in the log table.
+    Entry,
+    /// A button or a hyperlink, which handles Enter and Space itself.
+    Button,
+    /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
+    Slider,
+    /// Anything else.
+    Playground,
+}
+
+enum KeyCommand {
+    /// Crashes or restarts the focused server, or cuts or heals the focused link.
+    Press(Action),
+    FocusServer(u64),
+    /// Moves the focus by this many servers around the ring.
+    FocusNextServer(i64),
+    /// Moves the focus by this many links.
+    FocusNextLink(i64),
+    /// Moves the focus by this many columns and rows.
+    FocusNextEntry(i64, i64),
+    Control(&'static Control),
+}
+
+/// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
+/// `by_tab` is whether Tab has led the focus to where it is: then Space presses the element instead of playing or pausing.
+pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, link: &Scope<App>) {
+    let Some(key) = key_of(event) else { return };
+    let Some(target) = dom::target(event) else {
+        return;
+    };
+    if matches!(target.closest("dialog, input[type=search], textarea"), Ok(Some(_))) {
+        return;
+    }
+    // A presenter's remote has these keys alone, and must work wherever somebody has clicked.
+    let is_remote = matches!(&*key, "PageUp" | "PageDown") && matches!(target.closest(".lecture"), Ok(Some(_)));
+    let focus = if is_remote { Focus::Playground } else { focus(&target) };
+    let Some(command) = command(&key, focus, by_tab) else {
+        return;
+    };
+    if let KeyCommand::Control(control) = command
+        && matches!(control.does, Does::Close)
+        && !link.get_component().is_some_and(|app| app.partitioning.is_asked_for)
+        && !has_details_to_close(&target, link)
+        && !is_plain_lecture(&target, link)
+    {
+        return;
+    }
+    event.prevent_default();
+    event.stop_propagation();
+    if event.repeat() && !command.repeats() {
+        return;
+    }
+    match command {
+        KeyCommand::Press(action) => link.send_message(Intent::Act(action)),
+        KeyCommand::FocusServer(server) => focus_server(&target, |_, _| server),
+        KeyCommand::FocusNextServer(step) => focus_server(&target, |now, servers| {
+            (now + servers - 1).wrapping_add_signed(step) % servers + 1
+        }),
+        KeyCommand::FocusNextLink(step) => links::focus_next(&target, step),
+        KeyCommand::FocusNextEntry(columns, rows) => logs::focus_next(&target, columns, rows),
+        KeyCommand::Control(control) => run(control, &target, link),
+    }
+}
+
+fn command(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
+    let is_press = matches!(key, "Enter" | "x" | "X") || key == " " && by_tab;
+    let step = match key {
+        "ArrowRight" | "ArrowDown" => 1,
+        "ArrowLeft" | "ArrowUp" => -1,
+        _ => 0,
+    };
+    match focus {
+        Focus::Server(server) if is_press => return Some(KeyCommand::Press(Action::Toggle { server })),
+        Focus::Server(_) if step != 0 => return Some(KeyCommand::FocusNextServer(step)),
+        Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
+        Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
+        Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => return Some(KeyCommand::FocusNextEntry(step, 0)),
+        Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry(0, step)),
+        // The browser clicks the element.
+        Focus::Button | Focus::Entry if key == " " && by_tab => return None,
+        Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
+        // A long text is scrolled by them.
+        Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
+        _ => {}
+    }
+    let server = || {
+        key.parse()
+            .ok()
+            .filter(|server| (1..=SERVERS_MAX as u64).contains(server))
+    };
+    Control::of_key(key)
+        .map(KeyCommand::Control)
+        .or_else(|| server().map(KeyCommand::FocusServer))
+}
+
+/// The key of an event as the controls name it; none if it is not for the playground.
+fn key_of(event: &KeyboardEvent) -> Option<String> {
+    let (key, ctrl, alt, meta) = (event.key(), event.ctrl_key(), event.alt_key(), event.meta_key());
+    if event.is_composing() {
+        return None;
+    }
+    if (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z") {
+        return Some("ctrl+z".to_owned());
+    }
+    // Some keyboards have these signs only together with AltGr, which counts as Ctrl and Alt, or with Option.
+    let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
+    (is_bracket || !(ctrl || alt || meta)).then_some(key)
+}
+
+/// How the focus came to where it is: Space presses only what the user has moved to with Tab, and plays everywhere else.
+/// Browsers do not agree on `:focus-visible` once a key has been pressed.
+#[derive(Default)]
+pub(crate) struct FocusOrigin {
+    /// Whether the next move of the focus is one by Tab; unknown if the last key or press was outside of the playground.
+    is_tab_next: Cell<Option<bool>>,
+    by_tab: Cell<bool>,
+}
+
+impl FocusOrigin {
+    pub(crate) fn by_tab(&self) -> bool {
+        self.by_tab.get()
+    }
+
+    /// A key was pressed. Arrows go on from where Tab has led.
+    pub(crate) fn on_key(&self, event: &KeyboardEvent) {
+        let key = event.key();
+        let goes_on = key == "Tab" || key.starts_with("Arrow") && self.by_tab();
+        self.is_tab_next.set(Some(goes_on));
+    }
+
+    pub(crate) fn on_press(&self) {
+        self.is_tab_next.set(Some(false));
+        self.by_tab.set(false);
+    }
+
+    pub(crate) fn on_focus(&self, event: &FocusEvent) {
+        let is_new = event.related_target().is_none() && self.is_tab_next.get().is_none();
+        self.by_tab.set(self.is_tab_next.get().unwrap_or(is_new));
+    }
+}
+
+impl KeyCommand {
+    /// Whether it repeats while the key is held.
+    fn repeats(&self) -> bool {
+        match self {
+            KeyCommand::Press(_) | KeyCommand::FocusServer(_) => false,
+            KeyCommand::FocusNextServer(_) | KeyCommand::FocusNextLink(_) | KeyCommand::FocusNextEntry(..) => true,
+            KeyCommand::Control(control) => control.repeats,
+        }
+    }
+}
+
+fn run(control: &Control, target: &Element, link: &Scope<App>) {
+    let server = || target_server(target, link);
+    let msg = match control.does {
+        Does::Act(action) => Some(Intent::Act(action())),
+        Does::ActOnServer(action) => server().map(|server| Intent::Act(action(server))),
+        Does::Tell(msg) => Some(msg()),
+        Does::OpenMenu => server()
+            .and_then(|server| dom::find_near(target, &format!("[data-server='{server}']")))
+            .map(|shape| Intent::OpenMenu(shape, None)),
+        Does::Open(id) => return popover::open(target, id),
+        Does::Close if link.get_component().is_some_and(|app| app.partitioning.is_asked_for) => Some(Intent::DrawLine),
+        // Where the browser gave the whole screen, it takes that key itself.
+        Does::Close if is_plain_lecture(target, link) => Some(Intent::ToggleLecture),
+        Does::Close => link.get_component().map(|app| {
+            let scene = app.scene();
+            Intent::Act(match scene.branch_list {
+                Some(_) => Action::TogglePanel(TimePanel::Branches),
+                None if scene.can_go_back => Action::Back,
+                None => Action::Select(Selection::Nothing),
+            })
+        }),
+    };
+    if let Some(msg) = msg {
+        link.send_message(msg);
+    }
+}
+
+/// Whether it is in lecture mode, with nothing open that Escape would close.
+fn is_plain_lecture(target: &Element, link: &Scope<App>) -> bool {
+    link.get_component().is_some_and(|app| app.appearance.is_lecture)
+        && !has_open_popover(target)
+        && !has_details_to_close(target, link)
+}
+
+fn has_open_popover(target: &Element) -> bool {
+    dom::find_near(target, ":popover-open").is_some()
+}
+
+/// Whether details are open. If a popover is open too, the browser closes that first.
+fn has_details_to_close(target: &Element, link: &Scope<App>) -> bool {
+    let has_details = link
+        .get_component()
+        .is_some_and(|app| panel_focus::has_panel(app.scene()));
+    has_details && !has_open_popover(target)
+}
+
+/// The server that a shortcut applies to: the focused one, or else the selected one, or else the leader.
+fn target_server(target: &Element, link: &Scope<App>) -> Option<u64> {
+    let focused = target.get_attribute("data-server");
+    let marked = || {
+        let app = link.get_component()?;
+        app.scene().marked.or_else(|| app.scene().leaders.first().copied())
+    };
+    focused.and_then(|server| server.parse().ok()).or_else(marked)
+}
+
+fn focus(target: &Element) -> Focus {
+    if let Some(server) = target
+        .get_attribute("data-server")
+        .and_then(|server| server.parse().ok())
+    {
+        return Focus::Server(server);
+    }
+    if let Some((a, b)) = links::ends(target) {
+        return Focus::Link(a, b);
+    }
+    let inside = |selector| matches!(target.closest(selector), Ok(Some(_)));
+    if inside(".entry") {
+        Focus::Entry
+    } else if inside("button, a") {
+        Focus::Button
+    } else if inside("input, [role=slider], .scroller") {
+        Focus::Slider
+    } else {
+        Focus::Playground
+    }
+}
+
+/// Moves the focus to a server, which selects it. `choose` gets the focused server and the number of servers.
+fn focus_server(target: &Element, choose: impl FnOnce(u64, u64) -> u64) {
+    let Ok(Some(root)) = target.closest(".playground") else {
+        return;
+    };
+    let Ok(servers) = root.query_selector_all("[data-server]") else {
+        return;
+    };
+    let now = target
+        .get_attribute("data-server")
+        .and_then(|server| server.parse().ok())
+        .unwrap_or(1);
+    let chosen = choose(now, u64::from(servers.length()).max(1));
+    let found = u32::try_from(chosen - 1).ok().and_then(|place| servers.item(place));
+    if let Some(server) = found {
+        // An SVG element is no `HtmlElement`, but has the same methods for the focus.
+        menu::select(server.unchecked_ref());
+    }
+}

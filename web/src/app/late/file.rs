@@ -1,0 +1,72 @@
+//! The boundaries between the WebAssembly files.
+
+// The macro declares functions of the later files as foreign functions and calls them. This is safe because
+// `wasm-split-cli` splits the program after it was compiled as a whole, so both sides agree on the types.
+#![allow(unsafe_code)]
+
+use raft_playground::session::{Replay, Session, link_problem};
+use wasm_split_helpers::{SplitLoaderError, wasm_split};
+
+use super::{Opened, Second, TraceView};
+use crate::app::job::Worker;
+use crate::app::snapshot::snapshot;
+use crate::app::{script, traces};
+use crate::guide::trace;
+use crate::page::{late_parts, style};
+use crate::ring::legend;
+
+/// Loads the second file, unless it is loaded, and returns its entry points. The file contains all code that only this
+/// function reaches.
+#[wasm_split(late, fallible)]
+pub(super) fn second() -> Result<Second, SplitLoaderError> {
+    Ok(Second {
+        install,
+        part: late_parts::loaded,
+        code: Session::code,
+        snapshot,
+        open,
+        add_signs: legend::add,
+        latest_messages: Session::latest_messages,
+    })
+}
+
+/// Loads the code that lets time run, and returns what enables it.
+#[wasm_split(engine, fallible)]
+pub(super) fn engine() -> Result<fn(), SplitLoaderError> {
+    Ok(raft_playground::session::install_engine)
+}
+
+/// Loads the code that reads and plays scenarios. The examples of the page are recordings and do not need it.
+#[wasm_split(scenario, fallible)]
+pub(super) fn scripts() -> Result<fn(script::Task, Worker), SplitLoaderError> {
+    Ok(script::run)
+}
+
+type Traces = (fn(traces::Task), TraceView);
+
+/// Loads the code that reads, shows and writes traces, with its texts.
+#[wasm_split(trace, fallible)]
+pub(super) fn traces() -> Result<Traces, SplitLoaderError> {
+    playground_text::install_trace();
+    Ok((traces::run, trace::view))
+}
+
+fn install() {
+    raft_playground::session::install_later();
+    style::add_late();
+}
+
+fn open(session: &mut Session, code: &str) -> Opened {
+    match session.open_code(code) {
+        Ok(replay) => Opened {
+            is_valid: true,
+            is_exact: replay == Replay::Exact,
+            problem: replay.problem(),
+        },
+        Err(error) => Opened {
+            is_valid: false,
+            is_exact: false,
+            problem: Some(link_problem(&error)),
+        },
+    }
+}

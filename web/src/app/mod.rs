@@ -1,0 +1,422 @@
+//! The root component: owns the session and the life cycle. What users do comes in as messages and becomes actions, frames
+//! let time run, and each new scene is rendered by [`Page`].
+
+mod address;
+mod announcer;
+mod drawing;
+pub(crate) mod examples;
+mod frames;
+pub(crate) mod host;
+mod intents;
+mod job;
+mod keyboard;
+pub(crate) mod late;
+mod library;
+pub(crate) mod place;
+mod root;
+mod script;
+mod snapshot;
+mod traces;
+mod viewport_observer;
+
+use std::cell::{RefCell, RefMut};
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, problems};
+use raft_playground::layout::Frame;
+use raft_playground::model::Scene;
+use raft_playground::session::{Action, Player, Session};
+use raft_playground::view::DrawScheduler;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use crate::app::address::Address;
+use crate::app::announcer::Announcer;
+use crate::app::drawing::{Drawing, Pace, Phase};
+use crate::app::examples::{Examples, Loading};
+use crate::app::frames::Frames;
+use crate::app::host::{Host, Spoken};
+use crate::app::job::Job;
+use crate::app::late::LoadState;
+use crate::app::root::Root;
+use crate::app::viewport_observer::ViewportObserver;
+use crate::menus::share::Shared;
+use crate::page::options::{Options, Show, Theme};
+use crate::page::painter::{Now, Painter};
+use crate::page::state::{Appearance, Panels};
+use crate::page::{Page, frame};
+use crate::ring::easel::Easel;
+use crate::ring::message_drag::MessageDrag;
+use crate::ring::partition_line::Partitioning;
+use crate::ring::ring_canvas::RingCanvas;
+use crate::ui::{Intent, Tab, Ui, dom};
+
+/// What a playground starts with.
+#[derive(Properties, Clone, PartialEq)]
+pub(crate) struct Settings {
+    pub(crate) options: Options,
+    /// The width and the height of the place that it gets.
+    pub(crate) size: (f64, f64),
+    pub(crate) host: Host,
+    pub(crate) link: place::Link,
+}
+
+/// What can happen to a playground.
+pub(crate) enum Msg {
+    /// The screen shows a new frame, this many microseconds after the last.
+    Frame(u64),
+    User(Intent),
+    /// The script has changed the session, or the document was hidden or shown.
+    Refresh,
+    /// The script has gone to another time.
+    Sought,
+    /// After a seek, there is time to render the next part.
+    CatchUp,
+    /// The scene is complete, and its next part is due.
+    NextPart,
+    /// The script has changed an attribute.
+    Change(Change),
+    /// The texts of the next language were loaded, or could not be.
+    TextsArrived(bool),
+    OnScreen(bool),
+    /// A worker can draw what moves in the ring.
+    DrawBeside(Easel),
+    Connected(bool),
+    /// The live region may announce something again.
+    PauseOver,
+    /// The playground or its ring has another size.
+    Resized,
+    /// The log table shows this scene, and the browser has laid it out while it was idle.
+    LogsRendered(Rc<Scene>),
+    /// The second file was loaded, or could not be.
+    Late,
+    Examples(examples::Msg),
+    /// Reads a trace from an object of `files.js`.
+    ReadTrace(JsValue),
+    TraceOpened(Box<dyn Player>),
+    /// The job has got further.
+    Progress {
+        is_first: bool,
+    },
+    /// Why the job has no result.
+    Failed(Text),
+    Shared(Shared),
+}
+
+impl From<Intent> for Msg {
+    fn from(intent: Intent) -> Msg {
+        Msg::User(intent)
+    }
+}
+
+/// A change of an attribute.
+pub(crate) enum Change {
+    /// The session has taken it over.
+    Done,
+    Lang(Lang),
+    Theme(Theme),
+    Show(Show),
+    Readonly(bool),
+    /// Its value cannot be read.
+    Problem(Text),
+}
+
+/// A playground.
+pub(crate) struct App {
+    /// The only place where the cluster is. The script borrows it too, between two messages.
+    session: RefCell<Session>,
+    /// While there is a trace, that is shown instead.
+    trace: RefCell<Option<Box<dyn Player>>>,
+    /// Whether this is a first visit, and time has not run yet. Then the first write or crash starts it, too.
+    awaits_play: bool,
+    examples: Examples,
+    job: Job,
+    /// What could not be read or loaded.
+    problems: Rc<[Text]>,
+
+    ui: Ui,
+    appearance: Appearance,
+    panels: Panels,
+    partitioning: Partitioning,
+
+    drawing: Drawing,
+    root: Root,
+    viewport: ViewportObserver,
+    announcer: Announcer,
+    address: Address,
+}
+
+impl Component for App {
+    type Message = Msg;
+    type Properties = Settings;
+
+    fn create(ctx: &Context<App>) -> App {
+        let Settings { options, size, .. } = ctx.props();
+        let link = ctx.link();
+        ctx.props().link.started(link);
+        let reduced_motion = dom::media("(prefers-reduced-motion: reduce)");
+        let mut session = Session::with_config(options.config.clone(), options.seed);
+        if let Some(milli) = options.slowdown_milli {
+            session.update(Action::SetSlowdown { milli });
+        }
+        let opened = options.state.as_deref().map(|code| late::open(&mut session, code));
+        // A moment that somebody sent is there to be looked at, and a first visit begins with a sentence.
+        let stands = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_first_visit;
+        let problem = opened.and_then(|opened| opened.problem);
+        let problems = options.problems.iter().cloned().chain(problem).collect();
+        // Nothing moves until asked where the user prefers it so.
+        session.update(if options.autoplay && !reduced_motion && !stands {
+            Action::Play
+        } else {
+            Action::Pause
+        });
+        if session.is_playing() {
+            late::load_engine();
+        }
+        let scene = session.scene();
+        let canvas = RingCanvas::new(Rc::clone(&scene));
+        let ui = Ui::new(options.lang, link.callback(Msg::User));
+        App {
+            address: Address {
+                seed: session.seed().to_string(),
+                options: session.options(),
+                example: String::new(),
+            },
+            session: RefCell::new(session),
+            trace: RefCell::default(),
+            awaits_play: options.is_first_visit,
+            examples: Examples::default(),
+            job: Job::default(),
+            problems,
+            appearance: Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len())),
+            panels: Panels::new(options),
+            partitioning: Partitioning::default(),
+            drawing: Drawing {
+                servers: Rc::clone(&scene.servers),
+                phase: Phase::Rendering(Pace::Whole),
+                scheduler: (!reduced_motion).then(DrawScheduler::default),
+                painter: Painter::new(Rc::clone(&scene), Rc::clone(&canvas), reduced_motion),
+                frames: Frames::new(link.callback(Msg::Frame)),
+                scene,
+            },
+            root: Root::new(link, MessageDrag::new(canvas, ui.clone())),
+            viewport: ViewportObserver::new(link),
+            announcer: Announcer::new(link.callback(|()| Msg::PauseOver)),
+            ui,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+        let renders = self.handle(ctx, msg);
+        if renders {
+            self.drawing.begin_render();
+        }
+        renders
+    }
+
+    fn view(&self, ctx: &Context<App>) -> Html {
+        let lang = self.ui.lang;
+        let page = Page {
+            ui: &self.ui,
+            scene: &self.drawing.scene,
+            servers: &self.drawing.servers,
+            seed: self.session.borrow().seed(),
+            appearance: self.appearance,
+            panels: &self.panels,
+            partitioning: self.partitioning,
+            library: self.examples.library(lang),
+            has_library_failed: self.examples.state == Loading::Failed,
+            late_part: late::parts(),
+            trace_view: late::trace_view,
+        };
+        let notes = html! {
+            <>
+                if late::state() == LoadState::Failed && self.needs_late() { { late::load_error(lang) } }
+                if !self.problems.is_empty() {
+                    <div class="problem" role="alert">
+                        { for self.problems.iter().map(|problem| html! { <p>{ problem.text(lang) }</p> }) }
+                    </div>
+                }
+                if let Some(progress) = self.job.view(&self.ui) { { progress } }
+            </>
+        };
+        let content =
+            html! { <>{ page.view(notes) }<div class="unseen" role="status">{ &self.announcer.text }</div></> };
+        let waits = late::state() == LoadState::NotLoaded && self.needs_late();
+        self.root.view(&page, waits, content, ctx.link())
+    }
+
+    fn rendered(&mut self, ctx: &Context<App>, first: bool) {
+        let Some(root) = self.root.element() else { return };
+        self.end_render(ctx, &root);
+        self.panels.show_what_is_new(&root, &self.drawing.scene);
+        self.panels.focus.rendered(&root, &self.drawing.scene);
+        late::run_pending();
+        if first {
+            frame::measure(&root, self.drawing.scene.servers.len(), self.appearance.is_lecture);
+            self.root.message_drag.start(&root);
+            self.viewport.start(&root);
+            ctx.props().host.tell("shown", &Spoken::of(self.ui.lang));
+            if late::is_loaded() {
+                ctx.props().host.tell("complete", &());
+            }
+            self.complain(ctx, Rc::clone(&self.problems));
+        }
+        self.viewport.observe_parts(&root);
+    }
+
+    fn destroy(&mut self, ctx: &Context<App>) {
+        ctx.props().link.stopped();
+        self.viewport.stop();
+    }
+}
+
+impl App {
+    /// Returns whether the components have to render.
+    fn handle(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+        let host = &ctx.props().host;
+        match msg {
+            Msg::User(intent) => return self.on_intent(ctx, intent),
+            Msg::Frame(elapsed_us) => {
+                self.player().tick(elapsed_us);
+                self.drawing.painter.begin_frame(elapsed_us);
+                // One render at a time: with a new one in each frame none would ever come to its end.
+                return !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
+            }
+            Msg::Refresh => return self.show(ctx, Pace::Whole),
+            Msg::Sought => return self.show(ctx, Pace::Seeking),
+            Msg::CatchUp => {
+                self.catch_up(ctx);
+                return false;
+            }
+            Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
+            Msg::LogsRendered(scene) => {
+                self.logs_rendered(&scene);
+                return false;
+            }
+            Msg::PauseOver => return self.announcer.resume(),
+            Msg::Resized => {
+                let (root, servers) = (self.root.element(), self.drawing.scene.servers.len());
+                return root.is_some_and(|root| self.appearance.measure(&root, servers));
+            }
+            Msg::OnScreen(is_on_screen) => {
+                self.viewport.is_on_screen = is_on_screen;
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::Connected(is_connected) => {
+                self.viewport.is_connected = is_connected;
+                if let Some(root) = self.root.element().filter(|_| is_connected) {
+                    self.viewport.start(&root);
+                }
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::DrawBeside(worker) => self.drawing.painter.draw_beside(worker),
+            Msg::Change(change) => {
+                self.problems = Rc::new([]);
+                match change {
+                    Change::Done => {}
+                    Change::Lang(lang) => {
+                        self.appearance.next_lang = Some((lang, false));
+                        self.change_language(ctx);
+                    }
+                    Change::Theme(theme) => self.appearance.theme = theme,
+                    Change::Show(show) => self.appearance.show = show,
+                    Change::Readonly(readonly) => self.appearance.is_readonly = readonly,
+                    Change::Problem(problem) => self.complain(ctx, Rc::new([problem])),
+                }
+            }
+            Msg::TextsArrived(true) => self.change_language(ctx),
+            Msg::TextsArrived(false) => {
+                self.appearance.next_lang = None;
+                self.complain(ctx, Rc::new([problems::language_not_loaded()]));
+            }
+            Msg::Late => {
+                self.session.get_mut().refresh();
+                if late::is_loaded() {
+                    host.tell("complete", &());
+                }
+                if self.examples.is_asked_for {
+                    self.update_examples(ctx, examples::Msg::Load);
+                }
+            }
+            Msg::Examples(msg) => self.update_examples(ctx, msg),
+            Msg::ReadTrace(source) => {
+                late::run(traces::Task::Read(source, self.job.begin(ctx.link())), ctx.link());
+                late::load();
+            }
+            Msg::TraceOpened(player) => {
+                self.trace.replace(Some(player));
+                self.session.get_mut().update(Action::Pause);
+                (self.problems, self.panels.tab, self.awaits_play) = (Rc::new([]), Tab::Example, false);
+                host.tell("trace", &());
+            }
+            Msg::Progress { is_first } => {
+                if is_first {
+                    // Nobody should have to watch the cluster that will make room for the result.
+                    self.session.get_mut().update(Action::Pause);
+                }
+                host.tell("busy", &());
+            }
+            Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
+            Msg::Shared(shared) => self.panels.shared = shared,
+        }
+        self.refresh(ctx, Pace::Whole);
+        true
+    }
+
+    /// What is shown: a trace, or else the session.
+    fn player(&self) -> RefMut<'_, dyn Player> {
+        let trace = RefMut::filter_map(self.trace.borrow_mut(), Option::as_deref_mut);
+        trace.unwrap_or_else(|_| RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player))
+    }
+
+    /// Whether something is open whose view is in the second file.
+    pub(crate) fn needs_late(&self) -> bool {
+        let root = self.root.element();
+        let session = self.session.borrow();
+        session.needs_on_demand_code()
+            || session.is_playing() && !late::is_loaded()
+            || !self.drawing.scene.clients.is_empty()
+            || root.is_some_and(|root| late::is_pending_in(&root))
+    }
+
+    pub(crate) fn scene(&self) -> &Scene {
+        &self.drawing.scene
+    }
+
+    /// Lets the script act, between two messages.
+    pub(crate) fn act(&self, action: Action) {
+        if action.begins_anew() {
+            self.job.cancel();
+            self.trace.take();
+        }
+        self.player().update(action);
+    }
+
+    /// Shows the history that a code describes.
+    pub(crate) fn open(&self, code: &str) -> late::Opened {
+        self.job.cancel();
+        self.trace.take();
+        late::open(&mut self.session.borrow_mut(), code)
+    }
+
+    /// Lets the script read what is shown, or will be in the next frame.
+    pub(crate) fn read<T>(&self, read: impl FnOnce(&Session, &Scene, Lang) -> T) -> T {
+        let scene = self.player().scene();
+        read(&self.session.borrow(), &scene, self.ui.lang)
+    }
+
+    /// Shows what could not be read, and tells the page.
+    fn complain(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
+        if !problems.is_empty() {
+            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
+            ctx.props().host.error(lines.join(" "));
+        }
+        self.problems = problems;
+    }
+
+    pub(crate) fn now(&self) -> Now {
+        let [us, end_us] = self.player().time_us();
+        Now { us, end_us }
+    }
+}

@@ -1,0 +1,225 @@
+//! The state of a playground as a plain object for the surrounding page. Numbers that can exceed 2^53 are strings.
+
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::model::{Client, LogEntry, LogRow, Message, MessageKind, Property, Scene, Server, VoteState};
+use raft_playground::session::Session;
+use serde::{Serialize, Serializer};
+use wasm_bindgen::JsValue;
+
+use super::host::plain;
+use crate::ring::server::role_class;
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Snapshot {
+    now_us: u64,
+    playing: bool,
+    slowdown: f64,
+    lang: &'static str,
+    seed: String,
+    trace_hash: String,
+    selected: Option<u64>,
+    /// The server that would receive a write.
+    leader: Option<u64>,
+    servers: Vec<ServerSnapshot>,
+    messages: Vec<MessageSnapshot>,
+    clients: Vec<ClientSnapshot>,
+    properties: Vec<PropertySnapshot>,
+    story: Vec<String>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ServerSnapshot {
+    id: u64,
+    name: String,
+    role: &'static str,
+    paused: bool,
+    term: u64,
+    leader: Option<u64>,
+    voted_for: Option<u64>,
+    votes: Vec<u64>,
+    commit_index: u64,
+    durable_index: u64,
+    log: Vec<EntrySnapshot>,
+    #[serde(serialize_with = "serialize_pairs")]
+    state: Rc<[(Rc<str>, Rc<str>)]>,
+    next_index: Option<u64>,
+    match_index: Option<u64>,
+}
+
+#[derive(Serialize)]
+struct EntrySnapshot {
+    index: u64,
+    term: u64,
+    label: String,
+    committed: bool,
+    durable: bool,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct MessageSnapshot {
+    id: u64,
+    from: u64,
+    to: u64,
+    term: u64,
+    kind: &'static str,
+    sent_us: u64,
+    arrives_us: u64,
+    lost: bool,
+    text: String,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ClientSnapshot {
+    id: u64,
+    /// The pending request: a write as in `x=8`, or the key that it reads.
+    waits_for: Option<String>,
+    asked: Option<u64>,
+    tries: u64,
+    queued: u64,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct PropertySnapshot {
+    name: String,
+    holds: bool,
+}
+
+/// What a session shows, for the page around it.
+pub(crate) fn snapshot(now_us: u64, session: &Session, scene: &Scene, lang: Lang) -> JsValue {
+    // Every field can be serialized.
+    plain(&Snapshot::of(now_us, session, scene, lang)).unwrap_or(JsValue::NULL)
+}
+
+impl Snapshot {
+    fn of(now_us: u64, session: &Session, scene: &Scene, lang: Lang) -> Snapshot {
+        Snapshot {
+            now_us,
+            playing: scene.playing,
+            slowdown: scene.slowdown_milli as f64 / 1_000.0,
+            lang: lang.tag(),
+            seed: session.seed().to_string(),
+            trace_hash: format!("{:016x}", session.trace_hash()),
+            selected: scene.marked,
+            leader: scene.leader,
+            servers: scene
+                .servers
+                .iter()
+                .zip(scene.logs.iter())
+                .map(|(server, row)| server_snapshot(server, row, lang))
+                .collect(),
+            messages: scene
+                .messages
+                .iter()
+                .map(|message| message_snapshot(message, lang))
+                .collect(),
+            clients: scene.clients.iter().map(client_snapshot).collect(),
+            properties: scene
+                .properties
+                .iter()
+                .map(|property| property_snapshot(property, lang))
+                .collect(),
+            story: scene.story.iter().map(|item| item.what.text(lang)).collect(),
+        }
+    }
+}
+
+fn server_snapshot(server: &Server, row: &LogRow, lang: Lang) -> ServerSnapshot {
+    let granted = server.votes.iter().filter(|mark| mark.state == VoteState::Granted);
+    ServerSnapshot {
+        id: server.id,
+        name: server.name.text(lang),
+        role: role_class(server.role),
+        paused: server.paused,
+        term: server.term,
+        leader: server.leader,
+        voted_for: server.voted_for,
+        votes: granted.map(|mark| mark.from).collect(),
+        commit_index: row.commit_index,
+        durable_index: row.durable_index,
+        log: (row.first_index..)
+            .zip(row.entries.iter())
+            .map(|(index, entry)| entry_snapshot(index, &entry))
+            .collect(),
+        state: Rc::clone(&row.state),
+        next_index: row.progress.map(|progress| progress.next_index),
+        match_index: row.progress.map(|progress| progress.match_index),
+    }
+}
+
+fn entry_snapshot(index: u64, entry: &LogEntry) -> EntrySnapshot {
+    let LogEntry {
+        term,
+        label,
+        committed,
+        durable,
+        ..
+    } = entry;
+    EntrySnapshot {
+        index,
+        term: *term,
+        label: label.to_string(),
+        committed: *committed,
+        durable: *durable,
+    }
+}
+
+fn message_snapshot(message: &Message, lang: Lang) -> MessageSnapshot {
+    MessageSnapshot {
+        id: message.id,
+        from: message.from,
+        to: message.to,
+        term: message.term,
+        kind: match message.kind {
+            MessageKind::VoteRequest => "vote-request",
+            MessageKind::VoteGranted => "vote-granted",
+            MessageKind::VoteDenied => "vote-denied",
+            MessageKind::Heartbeat => "heartbeat",
+            MessageKind::Entries(_) => "entries",
+            MessageKind::Accepted => "accepted",
+            MessageKind::Rejected => "rejected",
+            MessageKind::PreVoteRequest => "pre-vote-request",
+            MessageKind::PreVoteGranted => "pre-vote-granted",
+            MessageKind::PreVoteDenied => "pre-vote-denied",
+            MessageKind::Snapshot => "snapshot",
+            MessageKind::SnapshotReceived => "snapshot-received",
+            MessageKind::TimeoutNow => "timeout-now",
+            MessageKind::Request => "request",
+            MessageKind::Answer => "answer",
+            MessageKind::RequestRejected => "turned-away",
+        },
+        sent_us: message.sent_us,
+        arrives_us: message.arrives_us,
+        lost: message.lost,
+        text: message.text.text(lang),
+    }
+}
+
+fn client_snapshot(client: &Client) -> ClientSnapshot {
+    let call = client.call.as_ref();
+    ClientSnapshot {
+        id: client.id,
+        waits_for: call.map(|call| call.label.to_string()),
+        asked: call.map(|call| call.asked),
+        tries: call.map_or(0, |call| call.tries),
+        queued: client.queued,
+    }
+}
+
+fn property_snapshot(property: &Property, lang: Lang) -> PropertySnapshot {
+    PropertySnapshot {
+        name: property.name.text(lang),
+        holds: property.violation.is_none(),
+    }
+}
+
+/// Serializes pairs as the properties of one object.
+fn serialize_pairs<S: Serializer>(pairs: &[(Rc<str>, Rc<str>)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().map(|(key, value)| (&**key, &**value)))
+}

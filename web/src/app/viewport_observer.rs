@@ -1,0 +1,145 @@
+//! Observes whether the playground is visible, and the sizes of its parts.
+
+use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::prelude::*;
+use web_sys::{
+    Document, Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver, ResizeObserverEntry,
+    VisibilityState,
+};
+use yew::html::Scope;
+
+use crate::app::{App, Msg};
+use crate::logs::log_scroll as logs;
+use crate::ui::Intent;
+
+/// The browser's observers for one playground, from its first render until it is destroyed.
+pub(crate) struct ViewportObserver {
+    pub(super) is_on_screen: bool,
+    /// Whether the element is in a document.
+    pub(super) is_connected: bool,
+    intersection: Option<IntersectionObserver>,
+    on_intersection: Closure<dyn FnMut(Vec<IntersectionObserverEntry>)>,
+    /// The document in which the playground is.
+    document: Option<Document>,
+    on_visibility: Closure<dyn FnMut()>,
+    /// Escape leaves the full screen, and not every window changes its size with it.
+    on_full_screen: Closure<dyn FnMut()>,
+    sizes: Option<ResizeObserver>,
+    on_size: Closure<dyn FnMut(Vec<ResizeObserverEntry>)>,
+    /// The elements whose sizes are observed.
+    observed: Vec<Element>,
+}
+
+impl ViewportObserver {
+    pub(crate) fn new(link: &Scope<App>) -> ViewportObserver {
+        let (on_screen, visibility) = (link.callback(Msg::OnScreen), link.callback(|()| Msg::Refresh));
+        let on_story = link.callback(Intent::StoryScrolled);
+        let on_logs = link.callback(|()| Intent::LogsScrolled);
+        let on_frame = link.callback(|()| Msg::Resized);
+        ViewportObserver {
+            is_on_screen: false,
+            is_connected: true,
+            intersection: None,
+            on_intersection: Closure::new(move |entries: Vec<IntersectionObserverEntry>| {
+                if let Some(entry) = entries.last() {
+                    on_screen.emit(entry.is_intersecting());
+                }
+            }),
+            document: None,
+            on_visibility: Closure::new(move || visibility.emit(())),
+            on_full_screen: Closure::new({
+                let on_frame = on_frame.clone();
+                move || on_frame.emit(())
+            }),
+            sizes: None,
+            on_size: Closure::new(move |entries: Vec<ResizeObserverEntry>| {
+                for changed in entries.iter().map(ResizeObserverEntry::target) {
+                    let is = |selector| changed.matches(selector).unwrap_or(false);
+                    if is(".playground") || is(".picture") {
+                        on_frame.emit(());
+                    } else if is(logs::SCROLLER) {
+                        on_logs.emit(());
+                    } else {
+                        on_story.emit(changed);
+                    }
+                }
+            }),
+            observed: Vec::new(),
+        }
+    }
+
+    pub(super) fn is_visible(&self) -> bool {
+        let document = web_sys::window().and_then(|window| window.document());
+        let is_shown = document.is_none_or(|document| document.visibility_state() == VisibilityState::Visible);
+        is_shown && self.is_on_screen && self.is_connected
+    }
+
+    /// Also when the playground has been moved, perhaps to another document.
+    pub(crate) fn start(&mut self, root: &Element) {
+        self.stop();
+        self.document = root.owner_document();
+        self.intersection = self.intersection_observer();
+        if let Some(observer) = &self.intersection {
+            observer.observe(root);
+        }
+        self.sizes = ResizeObserver::new(self.on_size.as_ref().unchecked_ref()).ok();
+        if let Some(document) = &self.document {
+            for (event, listener) in self.document_events() {
+                let _ = document.add_event_listener_with_callback(event, listener);
+            }
+        }
+        self.observe_parts(root);
+    }
+
+    /// Firefox shows nothing to the observer of another window.
+    fn intersection_observer(&self) -> Option<IntersectionObserver> {
+        let window = self.document.as_ref()?.default_view()?;
+        let class = Reflect::get(&window, &"IntersectionObserver".into()).ok()?;
+        let class: Function = class.unchecked_into();
+        let observer = Reflect::construct(&class, &Array::of1(self.on_intersection.as_ref())).ok()?;
+        Some(observer.unchecked_into())
+    }
+
+    /// Observes the sizes of those parts that are there now: the logs and the list of events come and go with their tabs.
+    pub(crate) fn observe_parts(&mut self, root: &Element) {
+        let Some(sizes) = &self.sizes else { return };
+        let find = |selector| root.query_selector(selector).ok().flatten();
+        let parts = [".picture", ".story .scroller", logs::SCROLLER]
+            .into_iter()
+            .filter_map(find);
+        let parts: Vec<Element> = std::iter::once(root.clone()).chain(parts).collect();
+        if parts != self.observed {
+            self.observed
+                .iter()
+                .filter(|old| !parts.contains(old))
+                .for_each(|old| sizes.unobserve(old));
+            parts
+                .iter()
+                .filter(|new| !self.observed.contains(new))
+                .for_each(|new| sizes.observe(new));
+            self.observed = parts;
+        }
+    }
+
+    pub(crate) fn stop(&mut self) {
+        if let Some(observer) = self.intersection.take() {
+            observer.disconnect();
+        }
+        if let Some(sizes) = self.sizes.take() {
+            sizes.disconnect();
+        }
+        self.observed.clear();
+        if let Some(document) = self.document.take() {
+            for (event, listener) in self.document_events() {
+                let _ = document.remove_event_listener_with_callback(event, listener);
+            }
+        }
+    }
+
+    fn document_events(&self) -> [(&'static str, &Function); 2] {
+        [
+            ("visibilitychange", self.on_visibility.as_ref().unchecked_ref()),
+            ("fullscreenchange", self.on_full_screen.as_ref().unchecked_ref()),
+        ]
+    }
+}

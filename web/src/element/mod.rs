@@ -1,0 +1,354 @@
+//! The API that the script of the custom element calls.
+
+use std::cell::Cell;
+
+use playground_text::{Lang, problems};
+use raft_playground::session::{Action, Command, Config, NodeId, SLOWDOWN_MILLI_DEFAULT};
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::{AppHandle, Renderer};
+
+use crate::app::host::Host;
+use crate::app::place::{self, Place};
+use crate::app::{App, Change, Msg, Settings, examples, late};
+use crate::menus::share::Shared;
+use crate::page::options::{self, Attributes, Show, random_seed};
+use crate::page::style;
+
+thread_local! {
+    /// Called at the first panic.
+    static ON_PANIC: Cell<Option<js_sys::Function>> = const { Cell::new(None) };
+}
+
+/// The style sheet that every shadow root with a playground adopts.
+#[wasm_bindgen(js_name = styleSheet)]
+#[must_use]
+pub fn style_sheet() -> String {
+    style::sheet()
+}
+
+/// The language of an element with these attributes. Its texts have to be installed before the element is created.
+#[wasm_bindgen(js_name = languageOf)]
+#[must_use]
+pub fn language_of(attributes: &JsValue) -> String {
+    Attributes::of(attributes).language().file_tag().to_owned()
+}
+
+/// Installs the texts of a language, which the script loads from a separate file: all of them, or those of the first
+/// picture.
+#[wasm_bindgen(js_name = installTexts)]
+pub fn install_texts(tag: &str, table: &str, is_whole: bool) {
+    if let Some(lang) = Lang::from_tag(tag) {
+        let install = if is_whole {
+            playground_text::install
+        } else {
+            playground_text::install_first
+        };
+        install(lang, table);
+    }
+}
+
+/// Sets the function that loads the rest of the texts, and installs them. It gives a promise.
+#[wasm_bindgen(js_name = onLate)]
+pub fn on_late(load_texts: js_sys::Function) {
+    late::on_load(load_texts);
+}
+
+/// The texts of the panel that is shown after a panic. The script has to ask for them before, while the program still
+/// runs.
+#[wasm_bindgen(js_name = stoppedWords)]
+#[must_use]
+pub fn stopped_words(tag: &str) -> Vec<String> {
+    let lang = Lang::from_tag(tag).unwrap_or_default();
+    [problems::stopped(), problems::stopped_help(), problems::reload()]
+        .map(|text| text.text(lang))
+        .into()
+}
+
+/// Loads what the first picture does not need, and then calls a function with whether it is there.
+#[wasm_bindgen(js_name = loadLate)]
+pub fn load_late(then: js_sys::Function) {
+    late::load_then(then);
+}
+
+/// Sets the function to call with the style rules that are loaded later. They come after those of [`style_sheet`].
+#[wasm_bindgen(js_name = onLateStyle)]
+pub fn on_late_style(then: js_sys::Function) {
+    style::on_late(then);
+}
+
+/// Sets the function to call with the message of a panic. All playgrounds of the page share the program, so all of them
+/// stop.
+#[wasm_bindgen(js_name = onPanic)]
+pub fn on_panic(stopped: js_sys::Function) {
+    ON_PANIC.set(Some(stopped));
+    yew::set_custom_panic_hook(Box::new(|panic| {
+        if let Some(stopped) = ON_PANIC.take() {
+            let _ = stopped.call1(&JsValue::NULL, &panic.to_string().into());
+        }
+    }));
+}
+
+/// A place in an element of the page, in which one playground runs after the other.
+#[wasm_bindgen]
+pub struct Playground {
+    root: Element,
+    place: AppHandle<Place>,
+    app: place::Link,
+    turn: u64,
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Prepares a place.
+    #[wasm_bindgen(constructor)]
+    #[must_use]
+    pub fn new(root: Element) -> Playground {
+        Playground {
+            place: Renderer::<Place>::with_root(root.clone()).render(),
+            root,
+            app: place::Link::default(),
+            turn: 0,
+        }
+    }
+
+    /// Starts a playground. `attributes` are those of the element, as text; `notify` is called with the name of an event
+    /// and its detail.
+    pub fn start(&mut self, attributes: &JsValue, notify: js_sys::Function) {
+        let area = self.root.get_bounding_client_rect();
+        self.app = place::Link::default();
+        self.turn += 1;
+        let settings = Settings {
+            options: Attributes::of(attributes).parse(),
+            size: (area.width(), area.height()),
+            host: Host(notify),
+            link: self.app.clone(),
+        };
+        self.place.update(place::Props {
+            settings: Some(settings),
+            turn: self.turn,
+        });
+    }
+
+    /// Frees the playground.
+    pub fn stop(&mut self) {
+        self.place.update(place::Props {
+            settings: None,
+            turn: self.turn,
+        });
+    }
+
+    /// Starts the clock of the cluster.
+    pub fn play(&self) {
+        self.act(Action::Play);
+    }
+
+    /// Stops the clock of the cluster.
+    pub fn pause(&self) {
+        self.act(Action::Pause);
+    }
+
+    /// Pauses at the next event.
+    pub fn step(&self) {
+        self.act(Action::StepForward);
+    }
+
+    /// Splits the network. Gives the group of each server, and a negative number for those that are alone.
+    pub fn partition(&self, groups: &[i32]) {
+        let servers = || (1..).map(NodeId).zip(groups);
+        let group = |wanted: i32| {
+            servers()
+                .filter(|(_, group)| **group == wanted)
+                .map(|(id, _)| id)
+                .collect()
+        };
+        let groups = 0..=groups.iter().copied().max().unwrap_or_default();
+        self.act(Action::Do(Command::Partition {
+            groups: groups.map(group).collect(),
+        }));
+    }
+
+    /// Heals all links.
+    pub fn heal(&self) {
+        self.act(Action::Do(Command::HealAll));
+    }
+
+    /// Goes to a time, in microseconds of the cluster.
+    pub fn seek(&self, us: f64) {
+        self.act(Action::SeekTo { us: us as u64 });
+    }
+
+    /// Crashes a server.
+    pub fn crash(&self, server: f64) {
+        self.act(Action::Crash { server: server as u64 });
+    }
+
+    /// Restarts a server.
+    pub fn restart(&self, server: f64) {
+        self.act(Action::Restart { server: server as u64 });
+    }
+
+    /// Makes a client send a write to the leader. Returns whether there is a leader; if not, the client tries one
+    /// server after the other until there is one.
+    pub fn write(&self, key: &str, value: &str) -> bool {
+        let has_leader = self.ask(|app| app.read(|_, scene, _| scene.leader.is_some()));
+        self.act(Action::Write {
+            key: key.into(),
+            value: value.into(),
+        });
+        has_leader.unwrap_or_default()
+    }
+
+    /// The current state as a plain object.
+    #[must_use]
+    pub fn snapshot(&self) -> JsValue {
+        let snapshot = self.ask(|app| {
+            let now_us = app.now().us;
+            app.read(|session, scene, lang| late::snapshot(now_us, session, scene, lang))
+        });
+        snapshot.flatten().unwrap_or(JsValue::NULL)
+    }
+
+    /// A code for the current state: a playground that opens it shows exactly the same.
+    #[wasm_bindgen(js_name = getState)]
+    #[must_use]
+    pub fn state(&self) -> Option<String> {
+        self.ask(|app| app.read(|session, _, _| late::code(session))).flatten()
+    }
+
+    /// Opens a code. Returns whether the result is exactly what the playground showed that made the code.
+    ///
+    /// # Errors
+    /// The reason why the code is invalid; then nothing has changed.
+    #[wasm_bindgen(js_name = setState)]
+    pub fn open(&self, code: &str) -> Result<bool, JsError> {
+        let Some(opened) = self.ask(|app| app.open(code)) else {
+            return Ok(false);
+        };
+        let error = opened
+            .problem
+            .as_ref()
+            .and_then(|problem| self.ask(|app| app.read(|_, _, lang| problem.text(lang))));
+        self.send(Msg::Change(opened.problem.map_or(Change::Done, Change::Problem)));
+        match opened.is_valid {
+            true => Ok(opened.is_exact),
+            false => Err(JsError::new(&error.unwrap_or_default())),
+        }
+    }
+
+    /// Applies a changed attribute of the element.
+    pub fn change(&self, name: &str, value: &str) {
+        let done = |action| {
+            self.act(action);
+            Change::Done
+        };
+        // Without a value, it has its default again.
+        let change = match name {
+            "state" => {
+                let _ = self.open(value);
+                return;
+            }
+            "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),
+            "speed" if value.is_empty() => Ok(done(Action::SetSlowdown {
+                milli: SLOWDOWN_MILLI_DEFAULT,
+            })),
+            "nodes" if value.is_empty() => Ok(done(Action::SetServers {
+                servers: Config::default().servers,
+            })),
+            "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
+            "show" => Show::parse(value).map(Change::Show),
+            "readonly" => Ok(Change::Readonly(value == "true")),
+            "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),
+            "speed" => options::parse_speed(value).map(|milli| done(Action::SetSlowdown { milli })),
+            "nodes" => options::parse_nodes(value).map(|servers| done(Action::SetServers { servers })),
+            "writes-per-second" => {
+                options::parse_writes(value).map(|writes| done(Action::SetWritesPerSecond { writes }))
+            }
+            "theme" => options::parse_theme(value).map(Change::Theme),
+            "lang" => match Lang::from_tag(value) {
+                Some(lang) => Ok(Change::Lang(lang)),
+                None => return,
+            },
+            _ => return,
+        };
+        self.send(Msg::Change(change.unwrap_or_else(Change::Problem)));
+    }
+
+    /// Answers a request for the texts of a language: the script has installed them, or could not load them.
+    #[wasm_bindgen(js_name = textsArrived)]
+    pub fn texts_arrived(&self, arrived: bool) {
+        self.send(Msg::TextsArrived(arrived));
+    }
+
+    /// Answers a request for the examples in a language: the content of their file, or nothing if it could not be loaded.
+    #[wasm_bindgen(js_name = examplesArrived)]
+    pub fn examples_arrived(&self, tag: &str, file: Option<String>) {
+        if let Some(lang) = Lang::from_tag(tag) {
+            self.send(Msg::Examples(examples::Msg::Arrived(lang, file)));
+        }
+    }
+
+    /// Reads a trace from an object of `files.js`, and shows it.
+    #[wasm_bindgen(js_name = readTrace)]
+    pub fn read_trace(&self, source: JsValue) {
+        self.send(Msg::ReadTrace(source));
+    }
+
+    /// Has a worker draw what moves in the ring, see `beside.js`.
+    #[wasm_bindgen(js_name = drawBeside)]
+    pub fn draw_beside(&self, worker: JsValue) {
+        self.send(Msg::DrawBeside(worker.unchecked_into()));
+    }
+
+    /// Plays the text of a scenario as an example with this name, at a step from 1 on, or at a time in
+    /// microseconds. Without a text, it was damaged.
+    #[wasm_bindgen(js_name = playScenario)]
+    pub fn play_scenario(&self, text: Option<String>, id: String, step: f64, at: Option<f64>) {
+        let own = text.map(|text| examples::Own {
+            text: text.into(),
+            id: id.into(),
+        });
+        self.send(Msg::Examples(examples::Msg::Play(
+            own,
+            examples::Place::new(step as usize, at),
+        )));
+    }
+
+    /// Tells what came of the notice `share`: something was copied, or could not be.
+    pub fn shared(&self, not_copied: Option<String>, length: usize) {
+        let shared = not_copied.map_or(Shared::Copied { length }, |text| Shared::NotCopied(text.into()));
+        self.send(Msg::Shared(shared));
+    }
+
+    /// Opens an example at a step from 1 on, or at a time in microseconds.
+    #[wasm_bindgen(js_name = openExample)]
+    pub fn open_example(&self, id: String, step: f64, at: Option<f64>) {
+        self.send(Msg::Examples(examples::Msg::Open(
+            id,
+            examples::Place::new(step as usize, at),
+        )));
+    }
+
+    /// Sets whether the element is in the document. Outside it, the playground does not run.
+    pub fn connected(&self, connected: bool) {
+        self.send(Msg::Connected(connected));
+    }
+
+    /// Reads something from the playground, if one runs.
+    fn ask<T>(&self, ask: impl FnOnce(&App) -> T) -> Option<T> {
+        let app = self.app.get()?;
+        let app = app.get_component()?;
+        Some(ask(&app))
+    }
+
+    fn send(&self, msg: Msg) {
+        self.app.send(msg);
+    }
+
+    /// Applies an action immediately, so that a snapshot taken next includes it; the page is rendered later.
+    fn act(&self, action: Action) {
+        let is_seek = matches!(action, Action::SeekTo { .. });
+        self.ask(|app| app.act(action));
+        self.send(if is_seek { Msg::Sought } else { Msg::Refresh });
+    }
+}

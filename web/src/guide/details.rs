@@ -1,0 +1,132 @@
+//! The details of what is selected, over the guide: one file for each kind of thing.
+
+mod client;
+mod entry;
+mod event;
+mod link;
+mod message;
+mod server;
+mod write;
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use playground_text::controls;
+use raft_playground::model::details::{Details, Line};
+use raft_playground::model::{LogRow, Selection};
+use raft_playground::session::Action;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::ui::Ui;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) details: Option<Rc<Details>>,
+    /// For the details of a write, where the logs have no place of their own.
+    pub(crate) logs: Option<Rc<[LogRow]>>,
+    /// Whether something else was open before.
+    pub(crate) can_go_back: bool,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    match props.details.as_deref() {
+        None => Html::default(),
+        Some(Details::Client(details)) => client::view(details, props),
+        Some(Details::Entry(details)) => entry::view(details, props),
+        Some(Details::Event(details)) => event::view(details, props),
+        Some(Details::Link(details)) => link::view(details, props),
+        Some(Details::Write(details)) => write::view(details, props),
+        Some(Details::Message(details)) => message::view(details, props),
+        Some(Details::Server(details)) => server::view(details, props),
+    }
+}
+
+/// Scrolls to the next stage of a write, or else to the last one, once so many of them are shown as done: a slow browser
+/// renders the details some frames later than what is around them.
+pub(crate) fn show_stage(root: &Element, done: usize) {
+    const TRIES_MAX: u32 = 20;
+    try_to_show_stage(root, done, TRIES_MAX);
+}
+
+fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
+    const AGAIN_AFTER_MS: u32 = 16;
+    const LEAST_ROOM_PX: f64 = 40.0;
+    let shown = root.query_selector_all(".write-details li.done");
+    if tries > 0 && shown.is_ok_and(|shown| shown.length() as usize != done) {
+        let root = root.clone();
+        Timeout::new(AGAIN_AFTER_MS, move || try_to_show_stage(&root, done, tries - 1)).forget();
+        return;
+    }
+    let find = |selector| root.query_selector(selector).ok().flatten();
+    let (Some(panel), Some(stage)) = (
+        find(".write-details"),
+        find(".write-details :is([aria-current], li:last-child)"),
+    ) else {
+        return;
+    };
+    if stage.get_attribute("aria-current").is_none() {
+        // Where there is little room, what has become of the write takes the place of the stages.
+        panel.set_scroll_top(0);
+        let fate = find(".write-details .fate").map_or(0.0, |fate| fate.get_bounding_client_rect().bottom());
+        if panel.get_bounding_client_rect().bottom() - fate < LEAST_ROOM_PX {
+            return;
+        }
+    }
+    let below = stage.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    // The parts at the top do not scroll, and would cover the stage.
+    let bottom = |selector| find(selector).map_or(0.0, |part| part.get_bounding_client_rect().bottom());
+    let top = f64::max(bottom(".write-details .heading"), bottom(".write-details .fate"));
+    let above = top - stage.get_bounding_client_rect().top();
+    let by = if below > 0.0 {
+        whole_stages(&panel, top, below + 8.0)
+    } else {
+        -f64::max(above, 0.0)
+    };
+    panel.set_scroll_top(panel.scroll_top() + by as i32);
+}
+
+/// How far to scroll, at least `by`, so that no stage is cut in two at the top.
+fn whole_stages(panel: &Element, top: f64, by: f64) -> f64 {
+    const GAP_PX: f64 = 4.0;
+    let Ok(stages) = panel.query_selector_all("li") else {
+        return by;
+    };
+    let stages = (0..stages.length()).filter_map(|place| stages.item(place)?.dyn_into::<Element>().ok());
+    let mut above = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
+    above.find(|&above| above >= by).unwrap_or(by)
+}
+
+fn heading(props: &Props, title: Html, buttons: Html) -> Html {
+    heading_of(props.can_go_back, title, buttons, &props.ui)
+}
+
+/// The first line of what lies over the guide: the way back, what it is, what can be done with it, and what closes it.
+pub(crate) fn heading_of(can_go_back: bool, title: Html, buttons: Html, ui: &Ui) -> Html {
+    let button = |text: String, class: &'static str, sign: &'static str, action: Action| {
+        html! { <button {class} aria-label={text.clone()} title={text} onclick={ui.click(action)}>{ sign }</button> }
+    };
+    html! {
+        <div class="heading">
+            if can_go_back { { button(controls::back().text(ui.lang), "icon plain back", "←", Action::Back) } }
+            <h2>{ title }</h2>
+            { buttons }
+            { button(controls::close().text(ui.lang), "icon plain close", "×", Action::Select(Selection::Nothing)) }
+        </div>
+    }
+}
+
+/// An event, with a button that goes to its time.
+pub(crate) fn line_of(line: &Line, ui: &Ui) -> Html {
+    let event = line.event;
+    let on_click = ui.click(Action::GoToEvent { event });
+    let (when, what) = (controls::clock(line.at_us).text(ui.lang), line.what.text(ui.lang));
+    html! {
+        <li key={event}>
+            <button class="when" aria-label={format!("{when} {what}")} onclick={on_click}>{ &when }</button>
+            <p>{ what }</p>
+        </li>
+    }
+}

@@ -1,0 +1,47 @@
+//! A client: its pending request, and its recent requests and answers, each with a button that goes to its time.
+
+use playground_text::{details as words, ring, story};
+use raft_playground::model::details::ClientDetails;
+use yew::prelude::*;
+
+use super::Props;
+
+pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
+    let (lang, client) = (props.ui.lang, &details.client);
+    let server = |server: u64| story::server(server).text(lang);
+    let mut facts = Vec::new();
+    match &client.call {
+        Some(call) => {
+            facts.push((words::waits_for(), call.label.to_string()));
+            facts.push((words::last_asked(), server(call.asked)));
+            facts.push((words::tries(), call.tries.to_string()));
+        }
+        None => facts.push((words::waits_for(), words::nothing().text(lang))),
+    }
+    if client.queued > 0 {
+        facts.push((words::queued(), client.queued.to_string()));
+    }
+    let believes = details.known_leader.map_or_else(|| "—".to_owned(), server);
+    facts.push((words::believed_leader(), believes));
+    let title = story::client(client.id).text(lang);
+    let whose = if client.is_own {
+        ring::own_client()
+    } else {
+        ring::automatic_client()
+    };
+    html! {
+        <section class="panel details client-details" aria-label={title.clone()}>
+            { super::heading(props, html! { <>{ title }<span class="way-of">{ " · " }{ whose.text(lang) }</span></> }, Html::default()) }
+            <dl>
+                { for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name.text(lang) }</dt><dd>{ value }</dd></div> }) }
+            </dl>
+            <h3>{ words::history().text(lang) }</h3>
+            if details.history.is_empty() {
+                <p class="hint">{ words::no_history().text(lang) }</p>
+            }
+            <ol class="scroller" tabindex="0" role="list" aria-label={words::history().text(lang)}>
+                { for details.history.iter().map(|line| super::line_of(line, &props.ui)) }
+            </ol>
+        </section>
+    }
+}

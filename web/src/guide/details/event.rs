@@ -1,0 +1,35 @@
+//! An event and its causes, each with a button that goes to its time.
+
+use playground_text::{controls, events};
+use raft_playground::model::details::{EventDetails, RootCause};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::Props;
+
+pub(super) fn view(details: &EventDetails, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let event = details.event;
+    html! {
+        <section class="panel details event-details" aria-label={controls::why().text(lang)}>
+            { super::heading(props, html! { details.what.text(lang) }, Html::default()) }
+            <p>
+                <button class="when" title={events::go_there().text(lang)}
+                    onclick={props.ui.click(Action::GoToEvent { event })}>
+                    { controls::clock(details.at_us).text(lang) }
+                </button>
+                { details.why.as_ref().map(|why| why.text(lang)) }
+                if let Some(section) = &details.section { <span class="section">{ "\u{a0}" }{ section.name().text(lang) }</span> }
+            </p>
+            if details.causes.is_empty() {
+                <p class="hint">{ if details.root == RootCause::ByHand { events::somebody_did_this() } else { events::came_from_outside() }.text(lang) }</p>
+            } else {
+                <h3>{ events::causes().text(lang) }</h3>
+                <ol class="scroller causes" tabindex="0" role="list" aria-label={events::causes().text(lang)}>
+                    { for details.causes.iter().map(|line| super::line_of(line, &props.ui)) }
+                    if details.root == RootCause::NotShown { <li><p class="hint">{ events::more().text(lang) }</p></li> }
+                </ol>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,54 @@
+//! The link between two servers: which directions are cut, and its network settings.
+
+use playground_text::{cluster, details as words};
+use raft_playground::model::details::LinkDetails;
+use raft_playground::session::{Action, Command, NodeId};
+use yew::prelude::*;
+
+use super::Props;
+use crate::menus::network_sliders;
+
+pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
+    let ui = &props.ui;
+    let link = details.link;
+    let direction = |from: u64, to: u64, is_cut: bool| {
+        let ends = (NodeId(from), NodeId(to));
+        let (command, label, name) = match (is_cut, ends) {
+            (true, (from, to)) => (
+                Command::Heal { from, to },
+                words::heal(),
+                words::heal_direction(from.0, to.0),
+            ),
+            (false, (from, to)) => (
+                Command::Cut { from, to },
+                words::cut(),
+                words::cut_direction(from.0, to.0),
+            ),
+        };
+        let on_click = ui.click(Action::Do(command.clone()));
+        let state = if is_cut {
+            cluster::link_cut()
+        } else {
+            cluster::link_works()
+        };
+        html! {
+            <li>
+                <b>{ words::direction(from, to).text(ui.lang) }</b>
+                <span class={if is_cut { "is-cut" } else { "" }}>{ state.text(ui.lang) }</span>
+                <button aria-label={name.text(ui.lang)} onclick={on_click}>{ label.text(ui.lang) }</button>
+            </li>
+        }
+    };
+    let title = cluster::link(link.a, link.b).text(ui.lang);
+    html! {
+        <section class="panel details link-details" aria-label={title.clone()}>
+            { super::heading(props, html! { title }, Html::default()) }
+            <ul class="ways">
+                { direction(link.a, link.b, link.cut_a_to_b) }
+                { direction(link.b, link.a, link.cut_b_to_a) }
+            </ul>
+            <h3>{ words::both_directions().text(ui.lang) }</h3>
+            { network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui) }
+        </section>
+    }
+}

@@ -1,0 +1,104 @@
+//! A message in flight: its fields, the actions on it, and buttons for the other messages.
+
+use playground_text::{Text, controls, details as words};
+use raft_playground::model::details::MessageDetails;
+use raft_playground::model::{Message, Selection, Who};
+use raft_playground::session::{Action, Command, MessageId};
+use yew::prelude::*;
+
+use super::Props;
+use crate::ring::glyph;
+
+const DELAYS_MS: [u64; 2] = [5, 50];
+
+pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
+    let (lang, message) = (props.ui.lang, &details.message);
+    let button = |class: &'static str, text: String, action: Action| {
+        html! { <button {class} onclick={props.ui.click(action)}>{ text }</button> }
+    };
+    let arrow = |text: Text, sign: &'static str, back: bool| {
+        let on_click = props.ui.click(Action::NextMessage { back });
+        let text = text.text(lang);
+        html! { <button class="icon" aria-label={text.clone()} title={text} onclick={on_click}>{ sign }</button> }
+    };
+    let (id, sent) = (MessageId(message.id), details.sent);
+    let (from, to) = message.ends();
+    let title = details.title.text(lang);
+    let (nth, of) = details.nth;
+    let ends = if message.lost {
+        words::is_lost()
+    } else {
+        words::arrives()
+    };
+    let moment = |name: Text, us: u64| (name.text(lang), controls::seconds(us).text(lang));
+    let moments = [moment(words::sent(), message.sent_us), moment(ends, message.ends_us())];
+    let copy = |copy: &Message| {
+        let word = if copy.lost {
+            words::copy_is_lost()
+        } else {
+            words::copy_arrives()
+        };
+        let (name, value) = moment(word, copy.ends_us());
+        let id = copy.id;
+        let on_click = props.ui.click(Action::Select(Selection::Message(id)));
+        html! { <span key={id}>{ &name }<button class="ask" aria-label={[&name, " ", &value].concat()} onclick={on_click}>{ value }</button></span> }
+    };
+    let fact = |(name, value): (String, String), class: Option<&'static str>| html! { <div {class}><dt>{ name }</dt><dd>{ value }</dd></div> };
+    html! {
+        <section class="panel details message-details" aria-label={title.clone()}>
+            { super::heading(props,
+                html! {
+                    <>
+                        { title }<span class="way-of">{ " " }{ name(from) }{ " → " }{ name(to) }</span>
+                    </>
+                },
+                html! { <svg class="legend" viewBox="-12 -12 24 24" aria-hidden="true">{ glyph::message(message.kind) }</svg> }) }
+            // Above the text, so that the buttons can be reached without scrolling.
+            <div class="deeds">
+                { button("", words::drop().text(lang), Action::Do(Command::Drop { message: id })) }
+                { button("", words::duplicate().text(lang), Action::Do(Command::Duplicate { message: id })) }
+                { for DELAYS_MS.into_iter().map(|ms| button("", words::delay(ms).text(lang), Action::Do(Command::Delay { message: id, by_us: ms * 1_000 }))) }
+            </div>
+            if !details.copies.is_empty() {
+                <p class="copies">{ for details.copies.iter().map(copy) }</p>
+            }
+            <div class="facts">
+                <p class="said">{ message.text.text(lang) }</p>
+                { arrow(words::previous_message(), "‹", true) }
+                <span class="nth">{ words::nth(nth, of).text(lang) }</span>
+                { arrow(words::next_message(), "›", false) }
+            </div>
+            <p class="why">
+                { details.why.as_ref().map(|(why, section)| html! { <>{ why.text(lang) }<span class="section">{ "\u{a0}" }{ section.name().text(lang) }</span></> }) }
+                { " " }
+                <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(sent)))}>{ controls::why().text(lang) }</button>
+            </p>
+            <dl>
+                { for details.fields.iter().map(|field| fact((field.name.to_owned(), field.value.to_string()), Some("field"))) }
+                { for moments.into_iter().map(|moment| fact(moment, None)) }
+            </dl>
+            <div class="deeds">
+                { button("plain", words::sender(&name(from)).text(lang), Action::Select(selection(from))) }
+                { button("plain", words::receiver(&name(to)).text(lang), Action::Select(selection(to))) }
+            </div>
+            <p class="hint">{ words::drag_hint().text(lang) }</p>
+        </section>
+    }
+}
+
+/// The short name of a server or a client, as in the ring.
+pub(super) fn name(who: Who) -> String {
+    match who {
+        Who::Server(server) => format!("S{server}"),
+        Who::Client(client) => format!("C{client}"),
+        Who::Cluster => String::new(),
+    }
+}
+
+fn selection(who: Who) -> Selection {
+    match who {
+        Who::Server(server) => Selection::Server(server),
+        Who::Client(client) => Selection::Client(client),
+        Who::Cluster => Selection::Nothing,
+    }
+}

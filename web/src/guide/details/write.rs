@@ -1,0 +1,74 @@
+//! The stages of a write, from the request to the answer, each with a button that goes to its time.
+
+use playground_text::{Lang, controls, write};
+use raft_playground::model::Selection;
+use raft_playground::model::details::{WriteDetails, WriteOutcome, WriteStage};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::Props;
+use crate::logs::few_entries;
+
+pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    html! {
+        <section class="panel details write-details" aria-label={write::heading().text(lang)}>
+            // The buttons are in the heading, so that they stay under the pointer while the list of stages changes.
+            { super::heading(props,
+                html! {
+                    <>
+                        { write::heading().text(lang) }
+                        if let Some((label, client)) = &details.request { { " " }<b>{ label.to_string() }</b><span class="way-of">{ " " }{ write::from_client(*client).text(lang) }</span> }
+                    </>
+                },
+                html! {
+                    <>
+                        if details.outcome == WriteOutcome::NothingWritten {
+                            <button onclick={props.ui.click(Action::WriteAndFollow)}>{ write::write_and_follow().text(lang) }</button>
+                        }
+                        if details.outcome == WriteOutcome::NotRecorded {
+                            <button onclick={props.ui.click(Action::Select(Selection::LatestWrite))}>{ write::follow_latest().text(lang) }</button>
+                        }
+                        if details.can_progress {
+                            <button class="primary" onclick={props.ui.click(Action::NextStage)}>{ write::next_stage().text(lang) }</button>
+                        }
+                    </>
+                }) }
+            // Above the stages, where it stays while they scroll.
+            <div class={classes!("fate", details.stages.iter().all(|stage| stage.done.is_some()).then_some("at-end"))}>
+                <p role="status">{ details.verdict().text(lang) }</p>
+                if let Some(logs) = &props.logs { { few_entries::view(logs, details.index.as_slice(), lang) } }
+            </div>
+            <ol role="list">
+                { for details.stages.iter().zip(1..).map(|(stage, number)| item(stage, number, props)) }
+            </ol>
+        </section>
+    }
+}
+
+fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let class = match stage {
+        WriteStage { done: Some(_), .. } => "done",
+        WriteStage { failed: true, .. } => "failed",
+        WriteStage { is_next: true, .. } => "next-up",
+        _ => "later",
+    };
+    let what = stage.what.text(lang);
+    let notes: Vec<String> = stage.notes.iter().map(|note| note.text(lang)).collect();
+    html! {
+        <li key={number} {class} aria-current={stage.is_next.then_some("step")}>
+            <span class="number">{ number }</span>
+            <div>
+                <p>{ &what }</p>
+                if stage.done.is_some() && !notes.is_empty() { <p class="note">{ notes.join(if lang == Lang::Zh { "；" } else { "; " }) }</p> }
+            </div>
+            if let Some((event, at_us)) = stage.done {
+                <button class="when" aria-label={format!("{} {what}", controls::clock(at_us).text(lang))}
+                    onclick={props.ui.click(Action::GoToEvent { event })}>
+                    { controls::clock(at_us).text(lang) }
+                </button>
+            }
+        </li>
+    }
+}

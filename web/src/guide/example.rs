@@ -1,0 +1,268 @@
+//! The guide through an example: a caption at each stop, what to look at, and the way on.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, examples as words, story};
+use raft_playground::layout::{Ring, client_place, tenths};
+use raft_playground::model::LogRow;
+use raft_playground::model::example::{Example, Library, OpenExample, Stop, TOUR};
+use raft_playground::model::tour::{Subject, Task};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::logs::few_entries;
+use crate::ring::view_box;
+use crate::ui::Ui;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) open: OpenExample,
+    /// All examples, if they are loaded.
+    pub(crate) library: Option<Rc<Library>>,
+    /// The logs, if they cannot be seen beside the caption.
+    pub(crate) logs: Option<Rc<[LogRow]>>,
+    pub(crate) ui: Ui,
+}
+
+/// The panel.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let example = &open.example;
+    let class = classes!(
+        "example",
+        open.has_left.then_some("left"),
+        open.is_tour().then_some("tour")
+    );
+    let steps = open.steps();
+    let close = words::close().text(ui.lang);
+    html! {
+        <section {class} role="tabpanel" aria-label={words::example().text(ui.lang)}>
+            <div class="progress">
+                { for (0..steps).map(|place| {
+                    let name = words::step_of(place as u64 + 1, steps as u64).text(ui.lang);
+                    let class = (place < open.reached).then_some("reached");
+                    html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(place))} /> }
+                }) }
+                if !open.is_tour() && !open.has_left {
+                    <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
+                }
+                <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
+            </div>
+            <div class={classes!("said", open.stop().map(|_| "told"))}>
+                <h2>{ example.title.to_string() }</h2>
+                if open.has_left {
+                    <p>{ words::has_left().text(ui.lang) }</p>
+                } else {
+                    <div aria-live="polite">{ caption(props) }</div>
+                }
+            </div>
+            { buttons(props) }
+        </section>
+    }
+}
+
+/// What is said at the stop. At the last one, also the answers to the questions that the example is about.
+fn caption(props: &Props) -> Html {
+    let Props { open, ui, logs, .. } = props;
+    let is_last = open.reached == open.example.stops.len();
+    // How it ends without and with a rule includes the logs.
+    let is_compared = is_last && !open.example.outcomes.is_empty();
+    let Some(stop) = open.stop() else {
+        let question = open.example.questions.first();
+        return html! { if let Some((question, _)) = question { <p class="question">{ question.to_string() }</p> } };
+    };
+    let has_place = logs.is_none() || !is_compared;
+    let entries: &[u64] = if has_place { &stop.entries } else { &[] };
+    let is_about_entries = open.is_tour() || !entries.is_empty();
+    html! {
+        <>
+            { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
+            if let Some(task) = open.task { <p class="task">{ instruction(task).text(ui.lang) }</p> }
+            if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
+            if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour()) { <p class="look">{ look_at.text(ui.lang) }</p> }
+            if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.lang) } }
+            if stop.is_question && !open.is_running { <p class="think">{ words::think_first().text(ui.lang) }</p> }
+            if is_last { { outcomes(&open.example, ui.lang) } }
+            if is_last {
+                { for open.example.questions.iter().map(|(question, answer)| html! {
+                    <p class="answer"><b>{ question.to_string() }</b>{ " " }{ answer.to_string() }</p>
+                }) }
+                { end_of_course(props) }
+            }
+        </>
+    }
+}
+
+/// What to do now, in the tour.
+fn instruction(task: Task) -> Text {
+    match task {
+        Task::Play => words::to_play(),
+        Task::PlayBeforeWriting => words::to_play_before_writing(),
+        Task::Watch => words::to_watch(),
+        Task::Write => words::to_write(),
+        Task::WriteTo(server) => words::to_write_to(server),
+        Task::CrashLeader(server) => words::to_crash_leader(server),
+        Task::CrashAnother => words::to_crash_another(),
+        Task::Restart(server) => words::to_restart(server),
+        Task::CutLeaderOff => words::to_cut_leader_off(),
+        Task::Heal => words::to_heal(),
+    }
+}
+
+/// After the last example of a course: all that it has answered, each with a way back.
+fn end_of_course(props: &Props) -> Option<Html> {
+    let Props { open, ui, .. } = props;
+    let course = props.library.as_ref()?.course_that_ends_with(&open.example.id)?;
+    let item = |example: &Rc<Example>| {
+        let (question, answer) = example.questions.first()?;
+        Some(html! { <li>{ to_example(props, example, question.to_string()) }{ " " }{ answer.to_string() }</li> })
+    };
+    Some(html! {
+        <section class="end">
+            <h3>{ words::end_of_course(&course.title).text(ui.lang) }</h3>
+            <ul>{ for course.examples.iter().filter_map(item) }</ul>
+        </section>
+    })
+}
+
+fn to_example(props: &Props, example: &Rc<Example>, name: String) -> Html {
+    let on_click = props.ui.click(Action::OpenExample {
+        example: example.clone(),
+        stop: 0,
+    });
+    html! { <button onclick={on_click}>{ name }</button> }
+}
+
+/// How it ends without the rule and with it, side by side.
+fn outcomes(example: &Example, lang: Lang) -> Html {
+    let is_on = example.has_rule_on();
+    if example.outcomes.is_empty() {
+        return Html::default();
+    }
+    let head = |is_shown: bool, name: Text| html! { <th scope="col" class={is_shown.then_some("shown")}>{ name.text(lang) }</th> };
+    html! {
+        <table class="outcomes">
+            <thead><tr><td></td>{ head(!is_on, words::rule_off()) }{ head(is_on, words::rule_on()) }</tr></thead>
+            <tbody>
+                { for example.outcomes.iter().map(|[name, off, on]| html! {
+                    <tr><th scope="row">{ name.to_string() }</th><td>{ off.to_string() }</td><td>{ on.to_string() }</td></tr>
+                }) }
+            </tbody>
+        </table>
+    }
+}
+
+/// "Look at S1, S3 and entries 3 and 4 in the logs." Without logs, the entries follow below.
+fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
+    let servers = stop.servers.iter().map(|&server| story::server(server));
+    let clients = stop.clients.iter().map(|&client| words::client(client));
+    let entries = match *entries {
+        [] => None,
+        [index] if has_logs => Some(words::entry(index)),
+        [index] => Some(words::entry_below(index)),
+        _ => {
+            let indices = entries.iter().map(|&index| words::index(index)).collect();
+            Some(if has_logs {
+                words::entries(indices)
+            } else {
+                words::entries_below(indices)
+            })
+        }
+    };
+    let what: Vec<Text> = servers.chain(clients).chain(entries).collect();
+    (!what.is_empty()).then(|| words::look_at(what))
+}
+
+fn buttons(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let (reached, stops) = (open.reached, open.example.stops.len());
+    if open.has_left {
+        let stop = reached.saturating_sub(1);
+        return html! {
+            <div class="ways">
+                <button class="primary" onclick={ui.click(Action::GoToStop(stop))}>{ words::back_to_example().text(ui.lang) }</button>
+            </div>
+        };
+    }
+    let on = match open.stop() {
+        _ if open.is_running => words::skip(),
+        _ if open.is_tour() => words::show_me(),
+        Some(stop) if stop.is_question => words::show_answer(),
+        _ => words::next(),
+    };
+    // In the tour, the way on is what the user does.
+    let class = (!open.is_tour()).then_some("primary");
+    html! {
+        <div class="ways">
+            // The way on comes first, so that it stays under the pointer.
+            if reached < stops {
+                <button {class} onclick={ui.click(Action::NextStop)}>{ on.text(ui.lang) }</button>
+            } else {
+                { for what_follows(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
+                    <button {class} onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ name }</button>
+                }) }
+            }
+            if reached > 1 { <button onclick={ui.click(Action::GoToStop(reached - 2))}>{ words::back().text(ui.lang) }</button> }
+            if let Some(example) = without_rule(props) {
+                <button onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ words::same_without_rule().text(ui.lang) }</button>
+            }
+            // At the end, the name of the next example needs the room.
+            if reached < stops { <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.lang) }</span> }
+        </div>
+    }
+}
+
+/// The examples that are best seen after this one, each with the name of its button.
+fn what_follows(props: &Props) -> Vec<(String, Rc<Example>)> {
+    let (example, lang) = (&props.open.example, props.ui.lang);
+    if let Some(variant) = &example.with_rule {
+        return vec![(words::same_with_rule().text(lang), variant.clone())];
+    }
+    let Some(library) = &props.library else {
+        return Vec::new();
+    };
+    if library.course_that_ends_with(&example.id).is_some() {
+        let tour = library.find(TOUR).map(|tour| (words::now_the_tour().text(lang), tour));
+        let rules = library
+            .first_with_rule()
+            .map(|rule| (words::what_breaks_next().text(lang), rule));
+        return tour.into_iter().chain(rules).collect();
+    }
+    let next = library.after(&example.id);
+    next.map(|next| (words::next_example(&next.title).text(lang), next))
+        .into_iter()
+        .collect()
+}
+
+/// For an example with its rule on: the one without it.
+fn without_rule(props: &Props) -> Option<Rc<Example>> {
+    let example = &props.open.example;
+    props.library.as_ref()?.without_rule(example)
+}
+
+#[derive(PartialEq)]
+pub(crate) struct SightsProps {
+    pub(crate) servers: usize,
+    /// What the caption points at: servers and clients.
+    pub(crate) at: Option<(Vec<u64>, Vec<u64>)>,
+}
+
+/// Circles in the ring around what the caption points at.
+pub(crate) fn sights(props: &SightsProps) -> Html {
+    let Some((servers, clients)) = &props.at else {
+        return Html::default();
+    };
+    let ring = Ring::new(props.servers);
+    let places = servers
+        .iter()
+        .filter_map(|&server| ring.places.get(server as usize - 1));
+    let servers = places.map(|place| (*place, ring.radius + 16.0));
+    let clients = clients.iter().map(|&client| (client_place(client), 24.0));
+    html! {
+        <svg class="sights" viewBox={view_box()} aria-hidden="true">
+            { for servers.chain(clients).map(|(at, radius)| html! {
+                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(radius).to_string()} />
+            }) }
+        </svg>
+    }
+}

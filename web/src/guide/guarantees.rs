@@ -1,0 +1,114 @@
+//! What Raft guarantees, and whether it has held; what has occurred in this history; and the seed, with which anybody can
+//! create the same cluster.
+
+use std::rc::Rc;
+
+use playground_text::{controls, properties as words};
+use raft_playground::model::rules::rule_texts;
+use raft_playground::model::{Property, Seen, Selection, Violation};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::guide::details::{heading_of, line_of};
+use crate::ui::Ui;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) properties: Rc<[Property]>,
+    pub(crate) seen: Rc<[Seen]>,
+    pub(crate) seed: u64,
+    pub(crate) can_go_back: bool,
+    pub(crate) ui: Ui,
+}
+
+/// The panel, over the guide.
+pub(crate) fn view(props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let title = controls::guarantees().text(lang);
+    // What is violated comes first.
+    let violated = props.properties.iter().filter(|property| property.violation.is_some());
+    let held = props.properties.iter().filter(|property| property.violation.is_none());
+    html! {
+        <section class="panel guarantees" aria-label={title.clone()}>
+            { heading_of(props.can_go_back, html! { title }, Html::default(), &props.ui) }
+            <ul role="list">{ for violated.chain(held).map(|property| item(property, props)) }</ul>
+            <details>
+                <summary>{ words::seen_here().text(lang) }</summary>
+                <ul role="list">{ for props.seen.iter().map(|seen| seen_item(seen, props)) }</ul>
+            </details>
+            <p class="seed">{ controls::seed(props.seed).text(lang) }</p>
+        </section>
+    }
+}
+
+fn item(property: &Property, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let meaning = property.meaning.text(lang);
+    let name = property.name.text(lang);
+    match &property.violation {
+        None => html! {
+            <li>
+                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::holds().text(lang)}>
+                    <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
+                </svg>
+                <span>{ name }<small>{ meaning }</small></span>
+            </li>
+        },
+        Some(violation) => html! {
+            <li class="violated">
+                <svg viewBox="-8 -8 16 16" aria-hidden="true"><path class="no" d="M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5" /></svg>
+                <div>
+                    <b>{ name }</b><small>{ meaning }</small>
+                    <p>{ words::violated_at(violation.at_us).text(lang) }</p>
+                    <p>{ violation.facts.sentence(lang) }</p>
+                    if !violation.answers.is_empty() {
+                        <ol class="answers">{ for violation.answers.iter().map(|line| line_of(line, &props.ui)) }</ol>
+                    }
+                    { cause(violation, props) }
+                </div>
+            </li>
+        },
+    }
+}
+
+/// Which disabled rules may have caused the violation, and buttons that go to it and explain it.
+fn cause(violation: &Violation, props: &Props) -> Html {
+    let (lang, event) = (props.ui.lang, violation.event);
+    html! {
+        <>
+            if violation.without.is_empty() {
+                <p>{ words::all_rules_on().text(lang) }</p>
+            } else {
+                <p>{ words::rules_off().text(lang) }</p>
+                <ul class="without">{ for violation.without.iter().map(|rule| html! { <li>{ rule_texts(*rule)[0].text(lang) }</li> }) }</ul>
+            }
+            <p class="ways">
+                <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ words::go_to_event().text(lang) }</button>
+                <button class="ask" onclick={props.ui.click(Action::Select(Selection::Event(event)))}>{ controls::why().text(lang) }</button>
+            </p>
+        </>
+    }
+}
+
+fn seen_item(seen: &Seen, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let (name, meaning) = (seen.name.text(lang), seen.meaning.text(lang));
+    match seen.event {
+        Some(event) => {
+            html! {
+                <li title={meaning}>
+                    <svg viewBox="-8 -8 16 16" role="img" aria-label={words::seen().text(lang)}>
+                        <path class="yes" d="M-5 0.5L-1.6 3.8L5 -3.8" />
+                    </svg>
+                    <button class="ask" onclick={props.ui.click(Action::GoToEvent { event })}>{ name }</button>
+                </li>
+            }
+        }
+        None => html! {
+            <li class="unseen-yet" title={meaning}>
+                <svg viewBox="-8 -8 16 16" role="img" aria-label={words::not_seen().text(lang)}><circle r="2" /></svg>
+                { name }
+            </li>
+        },
+    }
+}

@@ -1,0 +1,143 @@
+//! The roles of a server and the transitions between them (figure 4 of the paper), with the last one highlighted.
+
+use playground_text::{Text, controls, ring, server};
+use raft_playground::model::details::{RoleChange, RoleDiagram, Stage};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::ui::Ui;
+
+// Lengths in the units of the picture.
+
+/// The distance between the centres of two stages.
+const STEP: usize = 124;
+const HALF_WIDTH: usize = 50;
+/// The length of the arrow that leads to the first stage.
+const START: usize = 22;
+/// The vertical centre of all stages.
+const Y: usize = 42;
+const HALF_HEIGHT: usize = 16;
+
+/// The diagram, and a sentence about the last transition.
+pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
+    let RoleDiagram { stages, now, last } = diagram;
+    let x = |place: usize| START + place * STEP + HALF_WIDTH + 4;
+    let width = x(stages.len() - 1) + HALF_WIDTH + 4;
+    let taken = last.as_ref().map(|last| (last.from, last.to));
+    let arrow = |from: Option<Stage>, to: Stage, line: String, head: String| {
+        let class = classes!("way", (taken == Some((from, Some(to)))).then_some("lit"));
+        html! { <g {class}><path d={line} /><path class="head" d={head} /></g> }
+    };
+    let (top, bottom) = (Y - HALF_HEIGHT, Y + HALF_HEIGHT);
+    let forward = stages.windows(2).enumerate().map(|(place, pair)| {
+        let (from, to) = (x(place) + HALF_WIDTH, x(place + 1) - HALF_WIDTH);
+        let head = format!("M{to} {Y}l-8 -4v8z");
+        arrow(Some(pair[0]), pair[1], format!("M{from} {Y}H{}", to - 6), head)
+    });
+    let start = {
+        let to = x(0) - HALF_WIDTH;
+        let head = format!("M{to} {Y}l-8 -4v8z");
+        arrow(None, Stage::Follower, format!("M4 {Y}H{}", to - 6), head)
+    };
+    // After a leadership transfer, a server skips the stages in between. This arrow is shown only after such a
+    // transition.
+    let places = |last: &RoleChange| {
+        let place = |stage: Stage| stages.iter().position(|it| *it == stage);
+        Some((place(last.from?)?, place(last.to?)?))
+    };
+    let skipping = last
+        .as_ref()
+        .and_then(places)
+        .filter(|(from, to)| to > &(from + 1))
+        .map(|(from, to)| {
+            let (start, end) = (x(from) + HALF_WIDTH / 2, x(to) - HALF_WIDTH / 2);
+            let line = format!(
+                "M{start} {top}Q{start} 6 {} 6H{}Q{end} 6 {end} {}",
+                start + 12,
+                end - 12,
+                top - 6
+            );
+            arrow(Some(stages[from]), stages[to], line, format!("M{end} {top}l-4 -8h8z"))
+        });
+    // Every stage has an arrow back to the first, each with a wider curve.
+    let back = stages.iter().enumerate().skip(1).map(|(place, &stage)| {
+        let (from, to) = (x(place), x(0) - 22 + 14 * place);
+        let (low, end) = (bottom + 12 + 16 * place, bottom + 6);
+        let line = format!(
+            "M{from} {bottom}V{}Q{from} {low} {} {low}H{}Q{to} {low} {to} {}V{end}",
+            low - 8,
+            from - 8,
+            to + 8,
+            low - 8
+        );
+        arrow(Some(stage), Stage::Follower, line, format!("M{to} {bottom}l-4 8h8z"))
+    });
+    let new_election = stages
+        .iter()
+        .enumerate()
+        .filter(|(_, stage)| matches!(stage, Stage::PreCandidate | Stage::Candidate))
+        .map(|(place, &stage)| {
+            let (from, to) = (x(place) - 12, x(place) + 12);
+            let line = format!("M{from} {top}C{from} 4 {to} 4 {to} {}", top - 6);
+            arrow(Some(stage), stage, line, format!("M{to} {top}l-4 -8h8z"))
+        });
+    let boxes = stages.iter().enumerate().map(|(place, &stage)| {
+        let class = classes!("stage-box", class(stage), (*now == Some(stage)).then_some("now"));
+        html! {
+            <g {class}>
+                <rect x={(x(place) - HALF_WIDTH).to_string()} y={top.to_string()} rx="9"
+                    width={(2 * HALF_WIDTH).to_string()} height={(2 * HALF_HEIGHT).to_string()} />
+                <text x={x(place).to_string()} y={Y.to_string()}>{ name(stage).text(ui.lang) }</text>
+            </g>
+        }
+    });
+    let height = bottom + 14 + 16 * (stages.len() - 1);
+    let is_now = now.map_or_else(ring::crashed, name);
+    html! {
+        <div class="role-diagram">
+            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={server::role_diagram(is_now).text(ui.lang)}>
+                { start }
+                { for back }
+                { for skipping }
+                { for new_election }
+                { for forward }
+                { for boxes }
+            </svg>
+            { sentence(last.as_ref(), ui) }
+        </div>
+    }
+}
+
+fn sentence(last: Option<&RoleChange>, ui: &Ui) -> Html {
+    let Some(last) = last else {
+        return html! { <p>{ server::no_change().text(ui.lang) }</p> };
+    };
+    let event = last.event;
+    let on_click = ui.click(Action::GoToEvent { event });
+    html! {
+        <p>
+            <button class="when" onclick={on_click}>{ controls::seconds(last.at_us).text(ui.lang) }</button>
+            { " " }{ last.why.text(ui.lang) }
+            if let Some(section) = &last.section { <span class="section">{ " " }{ section.name().text(ui.lang) }</span> }
+        </p>
+    }
+}
+
+fn name(stage: Stage) -> Text {
+    match stage {
+        Stage::Waiting => server::random_wait(),
+        Stage::Follower => ring::follower(),
+        Stage::PreCandidate => ring::pre_candidate(),
+        Stage::Candidate => ring::candidate(),
+        Stage::Leader => ring::leader(),
+    }
+}
+
+fn class(stage: Stage) -> &'static str {
+    match stage {
+        Stage::Follower | Stage::Waiting => "follower",
+        Stage::PreCandidate => "pre-candidate",
+        Stage::Candidate => "candidate",
+        Stage::Leader => "leader",
+    }
+}

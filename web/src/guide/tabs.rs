@@ -1,0 +1,87 @@
+//! The tabs of the guide, and the line that says whether Raft's guarantees hold.
+
+use std::rc::Rc;
+
+use playground_text::{Text, controls, properties as words};
+use raft_playground::layout::Frame;
+use raft_playground::model::{Property, Selection};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::ui::{Intent, Tab, Ui, dom};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) tab: Tab,
+    pub(crate) frame: Frame,
+    /// Whether there is something to try first: on the page itself, not in somebody's article.
+    pub(crate) has_first_steps: bool,
+    /// The name of its tab, if an example or a trace is open.
+    pub(crate) example: Option<Text>,
+    pub(crate) properties: Rc<[Property]>,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { frame, ui, .. } = props;
+    let tabs = [
+        (
+            Tab::Start,
+            controls::first_steps(),
+            props.has_first_steps && props.example.is_none(),
+        ),
+        (
+            Tab::Example,
+            props.example.clone().unwrap_or_else(controls::guide),
+            props.example.is_some(),
+        ),
+        (Tab::Story, controls::what_happened(), true),
+        (Tab::Logs, controls::logs(), !frame.has_logs),
+        (Tab::Time, controls::timeline(), frame.has_diagram_tab()),
+    ];
+    let tabs = tabs
+        .into_iter()
+        .filter(|(.., is_there)| *is_there)
+        .map(|(tab, name, _)| {
+            let is_chosen = tab == props.tab;
+            html! {
+                <button key={tab as u8} role="tab" aria-selected={is_chosen.to_string()} tabindex={if is_chosen { "0" } else { "-1" }}
+                    data-name={name.text(ui.lang)} onclick={props.ui.click(Intent::Tab(tab))}>{ name.text(ui.lang) }</button>
+            }
+        });
+    html! {
+        <div class="tabs">
+            <div role="tablist" aria-label={controls::guide().text(ui.lang)} onkeydown={|event: KeyboardEvent| on_key(&event)}>{ for tabs }</div>
+            // Until it is known.
+            if !props.properties.is_empty() { { verdict(&props.properties, ui) } }
+        </div>
+    }
+}
+
+/// Whether all guarantees hold: one line that leads to the list.
+pub(crate) fn verdict(properties: &[Property], ui: &Ui) -> Html {
+    let violated = properties.iter().find(|property| property.violation.is_some());
+    let (sign, words) = match violated {
+        None => ("✓ ", words::all_hold(properties.len() as u64)),
+        Some(property) => ("✗ ", words::is_violated(property.name.clone())),
+    };
+    let words = words.text(ui.lang);
+    let on_click = ui.click(Action::Select(Selection::Guarantees));
+    html! {
+        <button class={classes!("verdict", violated.map(|_| "violated"))} title={words.clone()} aria-label={words.clone()} onclick={on_click}>
+            { sign }<span>{ words }</span>
+        </button>
+    }
+}
+
+/// Arrows go from tab to tab.
+fn on_key(event: &KeyboardEvent) {
+    if dom::has_modifier(event) {
+        return;
+    }
+    let list = dom::closest(event, "[role=tablist]");
+    if list.is_some_and(|list| crate::ui::popover::move_focus(&list, &event.key())) {
+        event.prevent_default();
+        event.stop_propagation();
+    }
+}

@@ -1,0 +1,277 @@
+//! Which columns of the log table are rendered, and how the table stays at its end while logs grow.
+
+use std::cell::Cell;
+
+use raft_playground::model::LogRow;
+use web_sys::Element;
+
+use crate::ui::dom;
+use crate::ui::recycled_keys::RecycledKeys;
+
+/// The element in which the table scrolls.
+pub(crate) const SCROLLER: &str = ".logs .scroller";
+/// The table has at least this many columns, even if all logs are empty.
+const COLUMNS_MIN: u64 = 4;
+/// Columns are rendered in steps of this many, and at least one step beyond the visible ones.
+const STEP: i32 = 4;
+/// This many more columns are rendered at the end. A user who has scrolled back less than that is still at the end.
+const SPARE_AT_END: i32 = 2;
+
+/// How the log table of one playground is scrolled.
+#[derive(Default)]
+pub(crate) struct LogScroll {
+    /// The first and the last column, as they were rendered last.
+    range: (u64, u64),
+    window: Window,
+    keys: Cell<RecycledKeys>,
+    /// How far the table is scrolled while the user is at its end.
+    end: Option<i32>,
+    /// The element in which it scrolls, and how far it was scrolled last: who opens the logs again finds them as they were.
+    scroller: Option<Element>,
+    left: i32,
+    /// Whether it has to be measured as soon as all of it is rendered.
+    is_unmeasured: bool,
+    /// The entry that had the focus before other elements show the entries.
+    focused: Option<FocusedEntry>,
+}
+
+impl LogScroll {
+    pub(crate) fn is_at_end(&self) -> bool {
+        self.window.at_end
+    }
+
+    /// The columns of these logs to render.
+    pub(crate) fn columns(&self, logs: &[LogRow]) -> Columns {
+        self.window.columns(logs, &self.keys)
+    }
+
+    /// To be called before entries may be shown by other elements.
+    pub(crate) fn note_focus(&mut self, root: Option<&Element>) {
+        self.focused = root.and_then(FocusedEntry::find);
+    }
+
+    /// The table was scrolled, or has another size. Returns whether other columns have to be rendered. While it
+    /// `is_half_rendered`, the heads may be ahead of the rows.
+    pub(crate) fn measure(&mut self, root: &Element, is_half_rendered: bool) -> bool {
+        let before = self.window;
+        let Some(scroller) = self.find(root) else {
+            return false;
+        };
+        let end = self.end.filter(|_| before.at_end);
+        let stays = end.is_some_and(|end| scroller.scroll_left() >= end);
+        if is_half_rendered && stays {
+            self.is_unmeasured = true;
+            return false;
+        }
+        self.window = Window::of(&scroller, end).unwrap_or(before);
+        if stays {
+            // In a narrower window the end is further on. A user who scrolls back slowly is not brought back.
+            go_to_end(&scroller);
+        }
+        self.left = scroller.scroll_left();
+        self.end = self.window.at_end.then_some(self.left);
+        let changed = self.window != before;
+        if changed {
+            self.note_focus(Some(root));
+        }
+        if self.window.at_end {
+            move_focus_from_end_button(root);
+        }
+        changed
+    }
+
+    /// The element in which the table scrolls now. A new one is brought to where the last one was.
+    fn find(&mut self, root: &Element) -> Option<Element> {
+        let scroller = root.query_selector(SCROLLER).ok().flatten();
+        if let Some(scroller) = scroller.as_ref().filter(|it| self.scroller.as_ref() != Some(*it)) {
+            if self.window.at_end {
+                go_to_end(scroller);
+                self.end = Some(scroller.scroll_left());
+            } else {
+                scroller.set_scroll_left(self.left);
+            }
+            self.is_unmeasured = true;
+        }
+        self.scroller.clone_from(&scroller);
+        scroller
+    }
+
+    /// The table was rendered. Returns whether it has to be measured again.
+    pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow]) -> bool {
+        if let Some(focused) = self.focused.take() {
+            focused.restore(root);
+        }
+        let scroller = self.find(root);
+        let range = columns(logs);
+        let has_grown = std::mem::replace(&mut self.range, range) != range;
+        if has_grown
+            && self.window.at_end
+            && let Some(scroller) = scroller
+            // A user may have scrolled back a moment ago, and the browser has not told it yet.
+            && self.end.is_none_or(|end| scroller.scroll_left() + scroller.client_width() >= end)
+        {
+            go_to_end(&scroller);
+            self.end = Some(scroller.scroll_left());
+        }
+        // The columns may have another width.
+        std::mem::take(&mut self.is_unmeasured) || has_grown
+    }
+}
+
+/// Which columns are rendered: the visible ones and a few on both sides, so that logs can have any length.
+#[derive(Clone, Copy, PartialEq)]
+struct Window {
+    /// Whether the user has scrolled to the end. The table then stays at the end when columns are added.
+    at_end: bool,
+    /// How many columns are left out before the rendered ones; zero at the end.
+    before: u64,
+    /// How many columns are rendered.
+    count: u64,
+    /// Only at the end: how many columns there are from the first visible one on.
+    visible: u64,
+    /// Only elsewhere: how many columns are scrolled out of sight on the left.
+    hidden: u64,
+}
+
+impl Default for Window {
+    /// Before the table has been measured: enough for a wide screen.
+    fn default() -> Window {
+        Window {
+            at_end: true,
+            before: 0,
+            count: 40,
+            visible: 40,
+            hidden: 0,
+        }
+    }
+}
+
+impl Window {
+    /// Measures the table. `end` is how far it was scrolled when the user was last at the end: they count as being
+    /// there until they scroll back from that position, however many columns were added.
+    fn of(scroller: &Element, end: Option<i32>) -> Option<Window> {
+        let column = scroller.query_selector("th.index").ok()??.client_width().max(1);
+        let (left, width) = (scroller.scroll_left(), scroller.client_width());
+        let beyond = scroller.scroll_width() - width - left;
+        let is_near = beyond <= SPARE_AT_END * column;
+        let at_end = is_near || end.is_some_and(|end| left >= end);
+        // The table scrolls to the end as soon as the new columns are rendered.
+        let beyond = if is_near { beyond } else { 0 };
+        let width_of = |selector| Some(scroller.query_selector(selector).ok()??.client_width());
+        // From the row headings, which do not scroll, to the end. The first column may be partly visible.
+        let after_heads = width + beyond - width_of(".corner")? - width_of("th.state")?;
+        let visible = (after_heads + column - 1).max(0) / column;
+        let (before, count) = if at_end {
+            // Most users are here, and every seek changes all columns: so only the visible ones, and a few more.
+            (0, visible + SPARE_AT_END)
+        } else {
+            ((left / column / STEP - 1) * STEP, (width / column / STEP + 4) * STEP)
+        };
+        Some(Window {
+            at_end,
+            before: u64::try_from(before).unwrap_or(0),
+            count: u64::try_from(count).unwrap_or(0),
+            // Only one of the two is set, because the other would change with every new column.
+            visible: u64::try_from(visible).ok().filter(|_| at_end).unwrap_or(0),
+            hidden: u64::try_from(left / column).ok().filter(|_| !at_end).unwrap_or(0),
+        })
+    }
+
+    /// The columns of these logs to render. Updates their keys.
+    fn columns(self, logs: &[LogRow], keys: &Cell<RecycledKeys>) -> Columns {
+        let (first, last) = columns(logs);
+        let most = (last + 1 - first).saturating_sub(self.count);
+        let before = if self.at_end { most } else { self.before.min(most) };
+        let from = first + before;
+        let to = last.min(from + self.count - 1);
+        Columns {
+            before,
+            from,
+            to,
+            after: last - to,
+            visible_from: if self.at_end {
+                (to + 1).saturating_sub(self.visible)
+            } else {
+                first + self.hidden
+            },
+            keys: RecycledKeys::update(keys, from, to + 1 - from),
+        }
+    }
+}
+
+/// The columns that are rendered, and how many are left out on both sides.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Columns {
+    pub(crate) before: u64,
+    pub(crate) from: u64,
+    pub(crate) to: u64,
+    pub(crate) after: u64,
+    pub(crate) visible_from: u64,
+    pub(crate) keys: RecycledKeys,
+}
+
+impl Columns {
+    /// The last index of a log, if that is out of sight on the left.
+    pub(crate) fn ends_before(&self, row: &LogRow) -> Option<u64> {
+        Some(row.last_index()).filter(|&last| last > 0 && last < self.visible_from)
+    }
+}
+
+/// The first and the last index with a column. The last one is that of the next entry of the longest log.
+fn columns(logs: &[LogRow]) -> (u64, u64) {
+    // A snapshot takes at least the column of its last index.
+    let begins = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());
+    let first = logs.iter().map(begins).min().unwrap_or(1);
+    let last = logs.iter().map(|row| row.last_index() + 1).max().unwrap_or(1);
+    (first, last.max(first + COLUMNS_MIN - 1))
+}
+
+/// The entry that has the focus.
+struct FocusedEntry {
+    row: Element,
+    index: u64,
+}
+
+impl FocusedEntry {
+    fn find(root: &Element) -> Option<FocusedEntry> {
+        let active = dom::focused(root).filter(|active| active.matches(".logs .entry").unwrap_or(false))?;
+        Some(FocusedEntry {
+            row: active.closest("tr").ok()??,
+            index: index_of(&active)?,
+        })
+    }
+
+    /// Gives the focus back to the entry after a render, which may have moved it to another element. If the entry is no
+    /// longer rendered, the table gets the focus.
+    fn restore(self, root: &Element) {
+        if FocusedEntry::find(root).is_some_and(|now| now.row == self.row && now.index == self.index) {
+            return;
+        }
+        let entry = self
+            .row
+            .query_selector(&format!("[data-index='{}'] .entry", self.index));
+        let scroller = || root.query_selector(SCROLLER).ok().flatten();
+        if let Some(to) = entry.ok().flatten().or_else(scroller) {
+            dom::focus_without_scrolling(&to);
+        }
+    }
+}
+
+/// Scrolls to the end of the table.
+pub(crate) fn go_to_end(scroller: &Element) {
+    scroller.set_scroll_left(scroller.scroll_width());
+}
+
+/// The button that scrolls to the end disappears there: if it had the focus, the table gets it.
+fn move_focus_from_end_button(root: &Element) {
+    let found = |selector| root.query_selector(selector).ok().flatten();
+    if let (Some(_), Some(scroller)) = (found(".to-the-end:focus"), found(SCROLLER)) {
+        dom::focus_without_scrolling(&scroller);
+    }
+}
+
+/// The index of the column that an element is in.
+pub(crate) fn index_of(target: &Element) -> Option<u64> {
+    let cell = target.closest("[data-index]").ok()??;
+    cell.get_attribute("data-index")?.parse().ok()
+}

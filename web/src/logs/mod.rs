@@ -1,0 +1,447 @@
+//! The log table: a row for each server, a column for each index, and the state machine at the end.
+
+pub(crate) mod few_entries;
+pub(crate) mod log_scroll;
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, controls, logs, ring};
+use raft_playground::layout;
+use raft_playground::model::{LogEntry, LogRow, Role, Selection, Server, Title};
+use raft_playground::palette::term_class;
+use raft_playground::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::logs::log_scroll::{Columns, go_to_end, index_of};
+use crate::ring::server::role_class;
+use crate::ui::{Intent, Part, Ui, dom};
+
+/// Longer labels make the columns wide, beside a term of one digit. A label that still does not fit is clipped.
+const LABEL_LEN_MAX: usize = 4;
+/// The width that always fits into a wide column on a phone, in em. Only longer labels can be clipped.
+const LABEL_EMS_MAX: f64 = 4.4;
+/// Only this many of the last labels of each log determine the width.
+const LABELS_MEASURED: usize = 100;
+/// At most this many key-value pairs of a state machine are shown, and one on a phone, where the logs need the space.
+const PAIRS_MAX: usize = 4;
+const PAIRS_MAX_PHONE: usize = 1;
+/// The greatest total width of the pairs in em.
+const PAIRS_EMS_MAX: f64 = 13.0;
+/// The gap after a pair, and the width of the number of pairs that are left out.
+const GAP_EMS: f64 = 0.8;
+const MORE_EMS: f64 = 2.0;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) logs: Rc<[LogRow]>,
+    pub(crate) servers: Rc<[Server]>,
+    pub(crate) selection: Selection,
+    /// The server that keys are for.
+    pub(crate) marked: Option<u64>,
+    /// The index under the pointer or the focus.
+    pub(crate) pointed: Option<u64>,
+    /// The first and the last index that a caption points at.
+    pub(crate) sights: Option<[u64; 2]>,
+    pub(crate) columns: Columns,
+    pub(crate) at_end: bool,
+    pub(crate) ui: Ui,
+}
+
+/// The panel with the table, which scrolls inside the panel.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props {
+        logs,
+        servers,
+        selection,
+        pointed,
+        sights,
+        columns,
+        at_end,
+        ui,
+        ..
+    } = props;
+    let selected = match selection {
+        Selection::Entry { server, .. } => Some(*server),
+        _ => props.marked,
+    };
+    let selected_index = match selection {
+        Selection::Entry { index, .. } => Some(*index),
+        _ => None,
+    };
+    let columns = *columns;
+    let mut entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
+    let wide = entries.any(|entry| {
+        let more_digits = entry.term.checked_ilog10().unwrap_or(0) as usize;
+        entry.label.len() + more_digits > LABEL_LEN_MAX
+    });
+    html! {
+        <section class="logs">
+            if !at_end {
+                <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.lang) }<span aria-hidden="true">{ " ⇥" }</span></button>
+            }
+            <div class={classes!("scroller", wide.then_some("wide"))} tabindex="0" role="group"
+                aria-label={controls::logs().text(ui.lang)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
+                onpointerover={ui.on(|event: PointerEvent| index_under(&event))}
+                onpointerleave={ui.on(|_: PointerEvent| Intent::Point(None))}
+                onfocusin={ui.on(|event: FocusEvent| { scroll_into_view(&event); index_under(&event) })}
+                onfocusout={ui.on(|_: FocusEvent| Intent::Point(None))}>
+                <table>
+                    <thead>
+                        <tr>
+                            <th class="corner">{ controls::logs().text(ui.lang) }</th>
+                            { left_out(columns.before) }
+                            <>{ for (columns.from..=columns.to).map(|index| html! { <th key={columns.keys.key(index)} class="index" scope="col">{ index }</th> }) }</>
+                            { left_out(columns.after) }
+                            <td class="filler"></td>
+                            <th class="state" scope="col">{ logs::state().text(ui.lang) }</th>
+                        </tr>
+                    </thead>
+                    <tbody>
+                        { for logs.iter().zip(servers.iter()).map(|(row, server)| Part::new(self::row, RowProps {
+                            row: row.clone(),
+                            role: server.role,
+                            name: server.name.clone(),
+                            title: server.title(),
+                            term: server.term,
+                            // A row needs only `ends_before`. Without this field it is rendered less often.
+                            columns: Columns { visible_from: 0, ..columns },
+                            ends_before: columns.ends_before(row),
+                            selected: selected == Some(row.server),
+                            selected_index: selected_index.filter(|_| selected == Some(row.server)),
+                            highlighted: pointed.or(selected_index).map(|index| [index; 2]).or(*sights),
+                            ui: ui.clone(),
+                        }).keyed(row.server)) }
+                    </tbody>
+                </table>
+            </div>
+        </section>
+    }
+}
+
+/// Takes the space of the columns that are not rendered. One `em` is the width of a column.
+fn left_out(columns: u64) -> Html {
+    html! { <td class="left-out"><svg width={format!("{columns}em")} height="1" aria-hidden="true" /></td> }
+}
+
+/// The index under the pointer or the focus.
+fn index_under(event: &Event) -> Intent {
+    Intent::Point(dom::target(event).as_ref().and_then(index_of))
+}
+
+/// Moves the focus by this many columns and rows, and skips rows without an entry there.
+pub(crate) fn focus_next(target: &Element, columns: i64, rows: i64) {
+    let (Some(index), Ok(Some(mut row))) = (index_of(target), target.closest("tr")) else {
+        return;
+    };
+    let selector = format!("[data-index='{}'] .entry", index.wrapping_add_signed(columns));
+    loop {
+        let next = match rows {
+            0 => Some(row.clone()),
+            1.. => row.next_element_sibling(),
+            _ => row.previous_element_sibling(),
+        };
+        let Some(next) = next else { return };
+        row = next;
+        if let Ok(Some(entry)) = row.query_selector(&selector) {
+            dom::focus(&entry);
+            return;
+        }
+        if rows == 0 {
+            return;
+        }
+    }
+}
+
+/// Scrolls to the end. After that, [`move_focus_from_end_button`] moves the focus.
+fn on_go_to_end(click: &MouseEvent) {
+    let panel = dom::closest(click, ".logs");
+    if let Some(Ok(Some(scroller))) = panel.map(|panel| panel.query_selector(".scroller")) {
+        go_to_end(&scroller);
+    }
+}
+
+/// Scrolls a focused entry out from under the fixed cells on both sides of the table.
+fn scroll_into_view(event: &FocusEvent) {
+    let target = dom::target(event);
+    // Only for the keyboard: an entry that is clicked has to stay under the pointer.
+    let entry = target.filter(|target| target.matches(".entry:focus-visible").unwrap_or(false));
+    let Some((entry, scroller)) =
+        entry.and_then(|entry| Some((entry.closest("td").ok()??, entry.closest(".scroller").ok()??)))
+    else {
+        return;
+    };
+    let edge = |selector| {
+        let cell = scroller.query_selector(selector).ok().flatten();
+        cell.map(|cell| cell.get_bounding_client_rect())
+    };
+    let (Some(head), Some(state)) = (edge(".corner"), edge("th.state")) else {
+        return;
+    };
+    let entry = entry.get_bounding_client_rect();
+    let (before, beyond) = (head.right() - entry.left(), entry.right() - state.left());
+    let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
+    scroller.set_scroll_left(scroller.scroll_left() + by as i32);
+}
+
+#[derive(PartialEq)]
+pub(crate) struct RowProps {
+    row: LogRow,
+    role: Role,
+    name: Text,
+    title: Title,
+    term: u64,
+    columns: Columns,
+    /// The last index of the log, if that is out of sight.
+    ends_before: Option<u64>,
+    selected: bool,
+    /// The index whose entry is selected in this row.
+    selected_index: Option<u64>,
+    /// The first and the last index that are highlighted in every row.
+    highlighted: Option<[u64; 2]>,
+    ui: Ui,
+}
+
+/// A row of the table.
+pub(crate) fn row(props: &RowProps) -> Html {
+    let RowProps {
+        row,
+        role,
+        name,
+        title,
+        term,
+        columns,
+        selected,
+        ui,
+        ..
+    } = props;
+    let server = row.server;
+    let on_select = ui.click(Action::Select(Selection::Server(server)));
+    let class = classes!(role_class(*role), selected.then_some("selected"));
+    let facts = logs::log_facts(row.last_index(), row.commit_index);
+    let (name, title) = (name.text(ui.lang), title.text(ui.lang));
+    let mut label = [&*name, " ", &title, ". ", &facts.text(ui.lang)].concat();
+    if let Some(progress) = progress(row) {
+        label = [&*label, ". ", &progress.text(ui.lang)].concat();
+    }
+    html! {
+        <tr {class}>
+            <th class={classes!("who", term_class(*term))} scope="row" aria-label={label} onclick={on_select.clone()}>
+                <span class="name">{ name }</span>
+                <span class="role">{ title }</span>
+                // Otherwise the row would look empty.
+                if let Some(last) = props.ends_before {
+                    <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.lang) }</span>
+                }
+            </th>
+            <td class="left-out"></td>
+            { snapshot(props) }
+            // In a fragment of its own, because Yew ignores the keys of a list if one element has none. With keys, the
+            // cells keep their elements when columns are added and removed.
+            <>{ for (columns.from.max(row.first_index)..=columns.to).map(|index| cell(props, index)) }</>
+            <td class="left-out"></td>
+            <td class="filler"></td>
+            // The details of the server show the whole state machine.
+            <td class="state" onclick={on_select}>{ state(row, ui.lang) }</td>
+        </tr>
+    }
+}
+
+/// What the leader knows of the log of the server.
+fn progress(row: &LogRow) -> Option<Text> {
+    row.progress.map(|progress| match progress.match_index {
+        0 => logs::progress_without_match(row.server, progress.next_index),
+        match_index => logs::progress(row.server, match_index, progress.next_index),
+    })
+}
+
+/// The cell of an index: the entry and the marks.
+fn cell(props: &RowProps, index: u64) -> Html {
+    let (row, lang) = (&props.row, props.ui.lang);
+    let place = index
+        .checked_sub(row.first_index)
+        .and_then(|place| usize::try_from(place).ok());
+    let entry = place.and_then(|place| row.entries.get(place));
+    let marks = marks(row, index, lang);
+    let class = classes!(
+        "entry-cell",
+        props
+            .highlighted
+            .is_some_and(|[first, last]| (first..=last).contains(&index))
+            .then_some("lit"),
+        is_in_snapshot(row, index).then_some("in-snapshot"),
+        marks.as_ref().map(|_| "marked")
+    );
+    html! {
+        <td key={props.columns.keys.key(index)} {class} data-index={index.to_string()}>
+            if let Some(entry) = entry { { entry_button(&entry, index, props) } }
+            { marks }
+        </td>
+    }
+}
+
+/// One block for all compacted entries, as wide as their rendered columns.
+fn snapshot(props: &RowProps) -> Html {
+    let (row, Columns { from, to, .. }, lang) = (&props.row, props.columns, props.ui.lang);
+    let last = row.first_index - 1;
+    let (Some(term), true) = (row.snapshot_term, from <= last) else {
+        return Html::default();
+    };
+    let rendered_to = to.min(last);
+    let title = logs::snapshot_of(last, term).text(lang);
+    html! {
+        <td key={0} class="entry-cell compacted marked" colspan={(rendered_to + 1 - from).to_string()}>
+            <span class={classes!("entry", "snapshot", "committed", term_class(term))} role="img" aria-label={title.clone()} {title}>
+                <b>{ "1–" }{ last }</b>
+                <small>{ logs::snapshot().text(lang) }</small>
+            </span>
+            if rendered_to == last { { marks(row, last, lang) } }
+        </td>
+    }
+}
+
+/// The marks at an index: lastApplied, matchIndex and nextIndex.
+fn marks(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
+    // Where leader and follower agree there is nothing to see.
+    let progress = row.lag();
+    let applied = index == row.commit_index && index <= row.last_index() && !row.crashed;
+    // The dot is at the right border of the last entry that matches; if none does, before the first entry.
+    let matches = progress.is_some_and(|progress| progress.match_index == index);
+    let matches_none = progress.is_some_and(|progress| progress.match_index == 0) && index == 1;
+    let next = progress.is_some_and(|progress| progress.next_index == index);
+    if !(applied || matches || matches_none || next) {
+        return None;
+    }
+    // Screen readers get the same text from the heading of the row.
+    let title = || self::progress(row).map(|progress| progress.text(lang));
+    Some(html! {
+        <>
+            if applied { <span class="applied-bar" title={ring::legend_applied().text(lang)}></span> }
+            if matches || matches_none {
+                <svg class={classes!("match", matches_none.then_some("none"))} viewBox="0 0 10 10" aria-hidden="true">
+                    <title>{ title() }</title>
+                    <circle class="match-dot" cx="5" cy="5" r="4.2" />
+                </svg>
+            }
+            if next {
+                <svg class="next" viewBox="0 0 12 10" aria-hidden="true">
+                    <title>{ title() }</title>
+                    <path class="next-mark" d="M6 1L10.8 9H1.2Z" />
+                </svg>
+            }
+        </>
+    })
+}
+
+/// Whether the snapshot includes an entry that is still in the log.
+fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
+    (row.first_index..=row.snapshot_index).contains(&index)
+}
+
+fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
+    let (row, lang) = (&props.row, props.ui.lang);
+    let (server, crashed) = (row.server, row.crashed);
+    let LogEntry {
+        term,
+        label,
+        committed,
+        durable,
+        is_copy,
+    } = entry;
+    let differs = row.differs(index);
+    let class = classes!(
+        "entry",
+        term_class(*term),
+        if *committed { "committed" } else { "uncommitted" },
+        (!durable).then_some("not-durable"),
+        is_copy.then_some("copy"),
+        differs.then_some("differs"),
+        (props.selected_index == Some(index)).then_some("asked")
+    );
+    // One tab stop per log: the selected entry, or else the last one. The arrow keys reach the others.
+    let is_tab_stop = props
+        .selected_index
+        .map_or(index == row.last_index(), |selected| selected == index);
+    let selection = Selection::Entry {
+        server,
+        index,
+        term: *term,
+    };
+    let on_click = props.ui.click(Action::Select(selection));
+    let state = match committed {
+        _ if crashed => logs::kept_on_disk(),
+        true => logs::committed(),
+        false => logs::uncommitted(),
+    };
+    let state = if *durable { state } else { logs::not_durable(state) };
+    let mut title = logs::entry_facts(index, row.entries.name(index), *term, state).text(lang);
+    if differs {
+        title = title + " " + &logs::differs().text(lang);
+    }
+    if is_in_snapshot(row, index) {
+        title = title + " " + &logs::in_snapshot_too().text(lang);
+    }
+    html! {
+        <button {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={title.clone()} {title} onclick={on_click}>
+            <b class={classes!((layout::ems(label) > LABEL_EMS_MAX).then_some("long"))}>{ &**label }</b>
+            if *term > 0 { <small>{ *term }</small> }
+        </button>
+    }
+}
+
+fn state(row: &LogRow, lang: Lang) -> Html {
+    if row.crashed {
+        let after_restart = match row.snapshot_index {
+            0 => logs::rebuilt_from_log(),
+            last => logs::rebuilt_from_snapshot(last),
+        };
+        return html! { <span class="empty" title={after_restart.text(lang)}>{ logs::state_down().text(lang) }</span> };
+    }
+    if row.state.is_empty() {
+        return html! { <span class="empty">{ logs::state_empty().text(lang) }</span> };
+    }
+    let pair_text = |(key, value): &(Rc<str>, Rc<str>)| format!("{key} {value}");
+    let fits = |&shown: &usize| fit(&row.state, shown);
+    let shown = (1..=PAIRS_MAX).rev().find(fits);
+    let is_long = shown.is_none();
+    let shown = shown.unwrap_or(1);
+    // There are two of these, one for phones. The style sheet shows one of them.
+    let more = |class: &'static str, shown: usize| {
+        let more = row.state.get(shown..).filter(|more| !more.is_empty())?;
+        let title = more.iter().map(pair_text).collect::<Vec<_>>().join(", ");
+        let class = classes!("more", class);
+        Some(html! { <span {class} role="img" {title}>{ format!("+{}", more.len()) }</span> })
+    };
+    html! {
+        <div class={classes!("pairs", is_long.then_some("long"))}>
+            { for row.state.iter().take(shown).map(|pair| self::pair(row, pair, pair_text(pair), lang)) }
+            { more("than-few", PAIRS_MAX_PHONE) }
+            { more("than-many", shown) }
+        </div>
+    }
+}
+
+/// Whether the first `shown` pairs fit into their column.
+fn fit(pairs: &[(Rc<str>, Rc<str>)], shown: usize) -> bool {
+    let ems = |(key, value): &(Rc<str>, Rc<str>)| layout::ems(key) + layout::ems(" ") + layout::ems(value) + GAP_EMS;
+    let more = if shown < pairs.len() { MORE_EMS } else { 0.0 };
+    pairs.iter().take(shown).map(ems).sum::<f64>() + more <= PAIRS_EMS_MAX
+}
+
+/// A key and its value, highlighted if it differs on the leader.
+fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, lang: Lang) -> Html {
+    let differs = row
+        .differing_keys
+        .contains(key)
+        .then(|| logs::value_differs().text(lang));
+    let title = match &differs {
+        Some(differs) => [&text, ": ", differs].concat(),
+        None => text,
+    };
+    html! {
+        <span class={classes!("pair", differs.is_some().then_some("differs"))} {title}>
+            <b>{ &**key }</b>{ " " }<span class="value">{ &**value }</span>
+            if let Some(differs) = differs { <span class="unseen">{ " (" }{ differs }{ ")" }</span> }
+        </span>
+    }
+}

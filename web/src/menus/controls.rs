@@ -1,0 +1,260 @@
+//! What the user can do by a key, and mostly by a button, too. Each control is declared once: its keys, what the help says
+//! of them, what it does, and its button.
+//!
+//! To add one, declare it here and list it in [`ALL`]. With a [`Button`], it also stands in the row below the ring. Its words
+//! stand in the crate `playground-text`.
+
+use std::rc::Rc;
+
+use playground_text::{Text, cluster, controls, help};
+use raft_playground::model::{Link, Scene, Selection};
+use raft_playground::session::{Action, Command, NodeId};
+use yew::prelude::*;
+
+use crate::ui::{Intent, Ui};
+
+/// What the buttons below the ring depend on.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Now {
+    pub(crate) next_write: (Rc<str>, Rc<str>),
+    pub(crate) next_read: Rc<str>,
+    /// The leaders, the newest first. During a partition each side can have one.
+    pub(crate) leaders: Rc<[u64]>,
+    pub(crate) servers: u64,
+    /// Whether anything is cut.
+    pub(crate) is_cut: bool,
+    /// What [`Action::Undo`] would take back.
+    pub(crate) undo: Option<Text>,
+    /// Whether the next line across the ring splits the cluster.
+    pub(crate) draws_line: bool,
+    pub(crate) ui: Ui,
+}
+
+/// A button below the ring. The buttons stand there in the order of [`ALL`].
+#[derive(Clone, Copy)]
+pub(crate) struct Button {
+    pub(crate) class: &'static str,
+    pub(crate) name: fn(&Now) -> Text,
+    pub(crate) hint: fn(&Now) -> Text,
+    /// Whether there is nothing for it to do now.
+    pub(crate) is_off: fn(&Now) -> bool,
+}
+
+/// Something that the user can do.
+#[derive(Clone, Copy)]
+pub(crate) struct Control {
+    /// As the browser names them, in small letters.
+    pub(crate) keys: &'static [&'static str],
+    /// Whether holding the key repeats it.
+    pub(crate) repeats: bool,
+    /// What the help says of it.
+    pub(crate) about: fn() -> Text,
+    pub(crate) does: Does,
+    pub(crate) button: Option<Button>,
+}
+
+/// What a control does.
+#[derive(Clone, Copy)]
+pub(crate) enum Does {
+    /// Sends an action to the session.
+    Act(fn() -> Action),
+    /// Sends an action for the focused server, or else for the selected one.
+    ActOnServer(fn(u64) -> Action),
+    /// Sends a message to the page.
+    Tell(fn() -> Intent),
+    /// Opens the menu of that server.
+    OpenMenu,
+    /// Opens the popover with this id.
+    Open(&'static str),
+    /// Closes the details, or cancels drawing a partition line.
+    Close,
+}
+
+const fn control(keys: &'static [&'static str], about: fn() -> Text, does: Does) -> Control {
+    Control {
+        keys,
+        repeats: false,
+        about,
+        does,
+        button: None,
+    }
+}
+
+const fn with_button(control: Control, button: Button) -> Control {
+    Control {
+        button: Some(button),
+        ..control
+    }
+}
+
+const fn repeating(keys: &'static [&'static str], about: fn() -> Text, does: Does) -> Control {
+    Control {
+        repeats: true,
+        ..control(keys, about, does)
+    }
+}
+
+pub(crate) const PLAY_OR_PAUSE: Control = control(&[" "], help::play_or_pause, Does::Act(|| Action::TogglePlay));
+pub(crate) const NEXT_EVENT: Control = repeating(&["."], help::next_event, Does::Act(|| Action::StepForward));
+pub(crate) const PREVIOUS_EVENT: Control = repeating(&[","], help::previous_event, Does::Act(|| Action::StepBack));
+const SLOWER: Control = repeating(&["["], help::slower, Does::Act(|| Action::Slower));
+const FASTER: Control = repeating(&["]"], help::faster, Does::Act(|| Action::Faster));
+pub(crate) const TOGGLE_SERVER: Control = control(
+    &["x", "enter"],
+    help::toggle_selected,
+    Does::ActOnServer(|server| Action::Toggle { server }),
+);
+const MENU: Control = control(&["m", "contextmenu"], help::menu_of_selected, Does::OpenMenu);
+const TIME_OUT: Control = control(
+    &["t"],
+    help::time_out_selected,
+    Does::ActOnServer(|server| {
+        let server = NodeId(server);
+        Action::Do(Command::TimeOut { server })
+    }),
+);
+pub(crate) const WRITE: Control = with_button(
+    control(&["w"], help::write, Does::Act(|| Action::WriteNext)),
+    Button {
+        class: "primary write",
+        name: |now| controls::write(&now.next_write.0, &now.next_write.1),
+        hint: |now| now.leader().map_or_else(controls::no_leader, controls::write_to_leader),
+        is_off: |_| false,
+    },
+);
+pub(crate) const FOLLOW_WRITE: Control = control(
+    &[],
+    controls::follow_write_hint,
+    Does::Act(|| Action::Select(Selection::LatestWrite)),
+);
+pub(crate) const READ: Control = with_button(
+    control(&["r"], help::read, Does::Act(|| Action::ReadNext)),
+    Button {
+        class: "read",
+        name: |now| controls::read(&now.next_read),
+        hint: |now| {
+            now.leader()
+                .map_or_else(controls::no_leader, controls::read_from_leader)
+        },
+        is_off: |_| false,
+    },
+);
+pub(crate) const NEXT_MESSAGE: Control = control(
+    &["n"],
+    help::next_message,
+    Does::Act(|| Action::NextMessage { back: false }),
+);
+const PREVIOUS_MESSAGE: Control = control(
+    &["b"],
+    help::previous_message,
+    Does::Act(|| Action::NextMessage { back: true }),
+);
+pub(crate) const PARTITION: Control = with_button(
+    control(&["p"], help::partition, Does::Open("partition")),
+    Button {
+        class: "",
+        name: |_| cluster::partition(),
+        hint: |_| cluster::partition_hint(),
+        is_off: |_| false,
+    },
+);
+const HEAL: Control = with_button(
+    control(&["h"], help::heal, Does::Act(|| Action::Do(Command::HealAll))),
+    Button {
+        class: "heal",
+        name: |_| cluster::heal(),
+        hint: |now| match now.is_cut {
+            true => cluster::heal_hint(),
+            false => cluster::nothing_to_heal(),
+        },
+        is_off: |now| !now.is_cut,
+    },
+);
+const CLOSE: Control = control(&["escape"], help::close, Does::Close);
+/// Ctrl or Cmd is held for it.
+pub(crate) const UNDO: Control = control(&["ctrl+z"], help::undo, Does::Act(|| Action::Undo));
+pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Does::Tell(|| Intent::ToggleLecture));
+/// The keys of a presenter's remote.
+const ON: Control = repeating(&["pagedown"], help::next_event_by_remote, Does::Act(|| Action::Forward));
+const BACK: Control = repeating(
+    &["pageup"],
+    help::previous_event_by_remote,
+    Does::Act(|| Action::Backward),
+);
+pub(crate) const LANGUAGE: Control = control(&["l"], help::language, Does::Tell(|| Intent::OtherLanguage));
+/// Without a key.
+pub(crate) const THEME: Control = control(&[], controls::dark_theme, Does::Tell(|| Intent::OtherTheme));
+pub(crate) const HELP: Control = control(&["?"], help::this_help, Does::Tell(|| Intent::Help));
+
+/// All of them, in the order of the help.
+pub(crate) static ALL: &[Control] = &[
+    PLAY_OR_PAUSE,
+    NEXT_EVENT,
+    PREVIOUS_EVENT,
+    SLOWER,
+    FASTER,
+    TOGGLE_SERVER,
+    MENU,
+    TIME_OUT,
+    WRITE,
+    READ,
+    NEXT_MESSAGE,
+    PREVIOUS_MESSAGE,
+    PARTITION,
+    HEAL,
+    UNDO,
+    CLOSE,
+    LECTURE,
+    ON,
+    BACK,
+    LANGUAGE,
+    HELP,
+];
+
+impl Now {
+    pub(crate) fn of(scene: &Scene, draws_line: bool, ui: &Ui) -> Now {
+        Now {
+            next_write: scene.next_write.clone(),
+            next_read: scene.next_read.clone(),
+            leaders: scene.leaders.clone(),
+            servers: scene.servers.len() as u64,
+            is_cut: scene.links.iter().any(Link::is_cut),
+            undo: scene.undo.clone(),
+            draws_line,
+            ui: ui.clone(),
+        }
+    }
+
+    pub(crate) fn leader(&self) -> Option<u64> {
+        self.leaders.first().copied()
+    }
+}
+
+impl Control {
+    /// The control of a key, as the browser names it.
+    pub(crate) fn of_key(key: &str) -> Option<&'static Control> {
+        ALL.iter()
+            .find(|control| control.keys.iter().any(|other| other.eq_ignore_ascii_case(key)))
+    }
+
+    /// A button with a picture on it: the outline in a square of 16.
+    pub(crate) fn icon(&self, class: &'static str, name: String, picture: &'static str, ui: &Ui) -> Html {
+        html! {
+            <button class={classes!("icon", class)} aria-label={name.clone()} title={name} onclick={self.on_click(ui)}>
+                <svg viewBox="0 0 16 16" aria-hidden="true"><path d={picture} /></svg>
+            </button>
+        }
+    }
+
+    pub(crate) fn shortcut(&self) -> Option<String> {
+        self.keys.first().map(|key| key.to_ascii_uppercase())
+    }
+
+    pub(crate) fn on_click(&self, ui: &Ui) -> Option<Callback<MouseEvent>> {
+        match self.does {
+            Does::Act(action) => Some(ui.click(action())),
+            Does::Tell(intent) => Some(ui.click(intent())),
+            _ => None,
+        }
+    }
+}

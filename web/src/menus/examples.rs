@@ -1,0 +1,119 @@
+//! The list of examples in the header, and its search.
+
+use std::rc::Rc;
+
+use playground_text::{examples as words, problems};
+use raft_playground::model::example::{Example, Library};
+use raft_playground::model::example_search::Found;
+use raft_playground::session::Action;
+use raft_playground::view::search;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::ui::{Intent, Ui, dom};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) library: Option<Rc<Library>>,
+    pub(crate) has_failed: bool,
+    pub(crate) query: Rc<str>,
+    /// The example that is open.
+    pub(crate) open: Option<Rc<str>>,
+    pub(crate) ui: Ui,
+}
+
+/// The list, with a field to search it. The field is there before the list, for those who type at once.
+pub(crate) fn list(props: &Props) -> Html {
+    let ui = &props.ui;
+    let on_input = ui.on(|event: InputEvent| {
+        let field = event
+            .target()
+            .and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
+        Intent::Search(field.map(|field| field.value()).unwrap_or_default().into())
+    });
+    let search = words::search().text(ui.lang);
+    html! {
+        <div class="examples">
+            <input type="search" placeholder={search.clone()} aria-label={search} value={props.query.to_string()} oninput={on_input}
+                onkeydown={|event: KeyboardEvent| on_search_key(&event)} />
+            {
+                match &props.library {
+                    Some(library) => content(props, library),
+                    None if props.has_failed => html! {
+                        <>
+                            <p role="alert">{ words::not_loaded().text(ui.lang) }</p>
+                            <button onclick={ui.click(Intent::LoadExamples)}>{ problems::try_again().text(ui.lang) }</button>
+                        </>
+                    },
+                    None => html! { <p>{ words::loading().text(ui.lang) }</p> },
+                }
+            }
+        </div>
+    }
+}
+
+/// From the search field, Enter opens the first result, and the arrow leads to it.
+fn on_search_key(event: &KeyboardEvent) {
+    let field = dom::target(event);
+    let list = field.and_then(|field| field.parent_element());
+    let first = |selector| {
+        list.as_ref()?
+            .query_selector(selector)
+            .ok()??
+            .dyn_into::<HtmlElement>()
+            .ok()
+    };
+    match event.key().as_str() {
+        "Enter" => first("[role=group] button").iter().for_each(HtmlElement::click),
+        "ArrowDown" => first("[role=group] button, summary").iter().for_each(|it| {
+            let _ = it.focus();
+        }),
+        _ => return,
+    }
+    event.prevent_default();
+    event.stop_propagation();
+}
+
+/// What has been found, or else the chapters.
+fn content(props: &Props, library: &Library) -> Html {
+    let found = search(library, &props.query);
+    html! {
+        <>
+            if !props.query.trim().is_empty() { { results(props, &found) } }
+            if found.is_empty() {
+                { for library.chapters.iter().map(|chapter| html! {
+                    <details name="chapter">
+                        <summary>{ chapter.title.to_string() }<small>{ chapter.examples.len().to_string() }</small></summary>
+                        { for chapter.examples.iter().map(|example| item(props, example, None)) }
+                    </details>
+                }) }
+            }
+        </>
+    }
+}
+
+fn results(props: &Props, found: &[Found]) -> Html {
+    html! {
+        <div role="group" aria-live="polite">
+            if found.is_empty() { <p>{ words::nothing_found().text(props.ui.lang) }</p> }
+            { for found.iter().map(|found| item(props, &found.example, found.question.as_ref())) }
+        </div>
+    }
+}
+
+/// An example. A result of the search shows the question that it answers, and the answer.
+fn item(props: &Props, example: &Rc<Example>, question: Option<&(Rc<str>, Rc<str>)>) -> Html {
+    let is_open = props.open.as_ref() == Some(&example.id);
+    let on_click = props.ui.click(Action::OpenExample {
+        example: example.clone(),
+        stop: 0,
+    });
+    html! {
+        <button key={example.id.to_string()} popovertarget="examples" popovertargetaction="hide" aria-current={is_open.then_some("true")} onclick={on_click}>
+            <span>
+                if let Some((question, answer)) = question { { question.to_string() }<small>{ answer.to_string() }</small> } else { { example.title.to_string() } }
+            </span>
+        </button>
+    }
+}

@@ -1,0 +1,88 @@
+//! The help dialog: what to try first, what the pointer does, and the keyboard shortcuts.
+
+use playground_text::{Lang, Text, controls, help};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlDialogElement};
+use yew::prelude::*;
+
+use crate::menus::controls::{ALL, Control};
+use crate::ui::dom;
+
+/// Creates a text, because a constant cannot contain one.
+type MakeText = fn() -> Text;
+
+/// Pointer gestures and their effects.
+const GESTURES: [(MakeText, MakeText); 9] = [
+    (help::click_server, help::crash_or_restart),
+    (help::click_name, help::open_server),
+    (help::hold_server, help::open_menu),
+    (help::click_message, help::open_message),
+    (help::drag_message, help::delay_message),
+    (help::click_link, help::cut_or_heal_link),
+    (help::hold_link, help::open_link),
+    (help::draw_line, help::split),
+    (help::click_entry, help::open_entry),
+];
+
+/// Keys that move the focus. They are not in [`ALL`], because they have no control.
+const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
+
+/// That of the workspace, if the build names no other.
+const VERSION: &str = match option_env!("PLAYGROUND_VERSION") {
+    Some(version) => version,
+    None => env!("CARGO_PKG_VERSION"),
+};
+
+/// Opens the dialog.
+pub(crate) fn open(root: &Element) {
+    let dialog = root.query_selector("dialog").ok().flatten();
+    if let Some(dialog) = dialog.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
+        let _ = dialog.show_modal();
+        // Screen readers begin here. Otherwise the button at the end would get the focus. The attribute `autofocus` would
+        // do it too, but browsers complain of it in a frame.
+        if let Ok(Some(title)) = dialog.query_selector("h2") {
+            dom::focus(&title);
+        }
+    }
+}
+
+pub(crate) fn dialog(&lang: &Lang) -> Html {
+    let key = |sign: String, does: Text| html! { <div><dt><kbd>{ sign }</kbd></dt><dd>{ does.text(lang) }</dd></div> };
+    html! {
+        <dialog aria-label={controls::help().text(lang)}>
+            <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
+            <p>{ help::intro().text(lang) }</p>
+            <h3>{ help::by_hand().text(lang) }</h3>
+            <dl class="by-hand">
+                { for GESTURES.into_iter().map(|(gesture, does)| html! {
+                    <div><dt>{ gesture().text(lang) }</dt><dd>{ does().text(lang) }</dd></div>
+                }) }
+            </dl>
+            <h3>{ help::keys().text(lang) }</h3>
+            <dl>
+                { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)())) }
+                { for KEYS.into_iter().map(|(sign, does)| key(sign.to_owned(), does())) }
+            </dl>
+            // This method makes the browser close the dialog.
+            <form method="dialog">
+                <button class="primary">{ controls::close().text(lang) }</button>
+                <small>{ help::version(VERSION).text(lang) }</small>
+            </form>
+        </dialog>
+    }
+}
+
+/// The keys of a control, as they are labelled on a keyboard.
+fn key_labels(control: &Control, lang: Lang) -> String {
+    let keys = control.keys.iter().filter(|&&key| key != "contextmenu");
+    let signs = keys.map(|&key| match key {
+        " " => help::space().text(lang),
+        "enter" => "Enter".into(),
+        "escape" => "Esc".into(),
+        "ctrl+z" => "Ctrl+Z, ⌘Z".into(),
+        "pagedown" => "Page ↓".into(),
+        "pageup" => "Page ↑".into(),
+        key => key.to_ascii_uppercase(),
+    });
+    signs.collect::<Vec<_>>().join(", ")
+}

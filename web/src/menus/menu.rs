@@ -1,0 +1,173 @@
+//! The menu of a server: opened by the secondary button, a long press, a key, or the button in its details.
+//!
+//! It opens next to the pointer or the element that opened it; its items are those of the marked server.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use playground_text::server;
+use raft_playground::model::menu::{Item, Row, ServerMenu};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
+use yew::prelude::*;
+
+use crate::ui::numbers::px;
+use crate::ui::{Ui, dom, popover};
+
+/// The distance of the menu from the edges of the playground and of the window, in pixels.
+const MARGIN: f64 = 8.0;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) menu: Option<Rc<ServerMenu>>,
+    pub(crate) ui: Ui,
+}
+
+/// The menu of the marked server; nothing if none is.
+pub(crate) fn view(props: &Props) -> Html {
+    let Some(ServerMenu { server: id, rows }) = props.menu.as_deref() else {
+        return Html::default();
+    };
+    html! {
+        <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(props.ui.lang)}
+            onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
+            { for rows.iter().map(|row| self::row(row, props)) }
+        </div>
+    }
+}
+
+fn row(row: &Row, props: &Props) -> Html {
+    // Touch screens have no tooltips.
+    let why_not = row.items.iter().filter_map(|item| item.why_not.as_ref());
+    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(props.ui.lang) }</small> });
+    let items = row.items.iter().map(|item| self::item(item, props)).chain(why_not);
+    let class = classes!("row", row.begins_group.then_some("begins"));
+    match &row.name {
+        None => html! { <div {class} role="none">{ for items }</div> },
+        Some(name) => {
+            let name = name.text(props.ui.lang);
+            html! {
+                <div {class} role="group" aria-label={name.clone()}>
+                    <span aria-hidden="true">{ name }</span>
+                    { for items }
+                </div>
+            }
+        }
+    }
+}
+
+fn item(item: &Item, props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let (action, ui) = (item.action.clone(), props.ui.clone());
+    let is_off = item.why_not.is_some();
+    let on_click = move |event: MouseEvent| {
+        if !is_off {
+            ui.send(action.clone());
+            if let Some(menu) = menu_of(event.target()) {
+                close(&menu);
+            }
+        }
+    };
+    let hint = item
+        .why_not
+        .as_ref()
+        .or(item.hint.as_ref())
+        .map(|words| words.text(lang));
+    html! {
+        <button role={if item.chosen.is_some() { "menuitemradio" } else { "menuitem" }} tabindex="-1"
+            aria-checked={item.chosen.map(|chosen| chosen.to_string())} aria-disabled={is_off.then_some("true")}
+            title={hint} onclick={on_click}>
+            { item.name.text(lang) }
+        </button>
+    }
+}
+
+/// Focuses the shape of a server, which selects the server. The shape loses the focus first, because it may already
+/// have it while something else is selected.
+pub(crate) fn select(shape: &HtmlElement) {
+    let _ = shape.blur();
+    let _ = shape.focus();
+}
+
+/// Opens the menu of a server at a point of the window, or at `opener`: the shape of the server or a button. The opener
+/// gets the focus back when the menu closes.
+pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
+    let Some(root) = opener.closest(".playground").ok().flatten() else {
+        return;
+    };
+    let from = opener.get_attribute("data-server");
+    let bounds = opener.get_bounding_client_rect();
+    let (x, y) = at.unwrap_or((
+        bounds.left() + bounds.width() / 2.0,
+        bounds.top() + bounds.height() / 2.0,
+    ));
+    if from.is_some() {
+        select(opener.unchecked_ref());
+    }
+    // Runs after the menu has been rendered.
+    let show = move || {
+        let found = root.query_selector(".menu").ok().flatten();
+        let Some(menu) = found.and_then(|menu| menu.dyn_into::<HtmlElement>().ok()) else {
+            return;
+        };
+        let _ = menu.set_attribute("data-from", from.as_deref().unwrap_or_default());
+        let _ = menu.show_popover();
+        place(&menu, &root, x, y);
+        popover::move_focus(&menu, "Home");
+    };
+    Timeout::new(0, show).forget();
+}
+
+/// Positions the menu so that all of it is visible.
+fn place(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
+    let Some(window) = web_sys::window() else { return };
+    let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
+    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
+    let (bounds, own) = (root.get_bounding_client_rect(), menu.get_bounding_client_rect());
+    let within = |at: f64, length: f64, from: f64, to: f64| at.min(to - MARGIN - length).max(from + MARGIN);
+    let left = within(x, own.width(), bounds.left().max(0.0), bounds.right().min(width));
+    // If the playground is lower than the menu, the menu may extend beyond it, but never beyond the window.
+    let top = within(y, own.height(), bounds.top().max(0.0), bounds.bottom().min(height));
+    let top = within(top, own.height(), 0.0, height);
+    let style = menu.style();
+    let _ = style.set_property("left", &px(left));
+    let _ = style.set_property("top", &px(top));
+}
+
+fn menu_of(target: Option<web_sys::EventTarget>) -> Option<HtmlElement> {
+    let element = target?.dyn_into::<Element>().ok()?;
+    element.closest(".menu").ok()??.dyn_into().ok()
+}
+
+/// Closes the menu and returns the focus to its opener.
+fn close(menu: &HtmlElement) {
+    let opener = match menu.get_attribute("data-from").filter(|server| !server.is_empty()) {
+        Some(server) => format!("[data-server='{server}']"),
+        None => ".opens-menu".to_owned(),
+    };
+    let _ = menu.hide_popover();
+    if let Some(opener) = dom::find_near(menu, &opener) {
+        dom::focus(&opener);
+    }
+}
+
+/// While the menu has the focus, it handles all keys.
+fn on_key(event: &KeyboardEvent) {
+    event.stop_propagation();
+    let Some(menu) = menu_of(event.target()) else { return };
+    match event.key().as_str() {
+        "Escape" | "Tab" => close(&menu),
+        key if popover::move_focus(&menu, key) => {}
+        _ => return,
+    }
+    event.prevent_default();
+}
+
+/// The menu closes when it loses the focus.
+fn on_focus_out(event: &FocusEvent) {
+    let Some(menu) = menu_of(event.target()) else { return };
+    let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
+    if !menu.contains(to.as_ref()) || to.is_none() {
+        let _ = menu.hide_popover();
+    }
+}

@@ -1,0 +1,11 @@
+//! Buttons, keys and menus: the header, the row below the ring, and the menu of a server.
+
+pub(crate) mod actions;
+pub(crate) mod controls;
+pub(crate) mod examples;
+pub(crate) mod header;
+pub(crate) mod help;
+pub(crate) mod menu;
+pub(crate) mod network_sliders;
+pub(crate) mod settings_panel;
+pub(crate) mod share;

@@ -1,0 +1,73 @@
+//! Sliders for the network and the disks: delay, loss and duplication of messages, and the duration of disk writes.
+
+use playground_text::cluster as words;
+use raft_playground::model::network::{Dial, Setting};
+use raft_playground::session::Action;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::ui::Ui;
+
+/// The sliders that apply to all links and all disks.
+pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
+    let of_disks = |disks: bool| {
+        settings
+            .iter()
+            .filter(move |setting| (setting.dial == Dial::Disk) == disks)
+    };
+    html! {
+        <>
+            <h2>{ words::all_links().text(ui.lang) }</h2>
+            { view(of_disks(false), None, ui) }
+            <h2>{ words::all_disks().text(ui.lang) }</h2>
+            { view(of_disks(true), None, ui) }
+        </>
+    }
+}
+
+/// Sliders for these settings, of the link `on` or of all links. The value takes effect on release, so that one drag is
+/// one action; during the drag only the displayed number changes.
+pub(crate) fn view<'a>(settings: impl Iterator<Item = &'a Setting>, on: Option<(u64, u64)>, ui: &Ui) -> Html {
+    html! { <div class="dials">{ for settings.map(|setting| slider_of(setting, on, ui)) }</div> }
+}
+
+fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
+    let Setting { dial, value, back } = *setting;
+    let name = dial.name().text(ui.lang);
+    let mut amount = dial.amount(value).text(ui.lang);
+    if let Some(back) = back {
+        amount += &(" / ".to_owned() + &dial.amount(back).text(ui.lang));
+    }
+    let lang = ui.lang;
+    let on_input = Callback::from(move |event: InputEvent| {
+        if let Some(slider) = input(event.target()) {
+            let amount = dial.amount(dial.value(stop(&slider))).text(lang);
+            let _ = slider.set_attribute("aria-valuetext", &amount);
+            if let Some(output) = slider.next_element_sibling() {
+                output.set_text_content(Some(&amount));
+            }
+        }
+    });
+    let on_change = ui.on_some(move |event: Event| {
+        let stop = stop(&input(event.target())?);
+        Some(Action::SetDial { dial, on, stop })
+    });
+    html! {
+        <label>
+            <span>{ name }</span>
+            <input type="range" min="0" max={dial.last_stop().to_string()} value={dial.stop(value).to_string()}
+                aria-valuetext={amount.clone()} oninput={on_input} onchange={on_change} />
+            <output key={amount.clone()} aria-hidden="true">{ amount }</output>
+        </label>
+    }
+}
+
+fn input(target: Option<web_sys::EventTarget>) -> Option<HtmlInputElement> {
+    target?.dyn_into().ok()
+}
+
+/// The position of a slider, which is an index into the values of its dial.
+fn stop(slider: &HtmlInputElement) -> usize {
+    slider.value().parse().unwrap_or(0)
+}

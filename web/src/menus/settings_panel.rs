@@ -1,0 +1,130 @@
+//! The settings of the whole cluster, and a switch for each rule of Raft.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, cluster as words, examples as example_words, rules};
+use raft_playground::layout::SERVERS_MAX;
+use raft_playground::model::cluster::{Cluster, SNAPSHOTS, Switch, WRITES};
+use raft_playground::model::network::Setting;
+use raft_playground::model::rules::{RULES, rule_texts};
+use raft_playground::session::{Action, Command, Rule};
+use yew::prelude::*;
+
+use crate::menus::network_sliders;
+use crate::ui::{Intent, Ui};
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) cluster: Rc<Cluster>,
+    /// How all links and disks are set.
+    pub(crate) settings: Rc<[Setting]>,
+    pub(crate) ui: Ui,
+}
+
+/// What can be set for the whole cluster, its links and its disks.
+pub(crate) fn settings(props: &Props) -> Html {
+    let Props { cluster, ui, .. } = props;
+    let lang = ui.lang;
+    let choice = |name: Text, values: &[u64], now: u64, word: fn(u64) -> Option<Text>, action: fn(u64) -> Action| {
+        let name = name.text(lang);
+        html! {
+            <div class="choice" role="group" aria-label={name.clone()}>
+                <span aria-hidden="true">{ name }</span>
+                { for values.iter().map(|&value| html! {
+                    <button aria-pressed={(value == now).to_string()} onclick={ui.click(action(value))}>
+                        { word(value).map_or_else(|| value.to_string(), |word| word.text(lang)) }
+                    </button>
+                }) }
+            </div>
+        }
+    };
+    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
+    html! {
+        <div class="settings">
+            <h2>{ words::starts_new_cluster().text(lang) }</h2>
+            { choice(words::servers(), &servers, cluster.servers, |_| None, |servers| Action::SetServers { servers }) }
+            { choice(words::writes_per_second(), &WRITES, cluster.writes_per_second, |_| None, |writes| Action::SetWritesPerSecond { writes }) }
+            { choice(words::snapshot_every(), &SNAPSHOTS, cluster.snapshot_every, |entries| (entries == 0).then(words::never), |entries| Action::SetSnapshotEvery { entries }) }
+            <h2>{ words::changes_running_cluster().text(lang) }</h2>
+            { for cluster.switches.iter().map(|(switch, on, refused)| (*switch, *on, refused.as_ref())).map(|(switch, on, refused)| match switch {
+                Switch::TwoStage => html! {
+                    <div class="styles" role="group" aria-label={words::election().text(lang)}>
+                        { election_style(&words::option(words::standard_election(), words::standard_election_does()), !on, None, ui.click(Action::ToggleSwitch(switch)), lang) }
+                        { election_style(&switch.about(), on, refused, ui.click(Action::ToggleSwitch(switch)), lang) }
+                    </div>
+                },
+                _ => self::switch(switch.about().text(lang), switch.without().map(|risk| risk.text(lang)).as_deref(), on, refused.map(|why| why.text(lang)), ui.click(Action::ToggleSwitch(switch))),
+            }) }
+            { network_sliders::all(&props.settings, ui) }
+        </div>
+    }
+}
+
+/// One of the two election styles. Only the one that is off can be pressed.
+fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callback<MouseEvent>, lang: Lang) -> Html {
+    let refused = refused.filter(|_| !on).map(|why| why.text(lang));
+    let is_off = refused.is_some();
+    let on_click = move |event: MouseEvent| {
+        if !on && !is_off {
+            on_click.emit(event);
+        }
+    };
+    html! {
+        <button class="style" aria-pressed={on.to_string()} aria-disabled={is_off.then_some("true")} title={refused.clone()} onclick={on_click}>
+            <span>{ name.text(lang) }</span>
+            if let Some(why) = refused { <small>{ why }</small> }
+        </button>
+    }
+}
+
+/// A switch with its name. `more` is a second sentence, and `refused` is why it cannot be switched now.
+fn switch(name: String, more: Option<&str>, on: bool, refused: Option<String>, on_click: Callback<MouseEvent>) -> Html {
+    let is_off = refused.is_some();
+    let on_click = move |event: MouseEvent| {
+        if !is_off {
+            on_click.emit(event);
+        }
+    };
+    html! {
+        <button class="switch" role="switch" aria-checked={on.to_string()} aria-disabled={is_off.then_some("true")}
+            title={refused.clone()} onclick={on_click}>
+            <span>
+                { name }
+                if let Some(more) = more { <small>{ more.to_owned() }</small> }
+                if let Some(why) = refused { <small>{ why }</small> }
+            </span>
+            <svg viewBox="0 0 32 20" aria-hidden="true"><rect x="1" y="1" width="30" height="18" rx="9" /><circle cx={if on { "22" } else { "10" }} cy="10" r="6" /></svg>
+        </button>
+    }
+}
+
+pub(crate) fn rule_switches(props: &Props) -> Html {
+    let Props { cluster, ui, .. } = props;
+    let turn = |rule: Rule| {
+        let on = !cluster.off.contains(&rule);
+        let [says, without] = rule_texts(rule).map(|text| text.text(ui.lang));
+        let turn = ui.click(Action::Do(Command::SetRule { rule, on: !on }));
+        let show = props.ui.click(Intent::OpenExample(rule.id(), 1));
+        html! {
+            <>
+                { switch(says, Some(&without), on, None, turn) }
+                <button class="what-breaks" popovertarget="rules" popovertargetaction="hide" onclick={show}>{ example_words::what_breaks().text(ui.lang) }</button>
+            </>
+        }
+    };
+    let all_on = ui.click(Action::SwitchAllRulesOn);
+    html! {
+        <div class="rules">
+            <div class="head">
+                <p>{ rules::intro().text(ui.lang) }</p>
+                <button class="all-on" aria-disabled={cluster.off.is_empty().then_some("true")} onclick={all_on}>{ rules::all_on().text(ui.lang) }</button>
+            </div>
+            { for RULES.iter().map(|&(about, rules)| html! {
+                <div role="group" aria-label={about().text(ui.lang)}>
+                    <h2>{ about().text(ui.lang) }</h2>
+                    { for rules.iter().map(|&rule| turn(rule)) }
+                </div>
+            }) }
+        </div>
+    }
+}

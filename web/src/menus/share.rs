@@ -1,0 +1,77 @@
+//! The menu "Share". The script `share.js` does what is chosen, because it needs the clipboard and files.
+
+use std::rc::Rc;
+
+use playground_text::{Text, share as words};
+use yew::prelude::*;
+
+use crate::ui::{Intent, Ui};
+
+/// Some mail and chat programs cut longer links.
+const LINK_LEN_MAX: usize = 2_000;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) shared: Shared,
+    pub(crate) ui: Ui,
+}
+
+/// What came of the last choice.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) enum Shared {
+    #[default]
+    Nothing,
+    Copied {
+        length: usize,
+    },
+    /// The browser did not allow to copy this.
+    NotCopied(Rc<str>),
+}
+
+pub(crate) fn menu(props: &Props) -> Html {
+    let ui = &props.ui;
+    let item = |kind: &'static str, name: Text, hint: Text| {
+        html! {
+            <li><button onclick={ui.click(Intent::Share(kind))}>{ name.text(ui.lang) }<small>{ hint.text(ui.lang) }</small></button></li>
+        }
+    };
+    html! {
+        <>
+            <ul>{ item("link", words::link(), words::link_hint()) }</ul>
+            <h2>{ words::for_your_page().text(ui.lang) }</h2>
+            <ul>
+                { item("element", words::element(), words::element_hint()) }
+                { item("frame", words::frame(), words::frame_hint()) }
+            </ul>
+            <h2>{ words::picture().text(ui.lang) }</h2>
+            <ul>
+                { item("svg", words::svg(), words::svg_hint()) }
+                { item("png", words::png(), words::png_hint()) }
+            </ul>
+            <h2>{ words::file().text(ui.lang) }</h2>
+            <ul>
+                { item("save", words::save(), words::save_hint()) }
+                { item("trace", words::trace(), words::trace_hint()) }
+                { item("open", words::open(), words::open_hint()) }
+            </ul>
+            <div class="shared" role="status">
+                { match &props.shared {
+                    Shared::Nothing => Html::default(),
+                    Shared::Copied { length } if *length > LINK_LEN_MAX => html! {
+                        <>
+                            <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
+                            <button onclick={ui.click(Intent::Share("save"))}>{ words::save().text(ui.lang) }</button>
+                        </>
+                    },
+                    Shared::Copied { .. } => html! { words::copied().text(ui.lang) },
+                    Shared::NotCopied(text) => html! {
+                        <>
+                            { words::cannot_copy().text(ui.lang) }
+                            <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.lang)} />
+                        </>
+                    },
+                } }
+            </div>
+        </>
+    }
+}

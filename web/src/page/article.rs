@@ -1,0 +1,43 @@
+//! The playground in somebody's article: only the parts that the author has chosen, in little room.
+
+use yew::prelude::*;
+
+use super::Page;
+use super::late_parts::Late;
+use super::options::Show;
+use crate::guide::tabs;
+use crate::ui::Tab;
+
+/// The classes by which the style sheet arranges the parts.
+pub(crate) fn classes(show: Show) -> Classes {
+    classes!(
+        "article",
+        show.has(Show::RING).then_some("has-ring"),
+        show.has(Show::GUIDE).then_some("has-guide"),
+        show.has(Show::TIME).then_some("has-time")
+    )
+}
+
+/// The parts.
+pub(crate) fn view(page: &Page) -> Html {
+    let (scene, show) = (page.scene, page.appearance.show);
+    let has_controls = show.has(Show::CONTROLS);
+    let tab = if scene.example.is_some() || scene.trace.is_some() {
+        Tab::Example
+    } else {
+        Tab::Story
+    };
+    html! {
+        <>
+            if show.has(Show::RING) { { page.stage(Html::default()) } }
+            if show.has(Show::GUARANTEES) {
+                <div class="tabs">{ tabs::verdict(&scene.properties, page.ui) }</div>
+            }
+            if show.has(Show::GUIDE) { { page.guide(tab).html() } }
+            { page.actions(has_controls && !page.appearance.is_readonly).html() }
+            if show.has(Show::LOGS) { { page.late(Late::Logs).html() } }
+            { page.opened(tab) }
+            if has_controls || show.has(Show::TIME) { { page.transport().html() } }
+        </>
+    }
+}

@@ -1,0 +1,98 @@
+//! Measures the frame of the playground, see `layout::Frame`, and makes the words of the ring as large as they have to be.
+
+use js_sys::{Function, Promise, Reflect};
+use raft_playground::layout::{Frame, RingRoom, RingText, tenths};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, HtmlElement};
+use yew::platform::spawn_local;
+
+use crate::ui::numbers::digits;
+
+/// For an audience no letter may be smaller than this share of the height.
+const LECTURE_LETTER: f64 = 0.018;
+/// The smallest letters of the guide and the buttons, in pixels.
+const SMALLEST_LETTER_PX: f64 = 13.0;
+/// Enlarged parts have at least the width of a phone. In less, words would be cut.
+const LECTURE_WIDTH_PX: f64 = 390.0;
+
+/// How the parts stand in the area that the playground has now.
+pub(crate) fn measure(root: &Element, servers: usize, is_lecture: bool) -> Frame {
+    let area = root.get_bounding_client_rect();
+    let (width, height) = (area.width(), area.height());
+    let zoom = (height * LECTURE_LETTER / SMALLEST_LETTER_PX)
+        .min(width / LECTURE_WIDTH_PX)
+        .max(1.0);
+    set(root, "--zoom", zoom);
+    set(root, "--lanes", servers as f64);
+    if is_lecture {
+        Frame::for_audience(width, height, servers, zoom)
+    } else {
+        Frame::of(width, height, servers)
+    }
+}
+
+/// Sets the sizes of the words in the ring. Returns what has room there.
+pub(crate) fn size_ring_text(root: &Element, servers: usize) -> RingRoom {
+    let Ok(Some(picture)) = root.query_selector(".picture") else {
+        return RingRoom::All;
+    };
+    let (width, height) = (picture.client_width(), picture.client_height());
+    let text = RingText::of(width.into(), height.into(), servers);
+    for (name, size) in [
+        ("--name-size", text.name),
+        ("--line-size", text.line),
+        ("--term-size", text.term),
+        ("--client-size", text.small),
+        ("--small-size", text.small),
+    ] {
+        set_text(&picture, name, &format!("{}px", tenths(size)));
+    }
+    set(&picture, "--message", text.message);
+    text.room
+}
+
+fn set(element: &Element, name: &str, value: f64) {
+    set_text(element, name, &digits((value * 100.0).round() / 100.0));
+}
+
+fn set_text(element: &Element, name: &str, value: &str) {
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _ = element.style().set_property(name, value);
+    }
+}
+
+/// Fills the screen or gives it back, where the browser allows that.
+pub(crate) fn set_full_screen(root: &Element, fills: bool) {
+    if fills {
+        // Older browsers answer with nothing.
+        let request = Reflect::get(root, &"requestFullscreen".into()).ok();
+        let request = request.and_then(|request| request.dyn_into::<Function>().ok());
+        let answer = request.and_then(|request| request.call0(root).ok()?.dyn_into::<Promise>().ok());
+        if let Some(answer) = answer {
+            // Lecture mode is of use without the whole screen, too.
+            spawn_local(async {
+                let _ = JsFuture::from(answer).await;
+            });
+        }
+    } else if let Some(document) = root.owner_document().filter(|_| is_full_screen(root)) {
+        document.exit_fullscreen();
+    }
+}
+
+fn is_full_screen(root: &Element) -> bool {
+    root.matches(":fullscreen").unwrap_or(false)
+}
+
+/// Whether the playground had the whole screen and has it no longer.
+pub(crate) fn has_left_full_screen(root: &Element) -> bool {
+    const WAS_FULL: &str = "data-full-screen";
+    let is_full = is_full_screen(root);
+    let was_full = root.has_attribute(WAS_FULL);
+    let _ = if is_full {
+        root.set_attribute(WAS_FULL, "")
+    } else {
+        root.remove_attribute(WAS_FULL)
+    };
+    was_full && !is_full
+}

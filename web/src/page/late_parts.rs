@@ -1,0 +1,138 @@
+//! The parts that the first picture does not need. Only the second WebAssembly file calls [`loaded`], so their code is there.
+
+use std::rc::Rc;
+
+use raft_playground::model::details::Details;
+use raft_playground::model::example::Stop;
+use raft_playground::model::tour::{Subject, Task};
+use raft_playground::model::{LogRow, Scene, Selection};
+
+use super::Page;
+use crate::guide::{details, example, guarantees, story};
+use crate::logs;
+use crate::menus::{actions, examples, help, menu, settings_panel, share};
+use crate::ring::{clients, legend, partition_line};
+use crate::time::{branches, diagram, lanes};
+use crate::ui::recycled_keys::RecycledKeys;
+use crate::ui::{Part, Ui};
+
+/// Makes [`Late`] and [`loaded`] from rows `Name => view, properties;`. With `?` in its properties, a part can be absent.
+macro_rules! late_parts {
+    (|$page:ident, $scene:ident, $ui:ident| $($name:ident => $view:path, $props:expr;)*) => {
+        #[derive(Clone, Copy)]
+        pub(crate) enum Late {
+            $($name,)*
+        }
+
+        pub(crate) fn loaded(part: Late, $page: &Page) -> Part {
+            let ($scene, $ui) = ($page.scene, $page.ui.clone());
+            let present = || Some(match part {
+                $(Late::$name => Part::new($view, $props),)*
+            });
+            present().unwrap_or_default()
+        }
+    };
+}
+
+late_parts! { |page, scene, ui|
+    Branches => branches::view, branches::Props { branches: scene.branch_list.clone()?, ui };
+    Clients => clients::view, clients::Props { clients: scene.clients.clone(), selection: scene.selection, ui };
+    Details => details::view, details::Props {
+        details: scene.details.clone(),
+        logs: hidden_logs(page).filter(|_| matches!(scene.details.as_deref(), Some(Details::Write(_)))),
+        can_go_back: scene.can_go_back,
+        ui,
+    };
+    Diagram => diagram::view, diagram::Props { diagram: scene.diagram.clone()?, selection: scene.selection, ui };
+    Example => example::view, example::Props {
+        open: scene.example.clone()?,
+        library: page.library.cloned(),
+        logs: hidden_logs(page),
+        ui,
+    };
+    Examples => examples::list, examples::Props {
+        library: page.library.cloned(),
+        has_failed: page.has_library_failed,
+        query: page.panels.query.clone(),
+        open: scene.example.as_ref().map(|open| open.example.id.clone()),
+        ui,
+    };
+    Guarantees => guarantees::view, (scene.selection == Selection::Guarantees).then(|| guarantees::Props {
+        properties: scene.properties.clone(),
+        seen: scene.seen.clone(),
+        seed: page.seed,
+        can_go_back: scene.can_go_back,
+        ui,
+    })?;
+    Help => help::dialog, ui.lang;
+    Lanes => lanes::past, page.lanes();
+    Legend => legend::view, legend::Props { signs: page.panels.signs.clone(), playing: scene.playing, lang: ui.lang };
+    Logs => logs::view, logs::Props {
+        logs: scene.logs.clone(),
+        servers: page.servers.clone(),
+        selection: scene.selection,
+        marked: scene.marked,
+        pointed: page.panels.pointed,
+        sights: current_stop(scene).and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
+        columns: page.panels.log_scroll.columns(&scene.logs),
+        at_end: page.panels.log_scroll.is_at_end(),
+        ui,
+    };
+    Marks => lanes::marks, page.lanes();
+    Menu => menu::view, menu::Props { menu: scene.menu.clone(), ui };
+    MoreActions => actions::more, page.now();
+    PartitionLine => partition_line::view, partition_line::Props {
+        servers: scene.servers.len(),
+        line: page.partitioning.line,
+        lang: ui.lang,
+    };
+    Presets => actions::presets, page.now();
+    Rules => settings_panel::rule_switches, settings(scene, ui);
+    Settings => settings_panel::settings, settings(scene, ui);
+    Share => share::menu, share::Props { shared: page.panels.shared.clone(), ui };
+    Sights => example::sights, example::SightsProps { servers: scene.servers.len(), at: pointed_at(scene) };
+    Story => story::view, story::Props {
+        story: scene.story.clone(),
+        before: scene.story_before,
+        lines: page.panels.lines.lines(scene.story.len()),
+        shown: RecycledKeys::update(&page.panels.line_keys, scene.story_before, scene.story.len() as u64),
+        ui,
+    };
+}
+
+/// What stands in for a part until the file is loaded.
+pub(crate) fn placeholder(part: Late, page: &Page) -> Part {
+    match part {
+        Late::Lanes => Part::new(lanes::waiting, page.scene.lanes.len() as u64),
+        Late::Story => Part::new(story::before_loaded, (!page.scene.playing, page.ui.lang)),
+        _ => Part::default(),
+    }
+}
+
+fn settings(scene: &Scene, ui: Ui) -> settings_panel::Props {
+    let (cluster, settings) = (scene.cluster.clone(), scene.settings.clone());
+    settings_panel::Props { cluster, settings, ui }
+}
+
+/// The logs, if they cannot be seen beside the guide.
+fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
+    (!page.appearance.shows_logs()).then(|| page.scene.logs.clone())
+}
+
+/// The servers and clients to look at. In the tour they follow from what the user has done.
+fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
+    let (open, stop) = (scene.example.as_ref()?, current_stop(scene)?);
+    let servers = match open.task {
+        _ if !open.is_tour() => return Some((stop.servers.clone(), stop.clients.clone())),
+        Some(Task::CrashLeader(server) | Task::Restart(server) | Task::WriteTo(server)) => vec![server],
+        _ if open.subject == Some(Subject::Candidate) => stop.servers.clone(),
+        _ => Vec::new(),
+    };
+    Some((servers, Vec::new()))
+}
+
+/// The stop of the open example, while its caption is about what is shown.
+fn current_stop(scene: &Scene) -> Option<&Stop> {
+    let open = scene.example.as_ref();
+    open.filter(|open| !open.has_left && !open.is_running)?.stop()
+}

@@ -1,0 +1,263 @@
+//! The page as a whole: which parts it has, and what each is given. Where they stand, the style says, see `frame.css`.
+
+mod article;
+pub(crate) mod frame;
+pub(crate) mod late_parts;
+pub(crate) mod options;
+pub(crate) mod painter;
+mod scrubbed_animation;
+pub(crate) mod state;
+pub(crate) mod style;
+
+use std::rc::Rc;
+
+use playground_text::{cluster, controls, examples as words, trace as trace_words};
+use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
+use raft_playground::model::example::Library;
+use raft_playground::model::tour::Task;
+use raft_playground::model::{Scene, Server};
+use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
+use yew::prelude::*;
+
+use crate::guide::{first_steps, tabs, trace};
+use crate::menus::controls::Now;
+use crate::menus::{actions, header};
+use crate::page::late_parts::Late;
+use crate::page::options::Show;
+use crate::page::state::{Appearance, Panels};
+use crate::ring;
+use crate::ring::partition_line::Partitioning;
+use crate::time::{lanes, transport};
+use crate::ui::{Part, Tab, Ui};
+
+/// All that one render shows.
+pub(crate) struct Page<'a> {
+    pub(crate) ui: &'a Ui,
+    pub(crate) scene: &'a Scene,
+    /// The servers of the scene without what moves in them.
+    pub(crate) servers: &'a Rc<[Server]>,
+    pub(crate) seed: u64,
+    pub(crate) appearance: Appearance,
+    pub(crate) panels: &'a Panels,
+    pub(crate) partitioning: Partitioning,
+    /// The examples, once they are loaded.
+    pub(crate) library: Option<&'a Rc<Library>>,
+    pub(crate) has_library_failed: bool,
+    /// Views from files that are loaded later, or what stands in for them.
+    pub(crate) late_part: fn(Late, &Page) -> Part,
+    pub(crate) trace_view: fn(&trace::Props) -> Html,
+}
+
+impl Page<'_> {
+    /// The classes of the playground.
+    pub(crate) fn classes(&self) -> Classes {
+        let Appearance { show, frame, .. } = self.appearance;
+        let arrangement = if show == Show::ALL {
+            classes!(
+                if frame.is_wide { "wide" } else { "tall" },
+                frame.is_low.then_some("low"),
+                (frame.is_wide && !frame.has_logs).then_some("logs-in-tab"),
+            )
+        } else {
+            article::classes(show)
+        };
+        classes!(
+            "playground",
+            arrangement,
+            self.appearance.is_full_page.then_some("full-page"),
+            self.appearance.is_lecture.then_some("lecture"),
+            tour_class(self),
+            self.scene.trace.as_ref().map(|_| "trace"),
+        )
+    }
+
+    /// What is in the playground. `notes` stand below the header.
+    pub(crate) fn view(&self, notes: Html) -> Html {
+        let Appearance { show, is_full_page, .. } = self.appearance;
+        html! {
+            <>
+                if show == Show::ALL { { self.header().html() } }
+                { notes }
+                // A new element for other parts: Yew 0.23 panics if some come and others go at once.
+                <div key={show.0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
+                    if show == Show::ALL { { self.whole() } } else { { article::view(self) } }
+                </div>
+                { self.late(Late::Menu).html() }
+                <div class="popover" id="signs" popover="auto">{ self.late(Late::Legend).html() }</div>
+                { self.late(Late::Help).html() }
+            </>
+        }
+    }
+
+    fn late(&self, part: Late) -> Part {
+        (self.late_part)(part, self)
+    }
+
+    fn header(&self) -> Part {
+        let props = header::Props {
+            warning: self.scene.cluster.warning(),
+            dark: self.appearance.is_dark(),
+            full_page: self.appearance.is_full_page,
+            menus: [Late::Examples, Late::Share, Late::Settings, Late::Rules].map(|menu| self.late(menu)),
+            ui: self.ui.clone(),
+        };
+        Part::new(header::view, props)
+    }
+
+    /// All parts of the page below its menus.
+    fn whole(&self) -> Html {
+        let (scene, frame) = (self.scene, self.appearance.frame);
+        let tab = self.panels.tab.in_frame(frame);
+        let tabs = tabs::Props {
+            tab,
+            frame,
+            has_first_steps: self.appearance.is_full_page,
+            example: match &scene.trace {
+                Some(_) => Some(trace_words::guarantees()),
+                None => scene.example.as_ref().map(|_| words::example()),
+            },
+            properties: scene.properties.clone(),
+            ui: self.ui.clone(),
+        };
+        let logs = (frame.has_logs || tab == Tab::Logs).then(|| self.late(Late::Logs));
+        html! {
+            <>
+                { self.stage(self.actions(true).html()) }
+                { Part::new(tabs::view, tabs).html() }
+                { self.guide(tab).html() }
+                { logs.unwrap_or_default().html() }
+                { self.opened(tab) }
+                { self.transport().html() }
+            </>
+        }
+    }
+
+    /// The ring, and below it what can be done to the cluster.
+    fn stage(&self, actions: Html) -> Html {
+        let Page { scene, ui, servers, .. } = *self;
+        let class = classes!(
+            "picture",
+            is_dense(servers.len()).then_some("dense"),
+            (servers.len() > SERVERS_MAX).then_some("many"),
+            (self.appearance.ring_room < RingRoom::All).then_some("small"),
+            (self.appearance.ring_room == RingRoom::Names).then_some("tiny"),
+            self.partitioning.is_asked_for.then_some("draws")
+        );
+        let ring = ring::Props {
+            servers: servers.clone(),
+            links: scene.links.clone(),
+            selection: scene.selection,
+            marked: scene.marked,
+            ui: ui.clone(),
+        };
+        html! {
+            <section class="stage" role="group" aria-label={controls::cluster().text(ui.lang)}>
+                <div {class}>
+                    { Part::new(ring::view, ring).html() }
+                    { self.late(Late::PartitionLine).html() }
+                    { self.late(Late::Sights).html() }
+                    { Part::new(ring::motion, (servers.clone(), ui.clone())).html() }
+                    { self.late(Late::Clients).html() }
+                    if self.partitioning.is_asked_for { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
+                </div>
+                { actions }
+            </section>
+        }
+    }
+
+    /// The row below the ring. That of a trace is always there, to choose one of its runs.
+    fn actions(&self, has_buttons: bool) -> Part {
+        let menus = || [Late::Presets, Late::MoreActions].map(|menu| self.late(menu));
+        match &self.scene.trace {
+            Some(open) => self.of_trace(trace::Panel::About(open.clone())),
+            None if has_buttons => Part::new(actions::view, (self.now(), menus())),
+            None => Part::default(),
+        }
+    }
+
+    fn now(&self) -> Now {
+        Now::of(self.scene, self.partitioning.is_asked_for, self.ui)
+    }
+
+    fn of_trace(&self, panel: trace::Panel) -> Part {
+        let ui = self.ui.clone();
+        Part::new(self.trace_view, trace::Props { panel, ui })
+    }
+
+    /// What the guide shows, if that is not the logs.
+    fn guide(&self, tab: Tab) -> Part {
+        match tab {
+            Tab::Start => self.first_steps(),
+            Tab::Story => self.late(Late::Story),
+            Tab::Example if let Some(open) = &self.scene.trace => self.of_trace(trace::Panel::Broken(open.clone())),
+            Tab::Example => self.late(Late::Example),
+            Tab::Logs | Tab::Time => Part::default(),
+        }
+    }
+
+    fn first_steps(&self) -> Part {
+        let scene = self.scene;
+        let props = first_steps::Props {
+            steps: scene.first_steps,
+            leaders: scene.leaders.clone(),
+            playing: scene.playing,
+            is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
+            is_lecture: self.appearance.is_lecture,
+            has_logs: self.appearance.frame.has_logs,
+            tour_step: self.panels.tour_step,
+            ui: self.ui.clone(),
+        };
+        Part::new(first_steps::view, props)
+    }
+
+    /// What was opened: details and branches over the guide, the diagram above time or in its tab.
+    fn opened(&self, tab: Tab) -> Html {
+        let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
+        let diagram = has_diagram.then(|| self.late(Late::Diagram));
+        let panels = [Late::Details, Late::Guarantees, Late::Branches].map(|panel| self.late(panel));
+        html! { <>{ for panels.iter().map(Part::html) }{ diagram.unwrap_or_default().html() }</> }
+    }
+
+    fn transport(&self) -> Part {
+        let scene = self.scene;
+        let props = transport::Props {
+            playing: scene.playing,
+            slowdown_milli: scene.slowdown_milli,
+            speed_steps: scene.trace.as_ref().map_or(SPEED_STEPS, |_| TRACE_SPEED_STEPS),
+            lanes: self.lanes(),
+            history: [self.late(Late::Lanes), self.late(Late::Marks)],
+            future_us: scene.future_us,
+            branches: scene.branches,
+            shows_branches: scene.branch_list.is_some(),
+            shows_diagram: scene.diagram.is_some(),
+            is_in_article: self.appearance.show != Show::ALL,
+            ui: self.ui.clone(),
+        };
+        Part::new(transport::view, props)
+    }
+
+    fn lanes(&self) -> lanes::Props {
+        lanes::Props {
+            lanes: self.scene.lanes.clone(),
+            marks: self.scene.marks.clone(),
+            span_us: self.scene.span_us,
+            ui: self.ui.clone(),
+        }
+    }
+}
+
+/// The style points at what the user is to press in the tour or in the first steps.
+fn tour_class(page: &Page) -> Option<&'static str> {
+    let scene = page.scene;
+    if scene.example.is_none() && page.panels.tab == Tab::Start {
+        return first_steps::points_at(scene);
+    }
+    Some(match scene.example.as_ref()?.task? {
+        Task::Play | Task::PlayBeforeWriting => "to-play",
+        Task::Write => "to-write",
+        Task::WriteTo(_) => "to-write-to-old-leader",
+        Task::CutLeaderOff => "to-partition",
+        Task::Heal => "to-heal",
+        Task::Watch | Task::CrashLeader(_) | Task::CrashAnother | Task::Restart(_) => return None,
+    })
+}

@@ -1,0 +1,398 @@
+//! Updates everything that moves, without Yew: the canvas of the ring, the countdowns, the clock, the time cursor and the
+//! lanes.
+//!
+//! Messages and timers are on a canvas, see [`crate::ring::ring_canvas`]. After each render the painter finds the other
+//! elements by their class, and matches them with the parts of the scene in document order. In each frame it writes
+//! only values that have visibly changed, and never reads from the DOM. Elements that move often are in separate layers
+//! above the others, so that the browser repaints only those.
+
+use std::cell::RefCell;
+use std::fmt::Write as _;
+use std::rc::Rc;
+
+use playground_text::{Lang, controls, ring};
+use raft_playground::layout::{Tenths, share, tenths};
+use raft_playground::model::{Scene, Server, TimerKind};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+
+use crate::page::scrubbed_animation::{Keyframe, ScrubbedAnimation, Step};
+use crate::ring::easel::Easel;
+use crate::ring::ring_canvas::RingCanvas;
+use crate::ring::server::shows_countdown;
+use crate::ui::dom;
+
+/// Timers and the cursor move so slowly that steps of this length look smooth. All of them move in the same frames.
+const TIMERS_EVERY_US: u64 = 45_000;
+/// Below this slowdown, in thousandths, they are faster and move in every frame.
+const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
+/// From this slowdown on, the cursor moves together with the clock: with it the browser composes the whole page anyway.
+const CURSOR_SLOWDOWN_MILLI_MIN: u64 = 20_000;
+/// The countdowns below the servers: nobody can read them if they change more often.
+const COUNTDOWNS_EVERY_US: u64 = 400_000;
+/// A countdown that jumps up by at least this much, because its timer was reset, is updated as often as the clock.
+const COUNTDOWN_RESET_MS_MIN: u64 = 15;
+const CLOCK_EVERY_US: u64 = 100_000;
+/// The value of the time slider for screen readers.
+const SLIDER_EVERY_US: u64 = 1_000_000;
+/// If the user prefers reduced motion, everything is updated only this often, like slides.
+const SLIDES_EVERY_US: u64 = 500_000;
+
+pub(crate) struct Painter {
+    scene: Rc<Scene>,
+    lang: Lang,
+    canvas: Rc<RefCell<RingCanvas>>,
+    parts: Vec<Moving>,
+    timers: Interval,
+    /// The time since the timers moved.
+    since_timers_us: u64,
+    countdowns: Interval,
+    /// Whether all countdowns are due in this frame, or only those whose timer was reset.
+    countdowns_due: bool,
+    clock: Interval,
+    slider: Interval,
+    /// Set if the user prefers reduced motion.
+    slides: Option<Interval>,
+    /// The time that was shown when everything was painted last.
+    painted_at: Option<Now>,
+    /// The real time since the last frame was painted.
+    elapsed_us: u64,
+    /// Reused to format attributes.
+    buffer: String,
+}
+
+/// The time to show, in microseconds of the cluster.
+#[derive(Clone, Copy)]
+pub(crate) struct Now {
+    /// The position of the cursor.
+    pub(crate) us: u64,
+    /// The latest time that has been simulated.
+    pub(crate) end_us: u64,
+}
+
+struct Moving {
+    element: Element,
+    kind: MovingKind,
+    /// The value that was written last, so that it is not written again. `None` if a value is due in any frame.
+    value: Option<Value>,
+    /// Only for the kinds that have [`keyframes`].
+    animation: Option<ScrubbedAnimation>,
+}
+
+/// An element that moves. Those of a server have its position in the scene.
+#[derive(Clone, Copy)]
+enum MovingKind {
+    Countdown(usize),
+    Clock,
+    LanesCursor,
+    DiagramCursor,
+    /// Covers the time in the diagram that has not been simulated yet.
+    DiagramFuture,
+    /// The same in the lanes.
+    LanesFuture,
+    Slider,
+}
+
+/// A value, rounded as it is written.
+#[derive(Clone, Copy, PartialEq)]
+enum Value {
+    Length(Tenths),
+    Milliseconds(u64),
+    Countdown(TimerKind, u64),
+    /// The time of an animation.
+    Step(Step),
+}
+
+/// Is due again and again after a period of real time.
+struct Interval {
+    period_us: u64,
+    waited_us: u64,
+}
+
+impl Painter {
+    pub(crate) fn new(scene: Rc<Scene>, canvas: Rc<RefCell<RingCanvas>>, reduced_motion: bool) -> Painter {
+        let every = |period_us| Interval {
+            period_us,
+            waited_us: 0,
+        };
+        Painter {
+            scene,
+            lang: Lang::default(),
+            canvas,
+            parts: Vec::new(),
+            timers: every(TIMERS_EVERY_US),
+            since_timers_us: 0,
+            countdowns: every(COUNTDOWNS_EVERY_US),
+            countdowns_due: true,
+            clock: every(CLOCK_EVERY_US),
+            slider: every(SLIDER_EVERY_US),
+            slides: reduced_motion.then(|| every(SLIDES_EVERY_US)),
+            painted_at: None,
+            elapsed_us: 0,
+            buffer: String::new(),
+        }
+    }
+
+    /// Finds the elements after a render, and paints them. While the cluster `is_running`, there are several renders
+    /// between two changes of most elements, so only new elements are painted at once. If motion is reduced, they show the
+    /// time of the last slide.
+    pub(crate) fn bind(&mut self, root: &Element, scene: &Rc<Scene>, lang: Lang, now: Now, is_running: bool) {
+        // An element keeps its animation: creating one costs the browser more than all the writing.
+        let mut before = std::mem::take(&mut self.parts);
+        let has_same_scale = scene.span_us == self.scene.span_us && scene.diagram == self.scene.diagram;
+        if !is_running || !has_same_scale || lang != self.lang {
+            before.iter_mut().for_each(|part| part.value = None);
+        }
+        self.scene = Rc::clone(scene);
+        self.lang = lang;
+        let servers =
+            |shows: fn(&Server) -> bool| (0..).zip(scene.servers.iter()).filter(move |(_, server)| shows(server));
+        self.canvas.borrow_mut().attach(root, lang);
+        self.find(
+            &mut before,
+            root,
+            ".remaining",
+            servers(shows_countdown).map(|(place, _)| MovingKind::Countdown(place)),
+        );
+        self.find(&mut before, root, ".to-come", std::iter::once(MovingKind::LanesFuture));
+        self.find(&mut before, root, ".cursor", std::iter::once(MovingKind::LanesCursor));
+        self.find(
+            &mut before,
+            root,
+            ".moment",
+            scene.diagram.iter().map(|_| MovingKind::DiagramCursor),
+        );
+        self.find(
+            &mut before,
+            root,
+            ".ahead",
+            scene.diagram.iter().map(|_| MovingKind::DiagramFuture),
+        );
+        self.find(&mut before, root, ".clock", std::iter::once(MovingKind::Clock));
+        self.find(&mut before, root, ".lanes", std::iter::once(MovingKind::Slider));
+        match self.painted_at.filter(|_| is_running) {
+            Some(last_slide) if self.slides.is_some() => {
+                self.canvas.borrow_mut().draw();
+                self.write(last_slide, |_| true);
+            }
+            Some(_) => self.paint(now),
+            None => self.paint_all(now),
+        }
+    }
+
+    /// Has a worker draw on the canvas.
+    pub(crate) fn draw_beside(&mut self, worker: Easel) {
+        self.canvas.borrow_mut().move_to(worker);
+    }
+
+    /// Shows a scene that differs from the rendered one only in messages and timers. If anything else has changed, the
+    /// next render calls [`Painter::bind`].
+    pub(crate) fn update_motion(&mut self, scene: &Rc<Scene>) {
+        if !scene.differs_in_motion_only(&self.scene) {
+            return;
+        }
+        self.scene = Rc::clone(scene);
+    }
+
+    pub(crate) fn paint_all(&mut self, now: Now) {
+        self.canvas.borrow_mut().show(&self.scene, now.us, true);
+        self.countdowns_due = true;
+        self.painted_at = Some(now);
+        self.write(now, |_| true);
+    }
+
+    /// A frame has begun, so much real time after the last one.
+    pub(crate) fn begin_frame(&mut self, elapsed_us: u64) {
+        self.elapsed_us += elapsed_us;
+    }
+
+    /// Paints the parts that are due in this frame.
+    pub(crate) fn paint(&mut self, now: Now) {
+        let elapsed_us = std::mem::take(&mut self.elapsed_us);
+        if let Some(slides) = &mut self.slides {
+            if slides.is_due(elapsed_us) {
+                self.paint_all(now);
+            }
+            return;
+        }
+        let is_fast = self.scene.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
+        self.since_timers_us += elapsed_us;
+        let timers = self.timers.is_due(elapsed_us) || is_fast;
+        // All in the same frames: a frame in which anything is repainted costs the browser about the same, however much
+        // it is.
+        let since_us = if timers {
+            std::mem::take(&mut self.since_timers_us)
+        } else {
+            0
+        };
+        let [countdowns, clock, slider] = [&mut self.countdowns, &mut self.clock, &mut self.slider]
+            .map(|interval| timers && interval.is_due(since_us));
+        self.countdowns_due = countdowns;
+        let cursor = clock || timers && self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
+        self.canvas.borrow_mut().show(&self.scene, now.us, timers);
+        self.write(now, |kind| match kind {
+            MovingKind::Countdown(_) => countdowns || clock,
+            MovingKind::Clock => clock,
+            MovingKind::Slider => slider,
+            MovingKind::LanesCursor
+            | MovingKind::LanesFuture
+            | MovingKind::DiagramCursor
+            | MovingKind::DiagramFuture => cursor,
+        });
+    }
+
+    /// Adds the elements that match a selector, one for each of `kinds`, and reuses their animations from `before`.
+    fn find(&mut self, before: &mut [Moving], root: &Element, selector: &str, kinds: impl Iterator<Item = MovingKind>) {
+        let Ok(found) = root.query_selector_all(selector) else {
+            return;
+        };
+        for (place, kind) in (0..found.length()).zip(kinds) {
+            if let Some(element) = found.item(place).and_then(|node| node.dyn_into::<Element>().ok()) {
+                let keyframes = keyframes(kind);
+                let old = before.iter_mut().find(|part| part.element == element);
+                let (value, old) = old.map_or((None, None), |part| (part.value, part.animation.take()));
+                let old = old.filter(|_| keyframes.is_some());
+                let animation = old.or_else(|| ScrubbedAnimation::new(&element, &keyframes?));
+                self.parts.push(Moving {
+                    animation,
+                    element,
+                    kind,
+                    value,
+                });
+            }
+        }
+    }
+
+    fn write(&mut self, now: Now, is_due: impl Fn(MovingKind) -> bool) {
+        let Painter {
+            scene,
+            lang,
+            parts,
+            buffer,
+            countdowns_due,
+            ..
+        } = self;
+        for part in parts
+            .iter_mut()
+            .filter(|part| part.value.is_none() || is_due(part.kind))
+        {
+            part.write(scene, *lang, now, *countdowns_due, buffer);
+        }
+    }
+}
+
+/// The animation of a part, if an animation moves it.
+fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
+    let from_to = |from: &str, to: &str| {
+        [(0.0, from), (1.0, to)].map(|(offset, transform)| Keyframe {
+            offset,
+            transform: transform.to_owned(),
+        })
+    };
+    match kind {
+        MovingKind::LanesCursor => Some(from_to("translateX(0%)", "translateX(100%)")),
+        MovingKind::LanesFuture => Some(from_to("scaleX(1)", "scaleX(0)")),
+        _ => None,
+    }
+}
+
+impl Moving {
+    fn write(&mut self, scene: &Scene, lang: Lang, now: Now, countdowns_due: bool, buffer: &mut String) {
+        match self.kind {
+            MovingKind::Countdown(place) => {
+                let Some(timer) = &scene.servers[place].timer else {
+                    return;
+                };
+                let ms = timer.deadline_us.saturating_sub(now.us) / 1_000;
+                let goes_on = matches!(self.value, Some(Value::Countdown(kind, last))
+                    if kind == timer.kind && ms <= last + COUNTDOWN_RESET_MS_MIN);
+                if !countdowns_due && goes_on {
+                    return;
+                }
+                if self.replace_value(Value::Countdown(timer.kind, ms)) {
+                    let text = match timer.kind {
+                        TimerKind::Election => ring::timeout_in(ms),
+                        TimerKind::ElectionDelay => ring::election_in(ms),
+                        TimerKind::Heartbeat => ring::heartbeat_in(ms),
+                    };
+                    dom::write_text(&self.element, &[padding(ms), &text.text(lang)].concat());
+                }
+            }
+            MovingKind::Clock => {
+                if self.replace_value(Value::Milliseconds(now.us / 1_000)) {
+                    dom::write_text(&self.element, &controls::seconds(now.us).text(lang));
+                }
+            }
+            MovingKind::LanesCursor => self.seek(share(now.us, 0, scene.span_us)),
+            MovingKind::DiagramCursor => {
+                let Some(diagram) = &scene.diagram else { return };
+                let window_us = diagram.from_us..=diagram.to_us;
+                // Outside the window it is moved out of sight.
+                let along = if window_us.contains(&now.us) {
+                    tenths(share(now.us, diagram.from_us, diagram.to_us) * 100.0)
+                } else {
+                    tenths(-9.0)
+                };
+                if self.replace_value(Value::Length(along)) {
+                    self.set("x", buffer, format_args!("{along}%"));
+                }
+            }
+            MovingKind::DiagramFuture => {
+                let Some(diagram) = &scene.diagram else { return };
+                let along = tenths(share(now.end_us, diagram.from_us, diagram.to_us) * 100.0);
+                if self.replace_value(Value::Length(along)) {
+                    self.set("x", buffer, format_args!("{along}%"));
+                }
+            }
+            MovingKind::LanesFuture => self.seek(share(now.end_us, 0, scene.span_us)),
+            MovingKind::Slider => {
+                if self.replace_value(Value::Milliseconds(now.us / 1_000)) {
+                    self.set("aria-valuenow", buffer, format_args!("{}", now.us / 1_000));
+                    let spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(lang);
+                    self.set("aria-valuetext", buffer, format_args!("{spoken}"));
+                }
+            }
+        }
+    }
+
+    fn seek(&mut self, progress: f64) {
+        let step = Step::at(progress);
+        if self.replace_value(Value::Step(step))
+            && let Some(animation) = &self.animation
+        {
+            animation.seek(step);
+        }
+    }
+
+    /// Remembers the value to write. Returns whether it differs from the last one.
+    fn replace_value(&mut self, value: Value) -> bool {
+        self.value.replace(value) != Some(value)
+    }
+
+    fn set(&self, name: &str, buffer: &mut String, value: std::fmt::Arguments<'_>) {
+        buffer.clear();
+        let _ = buffer.write_fmt(value);
+        let _ = self.element.set_attribute(name, buffer);
+    }
+}
+
+/// Pads a number to three digits with spaces as wide as a digit. So the text keeps its width, and the browser does not
+/// have to lay out anything around it again.
+fn padding(count: u64) -> &'static str {
+    match count {
+        0..=9 => "\u{2007}\u{2007}",
+        10..=99 => "\u{2007}",
+        _ => "",
+    }
+}
+
+impl Interval {
+    fn is_due(&mut self, elapsed_us: u64) -> bool {
+        self.waited_us += elapsed_us;
+        let due = self.waited_us >= self.period_us;
+        if due {
+            self.waited_us = 0;
+        }
+        due
+    }
+}

@@ -1,0 +1,122 @@
+//! What the page knows besides the scene. None of it changes the cluster.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::layout::{Frame, RingRoom};
+use raft_playground::model::details::Details;
+use raft_playground::model::{Scene, Sign};
+use web_sys::Element;
+
+use super::frame;
+use super::options::{Options, Show, Theme};
+use crate::guide::panel_focus::PanelFocus;
+use crate::guide::{details, story};
+use crate::logs::log_scroll::LogScroll;
+use crate::menus::share::Shared;
+use crate::time::branches;
+use crate::ui::recycled_keys::RecycledKeys;
+use crate::ui::{Tab, dom};
+
+/// Which parts there are, how they are arranged, and how they look.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Appearance {
+    pub(crate) theme: Theme,
+    /// The language to switch to as soon as its texts are loaded, and whether the user has chosen it.
+    pub(crate) next_lang: Option<(Lang, bool)>,
+    pub(crate) show: Show,
+    pub(crate) is_full_page: bool,
+    /// Whether the user can only watch.
+    pub(crate) is_readonly: bool,
+    pub(crate) is_lecture: bool,
+    pub(crate) frame: Frame,
+    pub(crate) ring_room: RingRoom,
+}
+
+impl Appearance {
+    pub(crate) fn new(options: &Options, frame: Frame) -> Appearance {
+        Appearance {
+            theme: options.theme,
+            next_lang: None,
+            show: options.show,
+            is_full_page: options.full_page,
+            is_readonly: options.readonly,
+            is_lecture: false,
+            frame,
+            ring_room: RingRoom::All,
+        }
+    }
+
+    /// Adapts to the size that the playground has now. Returns whether anything has changed.
+    pub(crate) fn measure(&mut self, root: &Element, servers: usize) -> bool {
+        let before = *self;
+        // Escape leaves the full screen without a word.
+        self.is_lecture &= !frame::has_left_full_screen(root);
+        self.frame = frame::measure(root, servers, self.is_lecture);
+        self.ring_room = frame::size_ring_text(root, servers);
+        before != *self
+    }
+
+    pub(crate) fn is_dark(&self) -> bool {
+        match self.theme {
+            Theme::Auto => dom::media("(prefers-color-scheme: dark)"),
+            Theme::Light => false,
+            Theme::Dark => true,
+        }
+    }
+
+    /// Whether the logs stand beside the guide.
+    pub(super) fn shows_logs(&self) -> bool {
+        self.show.has(Show::LOGS) && (self.show != Show::ALL || self.frame.has_logs)
+    }
+}
+
+/// Where the user is in the panels and menus: what is chosen, typed, scrolled to and pointed at.
+#[derive(Default)]
+pub(crate) struct Panels {
+    pub(crate) tab: Tab,
+    /// The step of the tour at which the user is, or was.
+    pub(crate) tour_step: usize,
+    /// What the legend names: the signs that have been on the screen since it was opened, and just before.
+    pub(crate) signs: Rc<[Sign]>,
+    /// What is typed into the search for examples.
+    pub(crate) query: Rc<str>,
+    pub(crate) shared: Shared,
+    pub(crate) log_scroll: LogScroll,
+    /// The index of the logs under the pointer or the focus.
+    pub(crate) pointed: Option<u64>,
+    /// How much of the list of events is rendered.
+    pub(crate) lines: story::Window,
+    pub(super) line_keys: Cell<RecycledKeys>,
+    pub(crate) focus: PanelFocus,
+    /// How many stages of the followed write were done at the last render, and whether two branches were compared.
+    shown_before: (usize, bool),
+}
+
+impl Panels {
+    pub(crate) fn new(options: &Options) -> Panels {
+        Panels {
+            tab: if options.is_first_visit { Tab::Start } else { Tab::Story },
+            tour_step: options.tour_step,
+            ..Panels::default()
+        }
+    }
+
+    /// Scrolls to what has been opened, or has changed, below the visible part of its panel.
+    pub(crate) fn show_what_is_new(&mut self, root: &Element, scene: &Scene) {
+        let branches = scene.branch_list.as_ref();
+        let is_compared = branches.is_some_and(|branches| branches.comparison.is_some());
+        let stages = match scene.details.as_deref() {
+            Some(Details::Write(details)) => details.stages.iter().filter(|stage| stage.done.is_some()).count(),
+            _ => 0,
+        };
+        let (stages_before, was_compared) = std::mem::replace(&mut self.shown_before, (stages, is_compared));
+        if is_compared && !was_compared {
+            branches::show_comparison(root);
+        }
+        if stages != stages_before {
+            details::show_stage(root, stages);
+        }
+    }
+}

@@ -1,0 +1,247 @@
+//! Selecting a message by a press, and delaying it by dragging it back towards its sender.
+//!
+//! Messages are drawn on a canvas, so a press reaches whatever is below them: a link, or the picture of the ring. Which
+//! message it means is decided here, before any element of the ring learns of it, and then none of them does. Only the
+//! shapes of servers and clients take a press that is on them.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use raft_playground::layout::Point;
+use raft_playground::model::{Message, Selection};
+use raft_playground::session::{Action, Command, MessageId};
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Event, EventTarget, MouseEvent, PointerEvent, ShadowRoot};
+
+use crate::ring::ring_canvas::{Aim, RingCanvas};
+use crate::ui::{Ui, dom};
+
+/// A press becomes a drag after this distance, in the units of the ring.
+const DRAG_DISTANCE_MIN: f64 = 5.0;
+
+const EVENTS: [&str; 9] = [
+    "pointerdown",
+    "pointermove",
+    "pointerup",
+    "pointercancel",
+    "pointerout",
+    "mousedown",
+    "touchstart",
+    "click",
+    "contextmenu",
+];
+
+/// The pointer events of one playground.
+pub(crate) struct MessageDrag {
+    listener: Closure<dyn FnMut(Event)>,
+    root: Cell<Option<EventTarget>>,
+}
+
+struct Pointers {
+    canvas: Rc<RefCell<RingCanvas>>,
+    ui: Ui,
+    pressed: Option<PressedMessage>,
+    /// Whether the last press was for a message. Then what follows from it is not for the elements of the ring either.
+    took_press: bool,
+    /// The server, link or client that was pressed.
+    pressed_button: Option<Element>,
+}
+
+struct PressedMessage {
+    /// The message as it was when it was pressed.
+    message: Message,
+    pointer_id: i32,
+    /// Where it was pressed.
+    from: Point,
+    delay_us: u64,
+}
+
+impl MessageDrag {
+    pub(crate) fn new(canvas: Rc<RefCell<RingCanvas>>, ui: Ui) -> MessageDrag {
+        let mut pointers = Pointers {
+            canvas,
+            ui,
+            pressed: None,
+            took_press: false,
+            pressed_button: None,
+        };
+        MessageDrag {
+            listener: Closure::new(move |event: Event| pointers.on_event(&event)),
+            root: Cell::default(),
+        }
+    }
+
+    /// Listens from now on. Yew listens to all events at the element in which it renders, so this has to be further out.
+    pub(crate) fn start(&self, root: &Element) {
+        let outside: EventTarget = root.get_root_node().into();
+        for event in EVENTS {
+            let listener = self.listener.as_ref().unchecked_ref();
+            let _ = outside.add_event_listener_with_callback_and_bool(event, listener, true);
+        }
+        self.root.set(Some(outside));
+    }
+}
+
+impl Drop for MessageDrag {
+    fn drop(&mut self) {
+        if let Some(root) = self.root.take() {
+            for event in EVENTS {
+                let listener = self.listener.as_ref().unchecked_ref();
+                let _ = root.remove_event_listener_with_callback_and_bool(event, listener, true);
+            }
+        }
+    }
+}
+
+impl Pointers {
+    fn on_event(&mut self, event: &Event) {
+        let target = dom::target(event);
+        let is_in = |selector| dom::closest(event, selector).is_some();
+        let button_of = |element: &Element| element.closest(".picture [role=button]").ok()?;
+        let takes = match event.type_().as_str() {
+            "pointerdown" => {
+                self.pressed_button = pressed_element(event.unchecked_ref()).as_ref().and_then(button_of);
+                let is_free = is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
+                self.took_press = is_free && self.press(event.unchecked_ref());
+                self.took_press
+            }
+            "pointermove" => {
+                let event: &PointerEvent = event.unchecked_ref();
+                if self.pressed.is_none() {
+                    let is_free = is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
+                    let is_mouse = event.pointer_type() != "touch" && event.buttons() == 0;
+                    self.canvas
+                        .borrow_mut()
+                        .set_pointer((is_free && is_mouse).then(|| place(event)));
+                }
+                self.drag(event)
+            }
+            "pointerout" => {
+                let event: &PointerEvent = event.unchecked_ref();
+                if event.related_target().is_none() {
+                    self.canvas.borrow_mut().set_pointer(None);
+                }
+                false
+            }
+            "pointerup" | "pointercancel" => {
+                self.release(event.unchecked_ref());
+                false
+            }
+            // The element below gets neither the focus nor the finger's scrolling.
+            "mousedown" if self.took_press => {
+                event.prevent_default();
+                // So that the keys of the playground work.
+                dom::closest(event, ".playground").inspect(dom::focus_without_scrolling);
+                false
+            }
+            "touchstart" => {
+                if self.pressed.is_some() {
+                    event.prevent_default();
+                }
+                false
+            }
+            // A key clicks too, without a press.
+            "click" | "contextmenu" => {
+                let is_by_key = event.unchecked_ref::<MouseEvent>().detail() == 0 && event.type_() == "click";
+                // Browsers give the click of a finger to what is near it, and nobody wants to crash a server by a near miss.
+                let button = target.as_ref().and_then(button_of);
+                let is_beside = button.is_some() && button != self.pressed_button;
+                !is_by_key && (std::mem::take(&mut self.took_press) || is_beside)
+            }
+            _ => false,
+        };
+        if takes {
+            event.stop_propagation();
+        }
+    }
+
+    /// Returns whether the press was for a message.
+    fn press(&mut self, event: &PointerEvent) -> bool {
+        if !event.is_primary() || event.button() != 0 {
+            return false;
+        }
+        let canvas = self.canvas.borrow();
+        let (x, y) = place(event);
+        let message = match canvas.aim(x, y) {
+            Aim::Message(message) => message,
+            Aim::Missed => return true,
+            Aim::Elsewhere => return false,
+        };
+        let (Some(from), Some(picture)) = (canvas.point(x, y), canvas.picture()) else {
+            return false;
+        };
+        let _ = picture.set_pointer_capture(event.pointer_id());
+        let _ = picture.set_attribute("data-message", "held");
+        let selection = Selection::Message(message.id);
+        self.pressed = Some(PressedMessage {
+            message,
+            pointer_id: event.pointer_id(),
+            from,
+            delay_us: 0,
+        });
+        drop(canvas);
+        self.ui.send(Action::Select(selection));
+        true
+    }
+
+    /// Returns whether a message is being dragged.
+    fn drag(&mut self, event: &PointerEvent) -> bool {
+        let is_it = |pressed: &&mut PressedMessage| pressed.pointer_id == event.pointer_id();
+        let Some(pressed) = self.pressed.as_mut().filter(is_it) else {
+            return false;
+        };
+        let by_us = pressed.delay_at(&self.canvas.borrow(), place(event));
+        if std::mem::replace(&mut pressed.delay_us, by_us) != by_us {
+            let message = pressed.message.id;
+            self.ui.send(Action::DragMessage { message, by_us });
+        }
+        true
+    }
+
+    fn release(&mut self, event: &PointerEvent) {
+        let Some(pressed) = self.pressed.take_if(|it| it.pointer_id == event.pointer_id()) else {
+            return;
+        };
+        if let Some(picture) = self.canvas.borrow().picture() {
+            let _ = picture.remove_attribute("data-message");
+        }
+        let (message, by_us) = (pressed.message.id, pressed.delay_us);
+        match (by_us, event.type_() == "pointerup") {
+            (0, _) => {}
+            (_, false) => self.ui.send(Action::DragMessage { message, by_us: 0 }),
+            (_, true) => self.ui.send(Action::Do(Command::Delay {
+                message: MessageId(message),
+                by_us,
+            })),
+        }
+    }
+}
+
+impl PressedMessage {
+    /// The delay in microseconds that drags the message to this place of the window.
+    fn delay_at(&self, canvas: &RingCanvas, (x, y): (f64, f64)) -> u64 {
+        let Some(point) = canvas.point(x, y) else { return 0 };
+        let (x, y) = (point.x - self.from.x, point.y - self.from.y);
+        if x * x + y * y < DRAG_DISTANCE_MIN * DRAG_DISTANCE_MIN {
+            return 0;
+        }
+        // The message keeps its distance from the pointer.
+        let (ring, now_us) = canvas.moment();
+        let at = ring.message(&self.message, now_us).at;
+        let point = Point {
+            x: at.x + x,
+            y: at.y + y,
+        };
+        ring.held_back_us(&self.message, now_us, point)
+    }
+}
+
+/// What is exactly there, which need not be what the browser takes a finger to mean.
+fn pressed_element(event: &PointerEvent) -> Option<Element> {
+    let root = event.current_target()?.dyn_into::<ShadowRoot>().ok()?;
+    root.element_from_point(event.client_x() as f32, event.client_y() as f32)
+}
+
+fn place(event: &PointerEvent) -> (f64, f64) {
+    (f64::from(event.client_x()), f64::from(event.client_y()))
+}

@@ -1,0 +1,90 @@
+//! The ring, in three layers: the servers and their links, above them the canvas with messages and timers, and at the top
+//! the words. When something moves in one layer, the browser does not repaint the others.
+
+pub(crate) mod clients;
+pub(crate) mod easel;
+pub(crate) mod glyph;
+pub(crate) mod legend;
+pub(crate) mod links;
+mod look;
+pub(crate) mod message_drag;
+pub(crate) mod partition_line;
+pub(crate) mod ring_canvas;
+pub(crate) mod server;
+mod sprites;
+
+use std::rc::Rc;
+
+use playground_text::ring as words;
+use raft_playground::layout::{RING_HEIGHT, RING_WIDTH, tenths};
+use raft_playground::model::{Link, Role, Selection, Server};
+use yew::prelude::*;
+
+use crate::ui::{Draw, Intent, Part, Ui};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) servers: Rc<[Server]>,
+    pub(crate) links: Rc<[Link]>,
+    pub(crate) selection: Selection,
+    /// The server that keys are for.
+    pub(crate) marked: Option<u64>,
+    pub(crate) ui: Ui,
+}
+
+/// The servers and their links.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props {
+        servers, selection, ui, ..
+    } = props;
+    let selected_link = match *selection {
+        Selection::Link(a, b) => Some((a, b)),
+        _ => None,
+    };
+    let tab_stop = props.marked.unwrap_or(1);
+    let leader = servers
+        .iter()
+        .filter(|server| server.role == Role::Leader)
+        .max_by_key(|server| server.term);
+    let count = servers.len() as u64;
+    let label = match leader {
+        Some(leader) => words::ring_with_leader(count, leader.name.clone()),
+        None => words::ring_without_leader(count),
+    };
+    let drawing = |draw: fn(&PointerEvent) -> Option<Draw>| ui.on_some(move |event| draw(&event).map(Intent::Draw));
+    html! {
+        <svg class="ring" viewBox={view_box()} role="group" aria-label={label.text(ui.lang)}
+            onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
+            onpointerup={drawing(|_| Some(Draw::End))} onpointercancel={drawing(|_| Some(Draw::Cancel))}>
+            { Part::new(links::view, links::Props {
+                links: props.links.clone(),
+                servers: servers.len(),
+                selected: selected_link,
+                ui: ui.clone(),
+            }).html() }
+            { for servers.iter().map(|server| Part::new(server::view, server::Props {
+                server: server.clone(),
+                servers: servers.len(),
+                selected: props.marked == Some(server.id),
+                tab_stop: server.id == tab_stop,
+                ui: ui.clone(),
+            }).keyed(server.id)) }
+        </svg>
+    }
+}
+
+/// What moves: a canvas, see [`crate::ring::ring_canvas`], and above it the words of the servers with their countdowns.
+pub(crate) fn motion((servers, ui): &(Rc<[Server]>, Ui)) -> Html {
+    html! {
+        <>
+            <div class="motion" aria-hidden="true" />
+            <svg class="words" viewBox={view_box()} aria-hidden="true">
+                { for servers.iter().map(|server| Part::new(server::words, (server.clone(), servers.len(), ui.clone())).keyed(server.id)) }
+            </svg>
+        </>
+    }
+}
+
+pub(crate) fn view_box() -> String {
+    format!("0 0 {} {}", tenths(RING_WIDTH), tenths(RING_HEIGHT))
+}

@@ -1,0 +1,138 @@
+//! A line that the user draws across the ring. On release it partitions the cluster: servers on different sides of it
+//! can no longer reach each other.
+//!
+//! The line itself is state of the view; only the resulting partition is an action of the session.
+
+use playground_text::{Lang, story};
+use raft_playground::layout::{self, Point, RING_HEIGHT, RING_WIDTH, Ring, tenths};
+use raft_playground::model::network;
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::ui::Draw;
+use crate::ui::dom::closest;
+
+/// A shorter movement is a click. In the units of the ring.
+const LENGTH_MIN: f64 = 24.0;
+
+/// The line so far, in the units of the ring.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct PartitionLine {
+    from: Point,
+    to: Point,
+    /// Whether it has been longer than [`LENGTH_MIN`], so that it is no click.
+    is_line: bool,
+}
+
+/// How far the user is with partitioning the cluster.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) struct Partitioning {
+    /// Whether the user has asked to draw a line. Then a finger draws one, too.
+    pub(crate) is_asked_for: bool,
+    pub(crate) line: Option<PartitionLine>,
+}
+
+impl Partitioning {
+    /// Updates the line. At its end, returns the action that partitions the cluster.
+    pub(crate) fn draw(&mut self, draw: Draw, servers: usize) -> Option<Action> {
+        let current = &mut self.line;
+        self.is_asked_for &= !(matches!(draw, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
+        match draw {
+            Draw::Begin(at) => {
+                *current = Some(PartitionLine {
+                    from: at,
+                    to: at,
+                    is_line: false,
+                });
+            }
+            Draw::To(at, ring, pointer_id) => {
+                let line = current.as_mut()?;
+                let is_line = (at.x - line.from.x).hypot(at.y - line.from.y) > LENGTH_MIN;
+                if is_line && !line.is_line {
+                    line.is_line = true;
+                    let _ = ring.set_pointer_capture(pointer_id);
+                }
+                line.to = at;
+            }
+            Draw::Cancel => *current = None,
+            Draw::End => {
+                let sides = current.take()?.sides(servers)?.into();
+                return Some(Action::PartitionAlongLine { sides });
+            }
+        }
+        None
+    }
+}
+
+impl PartitionLine {
+    /// For each server, on which side of the line it is.
+    fn sides(&self, servers: usize) -> Option<Vec<bool>> {
+        self.is_line.then(|| Ring::new(servers).sides(self.from, self.to))
+    }
+}
+
+/// Begins a line, unless the press is on a server. A finger that only brushes the ring draws none: first it has to be asked
+/// for.
+pub(crate) fn on_pointer_down(event: &PointerEvent) -> Option<Draw> {
+    let is_meant = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
+    let is_on_server = closest(event, ".server").is_some();
+    (event.is_primary() && event.button() == 0 && is_meant && !is_on_server).then_some(Draw::Begin(point_of(event)?))
+}
+
+pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<Draw> {
+    let ring = closest(event, ".ring")?;
+    (event.is_primary() && event.buttons() & 1 != 0).then_some(Draw::To(point_of(event)?, ring, event.pointer_id()))
+}
+
+/// The position of the pointer in the units of the ring.
+fn point_of(event: &PointerEvent) -> Option<Point> {
+    let picture = closest(event, ".ring")?.get_bounding_client_rect();
+    let at = Point {
+        x: f64::from(event.client_x()) - picture.left(),
+        y: f64::from(event.client_y()) - picture.top(),
+    };
+    Some(layout::point_in_ring(at.x, at.y, picture.width(), picture.height()))
+}
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) servers: usize,
+    pub(crate) line: Option<PartitionLine>,
+    pub(crate) lang: Lang,
+}
+
+/// The line, with the servers on its two sides highlighted.
+pub(crate) fn view(props: &Props) -> Html {
+    let Some((line, sides)) = props.line.and_then(|line| Some((line, line.sides(props.servers)?))) else {
+        return Html::default();
+    };
+    let ring = Ring::new(props.servers);
+    let is_partition = network::partition_of_sides(&sides).is_some();
+    let side = |side: bool| {
+        let ids = (1..).zip(&sides).filter(move |&(_, &it)| it == side);
+        let names = ids.map(|(id, _)| story::server(id).text(props.lang));
+        names.collect::<Vec<_>>().join(" ")
+    };
+    // Extended beyond the picture at both ends, because the partition follows the whole straight line.
+    let (dx, dy) = (line.to.x - line.from.x, line.to.y - line.from.y);
+    let far = 1_000.0 / dx.hypot(dy).max(1.0);
+    let stroke = |from: f64, to: f64| {
+        let at = |share: f64| (tenths(line.from.x + dx * share), tenths(line.from.y + dy * share));
+        let ((x1, y1), (x2, y2)) = (at(from), at(to));
+        format!("M{x1} {y1}L{x2} {y2}")
+    };
+    html! {
+        <svg class="partition-line" viewBox={format!("0 0 {} {}", tenths(RING_WIDTH), tenths(RING_HEIGHT))} aria-hidden="true">
+            if is_partition {
+                { for ring.places.iter().zip(&sides).map(|(Point { x, y }, side)| html! {
+                    <circle class={if *side { "one-side" } else { "other-side" }} cx={tenths(*x).to_string()}
+                        cy={tenths(*y).to_string()} r={tenths(ring.radius + 14.0).to_string()} />
+                }) }
+                <text class="one-side" x="10" y="1.1em">{ side(true) }</text>
+                <text class="other-side" x="10" y="2.5em">{ side(false) }</text>
+            }
+            <path class="beyond" d={stroke(-far, far)} />
+            <path class="drawn" d={stroke(0.0, 1.0)} />
+        </svg>
+    }
+}

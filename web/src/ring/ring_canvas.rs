@@ -1,0 +1,418 @@
+//! The canvas above the ring, on which everything is drawn that moves there: messages in flight, timers, disk writes,
+//! and the path of the selected message.
+//!
+//! The painter passes each moment to [`RingCanvas::show`], which makes a list of what is to be seen and has it drawn only if
+//! it differs from the last one, see [`crate::ring::easel`]. The shapes of messages are drawn once, see [`crate::ring::sprites`], and
+//! then copied.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+use playground_text::Lang;
+use raft_playground::layout::{Point, Ring, timer_left};
+use raft_playground::model::{Message, Role, Scene, Server, TimerKind};
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
+
+use crate::ring::easel::{Easel, Marks};
+use crate::ring::look::{Colour, Look};
+use crate::ring::server;
+use crate::ring::sprites::{Shape, Sprites};
+
+/// How far a pointer may be from a message, in CSS pixels, if the ring is so small that
+/// [`raft_playground::layout::MESSAGE_REACH`] is less.
+const REACH_PX_MIN: f64 = 12.0;
+/// While messages move, a press that is further away by up to this many CSS pixels was meant for one, and does nothing.
+const MISS_PX: f64 = 8.0;
+/// So long before a press somebody decides where to press, in microseconds of real time.
+const REACTION_US: u64 = 150_000;
+/// Messages are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Slow ones would jerk, so
+/// while they move they are drawn at fractions of a pixel.
+const STEPS_PER_PIXEL: f64 = 4.0;
+/// A message is slow if it is on its way for longer than this, in microseconds of real time.
+const SLOW_US: u64 = 1_500_000;
+
+/// The canvas of one playground.
+pub(crate) struct RingCanvas {
+    surface: Option<Surface>,
+    /// Draws beside the page, once it can.
+    worker: Option<Easel>,
+    /// Read from the style sheet; `None` if it may have changed.
+    look: Option<Look>,
+    /// The classes and the theme for which it was read.
+    styled_by: String,
+    sprites: Sprites,
+    shown: Shown,
+    /// Where a mouse is, in CSS pixels of the window.
+    pointer: Option<(f64, f64)>,
+    /// The message that it means.
+    pointed: Option<u64>,
+    drawn: Marks,
+    /// Calls when sizes, colours or the resolution of the screen may have changed.
+    observer: Option<Observer>,
+}
+
+struct Surface {
+    /// The element with the canvas in it.
+    holder: Element,
+    canvas: HtmlCanvasElement,
+    easel: Easel,
+    /// The element that the canvas covers. It has the size of the ring.
+    picture: Element,
+}
+
+/// The moment that is on the canvas.
+struct Shown {
+    scene: Rc<Scene>,
+    ring: Ring,
+    lang: Lang,
+    now_us: u64,
+    /// Timers move in fewer frames than messages.
+    timers_us: u64,
+}
+
+/// What is being made ready for the easel.
+struct Draft<'a> {
+    look: &'a Look,
+    easel: &'a Easel,
+    sprites: &'a mut Sprites,
+    marks: Marks,
+}
+
+/// What a press at some place means.
+pub(crate) enum Aim {
+    Message(Message),
+    /// It was meant for a message that has moved on.
+    Missed,
+    Elsewhere,
+}
+
+impl RingCanvas {
+    pub(crate) fn new(scene: Rc<Scene>) -> Rc<RefCell<RingCanvas>> {
+        let canvas = RingCanvas {
+            surface: None,
+            worker: None,
+            look: None,
+            styled_by: String::new(),
+            sprites: Sprites::default(),
+            shown: Shown {
+                ring: Ring::new(scene.servers.len()),
+                scene,
+                lang: Lang::default(),
+                now_us: 0,
+                timers_us: 0,
+            },
+            pointer: None,
+            pointed: None,
+            drawn: Marks::default(),
+            observer: None,
+        };
+        Rc::new_cyclic(|this| {
+            let observer = Observer::new(this.clone());
+            RefCell::new(RingCanvas { observer, ..canvas })
+        })
+    }
+
+    /// Finds the canvas after a render.
+    pub(crate) fn attach(&mut self, root: &Element, lang: Lang) {
+        self.shown.lang = lang;
+        let holder = root.query_selector(".motion").ok().flatten();
+        if self.surface.as_ref().map(|surface| &surface.holder) != holder.as_ref() {
+            self.put_up(holder);
+        }
+        let Some(Surface { picture, .. }) = &self.surface else {
+            return;
+        };
+        let theme = root.get_attribute("data-theme").unwrap_or_default();
+        let styled_by = [theme, root.class_name(), picture.class_name()].join(" ");
+        if self.styled_by != styled_by {
+            self.styled_by = styled_by;
+            self.look = None;
+        }
+    }
+
+    /// Puts up a canvas in this element.
+    fn put_up(&mut self, holder: Option<Element>) {
+        self.surface = holder.and_then(|holder| Surface::new(holder, self.worker.as_ref()));
+        self.look = None;
+        if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
+            observer.sizes.disconnect();
+            observer.sizes.observe(&surface.picture);
+        }
+    }
+
+    /// From now on a worker draws, on a canvas of its own. It removes the one before as soon as its own shows something.
+    pub(crate) fn move_to(&mut self, worker: Easel) {
+        self.worker = Some(worker);
+        self.put_up(self.surface.as_ref().map(|surface| surface.holder.clone()));
+        self.draw();
+    }
+
+    /// Shows a moment. `timers` is whether the timers move as well.
+    pub(crate) fn show(&mut self, scene: &Rc<Scene>, now_us: u64, timers: bool) {
+        if self.shown.ring.places.len() != scene.servers.len() {
+            self.shown.ring = Ring::new(scene.servers.len());
+            self.look = None;
+        }
+        if self.shown.scene.clients.is_empty() != scene.clients.is_empty() {
+            self.look = None;
+        }
+        self.shown.scene = Rc::clone(scene);
+        self.shown.now_us = now_us;
+        if timers {
+            self.shown.timers_us = now_us;
+        }
+        self.draw();
+    }
+
+    /// Draws what is shown, if that is not what the canvas has.
+    pub(crate) fn draw(&mut self) {
+        self.update_pointed();
+        let Some(surface) = &self.surface else { return };
+        let is_new = self.look.is_none();
+        if is_new {
+            // Each pixel costs time in each frame. Clients are in the corners, but most of the time there are none.
+            let ring = self.shown.scene.clients.is_empty().then_some(&self.shown.ring);
+            let Some(look) = Look::read(&surface.canvas, &surface.picture, ring) else {
+                return;
+            };
+            surface.resize(&look);
+            surface.easel.set_look(&look);
+            self.sprites.clear();
+            self.look = Some(look);
+        }
+        let Some(look) = &self.look else { return };
+        let mut draft = Draft {
+            look,
+            easel: &surface.easel,
+            sprites: &mut self.sprites,
+            marks: Marks::default(),
+        };
+        self.shown.draw(&mut draft, self.pointed);
+        let marks = draft.marks;
+        // A canvas of another size shows nothing until it is drawn.
+        if marks != self.drawn || is_new {
+            surface.easel.draw(&marks);
+            self.drawn = marks;
+        }
+    }
+
+    /// What a press at this place of the window means.
+    pub(crate) fn aim(&self, x: f64, y: f64) -> Aim {
+        let (Some(surface), Some(look)) = (&self.surface, &self.look) else {
+            return Aim::Elsewhere;
+        };
+        let Shown {
+            scene, ring, now_us, ..
+        } = &self.shown;
+        let reach = look.reach(REACH_PX_MIN);
+        let moved_us = if scene.playing {
+            REACTION_US * 1_000 / scene.slowdown_milli.max(1)
+        } else {
+            0
+        };
+        let point = surface.point(x, y);
+        match ring.nearest_message(scene.in_flight(), *now_us, moved_us, point) {
+            Some((message, distance)) if distance <= reach => Aim::Message(message.clone()),
+            Some((_, distance)) if scene.playing && distance <= reach + MISS_PX / look.css_unit => Aim::Missed,
+            _ => Aim::Elsewhere,
+        }
+    }
+
+    /// A place of the window as a point of the ring.
+    pub(crate) fn point(&self, x: f64, y: f64) -> Option<Point> {
+        Some(self.surface.as_ref()?.point(x, y))
+    }
+
+    pub(crate) fn picture(&self) -> Option<&Element> {
+        Some(&self.surface.as_ref()?.picture)
+    }
+
+    /// The ring that is shown, and its time.
+    pub(crate) fn moment(&self) -> (&Ring, u64) {
+        (&self.shown.ring, self.shown.now_us)
+    }
+
+    /// A mouse is at this place of the window, and means a message if one is near.
+    pub(crate) fn set_pointer(&mut self, pointer: Option<(f64, f64)>) {
+        if pointer.is_some() || self.pointer.is_some() {
+            self.pointer = pointer;
+            self.draw();
+        }
+    }
+
+    /// Messages move under a pointer that rests. The style sheet gives the pointer another shape over a message, whose
+    /// words are the tooltip.
+    fn update_pointed(&mut self) {
+        let pointed = match self.pointer.map(|(x, y)| self.aim(x, y)) {
+            Some(Aim::Message(message)) => Some(message),
+            _ => None,
+        };
+        let id = pointed.as_ref().map(|message| message.id);
+        if std::mem::replace(&mut self.pointed, id) == id {
+            return;
+        }
+        let Some(picture) = self.picture() else { return };
+        let _ = match pointed {
+            Some(message) => picture
+                .set_attribute("title", &message.text.text(self.shown.lang))
+                .and_then(|()| picture.set_attribute("data-message", "")),
+            None => picture
+                .remove_attribute("title")
+                .and_then(|()| picture.remove_attribute("data-message")),
+        };
+    }
+}
+
+impl Surface {
+    fn new(holder: Element, worker: Option<&Easel>) -> Option<Surface> {
+        let canvas = holder.owner_document()?.create_element("canvas").ok()?;
+        let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
+        let content = canvas.transfer_control_to_offscreen().ok()?;
+        let easel = worker.cloned().unwrap_or_else(Easel::new);
+        easel.take(&content);
+        holder.append_child(&canvas).ok()?;
+        Some(Surface {
+            picture: holder.parent_element()?,
+            holder,
+            canvas,
+            easel,
+        })
+    }
+
+    /// Makes the canvas so large that each of its pixels covers one of the screen.
+    fn resize(&self, look: &Look) {
+        let style = self.canvas.style();
+        for (name, pixels) in [("width", look.width), ("height", look.height)] {
+            let _ = style.set_property(name, &crate::ui::numbers::px(pixels / look.density / look.zoom));
+        }
+    }
+
+    fn point(&self, x: f64, y: f64) -> Point {
+        let area = self.picture.get_bounding_client_rect();
+        let (x, y) = (x - area.left(), y - area.top());
+        raft_playground::layout::point_in_ring(x, y, area.width(), area.height())
+    }
+}
+
+impl Shown {
+    /// Everything that moves, from the lowest to the topmost.
+    fn draw(&self, draft: &mut Draft<'_>, pointed: Option<u64>) {
+        let Shown { scene, ring, .. } = self;
+        let look = draft.look;
+        let selected = scene.selected_message();
+        if let Some(message) = selected {
+            let (from, to) = ring.path(message);
+            let [from, to] = [from, to].map(|end| look.place(end, 1.0));
+            draft.marks.line(from, to, 2.0 * look.unit, Colour::Link);
+        }
+        for message in scene.in_flight() {
+            let placed = ring.message(message, self.now_us);
+            let takes_us = message
+                .arrives_us
+                .saturating_sub(message.sent_us)
+                .saturating_mul(scene.slowdown_milli)
+                / 1_000;
+            let is_slow = scene.playing && takes_us > SLOW_US;
+            let at = look.place(placed.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
+            let is_selected = selected.is_some_and(|selected| selected.id == message.id);
+            if is_selected || pointed == Some(message.id) {
+                let (colour, width) = if is_selected {
+                    (Colour::Link, 2.0)
+                } else {
+                    (Colour::Muted, 1.0)
+                };
+                let radius = look.reach(REACH_PX_MIN) * look.unit;
+                draft.marks.arc(at, [radius, 1.0, width * look.density], colour);
+            }
+            if placed.opacity > 0.0 {
+                for shape in Shape::of(message, ring).into_iter().flatten() {
+                    draft.shape(shape, at, placed.opacity);
+                }
+            }
+        }
+        for server in scene.servers.iter() {
+            self.draw_timer(draft, server);
+        }
+        let writing = scene.servers.iter().filter(|server| server.writing);
+        for server in writing.filter(|it| server::shows_disk_writes(it)) {
+            let at = look.place(server::disk_badge(server.id, ring), 1.0);
+            draft.shape(Shape::DiskWrite, at, 1.0);
+        }
+    }
+
+    fn draw_timer(&self, draft: &mut Draft<'_>, server: &Server) {
+        let Some(timer) = &server.timer else { return };
+        let look = draft.look;
+        let radius = server::timer_radius(server, &self.ring) * look.unit;
+        // Whole steps of a pixel, so that a timer that has hardly moved is not drawn again.
+        let length = std::f64::consts::TAU * radius;
+        let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
+        let width = look.unit * if server.role == Role::Leader { 2.5 } else { 4.0 };
+        let colour = if timer.kind == TimerKind::ElectionDelay {
+            Colour::Link
+        } else if server.paused {
+            Colour::Muted
+        } else {
+            Colour::Ink
+        };
+        let at = look.place(self.ring.place(server.id), STEPS_PER_PIXEL);
+        draft.marks.arc(at, [radius, left, width], colour);
+    }
+}
+
+impl Draft<'_> {
+    fn shape(&mut self, shape: Shape, at: Point, opacity: f64) {
+        if let Some((sprite, half)) = self.sprites.get(shape, self.look, self.easel) {
+            let (x, y) = (at.x - half, at.y - half);
+            self.marks.picture(sprite, Point { x, y }, opacity);
+        }
+    }
+}
+
+/// Has the canvas drawn again when something outside the program changes how it looks.
+struct Observer {
+    sizes: ResizeObserver,
+    on_change: Closure<dyn FnMut()>,
+    sources: Vec<web_sys::EventTarget>,
+}
+
+impl Observer {
+    fn new(canvas: Weak<RefCell<RingCanvas>>) -> Option<Observer> {
+        let on_change = Closure::new(move || {
+            if let Some(canvas) = canvas.upgrade() {
+                let mut canvas = canvas.borrow_mut();
+                canvas.look = None;
+                canvas.draw();
+            }
+        });
+        let callback: &js_sys::Function = on_change.as_ref().unchecked_ref();
+        let window = web_sys::window()?;
+        let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
+        let themes = themes.iter().filter_map(|query| window.match_media(query).ok()?);
+        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect();
+        for theme in &sources {
+            theme.add_event_listener_with_callback("change", callback).ok()?;
+        }
+        // A window on a screen of another resolution.
+        window.add_event_listener_with_callback("resize", callback).ok()?;
+        sources.push(window.into());
+        Some(Observer {
+            sizes: ResizeObserver::new(callback).ok()?,
+            on_change,
+            sources,
+        })
+    }
+}
+
+impl Drop for Observer {
+    fn drop(&mut self) {
+        self.sizes.disconnect();
+        let callback = self.on_change.as_ref().unchecked_ref();
+        for source in &self.sources {
+            for event in ["change", "resize"] {
+                let _ = source.remove_event_listener_with_callback(event, callback);
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! The branches of the history: a list, and a comparison of two of them.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, controls, story, time};
+use raft_playground::model::TimePanel;
+use raft_playground::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
+use raft_playground::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::ui::Ui;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) branches: Rc<Branches>,
+    pub(crate) ui: Ui,
+}
+
+/// The panel, over the guide.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { branches, ui, .. } = props;
+    let lang = ui.lang;
+    let hint = if branches.others.is_empty() {
+        time::no_branches()
+    } else {
+        time::branches_hint()
+    };
+    let close = controls::close().text(lang);
+    let on_close = ui.click(Action::TogglePanel(TimePanel::Branches));
+    html! {
+        <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(lang)}>
+            <div class="heading">
+                <h2>{ controls::branches(branches.others.len() as u64 + 1).text(lang) }</h2>
+                <button class="icon plain close" aria-label={close.clone()} title={close} onclick={on_close}>{ "×" }</button>
+            </div>
+            <p class="hint">{ hint.text(lang) }</p>
+            <ul role="list">
+                <li class="present">
+                    <b>{ time::branch(branches.number).text(lang) }</b>
+                    <span>{ time::shown_now().text(lang) }</span>
+                    <span class="reach">{ end_of(branches.end_us, branches.leader, lang) }</span>
+                </li>
+                { for branches.others.iter().map(|branch| item(branch, props)) }
+            </ul>
+            { for branches.comparison.iter().map(|comparison| comparison_table(comparison, lang)) }
+        </section>
+    }
+}
+
+/// Scrolls to the comparison, which can be out of sight below the list.
+pub(crate) fn show_comparison(root: &Element) {
+    let find = |selector| root.query_selector(selector).ok().flatten();
+    if let (Some(comparison), Some(panel), Some(heading)) =
+        (find(".comparison"), find(".branches"), find(".branches > .heading"))
+    {
+        // The heading stays at the top, and would cover the names of the columns.
+        let below = comparison.get_bounding_client_rect().top() - heading.get_bounding_client_rect().bottom();
+        panel.set_scroll_top(panel.scroll_top() + below as i32);
+    }
+}
+
+fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
+    let leader = leader.map_or_else(time::no_leader, |(server, term)| time::led_by(server, term));
+    time::reaches(end_us, leader).text(lang)
+}
+
+fn item(branch: &Branch, props: &Props) -> Html {
+    let Props { branches, ui } = props;
+    let (lang, place) = (ui.lang, branch.place);
+    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == place);
+    let button = |action: Action, words: Text, pressed: Option<&'static str>| {
+        html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(lang) }</button> }
+    };
+    // One of the two actions may have happened later than the point where the branches separate.
+    let action_text = |(at_us, what): &(u64, Text)| match *at_us == branch.diverges_us {
+        true => what.clone(),
+        false => time::later(*at_us, what.clone()),
+    };
+    let done = branch.done.as_ref().map_or_else(time::nothing_done, action_text);
+    html! {
+        <li key={place} role="group" aria-label={time::branch(branch.number).text(lang)}>
+            <b>{ time::branch(branch.number).text(lang) }</b>
+            <span>
+                { time::begins_at().text(lang) }{ " " }
+                <span class="when">{ controls::seconds(branch.diverges_us).text(lang) }</span>
+                { " · " }{ time::there(done).text(lang) }
+                if let Some(instead) = &branch.instead {
+                    { " · " }{ time::here(action_text(instead)).text(lang) }
+                }
+            </span>
+            <span class="reach">{ end_of(branch.end_us, branch.leader, lang) }</span>
+            <span class="choices">
+                if is_compared {
+                    { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
+                } else {
+                    { button(Action::Compare(Some(place)), time::compare(), Some("false")) }
+                }
+                { button(Action::SwitchBranch(place), time::switch(), None) }
+            </span>
+        </li>
+    }
+}
+
+fn comparison_table(comparison: &Comparison, lang: Lang) -> Html {
+    let first = |place: usize| match &comparison.first[place] {
+        Some((us, what)) => time::turn(*us, what.clone()).text(lang),
+        None => time::nothing_until_now().text(lang),
+    };
+    let [present, other] = comparison.numbers;
+    html! {
+        <div class="scroller comparison" tabindex="0" role="group" aria-label={time::compare().text(lang)}>
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{ controls::seconds(comparison.at_us).text(lang) }</th>
+                        <th scope="col">
+                            { time::branch(present).text(lang) }
+                            <small>{ time::shown_now().text(lang) }</small>
+                        </th>
+                        <th scope="col">
+                            { time::branch(other).text(lang) }
+                            if let Some(us) = comparison.left_us {
+                                <small>{ time::simulated_since(us).text(lang) }</small>
+                            }
+                        </th>
+                    </tr>
+                </thead>
+                <tbody>
+                    <tr>
+                        <th scope="row">{ time::first_difference().text(lang) }</th>
+                        <td>{ first(0) }</td>
+                        <td>{ first(1) }</td>
+                    </tr>
+                </tbody>
+                { for comparison.servers.iter().map(|server| rows(server, lang)) }
+                <tbody>
+                    { for comparison.clients.iter().map(|(client, values)| row(&time::client_waits_for(*client).text(lang), values)) }
+                </tbody>
+            </table>
+            if comparison.servers.is_empty() && comparison.clients.is_empty() {
+                <p class="hint">{ time::no_difference().text(lang) }</p>
+            }
+        </div>
+    }
+}
+
+/// The rows of a server; those that differ are highlighted.
+fn rows(server: &ServerRows, lang: Lang) -> Html {
+    html! {
+        <tbody key={server.server}>
+            <tr><th scope="rowgroup" colspan="3">{ story::server(server.server).text(lang) }</th></tr>
+            { for server.rows.iter().map(|(name, [one, other])| html! {
+                <tr class={(one != other).then_some("differs")}>
+                    <th scope="row">{ name.text(lang) }</th>
+                    <td>{ one.text(lang) }</td>
+                    <td>{ other.text(lang) }</td>
+                </tr>
+            }) }
+            if let Some(index) = server.log_from {
+                <tr class="differs"><td colspan="3">{ time::logs_differ_from(index).text(lang) }</td></tr>
+            }
+            { for server.keys.iter().map(|(key, values)| row(key, values)) }
+        </tbody>
+    }
+}
+
+/// Two values that differ.
+fn row(name: &str, values: &Values) -> Html {
+    html! {
+        <tr class="differs">
+            <th scope="row">{ name.to_string() }</th>
+            { for values.iter().map(|value| html! { <td>{ value.as_deref().unwrap_or("—").to_string() }</td> }) }
+        </tr>
+    }
+}

@@ -1,0 +1,458 @@
+//! The space-time diagram: the picture, its controls, and the same events as a list.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, controls, ring, time};
+use raft_playground::layout::is_dense;
+use raft_playground::model::diagram::{Arrow, Diagram, Fate, Piece, Point, PointKind};
+use raft_playground::model::{MessageKind, Role, Selection};
+use raft_playground::palette::term_class;
+use raft_playground::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::ring::server::role_class;
+use crate::time::lanes::percent;
+use crate::ui::{Part, Ui, dom};
+
+const ROW_HEIGHT_PX: u64 = 22;
+/// If there are many rows, so that all fit.
+const DENSE_ROW_HEIGHT_PX: u64 = 16;
+/// A click selects an arrow within this distance: half a fingertip.
+const REACH_PX: f64 = 12.0;
+/// The wheel zooms by one step per this many pixels.
+const ZOOM_STEP_PX: f64 = 60.0;
+/// A press becomes a drag after this distance.
+const DRAG_DISTANCE_MIN_PX: i32 = 5;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) diagram: Rc<Diagram>,
+    pub(crate) selection: Selection,
+    pub(crate) ui: Ui,
+}
+
+/// The panel above the lanes. The painter moves the cursor, and uncovers the lines of the servers as time passes.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { diagram, selection, ui } = props;
+    let lang = ui.lang;
+    let selected = match selection {
+        Selection::Event(event) => Some(*event),
+        _ => None,
+    };
+    let (from_us, window_us) = (diagram.from_us, diagram.window_us());
+    let button = |action: Action, words: Text, sign: &'static str, enabled: bool| {
+        let on_click = ui.click(action);
+        let name = words.text(lang);
+        html! {
+            <button class="icon" title={name.clone()} aria-label={name} disabled={!enabled} onclick={on_click}>{ sign }</button>
+        }
+    };
+    let earlier = Action::MoveDiagram(Some(from_us.saturating_sub(window_us / 2)));
+    let later = Action::MoveDiagram(Some(from_us + window_us / 2));
+    let row = row_height(diagram);
+    let height = row * diagram.rows.len() as u64;
+    let any_lit = diagram.arrows.iter().any(|arrow| arrow.is_highlighted)
+        || diagram.points.iter().any(|point| point.is_highlighted);
+    let items = diagram.items(lang);
+    let chosen = items
+        .iter()
+        .find(|(event, _)| Some(*event) == selected)
+        .map(|(_, text)| text.clone());
+    html! {
+        <section class="diagram" role="group" aria-label={controls::space_time().text(lang)}>
+            <div class="ways">
+                { button(earlier.clone(), time::earlier(), "‹", from_us > 0) }
+                { button(later.clone(), time::later_button(), "›", true) }
+                { button(Action::ZoomDiagram { closer: false, about_us: None }, time::zoom_out(), "−", diagram.zooms[1]) }
+                { button(Action::ZoomDiagram { closer: true, about_us: None }, time::zoom_in(), "+", diagram.zooms[0]) }
+                <span>{ if window_us < 1_000_000 { time::window_ms(window_us / 1_000) } else { time::window_s(window_us / 1_000_000) }.text(lang) }</span>
+                <button class="follow" title={time::follow_cursor().text(lang)} aria-label={time::follow_cursor().text(lang)} disabled={diagram.follows} onclick={ui.click(Action::MoveDiagram(None))}>{ time::follow_cursor().text(lang) }</button>
+                <span class="chosen" aria-live="polite">{ chosen }</span>
+            </div>
+            <div class="field">
+                <div class={classes!("lane-names", (row < ROW_HEIGHT_PX).then_some("many"))} aria-hidden="true">
+                    { for diagram.rows.iter().map(|row| html! { <span key={row.server}>{ row.name.text(lang) }</span> }) }
+                </div>
+                <div class="scroller" tabindex="0" role="group" aria-label={time::diagram_hint().text(lang)}
+                    title={time::diagram_hint().text(lang)} onkeydown={keys(ui, selected, earlier, later)}>
+                    <svg class={classes!("space-time", any_lit.then_some("has-lit"))} height={height.to_string()} aria-hidden="true"
+                        onclick={on_picture_click(ui, diagram)} onwheel={ui.on_some(move |event| wheel(&event, from_us, window_us))} onpointerdown={Callback::from(|event| press(&event))} onpointerup={Callback::from(|event| release(&event))}
+                        onpointermove={ui.on_some(move |event| drag(&event, window_us))} data-from={from_us.to_string()}>
+                        { for (0..).zip(diagram.rows.iter()).map(|(place, line)| html! {
+                            <g key={line.server} transform={to_row(place, row)}>
+                                { axis() }
+                                { for line.stretches.iter().map(|piece| stretch(piece, diagram)) }
+                            </g>
+                        }) }
+                        <svg class="ahead" overflow="visible">
+                            <rect width="100%" height={height.to_string()} />
+                            { for (0..diagram.rows.len() as u64).map(|place| html! { <g transform={to_row(place, row)}>{ axis() }</g> }) }
+                        </svg>
+                        <>{ for diagram.arrows.iter().filter_map(|arrow| self::arrow(arrow, diagram, selected, lang)) }</>
+                        <>{ for diagram.points.iter().map(|point| self::point(point, diagram, selected, lang)) }</>
+                        <svg class="moment" overflow="visible"><line y2={height.to_string()} /></svg>
+                    </svg>
+                </div>
+            </div>
+            <div class="ticks" aria-hidden="true">
+                <span>{ controls::seconds(diagram.from_us).text(lang) }</span>
+                if diagram.hidden > 0 { <span>{ time::hidden(diagram.hidden).text(lang) }</span> }
+                <span>{ controls::seconds(diagram.to_us).text(lang) }</span>
+            </div>
+            <details ontoggle={Callback::from(|event| scroll_to_opened(&event))}>
+                <summary>{ time::list(items.len() as u64).text(lang) }</summary>
+                <ol role="list" onclick={on_event_click(ui)}>
+                    { for items.into_iter().map(|(event, text)| html! {
+                        <li key={event}><button data-event={event.to_string()}
+                            aria-current={(Some(event) == selected).then_some("true")}>{ text }</button></li>
+                    }) }
+                    // The list leaves out what the picture leaves out.
+                    if diagram.hidden > 0 { <li class="hint">{ time::hidden(diagram.hidden).text(lang) }</li> }
+                </ol>
+            </details>
+            { Part::new(legend, lang).html() }
+        </section>
+    }
+}
+
+/// Scrolls to the list or the legend below the picture when the user opens it.
+fn scroll_to_opened(toggled: &Event) {
+    let opened = dom::target(toggled);
+    let opened = opened.filter(|opened| opened.has_attribute("open"));
+    if let Some(opened) = opened
+        && let Ok(Some(panel)) = opened.closest(".diagram")
+    {
+        scroll_to_top(&opened, &panel);
+    }
+}
+
+/// Scrolls a panel so that one of its parts is at the top.
+pub(crate) fn scroll_to_top(part: &Element, panel: &Element) {
+    let below = part.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+    panel.set_scroll_top(panel.scroll_top() + below as i32);
+}
+
+/// The arrow keys select an event, Enter goes to it, plus and minus zoom, and the page keys move the window.
+fn keys(ui: &Ui, selected: Option<u64>, earlier: Action, later: Action) -> Callback<KeyboardEvent> {
+    ui.on_some(move |event: KeyboardEvent| {
+        if dom::has_modifier(&event) {
+            return None;
+        }
+        let action = match event.key().as_str() {
+            "ArrowRight" => Action::SelectNextEvent { forward: true },
+            "ArrowLeft" => Action::SelectNextEvent { forward: false },
+            "Enter" => Action::GoToEvent { event: selected? },
+            "+" | "=" => zoom(true, None),
+            "-" => zoom(false, None),
+            "PageDown" => earlier.clone(),
+            "PageUp" => later.clone(),
+            _ => return None,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        Some(action)
+    })
+}
+
+fn zoom(closer: bool, about_us: Option<u64>) -> Action {
+    Action::ZoomDiagram { closer, about_us }
+}
+
+/// With Ctrl the wheel zooms about the pointer; browsers report a pinch on a touchpad as the same event. Horizontal
+/// scrolling moves the window, vertical scrolling the page.
+fn wheel(event: &WheelEvent, from_us: u64, window_us: u64) -> Option<Action> {
+    let picture = picture(event)?;
+    let area = picture.get_bounding_client_rect();
+    let us_in = |pixels: f64| pixels / area.width().max(1.0) * window_us as f64;
+    if event.ctrl_key() {
+        event.prevent_default();
+        // A touchpad sends many small steps, a wheel a few large ones.
+        let before = picture
+            .get_attribute("data-turned")
+            .and_then(|turned| turned.parse().ok());
+        let turned = before.unwrap_or(0.0) + event.delta_y();
+        let zooms = turned.abs() >= ZOOM_STEP_PX;
+        let _ = picture.set_attribute("data-turned", &(if zooms { 0.0 } else { turned }).to_string());
+        let about_us = from_us + us_in(f64::from(event.client_x()) - area.left()).max(0.0) as u64;
+        return zooms.then(|| zoom(turned < 0.0, Some(about_us)));
+    }
+    if event.delta_x().abs() <= event.delta_y().abs() {
+        return None;
+    }
+    event.prevent_default();
+    Some(Action::MoveDiagram(Some(
+        (from_us as f64 + us_in(event.delta_x())).max(0.0) as u64,
+    )))
+}
+
+/// Goes to the event that is clicked in the picture: a symbol, or the nearest arrow. Ignores the click at the end of a
+/// drag.
+fn on_picture_click(ui: &Ui, diagram: &Rc<Diagram>) -> Callback<MouseEvent> {
+    let (ui, on_symbol, diagram) = (ui.clone(), on_event_click(ui), Rc::clone(diagram));
+    Callback::from(move |click: MouseEvent| {
+        if picture(&click).is_some_and(|picture| picture.has_attribute("data-dragged")) {
+            return;
+        }
+        let target = dom::target(&click);
+        let is_symbol = |target: &Element| matches!(target.closest(".point"), Ok(Some(_)));
+        let area = match target {
+            Some(target) if !is_symbol(&target) => picture(&click).map(|picture| picture.get_bounding_client_rect()),
+            _ => return on_symbol.emit(click),
+        };
+        let Some(area) = area else { return };
+        let point = (
+            f64::from(click.client_x()) - area.left(),
+            f64::from(click.client_y()) - area.top(),
+        );
+        if let Some(event) = diagram.arrow_near(point, area.width(), row_height(&diagram) as f64, REACH_PX) {
+            go_to(event, &ui);
+        }
+    })
+}
+
+/// Goes to the event that is clicked, and selects it.
+fn on_event_click(ui: &Ui) -> Callback<MouseEvent> {
+    let ui = ui.clone();
+    Callback::from(move |click: MouseEvent| {
+        let item = dom::closest(&click, "[data-event]");
+        let number = item.and_then(|item| item.get_attribute("data-event")?.parse().ok());
+        if let Some(event) = number {
+            go_to(event, &ui);
+        }
+    })
+}
+
+fn go_to(event: u64, ui: &Ui) {
+    ui.send(Action::GoToEvent { event });
+    ui.send(Action::Select(Selection::Event(event)));
+}
+
+fn picture(event: &Event) -> Option<Element> {
+    dom::closest(event, ".space-time")
+}
+
+/// Stores where the pointer was pressed, in case it drags.
+fn press(event: &PointerEvent) {
+    if let Some(picture) = picture(event).filter(|_| event.button() == 0) {
+        let from = picture.get_attribute("data-from").unwrap_or_default();
+        let _ = picture.set_attribute("data-press", &[&event.client_x().to_string(), " ", &from].concat());
+        let _ = picture.remove_attribute("data-dragged");
+    }
+}
+
+fn release(event: &PointerEvent) {
+    if let Some(picture) = picture(event) {
+        let _ = picture.remove_attribute("data-press");
+    }
+}
+
+/// Moves the window with a dragging pointer.
+fn drag(event: &PointerEvent, window_us: u64) -> Option<Action> {
+    let picture = picture(event).filter(|_| event.buttons() & 1 == 1)?;
+    let pressed = picture.get_attribute("data-press")?;
+    let (x, from_us) = pressed.split_once(' ')?;
+    let moved = event.client_x() - x.parse::<i32>().ok()?;
+    if !picture.has_pointer_capture(event.pointer_id()) {
+        if moved.abs() < DRAG_DISTANCE_MIN_PX {
+            return None;
+        }
+        picture.set_pointer_capture(event.pointer_id()).ok()?;
+        let _ = picture.set_attribute("data-dragged", "");
+    }
+    let width = picture.get_bounding_client_rect().width().max(1.0);
+    let by_us = f64::from(moved) / width * window_us as f64;
+    Some(Action::MoveDiagram(Some(
+        (from_us.parse::<f64>().ok()? - by_us).max(0.0) as u64,
+    )))
+}
+
+fn row_height(diagram: &Diagram) -> u64 {
+    if is_dense(diagram.rows.len()) {
+        DENSE_ROW_HEIGHT_PX
+    } else {
+        ROW_HEIGHT_PX
+    }
+}
+
+/// The transform that moves an element to the middle of a row.
+fn to_row(place: u64, row: u64) -> String {
+    format!("translate(0 {})", row * place + row / 2)
+}
+
+fn axis() -> Html {
+    html! { <line class="axis" x2="100%" /> }
+}
+
+fn stretch(piece: &Piece, diagram: &Diagram) -> Html {
+    let height = if piece.role == Role::Leader { 6 } else { 3 };
+    let class = classes!("stretch", role_class(piece.role), term_class(piece.term));
+    html! {
+        <rect {class} x={x_of(piece.from_us, diagram)} width={percent(piece.until_us - piece.from_us, diagram.window_us())}
+            y={format!("-{}", height / 2)} height={height.to_string()} />
+    }
+}
+
+/// The horizontal position of a time in the window. Earlier times are left of it, at a negative position.
+fn x_of(us: u64, diagram: &Diagram) -> String {
+    if us < diagram.from_us {
+        ["-", &percent(diagram.from_us - us, diagram.window_us())].concat()
+    } else {
+        percent(us - diagram.from_us, diagram.window_us())
+    }
+}
+
+/// The vertical position of a server's line; `None` for the cluster as a whole.
+fn y_of(server: u64, diagram: &Diagram) -> Option<u64> {
+    let (place, row) = (
+        diagram.rows.iter().position(|row| row.server == server)?,
+        row_height(diagram),
+    );
+    Some(row * place as u64 + row / 2)
+}
+
+fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Option<Html> {
+    let (y1, to) = (y_of(arrow.from, diagram)?, y_of(arrow.to, diagram)?);
+    // The arrow of a lost message ends halfway.
+    let y2 = if arrow.fate == Fate::Lost { (y1 + to) / 2 } else { to };
+    let (x1, x2) = (x_of(arrow.sent_us, diagram), x_of(arrow.end_us, diagram));
+    let kind = match arrow.kind {
+        MessageKind::VoteRequest
+        | MessageKind::VoteGranted
+        | MessageKind::VoteDenied
+        | MessageKind::PreVoteRequest
+        | MessageKind::PreVoteGranted
+        | MessageKind::PreVoteDenied => "election",
+        MessageKind::Heartbeat => "heartbeat",
+        MessageKind::Accepted
+        | MessageKind::Rejected
+        | MessageKind::SnapshotReceived
+        | MessageKind::Answer
+        | MessageKind::RequestRejected => "answer",
+        MessageKind::Entries(_) | MessageKind::Snapshot | MessageKind::TimeoutNow | MessageKind::Request => "order",
+    };
+    let class = classes!(
+        "arrow",
+        kind,
+        arrow.is_highlighted.then_some("lit"),
+        (Some(arrow.event) == selected).then_some("selected"),
+    );
+    let (y1, y2) = (y1.to_string(), y2.to_string());
+    Some(html! {
+        <g key={arrow.event} {class} data-event={arrow.event.to_string()}>
+            <title>{ arrow.text().text(lang) }</title>
+            <line x1={x1.clone()} y1={y1.clone()} x2={x2.clone()} y2={y2.clone()} />
+            <line class="hit" {x1} {y1} x2={x2.clone()} y2={y2.clone()} />
+            <svg x={x2} y={y2} overflow="visible">{ head(arrow.kind, arrow.fate, arrow.from < arrow.to) }</svg>
+        </g>
+    })
+}
+
+/// The legend of the symbols.
+fn legend(&lang: &Lang) -> Html {
+    let order = MessageKind::Entries(1);
+    let arrows = [
+        (head(order, Fate::Arrived, true), time::legend_entries()),
+        (
+            head(MessageKind::Accepted, Fate::Arrived, true),
+            ring::legend_accepted(),
+        ),
+        (
+            head(MessageKind::Rejected, Fate::Arrived, true),
+            ring::legend_rejected(),
+        ),
+        (head(MessageKind::VoteGranted, Fate::Arrived, true), time::legend_vote()),
+        (
+            head(MessageKind::VoteDenied, Fate::Arrived, true),
+            ring::legend_vote_denied(),
+        ),
+        (head(order, Fate::Lost, true), time::legend_lost()),
+    ];
+    let points = [
+        (PointKind::BecameCandidate, time::legend_candidate()),
+        (PointKind::Elected, time::legend_elected()),
+        (PointKind::Committed, time::legend_commits()),
+        (PointKind::Crashed, time::legend_crashes()),
+        (PointKind::Started, time::legend_starts()),
+        (PointKind::Requested, time::legend_request()),
+        (PointKind::Answered, time::legend_answer()),
+        (PointKind::Violated, time::legend_violated()),
+    ];
+    // The symbols of clients are above the line of the server, so in the legend they have to be moved down.
+    let lower = |kind| matches!(kind, PointKind::Requested | PointKind::Answered).then_some("translate(0 10)");
+    let points = points.map(|(kind, words)| {
+        (
+            html! { <g class="point" transform={lower(kind)}>{ symbol(kind) }</g> },
+            words,
+        )
+    });
+    let arrows = arrows.map(|(head, words)| (html! { <g class="arrow order">{ head }</g> }, words));
+    html! {
+        <details ontoggle={Callback::from(|event| scroll_to_opened(&event))}>
+            <summary>{ controls::signs().text(lang) }</summary>
+            <ul class="legend signs">
+                { for arrows.into_iter().chain(points).map(|(picture, words)| html! {
+                    <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(lang) }</li>
+                }) }
+            </ul>
+        </details>
+    }
+}
+
+/// The head of an arrow: a triangle for requests of a leader, a square for votes, a circle for other replies; hollow if
+/// the reply is negative.
+fn head(kind: MessageKind, fate: Fate, down: bool) -> Html {
+    if matches!(fate, Fate::Lost | Fate::Undeliverable) {
+        return html! { <path class="no" d="M-4 -4L4 4M4 -4L-4 4" /> };
+    }
+    match kind {
+        MessageKind::VoteRequest
+        | MessageKind::VoteGranted
+        | MessageKind::PreVoteRequest
+        | MessageKind::PreVoteGranted => {
+            html! { <rect x="-3.5" y="-3.5" width="7" height="7" /> }
+        }
+        MessageKind::VoteDenied | MessageKind::PreVoteDenied => {
+            html! { <rect class="hollow" x="-3.5" y="-3.5" width="7" height="7" /> }
+        }
+        MessageKind::Accepted | MessageKind::SnapshotReceived => html! { <circle r="3" /> },
+        MessageKind::Rejected => html! { <circle class="hollow" r="3.5" /> },
+        _ if down => html! { <path d="M-4 -7H4L0 1Z" /> },
+        _ => html! { <path d="M-4 7H4L0 -1Z" /> },
+    }
+}
+
+fn point(point: &Point, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Html {
+    // An event of the whole cluster crosses all lines.
+    let middle = row_height(diagram) * diagram.rows.len() as u64 / 2;
+    let line = y_of(point.server, diagram);
+    let is_of_all = line.is_none();
+    let y = line.unwrap_or(middle);
+    let class = classes!(
+        "point",
+        point.is_highlighted.then_some("lit"),
+        (Some(point.event) == selected).then_some("selected"),
+    );
+    html! {
+        <svg key={point.event} {class} x={x_of(point.at_us, diagram)} y={y.to_string()} overflow="visible"
+            data-event={point.event.to_string()}>
+            <title>{ point.text().text(lang) }</title>
+            <circle class="hit" r="12" />
+            if is_of_all { <path class="of-all" d={format!("M0 -{middle}V{middle}")} /> }
+            { symbol(point.kind) }
+        </svg>
+    }
+}
+
+fn symbol(kind: PointKind) -> Html {
+    match kind {
+        PointKind::BecameCandidate => html! { <path class="sign" d="M0 -6L6 0L0 6L-6 0Z" /> },
+        PointKind::Elected => html! { <polygon class="sign full" points="0,-7 6,-3.5 6,3.5 0,7 -6,3.5 -6,-3.5" /> },
+        PointKind::Crashed => html! { <path class="no" d="M-5 -5L5 5M5 -5L-5 5" /> },
+        PointKind::Started => html! { <circle class="sign" r="5" /> },
+        PointKind::Committed => html! { <path class="yes" d="M-5 0.4L-1.6 4L5 -4" /> },
+        PointKind::Requested => html! { <path class="sign full" d="M-4.5 -14H4.5L0 -6Z" /> },
+        PointKind::Answered => html! { <path class="sign" d="M-4.5 -7H4.5L0 -15Z" /> },
+        PointKind::Violated => html! { <path class="violated" d="M0 -9L9 0L0 9L-9 0Z" /> },
+    }
+}

@@ -1,0 +1,298 @@
+//! The time slider, with a lane for each server.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, controls, events, story, time};
+use raft_playground::layout::{self, is_dense, mark_at, share, tenths, time_at};
+use raft_playground::model::{Lane, Mark, MarkKind, Role, Stretch};
+use raft_playground::palette::term_class;
+use raft_playground::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::ring::server::role_class;
+use crate::ui::{Part, Ui, dom};
+
+const LANE_HEIGHT_PX: u64 = 16;
+const COMMIT_HALF_HEIGHT_PX: f64 = 5.5;
+/// There can be hundreds of marks. They are rendered in groups, so that only the last group changes.
+const MARKS_PER_GROUP: usize = 32;
+/// A click within this distance of a mark goes to the mark.
+const REACH_PX: f64 = 12.0;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lanes: Rc<[Lane]>,
+    pub(crate) marks: Rc<[Mark]>,
+    pub(crate) span_us: u64,
+    pub(crate) ui: Ui,
+}
+
+/// The lanes, which together are the time slider. The last stretch of each lane extends to the right end; the painter
+/// uncovers it as time passes, and moves the cursor. The cover and the cursor are HTML elements, because browsers move
+/// those without repainting.
+pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
+    let Props { lanes, marks, ui, .. } = props;
+    let (span_us, lang) = (props.span_us, ui.lang);
+    let by_server: Rc<[u64]> = lanes.iter().map(|lane| lane.server).collect();
+    let seek_to_pointer = ui.on_some({
+        let marks = Rc::clone(marks);
+        // Otherwise the moment that somebody looks for would be gone at once.
+        let pausing = ui.clone();
+        move |event: PointerEvent| {
+            let slider = slider(&event)?;
+            show_time_under_pointer(&slider, &event, span_us, lang);
+            let mut us = time_at(drag(&slider, &event)?, span_us);
+            if event.type_() == "pointerdown" {
+                pausing.send(Action::Pause);
+                let area = slider.get_bounding_client_rect();
+                let past = slider.query_selector(".past").ok()??.get_bounding_client_rect();
+                // In a short window, the lanes are less high than `LANE_HEIGHT_PX`.
+                let along = (f64::from(event.client_y()) - past.top()) / past.height().max(1.0);
+                let row = along * by_server.len() as f64;
+                let server = by_server.get(row.max(0.0) as usize).copied().unwrap_or_default();
+                let reach_us = (REACH_PX / area.width().max(1.0) * span_us as f64) as u64;
+                us = mark_at(&marks, server, us, reach_us).map_or(us, |mark| mark.at_us);
+            }
+            Some(Action::SeekTo { us })
+        }
+    });
+    let pausing = ui.clone();
+    let on_key = ui.on_some(move |event: KeyboardEvent| {
+        let us = time_for_key(&slider(&event)?, &event, span_us)?;
+        pausing.send(Action::Pause);
+        event.prevent_default();
+        event.stop_propagation();
+        Some(Action::SeekTo { us })
+    });
+    let height = LANE_HEIGHT_PX * lanes.len() as u64;
+    html! {
+        <div class={classes!("timeline", is_dense(lanes.len()).then_some("dense"))}>
+            <div class="lane-names" aria-hidden="true">
+                { for lanes.iter().map(|lane| html! { <span key={lane.server}>{ lane.name.text(ui.lang) }</span> }) }
+            </div>
+            <div class="lanes" role="slider" tabindex="0" aria-label={controls::time_slider().text(ui.lang)} aria-valuemin="0"
+                aria-valuemax={(span_us / 1_000).to_string()} onpointerdown={seek_to_pointer.clone()} onpointermove={seek_to_pointer}
+                onkeydown={on_key}>
+                <svg class="past" height={height.to_string()} aria-hidden="true">
+                    <defs>
+                        <pattern id="down" width="7" height="16" patternUnits="userSpaceOnUse">
+                            <path class="down" d="M0.5 6.5H4.5M0.5 9.5H4.5" />
+                        </pattern>
+                    </defs>
+                    { past.html() }
+                </svg>
+                <div class="layer" aria-hidden="true">
+                    <div class="to-come">
+                        <svg height={height.to_string()}>{ for (0..lanes.len() as u64).map(empty) }</svg>
+                    </div>
+                </div>
+                <svg class="now" aria-hidden="true">
+                    <g>
+                        <g class="marks">{ all_marks.html() }</g>
+                        <svg class="pointed" overflow="visible">
+                            <line y1="0" y2={height.to_string()} />
+                            <text y="11"></text>
+                        </svg>
+                    </g>
+                </svg>
+                <div class="layer" aria-hidden="true"><div class="cursor" /></div>
+            </div>
+        </div>
+    }
+}
+
+/// The slider in which an event happened.
+fn slider(event: &Event) -> Option<Element> {
+    dom::closest(event, ".lanes")
+}
+
+fn show_time_under_pointer(slider: &Element, event: &PointerEvent, span_us: u64, lang: Lang) {
+    let area = slider.get_bounding_client_rect();
+    let along = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+    let Ok(Some(pointed)) = slider.query_selector(".pointed") else {
+        return;
+    };
+    let us = time_at(along, span_us);
+    let _ = pointed.set_attribute("x", &percent(us, span_us));
+    let _ = pointed.set_attribute("class", if along > 0.5 { "pointed late" } else { "pointed" });
+    if let Some(text) = pointed.last_element_child() {
+        dom::write_text(&text, &controls::seconds(us).text(lang));
+    }
+}
+
+/// The horizontal position of a dragging pointer, from 0 to 1 inside the slider. The pointer may leave the slider.
+fn drag(slider: &Element, event: &PointerEvent) -> Option<f64> {
+    let pressed = event.type_() == "pointerdown" && event.button() == 0;
+    if pressed {
+        slider.set_pointer_capture(event.pointer_id()).ok()?;
+    } else if !slider.has_pointer_capture(event.pointer_id()) {
+        return None;
+    }
+    let area = slider.get_bounding_client_rect();
+    Some((f64::from(event.client_x()) - area.left()) / area.width().max(1.0))
+}
+
+/// The time that a key seeks to, in microseconds of the cluster.
+fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option<u64> {
+    if dom::has_modifier(event) {
+        return None;
+    }
+    let now_us = slider.get_attribute("aria-valuenow")?.parse::<u64>().ok()? * 1_000;
+    let (step, page) = (span_us / 200, span_us / 20);
+    match event.key().as_str() {
+        "ArrowLeft" | "ArrowDown" => Some(now_us.saturating_sub(step)),
+        "ArrowRight" | "ArrowUp" => Some(now_us + step),
+        "PageDown" => Some(now_us.saturating_sub(page)),
+        "PageUp" => Some(now_us + page),
+        "Home" => Some(0),
+        "End" => Some(span_us),
+        _ => None,
+    }
+}
+
+/// What has happened in all lanes.
+pub(crate) fn past(props: &Props) -> Html {
+    let part = |(row, it): (u64, &Lane)| Part::new(lane, (it.clone(), row, props.span_us)).keyed(it.server);
+    (0..).zip(props.lanes.iter()).map(part).collect()
+}
+
+/// The stretches of a lane. The last one extends to the right end.
+fn lane((lane, row, span_us): &(Lane, u64, u64)) -> Html {
+    html! {
+        <g>
+            { empty(*row) }
+            { for lane.stretches.iter().enumerate().map(|(place, &it)| {
+                let next = lane.stretches.get(place + 1);
+                stretch(it, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
+            }) }
+        </g>
+    }
+}
+
+/// The lanes of servers that have only waited so far.
+pub(crate) fn waiting(&servers: &u64) -> Html {
+    let class = classes!("stretch", role_class(Role::Follower), term_class(0));
+    let rows = (0..servers).map(|row| (LANE_HEIGHT_PX * row + 6).to_string());
+    html! { <g>{ for rows.map(|y| html! { <rect class={class.clone()} {y} height="5" width="100%" /> }) }</g> }
+}
+
+/// A lane in which nothing has happened.
+fn empty(row: u64) -> Html {
+    html! { <rect class="lane" y={(LANE_HEIGHT_PX * row + 6).to_string()} height="4" width="100%" /> }
+}
+
+/// A time in which a server has one role in one term.
+fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
+    // Roles differ in height as well as in colour.
+    let height = match role {
+        Role::Leader => 11,
+        Role::PreCandidate | Role::Candidate => 8,
+        Role::Follower => 5,
+        Role::Crashed => LANE_HEIGHT_PX,
+    };
+    let middle = (LANE_HEIGHT_PX * row + LANE_HEIGHT_PX / 2) as f64;
+    let (y, height) = (tenths(middle - height as f64 / 2.0).to_string(), height.to_string());
+    let width = percent(until_us.saturating_sub(from_us), span_us);
+    let class = classes!("stretch", role_class(role), term_class(term));
+    html! { <rect {class} x={percent(from_us, span_us)} {y} {height} {width} rx="1" /> }
+}
+
+#[derive(PartialEq)]
+struct MarksProps {
+    marks: Rc<[Mark]>,
+    /// Of the servers.
+    names: Rc<[Text]>,
+    span_us: u64,
+    height: u64,
+    lang: Lang,
+}
+
+pub(crate) fn marks(props: &Props) -> Html {
+    let names: Rc<[Text]> = props.lanes.iter().map(|lane| lane.name.clone()).collect();
+    let groups = props.marks.chunks(MARKS_PER_GROUP).map(|marks| MarksProps {
+        marks: marks.into(),
+        names: names.clone(),
+        span_us: props.span_us,
+        height: LANE_HEIGHT_PX * names.len() as u64,
+        lang: props.ui.lang,
+    });
+    (0..)
+        .zip(groups)
+        .map(|(key, marks)| Part::new(group, marks).keyed(key))
+        .collect()
+}
+
+fn group(props: &MarksProps) -> Html {
+    html! { <>{ for keyed(&props.marks).map(|(key, mark)| self::mark(mark, key, props)) }</> }
+}
+
+/// Gives each mark a key, so that it keeps its element when others are added.
+fn keyed(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
+    let mut last = (0, 0);
+    marks.iter().map(move |mark| {
+        // Several marks can have the same time.
+        let nth = if last.0 == mark.at_us { last.1 + 1 } else { 0 };
+        last = (mark.at_us, nth);
+        (mark.at_us * 64 + nth, mark)
+    })
+}
+
+fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
+    let MarksProps {
+        names,
+        span_us,
+        height,
+        lang,
+        ..
+    } = props;
+    let (span_us, lang) = (*span_us, *lang);
+    let Mark { at_us, server, kind } = *mark;
+    // A mark of the whole cluster crosses all lanes.
+    let is_of_all = server == 0;
+    let y = if is_of_all {
+        0
+    } else {
+        LANE_HEIGHT_PX * server - LANE_HEIGHT_PX / 2
+    };
+    let (x, title) = (percent(at_us, span_us), text_of(*mark, names).text(lang));
+    let picture = match kind {
+        MarkKind::Committed => {
+            // There can be hundreds. A line needs no `svg` element of its own, which would cost the browser time in
+            // every frame.
+            let [y1, y2] =
+                [-COMMIT_HALF_HEIGHT_PX, COMMIT_HALF_HEIGHT_PX].map(|half| tenths(y as f64 + half).to_string());
+            return html! { <line {key} class="committed" x1={x.clone()} x2={x} {y1} {y2}><title>{ title }</title></line> };
+        }
+        MarkKind::Elected => {
+            html! { <polygon class="elected" points="0,-5 4.4,-2.5 4.4,2.5 0,5 -4.4,2.5 -4.4,-2.5" /> }
+        }
+        MarkKind::Crashed => html! { <path class="no" d="M-3 -3L3 3M3 -3L-3 3" /> },
+        MarkKind::Restarted => html! { <circle class="restarted" r="3" /> },
+        MarkKind::Violated => html! { <path class="violated" d="M0 -7L7 0L0 7L-7 0Z" /> },
+    };
+    html! {
+        <svg {key} {x} y={y.to_string()} overflow="visible">
+            <title>{ title }</title>
+            if is_of_all { <path class="of-all" d={format!("M0 0V{height}")} /> }
+            { picture }
+        </svg>
+    }
+}
+
+fn text_of(Mark { at_us, server, kind }: Mark, names: &[Text]) -> Text {
+    let what = match kind {
+        MarkKind::Elected => time::legend_elected(),
+        MarkKind::Crashed => time::legend_crashes(),
+        MarkKind::Restarted => time::legend_starts(),
+        MarkKind::Committed => time::legend_commits(),
+        MarkKind::Violated => return time::mark(at_us, events::violated()),
+    };
+    let name = names.get(server.saturating_sub(1) as usize).cloned();
+    time::mark_of_server(at_us, name.unwrap_or_else(|| story::server(server)), what)
+}
+
+/// The position of a time on the slider.
+pub(crate) fn percent(us: u64, span_us: u64) -> String {
+    layout::percent(share(us, 0, span_us), 1.0)
+}

@@ -1,0 +1,6 @@
+//! Time: playing and seeking, the lanes, the space-time diagram, and the branches.
+
+pub(crate) mod branches;
+pub(crate) mod diagram;
+pub(crate) mod lanes;
+pub(crate) mod transport;

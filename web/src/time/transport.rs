@@ -1,0 +1,107 @@
+//! Time: play and pause, one event on or back, the clock, the speed, and the lanes of the past.
+
+use playground_text::{Lang, controls as words};
+use raft_playground::model::TimePanel;
+use raft_playground::session::{Action, slowdown_milli, speed_in_short, speed_step, speed_text};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::menus::controls::{NEXT_EVENT, PLAY_OR_PAUSE, PREVIOUS_EVENT};
+use crate::time::lanes;
+use crate::ui::{Intent, Part, Ui};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) playing: bool,
+    pub(crate) slowdown_milli: u64,
+    /// The last step of the slider for the speed.
+    pub(crate) speed_steps: u64,
+    pub(crate) lanes: lanes::Props,
+    /// The end of the history, if what is shown is before it.
+    pub(crate) future_us: Option<u64>,
+    /// How many other futures are kept.
+    pub(crate) branches: u64,
+    /// Whether the list of them is open.
+    pub(crate) shows_branches: bool,
+    pub(crate) shows_diagram: bool,
+    pub(crate) ui: Ui,
+    /// There a button opens the whole page, which has the rest.
+    pub(crate) is_in_article: bool,
+    /// What has happened in the lanes, and their marks.
+    pub(crate) history: [Part; 2],
+}
+
+/// The panel at the bottom.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { playing, ui, .. } = props;
+    let on_speed = ui.on_some(|event: InputEvent| {
+        let slider = event.target()?.dyn_into::<HtmlInputElement>().ok()?;
+        let step = slider.value().parse().ok()?;
+        Some(Action::SetSlowdown {
+            milli: slowdown_milli(step),
+        })
+    });
+    let (play, outline) = if *playing {
+        (words::pause(), "M1.5 0.5H4.5V11.5H1.5ZM7.5 0.5H10.5V11.5H7.5Z")
+    } else {
+        (words::play(), "M2 0.5L11.5 6L2 11.5Z")
+    };
+    let play = play.text(ui.lang);
+    let panels = html! {
+        <div class="time-panels">
+            if let Some(us) = props.future_us {
+                <button class="to-present" onclick={ui.click(Action::SeekTo { us })}>
+                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 1L5.5 6L1 11ZM6 1L10.5 6L6 11Z" /></svg>
+                    { words::back_to_present().text(ui.lang) }
+                </button>
+            }
+            if props.branches > 0 || props.shows_branches {
+                // On a phone, a fork and how many there are.
+                <button class="opens-branches" data-count={(props.branches + 1).to_string()} aria-expanded={props.shows_branches.to_string()}
+                    onclick={ui.click(Action::TogglePanel(TimePanel::Branches))}>
+                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M0 6H4C7 6 6 2 11 2M4 6C7 6 6 10 11 10" /></svg>
+                    { words::branches(props.branches + 1).text(ui.lang) }
+                </button>
+            }
+            <button class="opens-diagram" aria-expanded={props.shows_diagram.to_string()}
+                onclick={ui.click(Action::TogglePanel(TimePanel::Diagram))}>
+                { words::space_time().text(ui.lang) }
+            </button>
+        </div>
+    };
+    html! {
+        <section class="transport" role="group" aria-label={words::timeline().text(ui.lang)}>
+            <div class="controls">
+                <button class="primary play" aria-label={play.clone()} aria-keyshortcuts="Space" onclick={PLAY_OR_PAUSE.on_click(ui)}>
+                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d={outline} /></svg>{ play }
+                </button>
+                { PREVIOUS_EVENT.icon("", words::previous_event().text(ui.lang), "M12.5 2.5V13.5L5.5 8ZM3 2.5H4.8V13.5H3Z", ui) }
+                { NEXT_EVENT.icon("", words::next_event().text(ui.lang), "M3.5 2.5V13.5L10.5 8ZM11.2 2.5H13V13.5H11.2Z", ui) }
+                <span class="watch"><span class="clock"></span></span>
+                if props.is_in_article {
+                    <button class="plain full" onclick={ui.click(Intent::Share("full"))}>{ words::open_in_full().text(ui.lang) }</button>
+                } else {
+                    { speed(props.slowdown_milli, props.speed_steps, ui.lang, on_speed) }
+                    { panels }
+                }
+            </div>
+            { lanes::view(&props.lanes, &props.history) }
+        </section>
+    }
+}
+
+/// A logarithmic slider, faster to the right, and the speed in words.
+fn speed(milli: u64, steps: u64, lang: Lang, on_input: Callback<InputEvent>) -> Html {
+    let (label, speed) = (words::speed().text(lang), speed_text(milli).text(lang));
+    html! {
+        <label class="speed">
+            <span>{ words::slower_end().text(lang) }</span>
+            <input type="range" min="0" max={steps.to_string()} value={speed_step(milli).to_string()} oninput={on_input}
+                aria-label={label} aria-valuetext={speed.clone()} />
+            <span>{ words::faster_end().text(lang) }</span>
+            // Not read out: the slider says it already.
+            <output aria-hidden="true" data-short={speed_in_short(milli).text(lang)}>{ speed }</output>
+        </label>
+    }
+}

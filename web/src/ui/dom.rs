@@ -1,0 +1,52 @@
+//! Short forms of what many parts ask of the browser.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, ShadowRoot};
+
+pub(crate) fn target(event: &Event) -> Option<Element> {
+    event.target()?.dyn_into().ok()
+}
+
+/// The target of an event, or the nearest element around it, that matches a selector.
+pub(crate) fn closest(event: &Event, selector: &str) -> Option<Element> {
+    target(event)?.closest(selector).ok()?
+}
+
+/// Finds an element in the same playground as another one.
+pub(crate) fn find_near(element: &Element, selector: &str) -> Option<Element> {
+    element.closest(".playground").ok()??.query_selector(selector).ok()?
+}
+
+/// With these keys held, a key is for the browser.
+pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
+    event.ctrl_key() || event.meta_key() || event.alt_key()
+}
+
+/// What has the focus in the playground that contains an element.
+pub(crate) fn focused(element: &Element) -> Option<Element> {
+    element.get_root_node().dyn_into::<ShadowRoot>().ok()?.active_element()
+}
+
+pub(crate) fn focus(element: &web_sys::Node) {
+    // An SVG element is no `HtmlElement`, but has the same methods for the focus.
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+pub(crate) fn focus_without_scrolling(element: &Element) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
+}
+
+/// Changes the existing text node, which costs the browser less than replacing it.
+pub(crate) fn write_text(element: &Element, text: &str) {
+    match element.first_child() {
+        Some(node) => node.set_node_value(Some(text)),
+        None => element.set_text_content(Some(text)),
+    }
+}
+
+pub(crate) fn media(query: &str) -> bool {
+    let list = web_sys::window().and_then(|window| window.match_media(query).ok().flatten());
+    list.is_some_and(|list| list.matches())
+}

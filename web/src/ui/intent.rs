@@ -1,0 +1,84 @@
+//! What the user can ask of the page.
+
+use std::rc::Rc;
+
+use raft_playground::layout::{Frame, Point};
+use raft_playground::session::Action;
+use web_sys::Element;
+
+/// An action for the session, or something that concerns only the page.
+#[derive(Clone)]
+pub(crate) enum Intent {
+    Act(Action),
+    NewCluster,
+    OtherLanguage,
+    OtherTheme,
+    Help,
+    ToggleLecture,
+    Tab(Tab),
+    OpenLegend,
+    /// Opens the menu of the server with this shape, perhaps at a point of the window.
+    OpenMenu(Element, Option<(f64, f64)>),
+    /// Starts or cancels drawing a partition line.
+    DrawLine,
+    Draw(Draw),
+    /// The log table was scrolled, or has another size.
+    LogsScrolled,
+    /// The same for this list of events.
+    StoryScrolled(Element),
+    /// The pointer or the focus is on an index of the logs, or on none.
+    Point(Option<u64>),
+    LoadExamples,
+    Search(Rc<str>),
+    /// Opens the example with this name, at a step from 1 on.
+    OpenExample(&'static str, usize),
+    /// Ends the long work whose progress is shown.
+    Cancel,
+    CloseTrace,
+    /// Shares something of this kind, see `share.js`.
+    Share(&'static str),
+}
+
+impl From<Action> for Intent {
+    fn from(action: Action) -> Intent {
+        Intent::Act(action)
+    }
+}
+
+/// A step of drawing a partition line.
+#[derive(Clone)]
+pub(crate) enum Draw {
+    Begin(Point),
+    /// With the ring's element and the pointer's id, because the element captures the pointer once the line is long
+    /// enough.
+    To(Point, Element, i32),
+    End,
+    Cancel,
+}
+
+/// What the guide shows.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Tab {
+    /// What to try first.
+    Start,
+    /// The open example, or what a trace breaks.
+    Example,
+    /// What happened, and why.
+    #[default]
+    Story,
+    /// The logs, where they have no place of their own.
+    Logs,
+    /// The space-time diagram, on a phone.
+    Time,
+}
+
+impl Tab {
+    /// The tab that is shown in a frame: one whose content stands elsewhere gives way to the story.
+    pub(crate) fn in_frame(self, frame: Frame) -> Tab {
+        match self {
+            Tab::Logs if frame.has_logs => Tab::Story,
+            Tab::Time if !frame.has_diagram_tab() => Tab::Story,
+            tab => tab,
+        }
+    }
+}

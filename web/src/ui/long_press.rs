@@ -1,0 +1,76 @@
+//! A finger that rests on something counts as the secondary button.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use web_sys::{Element, MouseEventInit};
+use yew::prelude::*;
+
+use crate::ui::dom;
+
+const LONG_PRESS_MS: u32 = 500;
+
+/// A finger that moves further than this, in pixels, drags or scrolls.
+const LONG_PRESS_MOVE_MAX_PX: f64 = 10.0;
+
+/// Detects a long press on a server or a link, because not every browser sends `contextmenu` for it.
+#[derive(Default)]
+pub(crate) struct LongPress {
+    /// The running timer, and the position of the finger when it started.
+    pending: RefCell<Option<(Timeout, f64, f64)>>,
+    /// Whether the press was long enough: then lifting the finger is not a click.
+    opened: Rc<Cell<bool>>,
+}
+
+impl LongPress {
+    pub(crate) fn begin(&self, event: &PointerEvent) {
+        self.opened.set(false);
+        self.pending.take();
+        let shape = dom::closest(event, "[data-server], [data-link]");
+        if let Some(shape) = shape.filter(|_| event.pointer_type() == "touch" && event.is_primary()) {
+            let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+            let at = (event.client_x(), event.client_y());
+            let opened = Rc::clone(&self.opened);
+            let timeout = Timeout::new(LONG_PRESS_MS, move || {
+                opened.set(true);
+                dispatch_contextmenu(&shape, at);
+            });
+            *self.pending.borrow_mut() = Some((timeout, x, y));
+        }
+    }
+
+    pub(crate) fn moved(&self, event: &PointerEvent) {
+        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+        let is_too_far =
+            |&(_, from_x, from_y): &(Timeout, f64, f64)| (x - from_x).hypot(y - from_y) >= LONG_PRESS_MOVE_MAX_PX;
+        if self.pending.borrow().as_ref().is_some_and(is_too_far) {
+            self.pending.take();
+        }
+    }
+
+    pub(crate) fn end(&self, event: &TouchEvent) {
+        self.pending.take();
+        if self.opened.replace(false) {
+            event.prevent_default();
+        }
+    }
+
+    /// The browser has started to scroll.
+    pub(crate) fn cancel(&self) {
+        self.pending.take();
+    }
+}
+
+/// Dispatches the event that a click of the secondary button causes.
+fn dispatch_contextmenu(shape: &Element, (x, y): (i32, i32)) {
+    let init = MouseEventInit::new();
+    init.set_client_x(x);
+    init.set_client_y(y);
+    init.set_bubbles(true);
+    init.set_cancelable(true);
+    init.set_composed(true);
+    if let Ok(event) = MouseEvent::new_with_mouse_event_init_dict("contextmenu", &init) {
+        let _ = shape.dispatch_event(&event);
+    }
+}

@@ -1,0 +1,62 @@
+//! Parts of the page that are rendered again only when their properties have changed.
+//!
+//! All of them are one component, because each component type adds its own copy of the life cycle code to the download.
+
+use std::any::Any;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+/// A view with its properties. The default shows nothing, but is a component all the same: where one part comes and another
+/// goes in the same render, Yew 0.23 would insert the new element before the removed one, and panic.
+#[derive(Clone, Default, Properties)]
+pub(crate) struct Part {
+    view: Option<Rc<dyn View>>,
+}
+
+impl Part {
+    pub(crate) fn new<P: PartialEq + 'static>(view: impl Fn(&P) -> Html + 'static, props: P) -> Part {
+        Part {
+            view: Some(Rc::new((view, props))),
+        }
+    }
+
+    pub(crate) fn html(&self) -> Html {
+        html! { <Memo ..self.clone() /> }
+    }
+
+    /// As an item of a list.
+    pub(crate) fn keyed(self, key: u64) -> Html {
+        html! { <Memo {key} ..self /> }
+    }
+}
+
+impl PartialEq for Part {
+    fn eq(&self, other: &Part) -> bool {
+        match (&self.view, &other.view) {
+            (Some(one), Some(other)) => one.equals(&**other),
+            (one, other) => one.is_none() && other.is_none(),
+        }
+    }
+}
+
+trait View: Any {
+    fn render(&self) -> Html;
+    fn equals(&self, other: &dyn Any) -> bool;
+}
+
+impl<F: Fn(&P) -> Html + 'static, P: PartialEq + 'static> View for (F, P) {
+    fn render(&self) -> Html {
+        self.0(&self.1)
+    }
+
+    /// Each function has a type of its own, so this compares the views, too.
+    fn equals(&self, other: &dyn Any) -> bool {
+        other.downcast_ref::<Self>().is_some_and(|other| self.1 == other.1)
+    }
+}
+
+#[component]
+fn Memo(part: &Part) -> Html {
+    part.view.as_ref().map_or_else(Html::default, |view| view.render())
+}

@@ -1,0 +1,120 @@
+//! A button that opens a popover: a menu, or a few sliders.
+//!
+//! The popover API of the browser opens and closes it, also on Escape and on a click outside, tells screen readers whether it
+//! is open, and shows it above everything else. The style sheet positions it.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
+use yew::prelude::*;
+
+use crate::ui::dom;
+
+/// The button and its popover. `id` is unique within the playground, `title` explains the button if its label does not,
+/// and `key` is its keyboard shortcut.
+pub(crate) fn view(id: &'static str, label: String, title: Option<String>, key: Option<String>, content: Html) -> Html {
+    with_class(id, None, html! { label }, title, key, content)
+}
+
+/// The same with a class for its button.
+pub(crate) fn with_class(
+    id: &'static str,
+    class: Option<&'static str>,
+    label: Html,
+    title: Option<String>,
+    key: Option<String>,
+    content: Html,
+) -> Html {
+    html! {
+        <>
+            <button class={classes!("opens", class)} popovertarget={id} {title} aria-keyshortcuts={key}>
+                { label }
+                <svg viewBox="0 0 10 6" aria-hidden="true"><path d="M1 1L5 5L9 1" /></svg>
+            </button>
+            <div class="popover" {id} popover="auto" onkeydown={|event: KeyboardEvent| on_key(&event)}
+                ontoggle={Callback::from(|event| move_focus_on_toggle(&event))}>{ content }</div>
+        </>
+    }
+}
+
+/// Clicks the button of a popover, which opens or closes it, and moves the focus inside.
+pub(crate) fn open(target: &Element, id: &str) {
+    let button = dom::find_near(target, &format!("[popovertarget={id}]"));
+    if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+        button.click();
+        let content = button.next_element_sibling();
+        if let Some(content) = content.filter(|it| it.matches(":popover-open").unwrap_or(false)) {
+            move_focus(&content, "Home");
+        }
+    }
+}
+
+/// Moves the focus into the search field of an open popover that has one, so that nobody types into the page by mistake.
+/// Not where a finger opened it: there a keyboard would cover the list.
+pub(crate) fn focus_search(within: &Element) {
+    let field = within
+        .query_selector(".popover:popover-open input[type=search]")
+        .ok()
+        .flatten();
+    if let Some(field) = field.filter(|_| dom::media("(pointer: fine)")) {
+        dom::focus(&field);
+    }
+}
+
+fn move_focus_on_toggle(event: &Event) {
+    let toggled = dom::target(event);
+    let Some(toggled) = toggled else { return };
+    if toggled.matches(":popover-open").unwrap_or(true) {
+        toggled.parent_element().iter().for_each(focus_search);
+    } else {
+        return_focus(&toggled);
+    }
+}
+
+/// Moves the focus from a popover that has closed to its button. Browsers do this themselves, but not in a shadow tree.
+fn return_focus(closed: &Element) {
+    let focused = dom::focused(closed);
+    // What has been hidden keeps the focus until the next frame.
+    let is_lost = focused.is_none_or(|focused| closed.contains(Some(&focused)));
+    if let Some(button) = closed.previous_element_sibling().filter(|_| is_lost) {
+        dom::focus(&button);
+    }
+}
+
+/// The arrow keys move the focus from button to button.
+fn on_key(event: &KeyboardEvent) {
+    if dom::has_modifier(event) {
+        return;
+    }
+    let target = dom::target(event);
+    let Some(button) = target.filter(|it| it.matches("button").unwrap_or(false)) else {
+        return;
+    };
+    let Some(content) = button.closest(".popover").ok().flatten() else {
+        return;
+    };
+    if move_focus(&content, &event.key()) {
+        event.prevent_default();
+        event.stop_propagation();
+    }
+}
+
+/// Moves the focus to another button of a list or a menu. Returns whether the key is one that does this.
+pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
+    let Ok(items) = list.query_selector_all("button") else {
+        return false;
+    };
+    let active = dom::focused(list).map(Node::from);
+    let count = items.length();
+    let now = (0..count).find(|&place| items.item(place).is_some() && items.item(place) == active);
+    let to = match key {
+        "ArrowDown" | "ArrowRight" => now.map_or(0, |now| (now + 1) % count),
+        "ArrowUp" | "ArrowLeft" => now.map_or(0, |now| (now + count - 1) % count),
+        "Home" => 0,
+        "End" => count.saturating_sub(1),
+        _ => return false,
+    };
+    if let Some(item) = items.item(to) {
+        dom::focus(&item);
+    }
+    true
+}
