@@ -27,14 +27,23 @@ impl<V> ByNode<V> {
     /// The value of a server.
     #[must_use]
     pub fn get(&self, id: NodeId) -> Option<&V> {
-        self.list.iter().find(|(other, _)| *other == id).map(|(_, value)| value)
+        self.place(id).map(|place| &self.list[place].1)
     }
 
     /// The value of a server, mutably.
     #[must_use]
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut V> {
-        let mut found = self.list.iter_mut().filter(|(other, _)| *other == id);
-        found.next().map(|(_, value)| value)
+        self.place(id).map(|place| &mut self.list[place].1)
+    }
+
+    /// Where a server's value is, until a server is inserted or removed.
+    pub(crate) fn place(&self, id: NodeId) -> Option<usize> {
+        id.find_in(&self.list, |(id, _)| *id)
+    }
+
+    /// The value at a [`place`](ByNode::place).
+    pub(crate) fn at_mut(&mut self, place: usize) -> &mut V {
+        &mut self.list[place].1
     }
 
     /// Whether the map has a value for a server.

@@ -33,19 +33,25 @@ impl Durability {
     }
 
     /// Issues the next write. `entries` holds the first and the last index of its entries, if it has any.
+    #[inline]
     pub(crate) fn issue(&mut self, entries: Option<(Index, Index)>) -> Seq {
         self.issued = self.issued.next();
         if let Some((first, last)) = entries {
-            let kept = first.previous();
-            self.durable_index = self.durable_index.min(kept);
-            // The indexes never decrease, so only the latest ones can exceed `kept`.
-            let cut = self.pending_entries.iter_mut().rev();
-            for (_, index) in cut.take_while(|(_, index)| *index > kept) {
-                *index = kept;
+            let end = self.pending_entries.back().map_or(self.durable_index, |&(_, end)| end);
+            if first <= end {
+                self.truncate_after(first.previous());
             }
             self.pending_entries.push_back((self.issued, last));
         }
         self.issued
+    }
+
+    #[cold]
+    fn truncate_after(&mut self, kept: Index) {
+        self.durable_index = self.durable_index.min(kept);
+        for (_, index) in &mut self.pending_entries {
+            *index = kept.min(*index);
+        }
     }
 
     /// A snapshot replaces the whole log. Nothing is certain to survive a crash until the write that brings it, which
@@ -57,8 +63,16 @@ impl Durability {
     }
 
     /// Records that `seq` and every write before it are durable.
+    #[inline]
     pub(crate) fn persisted(&mut self, seq: Seq) {
         self.durable = self.durable.max(seq);
+        // One sync usually covers all writes.
+        if self.durable == self.issued
+            && let Some(&(_, last)) = self.pending_entries.back()
+        {
+            self.durable_index = self.durable_index.max(last);
+            return self.pending_entries.clear();
+        }
         while let Some(&(oldest, last)) = self.pending_entries.front()
             && oldest <= self.durable
         {

@@ -3,8 +3,9 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
+use core::iter::once_with;
 
-use crate::{Configuration, Entry, Index, Message, NodeId, ReadId, Reason, Seq, Snapshot, Term, Write};
+use crate::{Configuration, Entry, Index, Message, NodeId, ReadId, Reason, Seq, Sink, Snapshot, Term, Write};
 
 /// An event outside the node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -264,26 +265,35 @@ impl<C> Effects<C> {
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
+}
 
-    pub(crate) fn push(&mut self, effect: Effect<C>) {
+impl<C: Clone> Sink<C> for Effects<C> {
+    fn push(&mut self, effect: Effect<C>) {
         self.list.push(effect);
     }
 
-    /// Like `push`, but builds the effect in its place in the list. Effects are large, and a node spends much of its
-    /// time writing them.
-    pub(crate) fn push_with(&mut self, effect: impl FnOnce() -> Effect<C>) {
-        self.list.extend(core::iter::once_with(effect));
+    fn send(&mut self, after: Seq, message: impl FnOnce() -> Message<C>) {
+        self.list.extend(once_with(|| {
+            let message = message();
+            Effect::Send { message, after }
+        }));
     }
 
-    /// Whether reasons are kept. Ask only before working out a reason that takes time.
-    pub(crate) fn have_reasons(&self) -> bool {
-        self.has_reasons
+    fn apply(&mut self, index: Index, entry: &Entry<C>) {
+        self.list.extend(once_with(|| {
+            let entry = entry.clone();
+            Effect::Apply { index, entry }
+        }));
     }
 
-    pub(crate) fn because(&mut self, reason: Reason) {
+    fn because(&mut self, reason: Reason) {
         if self.has_reasons {
-            self.push_with(|| Effect::Because(reason));
+            self.list.extend(once_with(|| Effect::Because(reason)));
         }
+    }
+
+    fn wants_reasons(&self) -> bool {
+        self.has_reasons
     }
 }
 

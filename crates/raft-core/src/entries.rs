@@ -8,7 +8,7 @@ use core::ops::Deref;
 use core::option;
 use core::slice;
 
-use crate::Entry;
+use crate::{Entry, Log};
 
 /// Consecutive log entries. It dereferences to a slice.
 ///
@@ -21,6 +21,7 @@ pub struct Entries<C> {
 
 #[derive(Clone, Debug)]
 enum List<C> {
+    Empty,
     One(Entry<C>),
     Many(Vec<Entry<C>>),
 }
@@ -29,7 +30,7 @@ impl<C> Entries<C> {
     /// No entries.
     #[must_use]
     pub fn new() -> Entries<C> {
-        Entries::from(Vec::new())
+        Entries { list: List::Empty }
     }
 
     /// The entries without the first `count`.
@@ -40,8 +41,22 @@ impl<C> Entries<C> {
                 list.drain(..count.min(list.len()));
                 Entries::from(list)
             }
-            List::One(_) if count > 0 => Entries::new(),
-            List::One(entry) => Entries::from(entry),
+            List::One(entry) if count == 0 => Entries::from(entry),
+            List::One(_) | List::Empty => Entries::new(),
+        }
+    }
+}
+
+impl<C: Clone> Entries<C> {
+    /// Moves the entries to the end of a log.
+    #[inline]
+    pub(crate) fn append_to(self, log: &mut Log<C>) {
+        match self.list {
+            List::Empty => {}
+            List::One(entry) => {
+                log.append(entry);
+            }
+            List::Many(list) => log.append_all(list.into_iter()),
         }
     }
 }
@@ -77,6 +92,7 @@ impl<C> Deref for Entries<C> {
 
     fn deref(&self) -> &[Entry<C>] {
         match &self.list {
+            List::Empty => &[],
             List::One(entry) => slice::from_ref(entry),
             List::Many(list) => list,
         }
@@ -104,6 +120,7 @@ impl<C> IntoIterator for Entries<C> {
 
     fn into_iter(self) -> Self::IntoIter {
         let (one, many) = match self.list {
+            List::Empty => (None, Vec::new()),
             List::One(entry) => (Some(entry), Vec::new()),
             List::Many(list) => (None, list),
         };

@@ -57,11 +57,12 @@ pub enum Payload<C> {
 impl<C: Command> Entry<C> {
     /// The size of the entry in a message, in bytes: its term, and its content.
     #[must_use]
+    #[inline]
     pub fn size_bytes(&self) -> u64 {
         let payload = match &self.payload {
             Payload::NoOp => 0,
             Payload::Command(command) => command.size_bytes(),
-            Payload::Configuration(configuration) => 8 * configuration.members().count() as u64,
+            Payload::Configuration(configuration) => 8 * configuration.member_count() as u64,
         };
         payload.saturating_add(8)
     }

@@ -49,6 +49,20 @@ number! {
     ReadId
 }
 
+impl NodeId {
+    /// The place of this ID in a list with ascending IDs. It is no further from the first place than the ID is from the
+    /// first ID, so the search goes back from there: with consecutive IDs it takes one step.
+    #[inline]
+    pub(crate) fn find_in<T>(self, list: &[T], id_of: impl Fn(&T) -> NodeId) -> Option<usize> {
+        let distance = self.0.wrapping_sub(id_of(list.first()?).0);
+        let mut place = distance.min(list.len() as u64 - 1) as usize;
+        while id_of(&list[place]) != self {
+            place = place.checked_sub(1)?;
+        }
+        Some(place)
+    }
+}
+
 impl Term {
     /// The highest term that a server accepts from another one. At a million elections a second it takes 146,000 years
     /// to get here, so a higher term can only come from a damaged message, and could leave no later term to elect a

@@ -36,6 +36,8 @@
 //!    - [`Effect::Restore`]: replace the state machine by this snapshot, which the leader has sent.
 //!    - [`Effect::Proposed`], [`Effect::Refused`], [`Effect::ReadReady`], [`Effect::ReadRefused`]: answer the client.
 //!    - [`Effect::Because`]: why the node did this. Log it or ignore it; [`Effects::without_reasons`] leaves it out.
+//!
+//!    A host that needs every nanosecond implements [`Sink`], and takes each effect as it arises.
 //! 5. **Accept writes** with [`Input::Propose`]. The same call returns `Proposed` or `Refused`. A follower refuses writes
 //!    and names the leader; the text of a [`Refusal`] can be shown to the client. `Proposed` gives the index and the term
 //!    of the entry. The write is committed when an entry of that term is applied at that index, and lost if an entry of
@@ -180,7 +182,7 @@
 //! | `node/reads.rs`, `node/membership.rs`, `node/snapshots.rs`, `node/transfer.rs` | one capability each |
 //! | `node/persistence.rs`, `node/timers.rs`, `node/status.rs` | writes and commit, the election timer, and what can be read from outside |
 //! | `role.rs` | [`Role`]: the state that only a follower, a candidate or a leader has |
-//! | `message.rs`, `effects.rs` | the messages between servers; the inputs and effects of a node |
+//! | `message.rs`, `effects.rs`, `sink.rs` | the messages between servers; the inputs and effects of a node; where the effects go |
 //! | `entry.rs`, `entries.rs` | [`Entry`]: a log entry; [`Entries`]: several in a message or a write |
 //! | `log.rs`, `quorum.rs`, `progress.rs`, `durability.rs` | [`Log`], [`Configuration`], [`Progress`] and pending writes: plain data and arithmetic, with tests of their own |
 //! | `stable.rs`, `snapshot.rs` | [`Stable`]: the persistent state, and the [`Write`]s that change it |
@@ -216,6 +218,7 @@ mod role;
 mod rules;
 pub mod session;
 mod settings;
+mod sink;
 mod snapshot;
 mod stable;
 mod time;
@@ -242,6 +245,7 @@ pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial, aliases};
 pub use role::{Candidate, Follower, Leader, PendingRead, PreCandidate, Role, Transfer};
 pub use rules::{Rule, Rules};
 pub use settings::{ElectionStyle, Settings, SettingsError};
+pub use sink::Sink;
 pub use snapshot::Snapshot;
 pub use stable::{HardState, SnapshotWrite, Stable, Suffix, Write};
 pub use time::{Instant, Timer};

@@ -5,8 +5,7 @@ use alloc::vec::Vec;
 
 use crate::{Command, Entries, Entry, Index, Position, Term};
 
-/// The number of entries in a block. Clones of a log share its blocks: a clone copies one pointer per block, and a
-/// change after it copies one block at most.
+/// The number of entries in a block. A clone of a log copies its last block, and one pointer for each of the others.
 const BLOCK_LEN: u64 = 32;
 
 /// The log of one server (§5.3). It begins after its base, the last entry that has been compacted (§7).
@@ -18,10 +17,12 @@ pub struct Log<C> {
     base: Position,
     /// The last entry, cached because most callers need it; the base if the log is empty.
     last: Position,
-    /// Block n of the whole history holds the indexes from n * `BLOCK_LEN` + 1 on. `blocks` begins with the block of
-    /// the first entry. None is empty, and all are complete except for compacted entries at the beginning and missing
-    /// ones at the end. So equal logs have equal blocks.
+    /// All blocks but the last. Block n of the whole history holds the indexes from n * `BLOCK_LEN` + 1 on, and `blocks`
+    /// begins with the block of the first entry. None is empty, and all are complete except for compacted entries at the
+    /// beginning. So equal logs have equal blocks.
     blocks: Vec<Arc<Vec<Entry<C>>>>,
+    /// The block of the last entry; empty only if the log is. It is not shared, so appending needs no atomic operation.
+    tail: Vec<Entry<C>>,
 }
 
 impl<C> Default for Log<C> {
@@ -30,6 +31,7 @@ impl<C> Default for Log<C> {
             base: Position::default(),
             last: Position::default(),
             blocks: Vec::new(),
+            tail: Vec::new(),
         }
     }
 }
@@ -59,22 +61,33 @@ impl<C> Log<C> {
         self.last.index
     }
 
-    /// How many entries have been compacted at the beginning of a block.
-    fn missing_in(&self, block: usize) -> u64 {
-        if block == 0 { self.base.index.0 % BLOCK_LEN } else { 0 }
-    }
-
     /// The entry at `index`, if it is in the log.
     #[must_use]
+    #[inline(never)]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
-        let place = index.0.checked_sub(1)?;
-        let block = (place / BLOCK_LEN).checked_sub(self.base.index.0 / BLOCK_LEN)?;
-        let block = usize::try_from(block).ok()?;
-        let in_block = (place % BLOCK_LEN).checked_sub(self.missing_in(block))?;
-        self.blocks.get(block)?.get(usize::try_from(in_block).ok()?)
+        self.rest_of_block(index).first()
     }
 
-    /// The block that holds `index`.
+    /// The last index before the tail.
+    fn before_tail(&self) -> u64 {
+        self.last.index.0 - self.tail.len() as u64
+    }
+
+    /// The entries from `index` to the end of its block; none if `index` is not in the log.
+    #[inline]
+    fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
+        let (block, after) = match self.last.index.0.checked_sub(index.0) {
+            Some(after) if after < self.tail.len() as u64 => (Some(&self.tail), after),
+            _ => (
+                self.block_of(index).map(Arc::as_ref),
+                index.0.wrapping_neg() % BLOCK_LEN,
+            ),
+        };
+        let rest = block.and_then(|block| block.get(block.len().checked_sub(in_memory(after) + 1)?..));
+        rest.unwrap_or_default()
+    }
+
+    /// The shared block that holds `index`.
     fn block_of(&self, index: Index) -> Option<&Arc<Vec<Entry<C>>>> {
         let block = (index.0.checked_sub(1)? / BLOCK_LEN).checked_sub(self.base.index.0 / BLOCK_LEN)?;
         self.blocks.get(usize::try_from(block).ok()?)
@@ -82,6 +95,7 @@ impl<C> Log<C> {
 
     /// The term of the entry at `index`, or of the base; `None` before the base and after the last entry.
     #[must_use]
+    #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.last.index {
             return Some(self.last.term);
@@ -108,20 +122,23 @@ impl<C> Log<C> {
     /// The entries from `first` to the end of the log, with their indexes.
     pub fn iter_from(&self, first: Index) -> impl Iterator<Item = (Index, &Entry<C>)> {
         let first = first.max(self.first_index());
-        let entries = self.entries_from(first).zip(first.0..);
+        let entries = self.slices(first, self.last.index).flatten().zip(first.0..);
         entries.map(|(entry, index)| (Index(index), entry))
     }
 
-    fn entries_from(&self, first: Index) -> impl Iterator<Item = &Entry<C>> {
-        let place = first.previous().max(self.base.index).0;
-        let block = place / BLOCK_LEN - self.base.index.0 / BLOCK_LEN;
-        let block = usize::try_from(block).unwrap_or(usize::MAX);
-        let in_block = in_memory(place % BLOCK_LEN - self.missing_in(block));
-        let (begun, whole) = match self.blocks.get(block..) {
-            Some([begun, whole @ ..]) => (begun.get(in_block..).unwrap_or_default(), whole),
-            _ => (&[][..], &[][..]),
-        };
-        begun.iter().chain(whole.iter().flat_map(|block| block.iter()))
+    /// The entries that the log has from `first` to `last`, block by block.
+    #[inline]
+    pub(crate) fn slices(&self, first: Index, last: Index) -> impl Iterator<Item = &[Entry<C>]> {
+        let mut done = first.previous().max(self.base.index).0;
+        let last = last.min(self.last.index).0;
+        core::iter::from_fn(move || {
+            (done < last).then(|| {
+                let rest = self.rest_of_block(Index(done + 1));
+                let count = (last - done).min(rest.len() as u64);
+                done += count;
+                &rest[..in_memory(count)]
+            })
+        })
     }
 
     /// The last index, not beyond `limit`, whose term is at most `term`.
@@ -166,37 +183,43 @@ impl<C: PartialEq> Log<C> {
 
 impl<C: Clone> Log<C> {
     /// Appends an entry and returns its index.
+    #[inline]
     pub fn append(&mut self, entry: Entry<C>) -> Index {
+        if self.last.index.0.is_multiple_of(BLOCK_LEN) {
+            self.begin_block();
+        }
         self.last = Position {
             term: entry.term,
             index: self.last.index.next(),
         };
-        self.open_block(self.last.index).push(entry);
+        self.tail.push(entry);
         self.last.index
     }
 
-    /// Appends copies of these entries, block by block.
-    pub(crate) fn extend_from_slice(&mut self, mut entries: &[Entry<C>]) {
-        while !entries.is_empty() {
-            let Position { index, .. } = self.last;
-            let block = self.open_block(index.next());
-            let room = in_memory(BLOCK_LEN - index.0 % BLOCK_LEN);
-            let (fitting, rest) = entries.split_at(room.min(entries.len()));
-            block.extend_from_slice(fitting);
+    /// Appends these entries block by block, which is faster than one by one.
+    #[inline(never)]
+    pub(crate) fn append_all(&mut self, mut entries: impl ExactSizeIterator<Item = Entry<C>>) {
+        while entries.len() > 0 {
+            let used = self.last.index.0 % BLOCK_LEN;
+            if used == 0 {
+                self.begin_block();
+            }
+            let count = entries.len().min(in_memory(BLOCK_LEN - used));
+            self.tail
+                .extend((0..count).map(|_| entries.next().expect("the length is exact")));
             self.last = Position {
-                term: fitting[fitting.len() - 1].term,
-                index: Index(index.0 + fitting.len() as u64),
+                term: self.tail[self.tail.len() - 1].term,
+                index: Index(self.last.index.0 + count as u64),
             };
-            entries = rest;
         }
     }
 
-    /// The block for the entry at `next`, the first one after the log.
-    fn open_block(&mut self, next: Index) -> &mut Vec<Entry<C>> {
-        if next.0 % BLOCK_LEN == 1 || self.blocks.is_empty() {
-            self.blocks.push(Arc::new(Vec::with_capacity(in_memory(BLOCK_LEN))));
+    #[cold]
+    fn begin_block(&mut self) {
+        if !self.tail.is_empty() {
+            let full = core::mem::replace(&mut self.tail, Vec::with_capacity(in_memory(BLOCK_LEN)));
+            self.blocks.push(Arc::new(full));
         }
-        Arc::make_mut(self.blocks.last_mut().expect("there is one now"))
     }
 
     /// Removes all entries after `last`.
@@ -207,17 +230,15 @@ impl<C: Clone> Log<C> {
         else {
             return;
         };
+        let mut before_tail = self.before_tail();
+        while before_tail >= last.index.0
+            && let Some(block) = self.blocks.pop()
+        {
+            before_tail -= block.len() as u64;
+            self.tail = Arc::unwrap_or_clone(block);
+        }
+        self.tail.truncate(in_memory(last.index.0 - before_tail));
         self.last = last;
-        if last.index == self.base.index {
-            return self.blocks.clear();
-        }
-        let place = last.index.0 - 1;
-        let block = in_memory(place / BLOCK_LEN - self.base.index.0 / BLOCK_LEN);
-        self.blocks.truncate(block + 1);
-        let keep = in_memory(place % BLOCK_LEN + 1 - self.missing_in(block));
-        if keep < self.blocks[block].len() {
-            Arc::make_mut(&mut self.blocks[block]).truncate(keep);
-        }
     }
 
     /// Removes all entries up to and including `index`, which becomes the base (§7). Does nothing if the log does not
@@ -229,23 +250,19 @@ impl<C: Clone> Log<C> {
         else {
             return;
         };
+        let kept = self.rest_of_block(base.index.next()).len();
         let gone = base.index.0 / BLOCK_LEN - self.base.index.0 / BLOCK_LEN;
-        let missing = self.missing_in(in_memory(gone));
         self.blocks.drain(..in_memory(gone).min(self.blocks.len()));
         self.base = base;
-        if base.index == self.last.index {
-            return self.blocks.clear();
-        }
-        let more = in_memory(base.index.0 % BLOCK_LEN - missing);
-        if more > 0 {
-            Arc::make_mut(&mut self.blocks[0]).drain(..more);
-        }
+        let first = self.blocks.first_mut().map_or(&mut self.tail, Arc::make_mut);
+        first.drain(..first.len() - kept);
     }
 
     /// Removes all entries. The log continues after `base`, the last entry in a snapshot (§7).
     pub fn reset(&mut self, base: Position) {
         self.base = base;
         self.last = base;
+        self.tail.clear();
         self.blocks.clear();
     }
 }
@@ -253,22 +270,9 @@ impl<C: Clone> Log<C> {
 impl<C: Clone> Extend<Entry<C>> for Log<C> {
     /// Appends entries.
     fn extend<I: IntoIterator<Item = Entry<C>>>(&mut self, entries: I) {
-        let mut entries = entries.into_iter();
-        let mut next = entries.next();
-        while next.is_some() {
-            let Position { mut term, mut index } = self.last;
-            let block = self.open_block(index.next());
-            while let Some(entry) = next {
-                term = entry.term;
-                index = index.next();
-                block.push(entry);
-                next = entries.next();
-                if index.0 % BLOCK_LEN == 0 {
-                    break;
-                }
-            }
-            self.last = Position { term, index };
-        }
+        entries.into_iter().for_each(|entry| {
+            self.append(entry);
+        });
     }
 }
 
@@ -279,23 +283,35 @@ fn in_memory(count: u64) -> usize {
 impl<C: Command> Log<C> {
     /// Copies entries from `first` on: as many as fit into `bytes_max`, but at least one if there is one.
     #[must_use]
+    #[inline]
     pub fn batch(&self, first: Index, bytes_max: u64) -> Entries<C> {
-        // Most batches hold only the last entry.
-        if first == self.last.index
-            && let Some(entry) = self.get(first)
-        {
-            return Entries::from(entry.clone());
+        match self.tail.last() {
+            // Most batches hold only the last entry.
+            Some(entry) if first == self.last.index => Entries::from(entry.clone()),
+            _ => Entries::from(self.long_batch(first.max(self.first_index()), bytes_max)),
         }
-        let mut bytes = 0u64;
-        let fits = |(nth, entry): &(usize, &Entry<C>)| {
-            bytes = bytes.saturating_add(entry.size_bytes());
-            *nth == 0 || bytes <= bytes_max
-        };
+    }
+
+    #[inline(never)]
+    fn long_batch(&self, first: Index, bytes_max: u64) -> Vec<Entry<C>> {
         // Count first: a growing vector would copy a long batch again and again.
-        let count = self.entries_from(first).enumerate().take_while(fits).count();
+        let (mut count, mut room) = (0, Some(bytes_max));
+        for entries in self.slices(first, self.last.index) {
+            let fits = |entry: &&Entry<C>| {
+                room = room.and_then(|room| room.checked_sub(entry.size_bytes()));
+                room.is_some()
+            };
+            count += entries.iter().take_while(fits).count();
+            if room.is_none() {
+                count = count.max(1);
+                break;
+            }
+        }
         let mut batch = Vec::with_capacity(count);
-        batch.extend(self.entries_from(first).take(count).cloned());
-        Entries::from(batch)
+        for entries in self.slices(first, Index(first.previous().0 + count as u64)) {
+            batch.extend_from_slice(entries);
+        }
+        batch
     }
 }
 
@@ -340,6 +356,11 @@ mod tests {
                     model.drain(..usize::try_from(index - base).unwrap());
                     base = index;
                 }
+                2 => {
+                    let many = alloc::vec![entry(step); in_memory(random.between(0, 70))];
+                    log.append_all(many.iter().cloned());
+                    model.extend(many);
+                }
                 _ => {
                     assert_eq!(log.append(entry(step)), Index(base + model.len() as u64 + 1));
                     model.push(entry(step));
@@ -350,6 +371,20 @@ mod tests {
             let at = random.between(0, base + model.len() as u64 + 2);
             let place = at.checked_sub(base + 1).map(|place| usize::try_from(place).unwrap());
             assert_eq!(log.get(Index(at)), place.and_then(|place| model.get(place)));
+            let (skipped, count) = (random.between(0, 80), random.between(0, 80));
+            let expected = model.iter().skip(in_memory(skipped));
+            let (first, last) = (Index(base + skipped + 1), Index(base + skipped + count));
+            assert!(
+                log.slices(first, last)
+                    .flatten()
+                    .eq(expected.clone().take(in_memory(count)))
+            );
+            assert!(
+                log.batch(first, 16 * count)
+                    .iter()
+                    .eq(expected.take(in_memory(count.max(1))))
+            );
+            assert_eq!(log.get(first), model.get(in_memory(skipped)));
             if step % 100 == 0 {
                 clones.push((log.clone(), model.clone()));
             }

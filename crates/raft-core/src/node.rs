@@ -28,8 +28,8 @@ use alloc::vec::Vec;
 use crate::durability::Durability;
 use crate::role::{Candidate, Follower, Leader, PreCandidate, Role};
 use crate::{
-    Body, ByNode, Command, Configuration, Effect, Effects, HardState, IgnoreReason, Index, Input, Instant, Log,
-    Message, NodeId, Payload, Random, Reason, Round, Rule, Seq, Settings, SettingsError, Snapshot, Stable, Term, Timer,
+    Body, ByNode, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, Instant, Log, Message,
+    NodeId, Payload, Random, Reason, Round, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer,
     Write,
 };
 
@@ -133,23 +133,16 @@ impl<C: Command> Node<C> {
     ///
     /// If the host confirms a write that this node has not issued, or compacts entries that have not been applied. No
     /// message can make it panic.
-    #[inline]
-    pub fn step(&mut self, now: Instant, mut input: Input<C>, effects: &mut Effects<C>) {
-        self.ensure_election_timer(now);
-        // By reference: a message is large, and copying it would take as long as handling a heartbeat.
-        if let Input::Message(message) = &mut input {
-            self.handle_message(now, message, effects);
-        } else {
-            self.handle_request(now, input, effects);
-        }
-        self.check_invariants();
+    pub fn step(&mut self, now: Instant, input: Input<C>, effects: &mut Effects<C>) {
+        self.step_into(now, input, effects);
     }
 
-    /// Handles what the host asks for or reports.
-    #[inline(never)]
-    fn handle_request(&mut self, now: Instant, input: Input<C>, effects: &mut Effects<C>) {
+    /// Like [`step`](Node::step), for a host with a [`Sink`] of its own.
+    #[inline(always)] // Most callers know the kind of input, and then nothing remains of the match.
+    pub fn step_into(&mut self, now: Instant, input: Input<C>, effects: &mut impl Sink<C>) {
+        self.ensure_election_timer(now);
         match input {
-            Input::Message(_) => unreachable!("messages have their own handler"),
+            Input::Message(message) => self.receive(now, message, effects),
             Input::Persisted { seq } => self.handle_persisted(now, seq, effects),
             Input::Propose(command) => self.propose(now, command, effects),
             Input::Read { id, mode } => self.read(now, id, mode, effects),
@@ -157,11 +150,25 @@ impl<C: Command> Node<C> {
             Input::TransferLeadership { to } => self.transfer_leadership(now, to, effects),
             Input::Compact { index, data } => self.compact(now, index, data, effects),
         }
+        self.check_invariants();
     }
 
     /// Handles every timer that has expired: starts an election, repeats vote requests, sends heartbeats, steps down or
     /// gives up a leadership transfer.
     pub fn tick(&mut self, now: Instant, effects: &mut Effects<C>) {
+        self.tick_into(now, effects);
+    }
+
+    /// Like [`tick`](Node::tick), for a host with a [`Sink`] of its own.
+    #[inline]
+    pub fn tick_into(&mut self, now: Instant, effects: &mut impl Sink<C>) {
+        if self.next_deadline().is_some_and(|deadline| deadline <= now) {
+            self.handle_timers(now, effects);
+        }
+    }
+
+    #[inline(never)]
+    fn handle_timers(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         self.ensure_election_timer(now);
         match &self.role {
             Role::Follower(follower) => {
@@ -225,6 +232,7 @@ impl<C: Command> Node<C> {
     /// When the next timer expires, which is when the host must call [`tick`](Node::tick). An input may change the
     /// deadline. [`step`](Node::step) handles no expired timer, so call `tick` then even if inputs are waiting.
     #[must_use]
+    #[inline]
     pub fn next_deadline(&self) -> Option<Instant> {
         Some(match &self.role {
             Role::Follower(follower) => follower.election_timer.map_or(Instant(0), |timer| timer.deadline),
@@ -248,20 +256,53 @@ impl<C: Command> Node<C> {
         })
     }
 
-    /// Figure 2, "Rules for Servers": adopts a higher term, then calls the handler of the message.
-    fn handle_message(&mut self, now: Instant, message: &mut Message<C>, effects: &mut Effects<C>) {
+    /// Handles one message, as [`step_into`](Node::step_into) does with [`Input::Message`].
+    #[inline]
+    pub fn receive(&mut self, now: Instant, mut message: Message<C>, effects: &mut impl Sink<C>) {
+        let Message { from, term, .. } = message;
+        let follower = self.follower_place(from);
+        if !self.is_routine(&message, follower.is_some()) && !self.admit(now, &message, effects) {
+            return;
+        }
+        match message.body {
+            Body::AppendEntries(ref mut request) => self.handle_append_entries(now, from, term, request, effects),
+            Body::AppendEntriesReply { match_index, round } => {
+                if self.record_response(now, from, follower, round, effects).is_some() {
+                    self.handle_append_accepted(now, from, follower, match_index, round, effects);
+                }
+            }
+            ref body => self.handle_rare_message(now, from, term, body, effects),
+        }
+        self.check_invariants();
+    }
+
+    /// Whether this is valid replication in the current term, as almost all messages are. [`admit`](Node::admit) has
+    /// nothing to do for them.
+    #[inline(always)]
+    fn is_routine(&self, message: &Message<C>, is_from_follower: bool) -> bool {
+        (message.to == self.id && message.term == self.current_term())
+            && match (&message.body, &self.role) {
+                (Body::AppendEntries(_), Role::Follower(follower)) => {
+                    follower.leader == Some(message.from) && message.is_valid()
+                }
+                (Body::AppendEntriesReply { .. }, _) => is_from_follower && message.is_valid(),
+                _ => false,
+            }
+    }
+
+    /// Figure 2, "Rules for Servers": adopts a higher term. Returns whether the message goes on to its handler.
+    #[cold]
+    fn admit(&mut self, now: Instant, message: &Message<C>, effects: &mut impl Sink<C>) -> bool {
+        self.ensure_election_timer(now);
         if let Some(by) = self.reason_to_ignore(now, message) {
             effects.because(Reason::Ignored { from: message.from, by });
             if by == IgnoreReason::UnknownServer && message.body.is_vote_request() {
                 self.answer_removed_server(now, message.from, effects);
             }
-            return;
+            return false;
         }
         let Message {
-            from,
-            term,
-            ref mut body,
-            ..
+            from, term, ref body, ..
         } = *message;
         let is_request_vote = matches!(body, Body::RequestVote { .. });
         if term > self.current_term()
@@ -274,40 +315,49 @@ impl<C: Command> Node<C> {
             if !body.is_request() {
                 // A reply from a higher term answers no request of the term that this server has just adopted.
                 self.persist_changes(effects);
-                return;
+                return false;
             }
         }
-        match body {
-            &mut Body::RequestPreVote { next_term, last } => {
+        true
+    }
+
+    /// Kept apart, so that the code for replication stays small.
+    #[inline(never)]
+    fn handle_rare_message(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        term: Term,
+        body: &Body<C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        let follower = self.follower_place(from);
+        match *body {
+            Body::RequestPreVote { next_term, last } => {
                 self.handle_request_pre_vote(now, from, next_term, last, effects);
             }
-            &mut Body::RequestPreVoteReply { next_term, granted } => {
+            Body::RequestPreVoteReply { next_term, granted } => {
                 self.count_pre_vote(now, from, next_term, granted, effects);
             }
-            &mut Body::RequestVote { last, .. } => self.handle_request_vote(now, from, term, last, effects),
-            &mut Body::RequestVoteReply { granted } => self.count_vote(now, from, granted, effects),
-            Body::AppendEntries(request) => self.handle_append_entries(now, from, term, request, effects),
-            &mut Body::AppendEntriesReply { match_index, round } => {
-                if self.record_response(now, from, round, effects).is_some() {
-                    self.handle_append_accepted(now, from, match_index, round, effects);
-                }
-            }
-            &mut Body::AppendEntriesRejected {
+            Body::RequestVote { last, .. } => self.handle_request_vote(now, from, term, last, effects),
+            Body::RequestVoteReply { granted } => self.count_vote(now, from, granted, effects),
+            Body::AppendEntries(_) | Body::AppendEntriesReply { .. } => unreachable!("`receive` handles them"),
+            Body::AppendEntriesRejected {
                 previous_index,
                 hint,
                 round,
             } => {
-                if self.record_response(now, from, round, effects).is_some() {
+                if self.record_response(now, from, follower, round, effects).is_some() {
                     self.handle_append_rejected(from, previous_index, hint, round, effects);
                 }
             }
-            Body::InstallSnapshot(chunk) => self.handle_install_snapshot(now, from, term, chunk, effects),
-            &mut Body::InstallSnapshotReply {
+            Body::InstallSnapshot(ref chunk) => self.handle_install_snapshot(now, from, term, chunk, effects),
+            Body::InstallSnapshotReply {
                 last_index,
                 next_offset,
                 round,
             } => {
-                if let Some(news) = self.record_response(now, from, round, effects) {
+                if let Some(news) = self.record_response(now, from, follower, round, effects) {
                     self.handle_install_snapshot_reply(from, last_index, next_offset, news, effects);
                 }
             }
@@ -339,10 +389,6 @@ impl<C: Command> Node<C> {
         };
         if !is_valid || !term.is_plausible_in(self.current_term()) {
             return Some(IgnoreReason::NotBelievable);
-        }
-        // What follows is about elections and other terms.
-        if *term == self.current_term() && !body.is_vote_request() {
-            return None;
         }
         if let Body::RequestPreVote { last, .. } | Body::RequestVote { last, .. } = body
             && self.is_removed(*from, *last)
@@ -378,7 +424,7 @@ impl<C: Command> Node<C> {
     }
 
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (§5.1).
-    fn adopt_term(&mut self, now: Instant, from: NodeId, term: Term, effects: &mut Effects<C>) {
+    fn adopt_term(&mut self, now: Instant, from: NodeId, term: Term, effects: &mut impl Sink<C>) {
         let mine = self.current_term();
         assert!(mine < term, "a server adopts only a higher term");
         effects.because(Reason::HigherTerm {
@@ -396,7 +442,7 @@ impl<C: Command> Node<C> {
     /// Becomes a follower, from any role. A running election timer keeps its deadline, because the server has neither
     /// heard from a leader nor granted a vote (figure 2, "Rules for Servers: Followers"). A leader has no election
     /// timer and starts one.
-    fn become_follower(&mut self, now: Instant, leader: Option<NodeId>, effects: &mut Effects<C>) {
+    fn become_follower(&mut self, now: Instant, leader: Option<NodeId>, effects: &mut impl Sink<C>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.leader = leader;
             return;
@@ -416,7 +462,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, after: Seq, effects: &mut Effects<C>) {
+    fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, after: Seq, effects: &mut impl Sink<C>) {
         self.send_in_term(self.current_term(), to, body, after, effects);
     }
 
@@ -426,13 +472,12 @@ impl<C: Command> Node<C> {
         to: NodeId,
         body: impl FnOnce() -> Body<C>,
         after: Seq,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         let from = self.id;
-        effects.push_with(|| {
+        effects.send(after, || {
             let body = body();
-            let message = Message { from, to, term, body };
-            Effect::Send { message, after }
+            Message { from, to, term, body }
         });
     }
 

@@ -51,8 +51,9 @@ impl Members {
         Members(sorted)
     }
 
+    #[inline]
     fn contains(&self, id: NodeId) -> bool {
-        self.0.contains(&id)
+        id.find_in(&self.0, |&member| member).is_some()
     }
 
     fn with(&self, id: NodeId) -> Members {
@@ -161,12 +162,14 @@ impl Configuration {
 
     /// Whether `id` is a voter, new or old.
     #[must_use]
+    #[inline]
     pub fn is_voter(&self, id: NodeId) -> bool {
         self.sides.voters.contains(id) || self.sides.outgoing.contains(id)
     }
 
     /// Whether `id` is a member: a voter or a learner.
     #[must_use]
+    #[inline]
     pub fn contains(&self, id: NodeId) -> bool {
         self.is_voter(id) || self.sides.learners.contains(id)
     }
@@ -175,6 +178,11 @@ impl Configuration {
     pub fn members(&self) -> impl Iterator<Item = NodeId> {
         let sides = [self.voters(), self.outgoing(), self.learners()];
         Members::new(sides.into_iter().flatten().copied()).0.into_iter()
+    }
+
+    #[cold]
+    pub(crate) fn member_count(&self) -> usize {
+        self.members().count()
     }
 
     /// The number of voters that make a majority: more than half (§5.2). Any two majorities share a server.

@@ -7,6 +7,7 @@ use crate::{ByNode, Index, Instant, NodeId, Progress, ReadId, Round, Seq, Timer}
 
 /// The role of a server (§5.1, figure 4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[repr(u8)] // A tag of its own is faster to read than one hidden in a field.
 pub enum Role {
     /// Answers requests, and waits to hear from a leader.
     Follower(Follower),

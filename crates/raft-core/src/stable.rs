@@ -106,20 +106,28 @@ impl<C> Stable<C> {
 
 impl<C: Clone> Stable<C> {
     /// Applies one write.
+    #[inline]
     pub fn write(&mut self, write: Write<C>) {
         if let Some(hard_state) = write.hard_state {
             self.hard_state = hard_state;
         }
-        if let Some(SnapshotWrite { snapshot, keep_after }) = write.snapshot {
-            match keep_after {
-                Some(index) => self.log.compact(index),
-                None => self.log.reset(snapshot.last),
-            }
-            self.snapshot = snapshot;
+        if let Some(snapshot) = write.snapshot {
+            self.write_snapshot(snapshot);
         }
         if let Some(suffix) = write.suffix {
-            self.log.truncate_after(suffix.first_index.previous());
-            self.log.extend(suffix.entries);
+            if suffix.first_index <= self.log.last_index() {
+                self.log.truncate_after(suffix.first_index.previous());
+            }
+            suffix.entries.append_to(&mut self.log);
         }
+    }
+
+    #[cold]
+    fn write_snapshot(&mut self, SnapshotWrite { snapshot, keep_after }: SnapshotWrite) {
+        match keep_after {
+            Some(index) => self.log.compact(index),
+            None => self.log.reset(snapshot.last),
+        }
+        self.snapshot = snapshot;
     }
 }

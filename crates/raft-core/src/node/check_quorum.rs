@@ -2,7 +2,7 @@
 
 use super::Node;
 use crate::role::Role;
-use crate::{Command, Effects, IgnoreReason, Instant, NodeId, Reason, Round, Timer};
+use crate::{Command, IgnoreReason, Instant, NodeId, Reason, Round, Sink, Timer};
 
 impl<C: Command> Node<C> {
     /// Starts the timer at which the leader steps down: one election timeout after it last heard from a majority.
@@ -13,7 +13,7 @@ impl<C: Command> Node<C> {
 
     /// "A leader steps down if an election timeout elapses without a successful round of heartbeats to a majority of
     /// its cluster" (dissertation, §6.2). Returns whether this server is still the leader.
-    pub(super) fn check_quorum(&mut self, now: Instant, effects: &mut Effects<C>) -> bool {
+    pub(super) fn check_quorum(&mut self, now: Instant, effects: &mut impl Sink<C>) -> bool {
         let leader = self.expect_leader();
         let heard = |id| match leader.progress.get(id) {
             Some(peer) => peer.heard,
@@ -34,13 +34,14 @@ impl<C: Command> Node<C> {
 
     /// Records that a follower has answered a message of `round`: it still followed this leader when the round began.
     /// Returns whether this is its first answer to that round; `None` if the answer is from before the follower joined.
-    #[inline]
+    #[inline(always)]
     pub(super) fn record_response(
         &mut self,
         now: Instant,
         from: NodeId,
+        place: Option<usize>,
         round: Round,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) -> Option<bool> {
         if self.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
             let by = IgnoreReason::NoLongerAsked;
@@ -51,7 +52,10 @@ impl<C: Command> Node<C> {
             return Some(false);
         };
         let latest = leader.round;
-        let Some(peer) = leader.progress.get_mut(from).filter(|_| round <= latest) else {
+        let Some(peer) = place
+            .map(|place| leader.progress.at_mut(place))
+            .filter(|_| round <= latest)
+        else {
             return Some(false);
         };
         let is_first = round > peer.acked_round;

@@ -1,40 +1,29 @@
 //! The follower's side of log replication (§5.3): following the leader, checking that the logs are consistent, storing
 //! entries and acknowledging them.
 
+use core::mem::take;
+
 use super::Node;
 use crate::role::{Follower, Role};
 use crate::{
-    AppendEntries, Body, Command, Effects, Entries, EntriesRejection, Entry, IgnoreReason, Index, Instant, NodeId,
-    Payload, Position, Reason, Round, Rule, Seq, Term,
+    AppendEntries, Body, Command, Entries, EntriesRejection, Entry, IgnoreReason, Index, Instant, NodeId, Position,
+    Reason, Round, Rule, Seq, Sink, Term,
 };
 
 impl<C: Command> Node<C> {
     /// Figure 2, "AppendEntries RPC, receiver implementation".
+    #[inline(always)]
     pub(super) fn handle_append_entries(
         &mut self,
         now: Instant,
         from: NodeId,
         term: Term,
         request: &mut AppendEntries<C>,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         // 1. "Reply false if term < currentTerm" (§5.1).
         if self.is_stale_leader(term) {
-            if let Some(matched) = self.accept_own_removal(now, from, request, effects) {
-                return self.acknowledge(from, matched, Round::NONE, effects);
-            }
-            let by = EntriesRejection::LowerTerm {
-                mine: self.current_term(),
-                theirs: term,
-            };
-            effects.because(Reason::EntriesRejected { from, by });
-            if self.answers_stale_leaders() {
-                // The reply carries no round: if the old leader is elected again in this very term, it must not count
-                // as an answer to a heartbeat of that term.
-                let hint = self.conflict_hint(request.previous);
-                self.reject_entries(from, request.previous.index, hint, Round::NONE, effects);
-            }
-            return;
+            return self.handle_stale_entries(now, from, term, request, effects);
         }
         if !self.follow_leader(now, from, effects) {
             return;
@@ -47,7 +36,7 @@ impl<C: Command> Node<C> {
         }
         let (commit, round, expects_reply) = (request.commit, request.round, request.expects_reply());
         // Steps 3 and 4 are in `store_entries`.
-        let Some(matched) = self.store_entries(from, request, effects) else {
+        let Some(matched) = self.store_entries(from, request.previous.index, &mut request.entries, effects) else {
             self.persist_changes(effects);
             return;
         };
@@ -75,12 +64,39 @@ impl<C: Command> Node<C> {
         }
     }
 
+    /// Rejects the entries of a deposed leader, unless this server has been removed and needs them to learn of that.
+    #[cold]
+    fn handle_stale_entries(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        term: Term,
+        request: &AppendEntries<C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        if let Some(matched) = self.accept_own_removal(now, from, request, effects) {
+            return self.acknowledge(from, matched, Round::NONE, effects);
+        }
+        let by = EntriesRejection::LowerTerm {
+            mine: self.current_term(),
+            theirs: term,
+        };
+        effects.because(Reason::EntriesRejected { from, by });
+        if self.answers_stale_leaders() {
+            // The reply carries no round: if the old leader is elected again in this very term, it must not count
+            // as an answer to a heartbeat of that term.
+            let hint = self.conflict_hint(request.previous);
+            self.reject_entries(from, request.previous.index, hint, Round::NONE, effects);
+        }
+    }
+
     /// Tells the leader that this log matches its own up to `matched`.
     ///
     /// Everything acknowledged must be durable (figure 2). If the request brought new entries, the reply waits for
     /// their write. If not, it leaves at once and covers only what is durable: otherwise a slow write, such as that of
     /// a snapshot, would silence a working follower until the leader steps down.
-    pub(super) fn acknowledge(&mut self, to: NodeId, matched: Index, round: Round, effects: &mut Effects<C>) {
+    #[inline(always)]
+    pub(super) fn acknowledge(&mut self, to: NodeId, matched: Index, round: Round, effects: &mut impl Sink<C>) {
         let has_new_entries = self.pending_write.suffix.is_some() || self.pending_write.snapshot.is_some();
         let written = self.persist_changes(effects);
         let (match_index, after) = if self.acknowledges_early() {
@@ -95,6 +111,7 @@ impl<C: Command> Node<C> {
     }
 
     /// The last entry, not beyond `previous`, where the logs may match. The leader goes on from there.
+    #[cold]
     fn conflict_hint(&self, previous: Position) -> Position {
         let agreeing = self.log.last_with_term_at_most(previous.term, previous.index);
         self.log.position_at(agreeing).unwrap_or_default()
@@ -113,7 +130,8 @@ impl<C: Command> Node<C> {
     /// Follows the sender of an AppendEntries or InstallSnapshot of this term, which must be the leader: "if
     /// AppendEntries RPC received from new leader: convert to follower" (§5.2). Restarts the election timer. Returns
     /// whether this server follows the sender.
-    pub(super) fn follow_leader(&mut self, now: Instant, leader: NodeId, effects: &mut Effects<C>) -> bool {
+    #[inline(always)]
+    pub(super) fn follow_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         if self.leader() != Some(leader) && !self.accept_leader(now, leader, effects) {
             return false;
         }
@@ -132,7 +150,8 @@ impl<C: Command> Node<C> {
 
     /// Hears from the leader of this term for the first time, and becomes its follower. Returns `false` if the term has
     /// another leader.
-    fn accept_leader(&mut self, now: Instant, leader: NodeId, effects: &mut Effects<C>) -> bool {
+    #[cold]
+    fn accept_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         // A term has at most one leader (Election Safety). With a rule off there can be two, and followers accept both.
         let is_second = self.leader().is_some() && self.settings.rules.keep_messages_sound();
         if is_second || matches!(self.role, Role::Leader(_)) {
@@ -151,6 +170,7 @@ impl<C: Command> Node<C> {
 
     /// The consistency check of AppendEntries (§5.3): returns what is wrong with the entry before the new ones, if
     /// anything is.
+    #[inline]
     pub(super) fn check_consistency(&self, previous: Position) -> Option<EntriesRejection> {
         // Compacted entries were committed, so they are the same on every server (Leader Completeness).
         if previous.index < self.log.base().index {
@@ -174,14 +194,14 @@ impl<C: Command> Node<C> {
     pub(super) fn store_entries(
         &mut self,
         from: NodeId,
-        request: &mut AppendEntries<C>,
-        effects: &mut Effects<C>,
+        previous: Index,
+        entries: &mut Entries<C>,
+        effects: &mut impl Sink<C>,
     ) -> Option<Index> {
-        let AppendEntries { previous, entries, .. } = request;
         if !entries.is_empty() || self.truncates_always() {
-            return self.merge_entries(from, previous.index, core::mem::take(entries), effects);
+            return self.merge_entries(from, previous, entries, effects);
         }
-        let matched = previous.index;
+        let matched = previous;
         effects.because(Reason::EntriesAccepted {
             from,
             matched,
@@ -196,14 +216,16 @@ impl<C: Command> Node<C> {
         &mut self,
         from: NodeId,
         previous: Index,
-        entries: Entries<C>,
-        effects: &mut Effects<C>,
+        entries: &mut Entries<C>,
+        effects: &mut impl Sink<C>,
     ) -> Option<Index> {
         let matched = Index(previous.0 + entries.len() as u64);
         // Keep entries that the log already holds: a delayed message must not remove those that came after it.
-        let known = self.count_known_entries(previous, &entries);
+        let known = self.count_known_entries(previous, entries);
         let keep = Index(previous.0 + known as u64);
-        let entries = entries.skip(known);
+        if known > 0 {
+            *entries = take(entries).skip(known);
+        }
         let appended = entries.len() as u64;
         // 3. "If an existing entry conflicts with a new one (same index but different terms), delete
         //    the existing entry and all that follow it" (§5.3).
@@ -226,11 +248,11 @@ impl<C: Command> Node<C> {
         }
         // 4. "Append any new entries not already in the log."
         if truncated > 0 || appended > 0 {
-            let is_configuration = |entry: &Entry<C>| matches!(entry.payload, Payload::Configuration(_));
-            let may_change_members = truncated > 0 || entries.iter().any(is_configuration);
-            let before = may_change_members.then(|| self.configuration_entry().clone());
-            self.replace_log_after(keep, entries);
-            if before.is_some_and(|before| before != *self.configuration_entry()) {
+            let before = (truncated > 0).then(|| self.configuration_entry().clone());
+            let index_before = self.configuration_entry().0;
+            self.replace_log_after(keep, take(entries));
+            let after = self.configuration_entry();
+            if before.map_or(index_before != after.0, |before| before != *after) {
                 self.report_configuration(effects);
             }
         }
@@ -268,13 +290,14 @@ impl<C: Command> Node<C> {
 
     /// Rejects an AppendEntries. A rejection promises nothing, so it leaves at once, but a new term must still be
     /// written.
+    #[cold]
     fn reject_entries(
         &mut self,
         from: NodeId,
         previous_index: Index,
         hint: Position,
         round: Round,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         self.persist_changes(effects);
         let reply = || Body::AppendEntriesRejected {

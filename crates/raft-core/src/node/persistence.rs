@@ -3,7 +3,7 @@
 
 use super::Node;
 use crate::role::Role;
-use crate::{Command, Effect, Effects, Entries, HardState, Index, Instant, NodeId, Payload, Rule, Seq, Suffix};
+use crate::{Command, Entries, HardState, Index, Instant, NodeId, Payload, Rule, Seq, Sink, Suffix};
 
 impl<C: Command> Node<C> {
     pub(super) fn set_hard_state(&mut self, hard_state: HardState) {
@@ -22,6 +22,7 @@ impl<C: Command> Node<C> {
 
     /// Replaces everything after `last` by these entries. If that removes a configuration, the one before it is in
     /// force again (§6).
+    #[inline(always)]
     pub(super) fn replace_log_after(&mut self, last: Index, entries: Entries<C>) {
         assert!(
             self.pending_write.suffix.is_none(),
@@ -29,23 +30,32 @@ impl<C: Command> Node<C> {
         );
         let first_index = last.next();
         if last < self.log.last_index() {
-            self.log.truncate_after(last);
-            let kept = self.configurations.partition_point(|&(index, _)| index <= last);
-            self.configurations.truncate(kept.max(1));
+            self.truncate_log_after(last);
+        }
+        if let [entry] = &*entries {
+            self.log.append(entry.clone());
+        } else {
+            self.log.append_all(entries.iter().cloned());
         }
         for (entry, index) in entries.iter().zip(first_index.0..) {
             if let Payload::Configuration(configuration) = &entry.payload {
                 self.configurations.push((Index(index), configuration.clone()));
             }
         }
-        self.log.extend_from_slice(&entries);
         self.pending_write.suffix = Some(Suffix { first_index, entries });
+    }
+
+    #[cold]
+    fn truncate_log_after(&mut self, last: Index) {
+        self.log.truncate_after(last);
+        let kept = self.configurations.partition_point(|&(index, _)| index <= last);
+        self.configurations.truncate(kept.max(1));
     }
 
     /// Issues a write with all pending changes, if there are any. Returns the latest write issued: a promise made now
     /// depends on it and on all writes before it, even if nothing new had to be written.
     #[inline]
-    pub(super) fn persist_changes(&mut self, effects: &mut Effects<C>) -> Seq {
+    pub(super) fn persist_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         if self.pending_write.is_empty() {
             self.durability.issued()
         } else {
@@ -54,7 +64,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Issues the pending changes, and returns the write to wait for.
-    fn issue_changes(&mut self, effects: &mut Effects<C>) -> Seq {
+    fn issue_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         // One write holds the term and the entries that came with it. If a crash could separate them, a server might
         // restart with entries of a term that it does not know (figure 2: "updated on stable storage before
         // responding").
@@ -71,22 +81,20 @@ impl<C: Command> Node<C> {
     }
 
     /// Issues the pending changes as one write.
-    fn issue_write(&mut self, effects: &mut Effects<C>) -> Seq {
+    fn issue_write(&mut self, effects: &mut impl Sink<C>) -> Seq {
         let first = self.pending_write.suffix.as_ref().map(|suffix| suffix.first_index);
         let entries = first.map(|first| (first, self.log.last_index()));
         let seq = self.durability.issue(entries);
         if self.pending_write.hard_state.is_some() {
             self.durability.record_hard_state();
         }
-        effects.push_with(|| {
-            let write = core::mem::take(&mut self.pending_write);
-            Effect::Persist { seq, write }
-        });
+        effects.persist(seq, core::mem::take(&mut self.pending_write));
         seq
     }
 
     /// A write is durable: a candidate may now count its own vote, and a leader its own copy of an entry.
-    pub(super) fn handle_persisted(&mut self, now: Instant, seq: Seq, effects: &mut Effects<C>) {
+    #[inline]
+    pub(super) fn handle_persisted(&mut self, now: Instant, seq: Seq, effects: &mut impl Sink<C>) {
         assert!(
             seq <= self.durability.issued(),
             "the host confirmed write {seq}, but the latest one issued is {}",
@@ -101,22 +109,20 @@ impl<C: Command> Node<C> {
     }
 
     /// Raises the commit index and passes the newly committed entries to the state machine, in order (§5.3).
-    pub(super) fn commit_to(&mut self, index: Index, effects: &mut Effects<C>) {
+    pub(super) fn commit_to(&mut self, index: Index, effects: &mut impl Sink<C>) {
         assert!(self.commit_index < index, "the commit index must rise");
         assert!(
             index <= self.log.last_index(),
             "the new commit index is beyond the end of the log"
         );
-        while self.commit_index < index {
-            let index = self.commit_index.next();
-            if let Some(entry) = self.log.get(index) {
-                effects.push_with(|| Effect::Apply {
-                    index,
-                    entry: entry.clone(),
-                });
+        let mut next = self.commit_index.next().max(self.log.first_index());
+        for entries in self.log.slices(next, index) {
+            for entry in entries {
+                effects.apply(next, entry);
+                next.0 += 1;
             }
-            self.commit_index = index;
         }
+        self.commit_index = index;
         // An incoming snapshot is useless once all its entries are committed here.
         self.incoming_snapshot.take_if(|incoming| incoming.last.index <= index);
     }

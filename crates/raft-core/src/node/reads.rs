@@ -11,10 +11,10 @@
 use super::Node;
 use crate::aliases::ReadIndexStarted;
 use crate::role::{Leader, PendingRead, Role};
-use crate::{Command, Effect, Effects, Instant, NodeId, ReadId, ReadMode, Reason, Refusal, Round, Rule, Timer};
+use crate::{Command, Effect, Instant, NodeId, ReadId, ReadMode, Reason, Refusal, Round, Rule, Sink, Timer};
 
 impl<C: Command> Node<C> {
-    pub(super) fn read(&mut self, now: Instant, id: ReadId, mode: ReadMode, effects: &mut Effects<C>) {
+    pub(super) fn read(&mut self, now: Instant, id: ReadId, mode: ReadMode, effects: &mut impl Sink<C>) {
         if mode == ReadMode::Local {
             let index = self.commit_index;
             return effects.push(Effect::ReadReady { id, index });
@@ -47,7 +47,7 @@ impl<C: Command> Node<C> {
 
     /// Starts a round of heartbeats for a read: the leader answers it when a majority has confirmed its leadership
     /// (§8).
-    fn start_read(&mut self, now: Instant, id: ReadId, effects: &mut Effects<C>) {
+    fn start_read(&mut self, now: Instant, id: ReadId, effects: &mut impl Sink<C>) {
         let index = self.commit_index;
         if !self.rule(Rule::ConfirmLeadershipForReads) {
             return effects.push(Effect::ReadReady { id, index });
@@ -61,8 +61,8 @@ impl<C: Command> Node<C> {
     }
 
     /// Starts the reads that had to wait for the leader's first commit of its term.
-    pub(super) fn start_waiting_reads(&mut self, now: Instant, effects: &mut Effects<C>) {
-        if self.has_committed_in_term() {
+    pub(super) fn start_waiting_reads(&mut self, now: Instant, effects: &mut impl Sink<C>) {
+        if !self.expect_leader().early_reads.is_empty() && self.has_committed_in_term() {
             for id in core::mem::take(&mut self.expect_leader_mut().early_reads) {
                 self.start_read(now, id, effects);
             }
@@ -71,7 +71,7 @@ impl<C: Command> Node<C> {
 
     /// Starts a new round and sends each follower a heartbeat. Entries and snapshots in flight are not sent again:
     /// there can be many reads, and the regular heartbeats repair lost messages.
-    fn broadcast_heartbeat(&mut self, now: Instant, effects: &mut Effects<C>) {
+    fn broadcast_heartbeat(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         self.start_round(now);
         let (mut replicator, followers) = self.replicator();
         for (to, peer) in followers.iter_mut() {
@@ -92,7 +92,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Answers the reads and renews the lease if a majority has answered a later round than before.
-    pub(super) fn maybe_confirm_round(&mut self, now: Instant, effects: &mut Effects<C>) {
+    pub(super) fn maybe_confirm_round(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         let leader = self.expect_leader();
         let acked = |id: NodeId| match leader.progress.get(id) {
             Some(peer) => peer.acked_round,
@@ -163,7 +163,7 @@ impl Leader {
 }
 
 /// A server that is no longer the leader refuses all reads that are still waiting.
-pub(super) fn refuse_pending_reads<C>(gone: Leader, leader: Option<NodeId>, effects: &mut Effects<C>) {
+pub(super) fn refuse_pending_reads<C: Command>(gone: Leader, leader: Option<NodeId>, effects: &mut impl Sink<C>) {
     let waiting = gone.reads.into_iter().map(|read| read.id);
     for id in waiting.chain(gone.early_reads) {
         let why = Refusal::NotLeader { leader };

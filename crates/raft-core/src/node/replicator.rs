@@ -6,8 +6,8 @@ use super::Node;
 use super::window::Window;
 use crate::role::Role;
 use crate::{
-    AppendEntries, Body, ByNode, Command, Effect, Effects, Entries, Index, Log, Message, NodeId, Progress, Round, Seq,
-    Settings, Snapshot, Term,
+    AppendEntries, Body, ByNode, Command, Entries, Index, Log, Message, NodeId, Progress, Round, Seq, Settings, Sink,
+    Snapshot, Term,
 };
 
 /// The parts of a leader that its messages are made of. They are borrowed apart from the progress of the followers, which
@@ -51,7 +51,8 @@ impl<C: Command> Replicator<'_, C> {
     ///
     /// The leader may send entries before its own write is durable, because AppendEntries promises nothing. Its own
     /// copy counts for the commit only once it is durable (dissertation, §10.2.1).
-    pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut Effects<C>) {
+    #[inline(always)]
+    pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         while peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(to)) {
             self.send_batch(to, peer, effects);
         }
@@ -66,13 +67,14 @@ impl<C: Command> Replicator<'_, C> {
     /// Sends AppendEntries without entries, which asks only whether the follower still follows this leader.
     ///
     /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry.
-    pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut Effects<C>) {
+    #[inline]
+    pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let next_index = peer.next_index.max(self.log.first_index());
         self.send_append_entries(to, peer, next_index, Entries::new, self.round, effects);
     }
 
     /// Sends entries from `next_index` on, or the next chunk of a snapshot if they have been compacted.
-    pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut Effects<C>) {
+    pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let next_index = peer.next_index;
         if next_index < self.log.first_index() {
             return self.send_snapshot_chunk(to, peer, effects);
@@ -85,7 +87,8 @@ impl<C: Command> Replicator<'_, C> {
     /// Sends the commit index to a follower if it is new to that follower and the settings ask for it. A follower that
     /// still has to acknowledge entries gets it after its reply, so that a stream of entries does not cause a stream of
     /// commit indexes.
-    pub(super) fn maybe_announce_commit(&mut self, to: NodeId, peer: &mut Progress, effects: &mut Effects<C>) {
+    #[inline(always)]
+    pub(super) fn maybe_announce_commit(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         if self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle() {
             // If the message is lost, the next heartbeat carries the commit index.
             self.send_commit_index(to, peer, peer.next_index, effects);
@@ -99,13 +102,13 @@ impl<C: Command> Replicator<'_, C> {
         to: NodeId,
         peer: &mut Progress,
         next_index: Index,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         self.send_append_entries(to, peer, next_index, Entries::new, Round::NONE, effects);
     }
 
-    /// Sends one AppendEntries with these entries, the first of which has the index `next_index`. They are built in their
-    /// place in the message.
+    /// Sends one AppendEntries with these entries, the first of which has the index `next_index`.
+    #[inline]
     fn send_append_entries(
         &mut self,
         to: NodeId,
@@ -113,7 +116,7 @@ impl<C: Command> Replicator<'_, C> {
         next_index: Index,
         entries: impl FnOnce() -> Entries<C>,
         round: Round,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         let Some(previous) = self.log.position_at(next_index.previous()) else {
             return self.send_snapshot_chunk(to, peer, effects);
@@ -135,13 +138,11 @@ impl<C: Command> Replicator<'_, C> {
     }
 
     /// Sends a message that promises nothing, and so waits for no write.
-    pub(super) fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, effects: &mut Effects<C>) {
+    pub(super) fn send(&self, to: NodeId, body: impl FnOnce() -> Body<C>, effects: &mut impl Sink<C>) {
         let (from, term) = (self.id, self.term);
-        effects.push_with(|| {
+        effects.send(Seq(0), || {
             let body = body();
-            let message = Message { from, to, term, body };
-            let after = Seq(0);
-            Effect::Send { message, after }
+            Message { from, to, term, body }
         });
     }
 }

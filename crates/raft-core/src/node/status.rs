@@ -25,10 +25,19 @@ impl<C> Node<C> {
 
     /// The configuration in force and the index of its entry; the snapshot's index if the log holds no configuration.
     pub(super) fn configuration_entry(&self) -> &(Index, Configuration) {
-        let acts_when_appended = self.settings.rules.has(Rule::ConfigurationWhenAppended);
-        let latest_first = self.configurations.iter().rev();
-        let mut acting = latest_first.filter(|(index, _)| acts_when_appended || *index <= self.commit_index);
-        acting.next().unwrap_or(&self.configurations[0])
+        match self.configurations.last() {
+            Some(latest) if self.settings.rules.has(Rule::ConfigurationWhenAppended) => latest,
+            _ => self.committed_configuration_entry(),
+        }
+    }
+
+    #[cold]
+    fn committed_configuration_entry(&self) -> &(Index, Configuration) {
+        let committed = self
+            .configurations
+            .iter()
+            .rfind(|(index, _)| *index <= self.commit_index);
+        committed.unwrap_or(&self.configurations[0])
     }
 
     /// The latest term this server has seen (figure 2).

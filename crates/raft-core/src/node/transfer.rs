@@ -4,11 +4,11 @@
 use super::Node;
 use crate::aliases::{TimeoutNowReceived, TimeoutNowSent};
 use crate::role::{Role, Transfer};
-use crate::{Body, Command, Effect, Effects, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Timer};
+use crate::{Body, Command, Effect, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Sink, Timer};
 
 impl<C: Command> Node<C> {
     /// Starts a transfer to another voter. The leader refuses proposals until the transfer succeeds or is given up.
-    pub(super) fn transfer_leadership(&mut self, now: Instant, to: NodeId, effects: &mut Effects<C>) {
+    pub(super) fn transfer_leadership(&mut self, now: Instant, to: NodeId, effects: &mut impl Sink<C>) {
         let refusal = self.refusal();
         let is_other_voter = to != self.id && self.configuration().voters().contains(&to);
         if let Some(why) = refusal.or((!is_other_voter).then_some(Refusal::NotAVoter)) {
@@ -23,7 +23,8 @@ impl<C: Command> Node<C> {
     }
 
     /// Sends TimeoutNow once the successor has all entries, and gives it an election timeout to win.
-    pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut Effects<C>) {
+    #[cold]
+    pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
         let last_index = self.log.last_index();
         let election_timeout_us = self.settings.election_timeout_us_max;
         let leader = self.expect_leader_mut();
@@ -43,7 +44,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Repeats TimeoutNow with each heartbeat, because the first one may have been lost.
-    pub(super) fn resend_timeout_now(&mut self, effects: &mut Effects<C>) {
+    pub(super) fn resend_timeout_now(&mut self, effects: &mut impl Sink<C>) {
         if let Some(Transfer { to, told: true, .. }) = self.expect_leader().transfer {
             self.send(to, || Body::TimeoutNow, Seq(0), effects);
         }
@@ -51,7 +52,7 @@ impl<C: Command> Node<C> {
 
     /// The successor was not elected in time: this leader accepts proposals again, and finishes a change of members
     /// that has waited.
-    pub(super) fn abandon_transfer(&mut self, now: Instant, effects: &mut Effects<C>) {
+    pub(super) fn abandon_transfer(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         if let Some(Transfer { to, .. }) = self.expect_leader_mut().transfer.take() {
             effects.because(Reason::TransferAbandoned { to });
             self.finish_change(now, effects);
@@ -60,7 +61,7 @@ impl<C: Command> Node<C> {
 
     /// The successor's side: TimeoutNow has the same effect as an expired election timer (dissertation, §3.10), without
     /// a pre-vote or an election delay.
-    pub(super) fn handle_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut Effects<C>) {
+    pub(super) fn handle_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
         let has_campaigned = matches!(self.role, Role::Candidate(_) | Role::Leader(_));
         let has_vote = self.configuration().voters().contains(&self.id);
         // Only the leader of this term may send TimeoutNow. A server that has just restarted may not know who that is.

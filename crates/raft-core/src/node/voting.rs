@@ -4,7 +4,7 @@ use core::cmp::Ordering;
 
 use super::Node;
 use crate::role::Role;
-use crate::{Body, Command, Effects, HardState, Instant, NodeId, Position, Reason, Rule, Seq, Term, VoteDenial};
+use crate::{Body, Command, HardState, Instant, NodeId, Position, Reason, Rule, Seq, Sink, Term, VoteDenial};
 
 impl<C: Command> Node<C> {
     /// Figure 2, "RequestVote RPC, receiver implementation".
@@ -14,7 +14,7 @@ impl<C: Command> Node<C> {
         candidate: NodeId,
         term: Term,
         last: Position,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         let denial = self.vote_denial(candidate, term, last);
         match denial {
@@ -88,7 +88,7 @@ impl<C: Command> Node<C> {
     ///
     /// Only the first request restarts the timer. A candidate that repeats its request may be one that receives no
     /// replies: it can never win, and must not keep other servers from campaigning.
-    fn grant_vote(&mut self, now: Instant, candidate: NodeId, effects: &mut Effects<C>) {
+    fn grant_vote(&mut self, now: Instant, candidate: NodeId, effects: &mut impl Sink<C>) {
         if self.voted_for() == Some(candidate) {
             return;
         }
@@ -109,7 +109,7 @@ impl<C: Command> Node<C> {
         candidate: NodeId,
         next_term: Term,
         last: Position,
-        effects: &mut Effects<C>,
+        effects: &mut impl Sink<C>,
     ) {
         let denial = self.pre_vote_denial(now, next_term, last);
         effects.because(match denial {

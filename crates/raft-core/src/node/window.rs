@@ -36,6 +36,7 @@ impl<C: Command> Node<C> {
     }
 
     /// A follower has all entries up to `matched`.
+    #[inline]
     pub(super) fn widen_window(&mut self, id: NodeId, matched: Index) {
         let Some(window) = self.narrow_windows.get_mut(id).filter(|window| matched >= window.sent) else {
             return;
