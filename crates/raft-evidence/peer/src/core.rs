@@ -4,26 +4,69 @@ use std::hint::black_box;
 use std::sync::Arc;
 use std::time::Instant as Clock;
 
-use raft_core::{Command, Configuration, Effect, Effects, Input, Instant, Node, NodeId, Payload, Settings, Stable};
+use raft_core::{
+    Command, Configuration, Effect, Effects, Entry, Index, Input, Instant, Message, Node, NodeId, Payload, Seq,
+    Settings, Sink, Stable,
+};
 
 use crate::{Applied, BATCH_BYTES, Cluster, IN_FLIGHT, KEPT, Setup, median, number_in, value};
 
-pub(crate) struct Servers<C> {
+/// With `LIST`, the effects go through a list before the host takes them.
+pub(crate) struct Servers<C, const LIST: bool = false> {
+    /// That list. Empty between calls.
+    effects: Effects<C>,
     servers: Vec<Server<C>>,
     setup: Setup,
     now: Instant,
     /// Whether the last server is disconnected.
     is_cut_off: bool,
     delivered: u64,
-    /// The effects that are being carried out. Empty between calls.
-    effects: Effects<C>,
+    /// The messages that are on their way, and those that are being delivered. Empty between calls.
+    network: Vec<Message<C>>,
+    arriving: Vec<Message<C>>,
 }
 
 struct Server<C> {
     node: Node<C>,
     disk: Stable<C>,
+    /// The latest write of which the node knows that it is durable.
+    confirmed: Seq,
     applied: Applied,
-    effects: Effects<C>,
+}
+
+/// What a node's effects change.
+struct Host<'a, C> {
+    disk: &'a mut Stable<C>,
+    applied: &'a mut Applied,
+    network: &'a mut Vec<Message<C>>,
+}
+
+impl<C: Write> Sink<C> for Host<'_, C> {
+    fn push(&mut self, effect: Effect<C>) {
+        assert!(
+            matches!(effect, Effect::Proposed { .. }),
+            "nobody asked for anything else"
+        );
+    }
+
+    fn persist(&mut self, _: Seq, write: raft_core::Write<C>) {
+        self.disk.write(write);
+    }
+
+    /// The write that the message waits for was earlier, so it is durable.
+    fn send(&mut self, _: Seq, message: impl FnOnce() -> Message<C>) {
+        self.network.extend(std::iter::once_with(message));
+    }
+
+    fn apply(&mut self, _: Index, entry: &Entry<C>) {
+        if let Payload::Command(command) = &entry.payload {
+            self.applied.apply(command.number());
+        }
+    }
+
+    fn wants_reasons(&self) -> bool {
+        false
+    }
 }
 
 /// What a client writes.
@@ -63,67 +106,63 @@ impl Write for Value {
     }
 }
 
-impl<C: Write> Servers<C> {
-    /// Repeats until there is nothing left to do.
+impl<C: Write> Host<'_, C> {
+    fn carry_out(&mut self, effects: &mut Effects<C>) {
+        for effect in effects.drain() {
+            match effect {
+                Effect::Persist { seq, write } => self.persist(seq, write),
+                Effect::Send { message, after } => self.send(after, || message),
+                Effect::Apply { index, entry } => self.apply(index, &entry),
+                other => self.push(other),
+            }
+        }
+    }
+}
+
+/// Calls a method of a server's node with one of the two sinks. A closure could not take both.
+macro_rules! call {
+    ($servers:ident, $server:expr, $method:ident $(, $input:expr)?) => {{
+        let Server { node, disk, applied, .. } = $server;
+        let mut host = Host { disk, applied, network: &mut $servers.network };
+        if LIST {
+            node.$method($servers.now, $($input,)? &mut $servers.effects);
+            host.carry_out(&mut $servers.effects);
+        } else {
+            node.$method($servers.now, $($input,)? &mut host);
+        }
+    }};
+}
+
+impl<C: Write, const LIST: bool> Servers<C, LIST> {
+    /// Confirms writes and delivers messages until there are none left.
     fn drain(&mut self) {
-        let mut idle = 0;
-        for at in (0..self.servers.len()).cycle() {
-            idle = if self.carry_out(at) { 0 } else { idle + 1 };
-            if idle == self.servers.len() {
+        let cut_off = self.is_cut_off.then_some(NodeId(self.servers.len() as u64));
+        loop {
+            for server in &mut self.servers {
+                let seq = server.node.last_issued_write();
+                if server.confirmed < seq {
+                    server.confirmed = seq;
+                    call!(self, server, step_into, Input::Persisted { seq });
+                }
+            }
+            if let Some(id) = cut_off {
+                self.network.retain(|message| message.from != id && message.to != id);
+            }
+            if self.network.is_empty() {
                 return;
             }
-        }
-    }
-
-    /// Carries out the effects: persist, send, apply. Writes are durable immediately, and messages arrive as soon as
-    /// they are sent. Returns whether there was anything to do.
-    fn carry_out(&mut self, at: usize) -> bool {
-        if self.servers[at].effects.is_empty() {
-            return false;
-        }
-        std::mem::swap(&mut self.servers[at].effects, &mut self.effects);
-        let last = self.servers.len() - 1;
-        let mut stored = None;
-        for effect in self.effects.drain() {
-            match effect {
-                Effect::Persist { seq, write } => {
-                    self.servers[at].disk.write(write);
-                    stored = Some(seq);
-                }
-                // The write that the message waits for was earlier, so it is durable.
-                Effect::Send { message, .. } => {
-                    let to = message.to.0 as usize - 1;
-                    let is_lost = self.is_cut_off && (to == last || at == last);
-                    if !is_lost {
-                        self.delivered += 1;
-                        self.servers[to].step(self.now, Input::Message(message));
-                    }
-                }
-                Effect::Apply { entry, .. } => {
-                    if let Payload::Command(command) = entry.payload {
-                        self.servers[at].applied.apply(command.number());
-                    }
-                }
-                Effect::Proposed { .. } => {}
-                _ => panic!("nobody asked for anything else"),
+            std::mem::swap(&mut self.network, &mut self.arriving);
+            self.delivered += self.arriving.len() as u64;
+            for message in self.arriving.drain(..) {
+                call!(self, &mut self.servers[message.to.0 as usize - 1], receive, message);
             }
         }
-        if let Some(seq) = stored {
-            self.servers[at].step(self.now, Input::Persisted { seq });
-        }
-        true
     }
 }
 
-impl<C: Write> Server<C> {
-    fn step(&mut self, now: Instant, input: Input<C>) {
-        self.node.step(now, input, &mut self.effects);
-    }
-}
-
-impl<C: Write> Cluster for Servers<C> {
+impl<C: Write, const LIST: bool> Cluster for Servers<C, LIST> {
     /// Only the first server's clock advances, so it wins the election.
-    fn elect(setup: Setup) -> Servers<C> {
+    fn elect(setup: Setup) -> Self {
         let ids = (1..=setup.servers as u64).map(NodeId);
         let disk = Stable::new(Configuration::new(ids.clone()));
         let settings = Settings {
@@ -137,21 +176,25 @@ impl<C: Write> Cluster for Servers<C> {
         let server = |id: NodeId| Server {
             node: Node::new(id, settings.clone(), disk.clone(), id.0),
             disk: disk.clone(),
+            confirmed: Seq(0),
             applied: Applied::default(),
-            effects: Effects::without_reasons(),
         };
-        let mut servers = Servers {
+        let mut servers = Self {
             servers: ids.map(server).collect(),
             setup,
             now: Instant(0),
             is_cut_off: false,
             delivered: 0,
             effects: Effects::without_reasons(),
+            network: Vec::new(),
+            arriving: Vec::new(),
         };
         while servers.servers[0].node.leader() != Some(NodeId(1)) {
-            let Server { node, effects, .. } = &mut servers.servers[0];
-            servers.now = node.next_deadline().expect("a follower has a deadline");
-            node.tick(servers.now, effects);
+            servers.now = servers.servers[0]
+                .node
+                .next_deadline()
+                .expect("a follower has a deadline");
+            call!(servers, &mut servers.servers[0], tick_into);
             servers.drain();
         }
         servers
@@ -159,7 +202,8 @@ impl<C: Write> Cluster for Servers<C> {
 
     fn write(&mut self, commands: std::ops::Range<u64>) {
         for command in commands {
-            self.servers[0].step(self.now, Input::Propose(C::new(command, self.setup)));
+            let command = C::new(command, self.setup);
+            call!(self, &mut self.servers[0], step_into, Input::Propose(command));
         }
         self.drain();
     }
@@ -168,7 +212,7 @@ impl<C: Write> Cluster for Servers<C> {
         let interval_us = self.servers[0].node.settings().heartbeat_interval_us;
         self.now = self.now.after_us(interval_us);
         for server in &mut self.servers {
-            server.node.tick(self.now, &mut server.effects);
+            call!(self, server, tick_into);
         }
         self.drain();
     }
@@ -181,7 +225,7 @@ impl<C: Write> Cluster for Servers<C> {
         for server in &mut self.servers {
             let index = server.node.commit_index();
             let data = Vec::new();
-            server.step(self.now, Input::Compact { index, data });
+            call!(self, server, step_into, Input::Compact { index, data });
         }
         self.drain();
     }

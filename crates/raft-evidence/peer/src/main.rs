@@ -4,6 +4,8 @@
 //! its bookkeeping are measured. Both announce commits immediately and have the same limits for batches and messages in
 //! flight; the number of delivered messages is printed, too. Neither side formats the reasons for its decisions.
 //!
+//! The host of the core is a `Sink`. The last column has the ratio for a host that collects `Effects` in a list first.
+//!
 //! The core is generic over commands, so a number of eight bytes is a number there; the crate `raft` takes a vector of
 //! bytes. On both sides, the copies of a larger value share its bytes. The crate `raft` has its default codec, which also
 //! decides how it holds entries.
@@ -238,7 +240,10 @@ fn main() -> ExitCode {
         "{} servers in memory, medians; in brackets the messages delivered\n",
         SMALL.servers
     );
-    println!("{:<34} {:>18} {:>18} {:>7}", "ns for", "raft-core", "raft 0.7", "ratio");
+    println!(
+        "{:<34} {:>18} {:>18} {:>7} {:>12}",
+        "ns for", "raft-core", "raft 0.7", "ratio", "with a list"
+    );
     let is_missed = |task: &&Task| {
         if task.setup.value_bytes == SMALL.value_bytes {
             !is_met::<u64>(task)
@@ -264,26 +269,28 @@ fn verdict(missed: usize) -> String {
     }
 }
 
+/// The cost of each round of a task, for the core and for the crate `raft`.
+fn compare<Core: Cluster>(task: &Task) -> Vec<(Cost, Cost)> {
+    let mut core = Bench::<Core>::new(task.setup);
+    let mut peer = Bench::<peer::Servers>::new(task.setup);
+    // The first rounds warm up.
+    let rounds = (0..=task.rounds).map(|_| (core.second_round(task.work), peer.second_round(task.work)));
+    rounds.skip(1).collect()
+}
+
 /// Measures one task and prints the result.
 fn is_met<C: core::Write>(task: &Task) -> bool {
-    let &Task {
-        name,
-        setup,
-        work,
-        rounds,
-    } = task;
-    let mut core = Bench::<core::Servers<C>>::new(setup);
-    let mut peer = Bench::<peer::Servers>::new(setup);
-    // The first rounds warm up.
-    let rounds = (0..=rounds).map(|_| (core.second_round(work), peer.second_round(work)));
-    let rounds: Vec<(Cost, Cost)> = rounds.skip(1).collect();
+    let name = task.name;
+    let ratio_of = |rounds: &[(Cost, Cost)]| median(rounds.iter().map(|(core, peer)| peer.ns / core.ns));
+    let rounds = compare::<core::Servers<C>>(task);
     let core = median(rounds.iter().map(|(core, _)| core.ns));
     let peer = median(rounds.iter().map(|(_, peer)| peer.ns));
-    let ratio = median(rounds.iter().map(|(core, peer)| peer.ns / core.ns));
+    let ratio = ratio_of(&rounds);
+    let with_list = ratio_of(&compare::<core::Servers<C, true>>(task));
     let messages = |cost: &Cost| format!("({:.2})", cost.messages);
     let (of_core, of_peer) = &rounds[0];
     println!(
-        "{name:<34} {core:>9.0} {:>8} {peer:>9.0} {:>8} {ratio:>6.1}x",
+        "{name:<34} {core:>9.0} {:>8} {peer:>9.0} {:>8} {ratio:>6.1}x {with_list:>11.1}x",
         messages(of_core),
         messages(of_peer)
     );
