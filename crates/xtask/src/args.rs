@@ -25,7 +25,8 @@ fn commands() -> Vec<(Command, Run)> {
             Command::new("serve")
                 .about("Build the page and serve it on 127.0.0.1")
                 .arg(port("Port to serve on [default: 8080, or the next free port]"))
-                .arg(quick()),
+                .arg(switch("quick", "Build fast, but a larger and slower page [default]"))
+.arg(switch("optimised", "Build the page that visitors get, which takes minutes").conflicts_with("quick")),
             serve::run,
         ),
         (

@@ -25,9 +25,9 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     let port = choose_port(flags.get_one("port").copied())?;
     tools::require(tools::FOR_PAGE)?;
     let mut trunk = page::trunk("serve")?;
-    match flags.get_flag("quick") {
-        true => page::quick(&mut trunk),
-        false => page::optimised(&mut trunk),
+    match flags.get_flag("optimised") {
+        false => page::quick(&mut trunk),
+        true => page::optimised(&mut trunk),
     };
     let mut trunk = process::killed_with_us(trunk);
     trunk.args(["--address", "127.0.0.1", "--port", &port.to_string(), "--dist", FOLDER]);

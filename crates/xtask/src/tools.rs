@@ -75,7 +75,8 @@ pub(crate) const TRUNK: Tool = Tool {
         package: "trunk",
         version: "0.21.14",
         programs: &["trunk"],
-        feature: None,
+        options: " --no-default-features",
+        is_optimised: false,
         has_version_flag: true,
     }),
 };
@@ -89,7 +90,8 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
         package: "wasm-bindgen-cli",
         version: "0.2.129",
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
-        feature: None,
+        options: " --no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
+        is_optimised: true,
         has_version_flag: true,
     }),
 };
@@ -102,7 +104,8 @@ pub(crate) const WASM_SPLIT: Tool = Tool {
         package: "wasm_split_cli_support",
         version: "0.2.4",
         programs: &["wasm-split-cli"],
-        feature: Some("build-binary"),
+        options: " --features build-binary",
+        is_optimised: true,
         has_version_flag: false,
     }),
 };
@@ -115,7 +118,8 @@ pub(crate) const TYPOS: Tool = Tool {
         package: "typos-cli",
         version: "1.52.0",
         programs: &["typos"],
-        feature: None,
+        options: "",
+        is_optimised: false,
         has_version_flag: true,
     }),
 };
@@ -128,7 +132,8 @@ pub(crate) const CARGO_SHEAR: Tool = Tool {
         package: "cargo-shear",
         version: "1.13.0",
         programs: &["cargo-shear"],
-        feature: None,
+        options: "",
+        is_optimised: false,
         has_version_flag: false,
     }),
 };
@@ -141,7 +146,8 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
         package: "cargo-fuzz",
         version: "0.13.1",
         programs: &["cargo-fuzz"],
-        feature: None,
+        options: "",
+        is_optimised: false,
         has_version_flag: true,
     }),
 };

@@ -15,8 +15,10 @@ pub(super) struct Program {
     pub(super) version: &'static str,
     /// The programs that it installs, the main one first.
     pub(super) programs: &'static [&'static str],
-    /// The feature that the crate needs to build its programs.
-    pub(super) feature: Option<&'static str>,
+    /// Further options of `cargo install`, each after a space: they select only what this project needs.
+    pub(super) options: &'static str,
+    /// Whether it works for so long in each build that compiling it with optimisation pays.
+    pub(super) is_optimised: bool,
     /// Whether the programs support `--version`. If not, only programs in the folder of this version are accepted.
     pub(super) has_version_flag: bool,
 }
@@ -47,7 +49,10 @@ impl Program {
         // Outside the repository, so that its cargo settings do not apply.
         command.current_dir(cache).env_remove("CARGO_TARGET_DIR");
         // Tools run only for seconds, so a fast build matters more than a fast program.
-        command.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1");
+        command.env(
+            "CARGO_PROFILE_RELEASE_OPT_LEVEL",
+            if self.is_optimised { "1" } else { "0" },
+        );
         command.env("CARGO_PROFILE_RELEASE_LTO", "off");
         command.env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
         command.env("CARGO_PROFILE_RELEASE_DEBUG", "0");
@@ -55,12 +60,9 @@ impl Program {
     }
 
     pub(super) fn by_hand(&self) -> String {
-        let feature = self
-            .feature
-            .map_or(String::new(), |feature| format!(" --features {feature}"));
         format!(
-            "cargo install {} --version {} --locked{feature}",
-            self.package, self.version
+            "cargo install {} --version {} --locked{}",
+            self.package, self.version, self.options
         )
     }
 
@@ -103,7 +105,8 @@ mod tests {
             package: "cargo",
             version,
             programs: &["cargo"],
-            feature: None,
+            options: "",
+            is_optimised: false,
             has_version_flag: true,
         };
         let text = process::try_read(process::program("cargo").arg("--version"));
