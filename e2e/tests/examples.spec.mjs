@@ -21,7 +21,7 @@ test('a question leads to an example, which is told in steps @chromium', async (
   await expect(playground.button('Play')).toBeVisible();
   await expect(playground.host.locator('.sights circle')).toHaveCount(2);
   await guide(playground).getByRole('button', { name: 'Next' }).click();
-  await expect(guide(playground)).toContainText('which x stays?');
+  await expect(guide(playground)).toContainText('which entry keeps its place');
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === 'leader').map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
@@ -35,7 +35,7 @@ test('a question leads to an example, which is told in steps @chromium', async (
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
   await guide(playground).getByRole('button', { name: 'Back to the example' }).click();
-  await expect(guide(playground)).toContainText('which x stays?');
+  await expect(guide(playground)).toContainText('which entry keeps its place');
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
@@ -60,7 +60,7 @@ isolated('a link to a moment between two captions keeps both @chromium', async (
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
   await page.goto('about:blank');
   const other = await Playground.open(page, link);
-  await expect(guide(other)).toContainText('which x stays?');
+  await expect(guide(other)).toContainText('which entry keeps its place');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
   await guide(other).getByRole('button', { name: 'What happens?' }).click();
   await expect(guide(other)).toContainText('But its client still waits.');

@@ -55,6 +55,7 @@ macros::topics! {
     time,
     cluster,
     rules,
+    rule_off,
     properties,
     help,
     undo,

@@ -66,6 +66,8 @@ crate::macros::texts! {
     /// The second sentence about a copy.
     copy_of(verdict: Text, first) = "{verdict} It is a copy of entry {first}, because the client sent its request again: only the first takes effect (§8).",
         "{verdict}它与条目 {first} 重复，因为客户端重发了请求：只有第一个生效（§8）。";
+    committed_on_too_few(servers, voters) = "Taken for committed, but stored on only {servers} of {voters} voters.",
+        "被当作已提交，但 {voters} 个投票成员中只有 {servers} 个落盘。";
     committed_before = "Committed: a majority stored it, and every later leader has it.",
         "已提交：它曾在过半节点上落盘，之后的每任 Leader 都有它。";
     stored_on_too_few(servers, needed) = "Not committed: stored on {servers} {servers|server|servers}; {needed} are needed.",

@@ -17,8 +17,8 @@ crate::macros::texts! {
     election_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its election timeout ran out.",
         "{waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
     /// Explains a candidate that starts another election.
-    no_majority(waited_ms) = "It won no majority within {waited_ms} ms: the vote was split, or too few servers answered.",
-        "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或响应太少）：重新选举。";
+    no_majority(waited_ms) = "It won no majority within {waited_ms} ms: the vote was split, or too few servers agreed.",
+        "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或同意的太少）：重新选举。";
     /// Explains any timeout.
     made_to_time_out = "Somebody triggered the timeout by hand.", "超时由手动触发，不是定时器到期。";
     /// Explains a request that is sent again.
@@ -28,8 +28,8 @@ crate::macros::texts! {
     higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from S{from}: the higher term wins.",
         "它还在任期 {mine}，而 S{from} 已在任期 {theirs}：以更高的任期为准。";
     /// Explains a vote.
-    vote_free(to) = "It has not voted for another candidate in this term (first come, first served), and the log of S{to} is at least as up-to-date as its own.",
-        "它在本任期没有投给别人（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
+    vote_free(to) = "It has recorded no other vote in this term (first come, first served), and the log of S{to} is at least as up-to-date as its own.",
+        "它在本任期没有投给别人的记录（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate of term {theirs}, but this is already term {mine}.",
         "S{to} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
@@ -44,9 +44,11 @@ crate::macros::texts! {
         "它自己的日志更新一些：它的日志{mine}，而 S{to} 的日志{theirs}。";
     /// Explains a new leader.
     majority_voted(votes, servers) = "{votes} of {servers} servers voted for it: a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
-    /// Explains a new leader that should not be one.
-    too_few_voted(votes, needed) = "Only {votes} {votes|server|servers} voted for it, and a majority takes {needed}; but a rule is switched off.",
-        "只有 {votes} 个节点投票给它，过半需要 {needed} 个；但有规则已关闭。";
+    vote_restarts_timer(why: Text) = "{why} Voting restarts its election timer.", "{why}投票会重置它的选举定时器。";
+    /// Explains a timer that starts again although the leader is gone.
+    late_heartbeat(from) = "A heartbeat that S{from} had sent earlier was still on its way. Each heartbeat restarts the timer.",
+        "S{from} 此前发出的心跳这时才送到。每收到一次心跳，都要重新计时。";
+    entries_restart_timer(ms) = "The message restarted its election timer: {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
     /// Explains a candidacy given up.
     another_won(leader, term) = "S{leader} has won the election of term {term}.", "S{leader} 已赢得任期 {term} 的选举。";
     /// Explains a pre-vote request.
@@ -100,12 +102,16 @@ crate::macros::texts! {
     /// Explains entries that a follower appends.
     previous_matches(from, index, term) = "Its log matches that of S{from} up to there: both have entry {index} of term {term}.",
         "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
+    /// The same where the logs may differ further back.
+    has_previous(from, index, term) = "The message of S{from} continues from entry {index} of term {term}, which it has.",
+        "S{from} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
     /// The same of the first entries.
     from_first_entry(from) = "S{from} sent its log from the first entry on: there is nothing before it that could differ.",
         "S{from} 从第一个条目开始发送，前面没有可能不一致的内容。";
     /// Explains entries that a follower replaces.
-    conflict(from) = "They conflicted with the log of S{from}: same index, different term. They were never committed, so they may go.",
-        "它们与 S{from} 的日志冲突：索引相同，任期不同。被删除的条目从未提交，所以可以丢弃。";
+    conflict(from) = "They conflicted with the log of S{from}: same index, different term.",
+        "它们与 S{from} 的日志冲突：索引相同，任期不同。";
+    never_committed(why: Text) = "{why} They were never committed, so they may go.", "{why}被删除的条目从未提交，所以可以丢弃。";
     /// Explains rejected entries.
     leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but this is already term {mine}.",
         "S{from} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
@@ -124,12 +130,9 @@ crate::macros::texts! {
     /// Explains a commit.
     stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index} of its own term is stored on {servers}: {count} of {of} servers, a majority.",
         "本任期的条目 {index} 已在{servers}上落盘：{of} 个节点中的 {count} 个，已过半。";
-    /// The same where it is not known on which.
-    stored_on_enough(index, count, of) = "Entry {index} of its own term is stored on {count} of {of} servers: a majority.",
-        "本任期的条目 {index} 已在 {of} 个节点中的 {count} 个上落盘，已过半。";
-    /// Explains a commit that Raft would not make.
-    stored_on_too_few(index, count, of) = "Entry {index} of its own term is stored on only {count} of {of} servers: no majority, but a rule is switched off.",
-        "本任期的条目 {index} 只在 {of} 个节点中的 {count} 个上落盘，未过半；但有规则已关闭。";
+    /// Explains a commit that rests on a wrong belief.
+    counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
+        "它把{servers}也算在内，可那里的磁盘上并没有条目 {index}。";
     /// The same where the size of the cluster is not known.
     replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
@@ -189,8 +192,8 @@ crate::macros::texts! {
     joint_consensus(index) = "Until the change in entry {index} is complete, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的成员变更完成之前，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains another configuration.
-    latest_configuration(index) = "A server uses the latest configuration in its log, committed or not: that of entry {index}.",
-        "节点使用日志中最新的配置（条目 {index}），不必等到提交。";
+    latest_configuration(index) = "A server uses the latest configuration in its log, committed or not, here as of entry {index}.",
+        "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains another configuration.
     configuration_deleted = "The entry that changed it was deleted: the configuration before it applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";
@@ -224,8 +227,8 @@ crate::macros::texts! {
     /// Explains an answered read.
     leadership_confirmed = "After the request arrived, a majority confirmed that it still leads.", "收到请求之后，过半节点确认了它仍是 Leader。";
     /// Explains an answered read.
-    lease_valid(left_ms) = "Its lease is valid for another {left_ms} ms: no other leader can be elected before.",
-        "租约还剩 {left_ms} ms：在此之前不会有别的 Leader 当选。";
+    lease_valid(left_ms) = "By its clock its lease lasts another {left_ms} ms, in which no other leader should be elected.",
+        "按它的时钟，租约还剩 {left_ms} ms：在此之前不应有别的 Leader 当选。";
     /// Explains an answered read.
     local_read = "It answered from its own state without asking the others, so the value may be outdated.",
         "它没有向其他节点确认，直接读取自己的状态：可能是旧值。";
@@ -289,6 +292,8 @@ crate::macros::texts! {
     network_delays = "Networks delay messages: that can slow Raft down, but never makes it unsafe.", "网络会延迟消息：这可能拖慢 Raft，但不会破坏安全性。";
     /// Explains a duplicated message.
     network_duplicates = "Networks duplicate messages: in Raft the second copy does no harm.", "网络会重复投递消息：Raft 重复收到也无妨。";
+    /// Explains a delayed or duplicated message while a rule is off.
+    network_can_harm = "Networks do that. It is harmless only with all rules on.", "网络就是这样。只有规则全部开启，这才无妨。";
     /// Explains a lost request.
     client_will_retry = "Networks lose messages: the client will try again.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.

@@ -33,6 +33,7 @@ crate::macros::texts! {
     /// Without a higher term: it lost its quorum, or is no longer a voter.
     resigned(server) = "S{server} stepped down as leader", "S{server} 主动退位";
 
+    restarted_timer(server, ms) = "S{server} restarted its election timer: {ms} ms", "S{server} 重置选举定时器：{ms} ms";
     learned_removal(server) = "S{server} learned that it is no longer a member", "S{server} 得知自己已不是集群成员";
     postponed_election(server) = "S{server} did not start an election", "S{server} 推迟竞选";
 
@@ -44,7 +45,7 @@ crate::macros::texts! {
     entry(name: Arg) = "{name}", "{name}";
     replaced_these(server, old: Vec<Text>, entries: Arg) = "S{server} replaced {old} with {entries}", "S{server} 删除{old}，换成{entries}";
     rejected_entries(server, from) = "S{server} rejected AppendEntries from S{from}", "S{server} 拒绝 S{from} 的复制请求";
-    went_back(server, to, next_index) = "S{server} decremented nextIndex for S{to} to {next_index}",
+    went_back(server, to, next_index) = "S{server} set nextIndex for S{to} to {next_index}",
         "S{server} 回退到条目 {next_index}，重新向 S{to} 复制";
     committed(server, entries: Arg) = "S{server} committed {entries}", "S{server} 提交{entries}";
     held_commit(server, index) = "S{server} did not commit entry {index} yet", "S{server} 暂不提交条目 {index}";

@@ -236,6 +236,7 @@ pub use ids::{Index, NodeId, ReadId, Round, Seq, Term};
 pub use log::Log;
 pub use message::{AppendEntries, Body, InstallSnapshot, Message};
 pub use node::Node;
+pub use node::missing_rules::MissingRules;
 pub use progress::{Progress, ProgressState};
 pub use quorum::Configuration;
 pub use random::Random;

@@ -10,6 +10,7 @@ mod check_quorum;
 mod election;
 mod follower;
 mod membership;
+pub(crate) mod missing_rules;
 mod persistence;
 mod reads;
 mod replication;

@@ -668,6 +668,7 @@ mod tests {
             step: world.steps(),
             cause: None,
             reason: None,
+            missing_rule: None,
             server: Some(NodeId(2)),
             kind: EventKind::Because(Reason::ElectionTimedOut { term, waited_us: 0 }),
         });

@@ -105,7 +105,11 @@ mod tests {
         let example = raft_sim::scenarios::all().find(|it| it.name == "one-vote-per-term");
         let play = example.unwrap().scenario().play();
         let text = history(&play.recording, play.end).join("\n");
-        for words in ["S3 voted for S2 in term 1.", "is violated:", "What led to it"] {
+        for words in [
+            "S3 voted for S2 in term 1. The rule “one vote per term” is off",
+            "is violated:",
+            "What led to it",
+        ] {
             assert!(text.contains(words), "{words}: {text}");
         }
     }

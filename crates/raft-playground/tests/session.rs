@@ -1061,7 +1061,7 @@ fn everything_worth_telling_is_told() {
         "because no_answer_in_time",
         "because client_wrote",
         "because client_repeated",
-        "because conflict",
+        "because never_committed",
         "because log_kept",
         "because log_lost",
         "because log_partly_kept",
@@ -1099,7 +1099,9 @@ fn everything_worth_telling_is_told() {
         "because election_timed_out",
         "because no_leader_named",
         "because voted_for_itself",
-        "because vote_free",
+        "because vote_restarts_timer",
+        "because late_heartbeat",
+        "restarted_timer",
     ];
     let missing: Vec<&str> = expected.into_iter().filter(|name| !told.contains(*name)).collect();
     assert!(missing.is_empty(), "never told: {missing:?}");

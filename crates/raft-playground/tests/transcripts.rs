@@ -11,7 +11,7 @@ use raft_playground::view::report::Decision;
 #[test]
 fn transcripts_have_the_words_of_the_page() {
     let mut player = script::Player::default();
-    player.describe = Some(|server, reason| Decision::of(server, reason).to_string());
+    player.describe = Some(|server, reason, rule| Decision::of(server, reason).without(rule).to_string());
     for file in std::fs::read_dir("../raft-core/tests/transcripts").unwrap() {
         goldenscript::run(&mut player, file.unwrap().path()).unwrap();
     }

@@ -730,7 +730,8 @@ fn an_election_leads_to_the_crash_before_it_and_a_crash_to_the_reader() {
             .iter()
             .position(|line| *line == text(&story::started_election(next, 2)));
         let (gone, stood) = (gone.expect("why it stood"), stood.expect("that it stood"));
-        assert_eq!(gone, stood + 1, "{lines:?}");
+        let is_late_heartbeat = lines[stood + 1].contains("restarted its election timer");
+        assert_eq!(gone, stood + 1 + usize::from(is_late_heartbeat), "{lines:?}");
     }
 }
 

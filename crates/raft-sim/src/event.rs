@@ -1,7 +1,7 @@
 //! Events: everything that happens in the simulation, each with its time and its cause.
 
 use raft_core::session::{ClientId, Serial};
-use raft_core::{Index, Instant, NodeId, Position, ReadId, Reason, Refusal, Seq, Term};
+use raft_core::{Index, Instant, NodeId, Position, ReadId, Reason, Refusal, Rule, Seq, Term};
 
 use crate::client::Operation;
 use crate::command::Command;
@@ -23,6 +23,9 @@ pub struct Event {
     /// The decision of the server that it carries out: an event of the kind [`EventKind::Because`], which names itself. It
     /// is not part of the trace hash.
     pub reason: Option<EventId>,
+    /// The switched-off rule that would have prevented or changed this decision, if the observer
+    /// [asks](Observer::wants_missing_rules). It is not part of the trace hash.
+    pub missing_rule: Option<Rule>,
     /// The server on which it happened.
     pub server: Option<NodeId>,
     /// What happened.
@@ -179,6 +182,11 @@ pub enum EventKind {
 pub trait Observer {
     /// Receives an event right after it has happened.
     fn observe(&mut self, event: Event);
+
+    /// Whether events are to name their [`Event::missing_rule`]. With a rule off, that takes time.
+    fn wants_missing_rules(&self) -> bool {
+        false
+    }
 }
 
 /// Ignores all events.
@@ -190,5 +198,9 @@ impl Observer for () {
 impl Observer for Vec<Event> {
     fn observe(&mut self, event: Event) {
         self.push(event);
+    }
+
+    fn wants_missing_rules(&self) -> bool {
+        true
     }
 }

@@ -249,6 +249,7 @@ mod tests {
                         step: event,
                         cause: None,
                         reason: None,
+                        missing_rule: None,
                         server: None,
                         kind: kind(client, serial),
                     });

@@ -19,7 +19,7 @@ mod workload;
 use std::sync::Arc;
 
 use raft_core::session::{ClientId, Serial};
-use raft_core::{Configuration, Effects, Index, Instant, NodeId, Random, Settings};
+use raft_core::{Configuration, Effects, Index, Instant, NodeId, Random, Rule, Settings};
 
 use crate::client::Client;
 use crate::event_queue::{EventQueue, Scheduled};
@@ -66,6 +66,8 @@ pub struct World {
     properties: Option<Properties>,
     /// The decision whose effects are being carried out; none between steps.
     reason: Option<EventId>,
+    /// That of the next event.
+    missing_rule: Option<Rule>,
     /// Empty between steps. It is kept for its memory.
     effects: Effects<kv::Command>,
 }
@@ -141,6 +143,7 @@ impl World {
             queue: EventQueue::default(),
             properties,
             reason: None,
+            missing_rule: None,
             effects: Effects::new(),
             settings: Arc::new(config.raft.clone()),
             config: Arc::new(config),
@@ -258,6 +261,7 @@ impl World {
             step: self.steps,
             cause,
             reason: self.reason,
+            missing_rule: self.missing_rule.take(),
             server,
             kind,
         };

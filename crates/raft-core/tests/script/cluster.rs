@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use raft_core::{
-    Configuration, Effect, Entry, Index, Input, Instant, Message, NodeId, Payload, Position, Reason, Role, Settings,
-    Stable, Term,
+    Configuration, Effect, Entry, Index, Input, Instant, Message, NodeId, Payload, Position, Reason, Role, Rule,
+    Settings, Stable, Term,
 };
 
 use super::words::{self, S};
@@ -20,7 +20,7 @@ pub(crate) type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 pub(crate) const DECISION: &str = "* ";
 
 /// Puts a decision of a server into words.
-pub(crate) type Describe = fn(NodeId, &Reason) -> String;
+pub(crate) type Describe = fn(NodeId, &Reason, Option<Rule>) -> String;
 
 #[derive(Default)]
 pub(crate) struct Cluster {
@@ -362,7 +362,8 @@ impl Cluster {
                 }
                 Effect::Because(reason) => {
                     self.kinds.push(words::reason_kind(&reason));
-                    let words = self.describe.map(|describe| describe(id, &reason));
+                    let missing = self.servers[&id].missing_rules.of(&effect);
+                    let words = self.describe.map(|describe| describe(id, &reason, missing));
                     self.show(format_args!("{DECISION}{}", words.unwrap_or_default()));
                 }
             }

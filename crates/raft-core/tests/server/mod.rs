@@ -7,8 +7,8 @@
 use std::collections::VecDeque;
 
 use raft_core::{
-    Configuration, Effect, Effects, HardState, Input, Instant, Message, Node, NodeId, Rule, Seq, Settings, Stable,
-    Write,
+    Configuration, Effect, Effects, HardState, Input, Instant, Message, MissingRules, Node, NodeId, Rule, Seq,
+    Settings, Stable, Write,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +29,8 @@ pub(crate) struct Server {
     held: Vec<(Seq, Message<String>)>,
     /// How often the server has started. Each start uses a different seed.
     starts: u64,
+    /// Those of the latest call.
+    pub(crate) missing_rules: MissingRules<String>,
 }
 
 /// The result of making writes durable.
@@ -59,6 +61,7 @@ impl Server {
             durable: Seq(0),
             held: Vec::new(),
             starts: 0,
+            missing_rules: MissingRules::NONE,
         };
         server.start();
         server
@@ -114,7 +117,7 @@ impl Server {
     /// Moves the server's clock and ticks the node.
     pub(crate) fn tick_at(&mut self, now: Instant) -> Vec<Effect<String>> {
         self.now = self.now.max(now);
-        let effects = self.call(Node::tick);
+        let effects = self.call(None);
         let deadline = self.node().and_then(Node::next_deadline);
         assert!(
             // At the highest possible time all deadlines are equal.
@@ -125,7 +128,7 @@ impl Server {
     }
 
     pub(crate) fn step(&mut self, input: Input<String>) -> Vec<Effect<String>> {
-        self.call(|node, now, effects| node.step(now, input, effects))
+        self.call(Some(input))
     }
 
     /// Makes the oldest `count` pending writes durable, or as many as there are. Returns `None` if there are none.
@@ -145,10 +148,14 @@ impl Server {
     }
 
     /// Calls the node, if the server is running, and records its writes and the messages that must wait.
-    fn call(&mut self, call: impl FnOnce(&mut Node<String>, Instant, &mut Effects<String>)) -> Vec<Effect<String>> {
+    fn call(&mut self, input: Option<Input<String>>) -> Vec<Effect<String>> {
         let mut effects = Effects::new();
         if let Some(node) = &mut self.node {
-            call(node, self.now, &mut effects);
+            self.missing_rules = node.missing_rules(self.now, input.as_ref());
+            match input {
+                Some(input) => node.step(self.now, input, &mut effects),
+                None => node.tick(self.now, &mut effects),
+            }
         }
         let effects: Vec<Effect<String>> = effects.drain().collect();
         for effect in &effects {

@@ -24,11 +24,17 @@ pub(super) fn describe(cluster: &Cluster, property: &str, path: Path<State, Acti
 /// What happens to a server, and below it each of its decisions.
 fn step(cluster: &Cluster, state: &State, action: Action) -> String {
     let mut lines = vec![event(cluster, state, action)];
-    cluster.act(state, action, &mut |node, effect| {
-        if let Effect::Because(reason) = effect {
-            lines.push(Decision::of(node.id(), reason).to_string());
-        }
+    let (mut effects, mut missing) = (Vec::new(), Vec::new());
+    cluster.act(state, action, Some(&mut missing), &mut |node, effect| {
+        effects.push((node.id(), effect.clone()));
     });
+    for (server, effect) in effects {
+        let rule = missing.iter().find_map(|missing| missing.of(&effect));
+        match effect {
+            Effect::Because(reason) => lines.push(Decision::of(server, &reason).without(rule).to_string()),
+            _ => lines.extend(rule.map(|rule| report::rule_is_off(rule).text(Lang::En))),
+        }
+    }
     lines.join("\n          ")
 }
 

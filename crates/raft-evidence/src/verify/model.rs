@@ -4,7 +4,9 @@ use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raft_core::{Effect, Index, Input, Message, Node, NodeId, Position, ReadId, ReadMode, Reason, Role, Rule};
+use raft_core::{
+    Effect, Index, Input, Message, MissingRules, Node, NodeId, Position, ReadId, ReadMode, Reason, Role, Rule,
+};
 use stateright::{Model, Property};
 
 use super::bound::{Bound, Request};
@@ -75,6 +77,7 @@ impl Cluster {
         &self,
         state: &State,
         action: Action,
+        missing_rules: Option<&mut Vec<MissingRules<u64>>>,
         observe: &mut dyn FnMut(&Node<u64>, &Effect<u64>),
     ) -> Option<State> {
         let (id, input) = match action {
@@ -98,6 +101,7 @@ impl Cluster {
         let mut called = Called {
             envelope: &envelope,
             leaving: Vec::new(),
+            missing_rules,
             observe: &mut |node, effect| {
                 observe(node, &effect);
                 refused |= matches!(effect, Effect::Refused { .. });
@@ -333,7 +337,7 @@ impl Model for Cluster {
     }
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {
-        let next = self.act(state, action, &mut |_, _| {})?;
+        let next = self.act(state, action, None, &mut |_, _| {})?;
         self.note_duplicate(&next, action);
         Some(next)
     }
@@ -358,7 +362,7 @@ impl Cluster {
     fn note_duplicate(&self, next: &State, action: Action) {
         if let Action::Arrival(_) = action
             && !self.seen.duplicated.load(Ordering::Relaxed)
-            && self.act(next, action, &mut |_, _| {}).is_some()
+            && self.act(next, action, None, &mut |_, _| {}).is_some()
         {
             self.seen.duplicated.store(true, Ordering::Relaxed);
         }

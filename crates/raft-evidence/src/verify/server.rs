@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use raft_core::{Effect, Effects, Input, Instant, Node, NodeId, Seq, Settings, Stable, Write};
+use raft_core::{Effect, Effects, Input, Instant, MissingRules, Node, NodeId, Seq, Settings, Stable, Write};
 
 use super::fingerprint::Fingerprinted;
 use super::network::Envelope;
@@ -31,6 +31,8 @@ pub(super) struct Called<'a> {
     pub(super) envelope: &'a dyn Fn(raft_core::Message<u64>) -> Envelope,
     /// The messages that the server sends now.
     pub(super) leaving: Vec<Envelope>,
+    /// Collects those of each call, for a counterexample.
+    pub(super) missing_rules: Option<&'a mut Vec<MissingRules<u64>>>,
     /// Receives all other effects, in order.
     pub(super) observe: &'a mut dyn FnMut(&Node<u64>, Effect<u64>),
 }
@@ -65,11 +67,11 @@ impl Server {
 
     /// Lets the next timer expire.
     pub(super) fn tick(&mut self, called: &mut Called<'_>) {
-        self.call(called, |node, effects| node.tick(END_OF_TIME, effects));
+        self.call(called, None);
     }
 
     pub(super) fn step(&mut self, input: Input<u64>, called: &mut Called<'_>) {
-        self.call(called, |node, effects| node.step(END_OF_TIME, input, effects));
+        self.call(called, Some(input));
     }
 
     /// Makes the oldest write in progress durable.
@@ -80,9 +82,15 @@ impl Server {
         }
     }
 
-    fn call(&mut self, called: &mut Called<'_>, call: impl FnOnce(&mut Node<u64>, &mut Effects<u64>)) {
+    fn call(&mut self, called: &mut Called<'_>, input: Option<Input<u64>>) {
         let mut effects = Effects::new();
-        call(&mut self.node, &mut effects);
+        if let Some(missing) = &mut called.missing_rules {
+            missing.push(self.node.missing_rules(END_OF_TIME, input.as_ref()));
+        }
+        match input {
+            Some(input) => self.node.step(END_OF_TIME, input, &mut effects),
+            None => self.node.tick(END_OF_TIME, &mut effects),
+        }
         for effect in effects.drain() {
             match effect {
                 Effect::Persist { write, .. } => self.writes.push_back(write),

@@ -7,9 +7,10 @@ use playground_text::{Lang, Text, events, messages, reasons, server as roles, st
 use raft_core::aliases::{
     NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
 };
-use raft_core::{Index, NodeId, Reason};
+use raft_core::{Index, NodeId, Reason, Rule};
 
 use super::refusals::{denied, ignored, rejected};
+use super::rule_off::why_without;
 use crate::model::Section::{self, Dissertation, Paper};
 
 /// What a server decided, why, and where to read about it.
@@ -256,6 +257,15 @@ impl Decision {
         };
         let why = Some(why);
         Decision { what, why, section }
+    }
+
+    /// The same decision, if a rule that is off has changed it.
+    #[must_use]
+    pub fn without(mut self, rule: Option<Rule>) -> Decision {
+        if let Some(rule) = rule {
+            self.why = Some(why_without(rule, self.why));
+        }
+        self
     }
 }
 

@@ -12,6 +12,7 @@ pub(crate) use self::votes::select_vote;
 pub(crate) use self::words::{durable, generic_text};
 use super::history::History;
 use super::reason;
+use super::rule_off::rule_is_off;
 use super::story::Narrator;
 use crate::model::details::{EventDetails, Statement};
 
@@ -27,7 +28,7 @@ impl EventDetails {
             Some(story) => (story.why.clone(), story.section),
             None => match reason::why(history, id, server).filter(|_| is_decision) {
                 Some((why, section)) => (Some(why), Some(section)),
-                None => (None, None),
+                None => (event.missing_rule.map(rule_is_off), None),
             },
         };
         let (causes, root) = causes(history, narrator, event, before);

@@ -95,8 +95,18 @@ pub(crate) trait History {
     /// Whether a client belongs to the user, and not to the automatic workload.
     fn is_own(&self, client: ClientId) -> bool;
 
-    /// Whether servers apply a write only once, however often the log has it.
-    fn ignores_copies(&self) -> bool;
+    fn rules(&self) -> Rules;
+
+    /// Whether Raft's promises can be relied on: no rule for safety has been off, and no guarantee is violated.
+    fn is_sound(&self) -> bool;
+
+    fn is_paused(&self, server: NodeId) -> bool;
+
+    /// The length of a follower's election timer, in microseconds.
+    fn election_timeout_us(&self, server: NodeId) -> Option<u64>;
+
+    /// Whether a server's disk has an entry, or a snapshot beyond it.
+    fn has_on_disk(&self, server: NodeId, index: Index, term: Term) -> bool;
 
     /// The settings before the command that set these.
     fn settings_before(&self, settings: &Arc<Settings>) -> &Settings;

@@ -8,4 +8,5 @@ pub(crate) mod flight;
 pub(crate) mod history;
 pub(crate) mod reason;
 mod refusals;
+pub(crate) mod rule_off;
 pub(crate) mod story;

@@ -2,7 +2,7 @@
 
 use playground_text::{Text, reasons};
 use raft_core::{NodeId, Reason};
-use raft_sim::EventId;
+use raft_sim::{EventId, EventKind};
 
 use super::decision::Decision;
 use super::history::History;
@@ -10,7 +10,15 @@ use crate::model::Section::{self, Dissertation, Paper};
 
 /// The decision that led to an event as a sentence, and where to read about it.
 pub(crate) fn why(history: &impl History, event: u64, server: u64) -> Option<(Text, Section)> {
-    Some(match history.reason(EventId(event))? {
+    let decision = history.event(history.event(EventId(event))?.reason?)?;
+    let EventKind::Because(reason) = decision.kind else {
+        return None;
+    };
+    if decision.missing_rule.is_some() {
+        let Decision { why, section, .. } = Decision::of(NodeId(server), &reason).without(decision.missing_rule);
+        return Some((why?, section));
+    }
+    Some(match reason {
         Reason::HeartbeatDue => (reasons::heartbeat_due(), Paper("5.2")),
         Reason::Elected { .. } => (reasons::just_elected(), Paper("5.2")),
         Reason::Appended { .. } => (reasons::new_entry(), Paper("5.3")),

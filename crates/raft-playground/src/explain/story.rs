@@ -11,6 +11,8 @@ mod network;
 mod step;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod truth;
 
 use std::ops::RangeInclusive;
 
@@ -211,6 +213,15 @@ impl Narrator {
             _ => false,
         };
         let is_same = |line: &Line| (&line.story.what, &line.story.why) == (&story.what, &story.why);
+        // Every heartbeat can lack the same rule.
+        if story.missing_rule.is_some()
+            && matches!(
+                event.kind,
+                EventKind::Because(Reason::EntriesAccepted { appended: 0, .. })
+            )
+        {
+            return own.next().is_some_and(is_same);
+        }
         is_swallowed && own.take(LINES_SHOWN).any(is_same)
     }
 }

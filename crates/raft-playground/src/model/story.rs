@@ -14,6 +14,8 @@ pub struct Story {
     /// [`Text::name_and_rest`].
     pub what: Text,
     pub why: Option<Text>,
+    /// The rule whose absence `why` names.
+    pub missing_rule: Option<raft_core::Rule>,
     pub section: Option<Section>,
 }
 

@@ -276,6 +276,7 @@ fn story(run: &Run, position: usize) -> (Vec<Story>, u64) {
         let event = &run.history.events()[note.event as usize];
         let name = &run.names[usize::from(event.server.0)];
         Story {
+            missing_rule: None,
             event: id_of(note.event),
             at_us: event.at_us,
             who: Who::Server(u64::from(event.server.0) + 1),

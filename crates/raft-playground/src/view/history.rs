@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{
-    Configuration, Entry, Index, Instant, Node, NodeId, Reason, Role as CoreRole, Rule, Rules, Seq, Settings,
-};
+use raft_core::{Configuration, Entry, Index, Instant, Node, NodeId, Reason, Role as CoreRole, Rules, Seq, Settings};
 use raft_core::{Term, Write};
 use raft_sim::{
     ClientId, Command, Event, EventId, InFlight, MessageId, Milestone, Operation, Serial, Server, Timeline,
@@ -95,7 +93,12 @@ impl History for Timeline {
     }
 
     fn entry_on_disk(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
-        self.world().server(server)?.disk().stable().log.get(index)
+        let disk = self.world().server(server)?.disk();
+        // With an earlier write under way, the disk is further behind.
+        let mut writes = disk
+            .writes()
+            .filter(|(_, write, _)| write.suffix.as_ref().is_some_and(|it| it.first_index <= index));
+        disk.stable().log.get(index).filter(|_| writes.nth(1).is_none())
     }
 
     fn last_durable(&self, server: NodeId) -> Index {
@@ -165,8 +168,28 @@ impl History for Timeline {
         clients.any(|it| it.id() == client && it.queued() > 0)
     }
 
-    fn ignores_copies(&self) -> bool {
-        self.world().rules().has(Rule::DeduplicateRetries)
+    fn rules(&self) -> Rules {
+        self.world().rules()
+    }
+
+    fn is_sound(&self) -> bool {
+        is_sound(self.world())
+    }
+
+    fn is_paused(&self, server: NodeId) -> bool {
+        self.world().server(server).is_some_and(Server::is_paused)
+    }
+
+    fn election_timeout_us(&self, server: NodeId) -> Option<u64> {
+        let CoreRole::Follower(follower) = node(self, server)?.role() else {
+            return None;
+        };
+        Some(follower.election_timer?.deadline.since_us(follower.heard?))
+    }
+
+    fn has_on_disk(&self, server: NodeId, index: Index, term: Term) -> bool {
+        let log = self.world().server(server).map(|it| &it.disk().stable().log);
+        log.is_some_and(|log| index < log.base().index || log.term_at(index) == Some(term))
     }
 
     fn is_own(&self, client: ClientId) -> bool {
@@ -186,6 +209,11 @@ impl History for Timeline {
         }
         before
     }
+}
+
+/// See [`History::is_sound`].
+pub(super) fn is_sound(world: &World) -> bool {
+    world.rules().keep_messages_sound() && world.properties().is_none_or(|it| it.violations().next().is_none())
 }
 
 fn node(timeline: &Timeline, server: NodeId) -> Option<&Node<kv::Command>> {

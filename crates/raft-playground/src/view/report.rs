@@ -6,12 +6,14 @@ use raft_sim::{EventKind, Moment, Recording, Timeline};
 
 use super::properties::properties;
 pub use crate::explain::decision::Decision;
+pub use crate::explain::rule_off::rule_is_off;
 use crate::explain::story::Narrator;
 use crate::explain::{event, flight};
 use crate::model::StoryKind::{Crashed, Elected, Restarted};
 use crate::model::details::{EventDetails, Line};
 
-/// So many of the latest events are all listed. Of earlier ones, as many commands, crashes and elections.
+/// So many of the latest events are all listed. Of earlier ones, as many commands, crashes, elections and
+/// decisions that lacked a rule.
 const LATEST: usize = 40;
 
 /// The list of events up to a moment, and each violated guarantee with what led to it.
@@ -25,12 +27,14 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
     let all = narrator.lines_between(0, u64::MAX);
     let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST));
     let earlier = earlier.iter().rev().filter(|line| {
-        matches!(line.event.kind, EventKind::Commanded(_)) || matches!(line.story.kind, Crashed | Elected | Restarted)
+        line.story.missing_rule.is_some()
+            || matches!(line.event.kind, EventKind::Commanded(_))
+            || matches!(line.story.kind, Crashed | Elected | Restarted)
     });
     let shown: Vec<_> = latest.iter().rev().chain(earlier.take(LATEST)).collect();
     let mut lines = vec![format!("Events ({} of the last {}):", shown.len(), all.len())];
     for story in shown.iter().rev().map(|line| &line.story) {
-        let why = story.why.as_ref().map(|why| why.text(Lang::En)).unwrap_or_default();
+        let why = story.why.as_ref().map(|why| why.sentence(Lang::En)).unwrap_or_default();
         lines.push(timed(story.at_us, &format!("{}. {why}", story.what.text(Lang::En))));
     }
     for property in properties(&timeline, None) {

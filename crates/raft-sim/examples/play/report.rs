@@ -14,6 +14,9 @@ pub(crate) fn event(event: &Event, out: &mut String) {
         EventKind::WriteIssued { .. } | EventKind::TimerFired => Ok(()),
         kind => writeln!(out, "{at:>9} {server}   {kind:?}"),
     };
+    if let Some(rule) = event.missing_rule {
+        let _ = writeln!(out, "{at:>9} {server}   because the rule {} is off", rule.id());
+    }
 }
 
 /// Adds the state of the cluster at the end.

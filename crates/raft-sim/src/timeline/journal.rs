@@ -43,4 +43,8 @@ impl Observer for Journal {
         }
         self.events.push(event);
     }
+
+    fn wants_missing_rules(&self) -> bool {
+        true
+    }
 }

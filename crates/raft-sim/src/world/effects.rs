@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use raft_core::session::Outcome;
-use raft_core::{Effect, Effects, Entry, Index, Message, Payload, Reason, Seq, Snapshot, Term, Write};
+use raft_core::{Effect, Effects, Entry, Index, Message, MissingRules, Payload, Reason, Seq, Snapshot, Term, Write};
 
 use super::nodes::leadership;
 use super::{Cause, World};
@@ -16,6 +16,7 @@ impl World {
         &mut self,
         pos: usize,
         effects: &mut Effects<kv::Command>,
+        missing: &MissingRules<kv::Command>,
         led_before: Option<(Term, Index)>,
         cause: Cause,
         observer: &mut dyn Observer,
@@ -23,6 +24,7 @@ impl World {
         let id = Some(self.servers[pos].id());
         let event = Some(cause.event);
         for effect in effects.drain() {
+            self.missing_rule = missing.of(&effect);
             match effect {
                 Effect::Persist { seq, write } => self.persist(pos, seq, write, led_before, cause.event, observer),
                 Effect::Send { message, after } => self.send_after(pos, message, after, cause.event, observer),

@@ -1,6 +1,6 @@
 //! Calls the Raft nodes: at their start, with an input, or because a timer has expired.
 
-use raft_core::{Index, Input, Instant, Node, Role, Term};
+use raft_core::{Index, Input, Instant, MissingRules, Node, Role, Term};
 
 use super::{Cause, World};
 use crate::{EventId, EventKind, Observer, Properties, Server, kv};
@@ -63,11 +63,15 @@ impl World {
         let now = server.clock.shows_at(self.now);
         let running = server.running.as_mut().expect("only a running node is called");
         let led_before = leadership(&running.node);
+        let missing = match observer.wants_missing_rules() {
+            true => running.node.missing_rules(now, input.as_ref()),
+            false => MissingRules::NONE,
+        };
         match input {
             Some(input) => running.node.step(now, input, &mut effects),
             None => running.node.tick(now, &mut effects),
         }
-        self.interpret(pos, &mut effects, led_before, cause, observer);
+        self.interpret(pos, &mut effects, &missing, led_before, cause, observer);
         self.effects = effects;
         self.update_timer(pos, cause.event);
         self.maybe_take_snapshot(pos, cause.event, observer);

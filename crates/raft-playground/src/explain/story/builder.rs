@@ -1,8 +1,10 @@
 //! Builds the lines of the story.
 
-use playground_text::Text;
+use playground_text::{Text, reasons};
+use raft_core::Rule;
 use raft_sim::Event;
 
+use crate::explain::rule_off::why_without;
 use crate::model::{Section, Story, StoryKind, Who};
 
 impl Story {
@@ -14,6 +16,7 @@ impl Story {
             kind: StoryKind::Other,
             what,
             why: None,
+            missing_rule: None,
             section: None,
         }
     }
@@ -25,6 +28,27 @@ impl Story {
     pub(super) fn because(self, why: Text) -> Story {
         let why = Some(why);
         Story { why, ..self }
+    }
+
+    /// Adds a sentence to the reason.
+    pub(super) fn and(mut self, more: Text) -> Story {
+        match self.why.take() {
+            Some(why) => self.because(reasons::both(why, more)),
+            None => self.because(more),
+        }
+    }
+
+    /// Gives a rule that is off as the reason, if there is one.
+    pub(super) fn without(mut self, rule: Option<Rule>) -> Story {
+        if let Some(rule) = rule {
+            self.why = Some(why_without(rule, self.why));
+            self.missing_rule = Some(rule);
+            // Nobody expects it.
+            if self.kind == StoryKind::Consequence {
+                self.kind = StoryKind::Other;
+            }
+        }
+        self
     }
 
     /// The section in which to read about it.

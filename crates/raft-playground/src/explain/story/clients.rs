@@ -1,7 +1,7 @@
 //! Lines about requests of clients and the answers.
 
 use playground_text::{Text, reasons, story};
-use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal};
+use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
 
 use super::step::Step;
@@ -40,7 +40,10 @@ impl<H: History> Step<'_, H> {
         };
         let what = label::request_text(client.0, to.0, operation);
         let story = Story::new(event, Who::Client(client.0), what);
-        Some(story.because(why).see(Paper("8")))
+        let rule = self
+            .off(Rule::ConfirmLeadershipForReads)
+            .filter(|_| why == reasons::leader_takes_reads());
+        Some(story.because(why).without(rule).see(Paper("8")))
     }
 
     /// A client that waits for an answer queues further requests.
@@ -85,7 +88,16 @@ impl<H: History> Step<'_, H> {
                     kv::Answer::NotAsExpected => (reasons::not_as_expected(), Paper("5.3")),
                     kv::Answer::Value(_) => self.why_read(event, NodeId(server)),
                 };
-                Some(story(what).because(why).see(section))
+                let mut behind = self
+                    .events
+                    .iter()
+                    .filter(|it| [event.cause, event.reason].contains(&Some(it.id)));
+                Some(
+                    story(what)
+                        .because(why)
+                        .without(behind.find_map(|it| it.missing_rule))
+                        .see(section),
+                )
             }
             Err(why) => {
                 let what = match operation {
@@ -123,9 +135,12 @@ impl<H: History> Step<'_, H> {
             return Some(dropped);
         }
         let story = Story::new(event, who, story::lost_answer(server.0, client.0));
-        self.history
-            .is_own(client)
-            .then(|| story.because(reasons::retry_is_safe()).see(Paper("8")))
+        self.history.is_own(client).then(|| {
+            story
+                .because(reasons::retry_is_safe())
+                .without(self.off(Rule::DeduplicateRetries))
+                .see(Paper("8"))
+        })
     }
 
     /// The line about the server already explains the answer.
@@ -162,7 +177,12 @@ impl<H: History> Step<'_, H> {
     pub(super) fn client_timed_out(&self, event: &Event, client: ClientId) -> Option<Story> {
         let what = story::client_retried(client.0, self.asks(client)?.0);
         let story = Story::new(event, Who::Client(client.0), what);
-        Some(story.because(reasons::no_answer_in_time()).see(Paper("8")))
+        Some(
+            story
+                .because(reasons::no_answer_in_time())
+                .without(self.off(Rule::DeduplicateRetries))
+                .see(Paper("8")),
+        )
     }
 
     /// A rejected command of the user, such as a membership change. Rejected requests of clients get their line from

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use playground_text::{Text, controls, reasons, story};
-use raft_core::{NodeId, Settings};
+use raft_core::{NodeId, Rule, Settings};
 use raft_sim::{Command, DiskConfig, Event, Links};
 
 use super::step::Step;
@@ -49,7 +49,8 @@ impl<H: History> Step<'_, H> {
             Command::SetDisk { server, disk } => self.disk_set(event, *server, disk),
             Command::StallDisk { server } => {
                 let server = exists(*server)?;
-                Some(of_server(server, story::disk_stalled(server)).because(reasons::disk_holds_replies()))
+                let line = of_server(server, story::disk_stalled(server)).because(reasons::disk_holds_replies());
+                Some(line.without(self.off(Rule::PersistBeforeAcknowledge)))
             }
             Command::UnstallDisk { server } => {
                 let server = exists(*server)?;

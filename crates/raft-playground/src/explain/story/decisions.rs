@@ -2,7 +2,7 @@
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
-use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Term};
+use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Event, EventKind};
 
 use super::step::{Step, is_made_to_time_out};
@@ -16,14 +16,17 @@ impl<H: History> Step<'_, H> {
     /// The words of a [`Decision`], made more precise by what else is known of the step.
     pub(super) fn decided(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
         let server = id.0;
+        if let Reason::EntriesAccepted { from, appended: 0, .. } = *reason
+            && event.missing_rule.is_none()
+        {
+            let what = story::restarted_timer(server, self.late_restart_ms(id, from)?);
+            let line = Story::new(event, Who::Server(server), what).of_kind(Consequence);
+            return Some(line.because(reasons::late_heartbeat(from.0)).see(Paper("5.2")));
+        }
         if is_routine(reason) {
             return None;
         }
-        let Decision { what, why, section } = Decision::of(id, reason);
-        let line = Story {
-            why,
-            ..Story::new(event, Who::Server(server), what).see(section)
-        };
+        let line = plain_line(event, id, reason);
         Some(match *reason {
             Reason::ElectionTimedOut { waited_us, .. } => {
                 self.why_election(id, waited_us, line).of_kind(StartedElection)
@@ -46,12 +49,20 @@ impl<H: History> Step<'_, H> {
             Reason::HigherTerm { theirs, .. } => self.moved_to_term(id, theirs, line)?,
             // A repeated vote, for which the server wrote nothing to disk, gets no line.
             Reason::VoteGranted { .. } if !self.has_written(id) => return None,
-            Reason::VoteGranted { .. }
-            | Reason::VoteDenied { .. }
-            | Reason::PreVoteGranted { .. }
-            | Reason::PreVoteDenied { .. } => line.of_kind(Consequence),
-            Reason::Elected { votes, needed, .. } if votes < needed => {
-                line.because(reasons::too_few_voted(votes, needed)).of_kind(Elected)
+            Reason::VoteGranted { to, .. } => line
+                .because(reasons::vote_restarts_timer(reasons::vote_free(to.0)))
+                .of_kind(Consequence),
+            Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
+                line.of_kind(Consequence)
+            }
+            // What it has counted may be no majority.
+            Reason::Elected { .. }
+                if self
+                    .off(Rule::MatchVoteTerm)
+                    .or(self.off(Rule::OnlyVotersCount))
+                    .is_some() =>
+            {
+                line.of_kind(Elected)
             }
             Reason::Elected { votes, .. } => line
                 .because(reasons::majority_voted(votes, self.voters(id)))
@@ -65,7 +76,10 @@ impl<H: History> Step<'_, H> {
             } => {
                 let first = Index(matched.0 + 1 - appended);
                 let (what, why) = self.stored(id, from, [first, matched], truncated);
-                let line = Story { what, ..line }.because(why);
+                let mut line = Story { what, ..line }.because(why);
+                if let Some(ms) = self.late_restart_ms(id, from) {
+                    line = line.and(reasons::entries_restart_timer(ms));
+                }
                 match self.payload(id, first, matched) {
                     Some(Payload::NoOp) if truncated == 0 => line.of_kind(Consequence),
                     _ => line,
@@ -76,7 +90,7 @@ impl<H: History> Step<'_, H> {
                 let is_no_op = matches!(self.payload(id, first, last), Some(Payload::NoOp));
                 let what = story::committed(server, self.entries(id, first, last));
                 let kind = if is_no_op { Consequence } else { Committed };
-                Story { what, kind, ..line }.because(self.why_committed(id, index, servers))
+                self.why_committed(id, index, servers, Story { what, kind, ..line })
             }
             Reason::CommitLearned { .. } => {
                 let [first, last] = self.applied(id)?;
@@ -94,9 +108,10 @@ impl<H: History> Step<'_, H> {
                     Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
                     Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
                     Payload::Command(_) => match label::original(index, |index| self.history.entry(id, index)) {
-                        Some(first) if self.history.ignores_copies() => {
-                            line.because(reasons::client_repeated(first.0)).see(Paper("8"))
-                        }
+                        Some(first) => line
+                            .because(reasons::client_repeated(first.0))
+                            .without(self.off(Rule::DeduplicateRetries))
+                            .see(Paper("8")),
                         _ => line.because(reasons::client_wrote(index.0)),
                     },
                 }
@@ -104,6 +119,8 @@ impl<H: History> Step<'_, H> {
             Reason::ConfigurationInForce { index, .. } if self.has_deleted_after(id, index) => {
                 line.because(reasons::configuration_deleted())
             }
+            Reason::ConfigurationInForce { joint: true, .. } => line.without(self.off(Rule::OverlappingMajorities)),
+            Reason::ConfigurationInForce { .. } => line.without(self.off(Rule::ConfigurationWhenAppended)),
             _ => line,
         })
     }
@@ -184,14 +201,21 @@ impl<H: History> Step<'_, H> {
     fn stored(&self, id: NodeId, from: NodeId, [first, last]: [Index; 2], truncated: u64) -> (Text, Text) {
         let (server, from) = (id.0, from.0);
         let entries = self.entries(id, first, last);
+        let conflict = || match self.history.is_sound() {
+            true => reasons::never_committed(reasons::conflict(from)),
+            false => reasons::conflict(from),
+        };
         if let Some(old) = self.old_entries(id, first, truncated) {
-            return (story::replaced_these(server, old, entries), reasons::conflict(from));
+            return (story::replaced_these(server, old, entries), conflict());
         }
         if truncated > 0 {
-            return (story::replaced(server, truncated, entries), reasons::conflict(from));
+            return (story::replaced(server, truncated, entries), conflict());
         }
         let previous = first.previous();
         let why = match self.history.term_at(id, previous) {
+            Some(term) if previous > Index(0) && !self.history.is_sound() => {
+                reasons::has_previous(from, previous.0, term.0)
+            }
             Some(term) if previous > Index(0) => reasons::previous_matches(from, previous.0, term.0),
             _ => reasons::from_first_entry(from),
         };
@@ -226,19 +250,40 @@ impl<H: History> Step<'_, H> {
     }
 
     /// Why a leader commits an entry that `count` servers store.
-    fn why_committed(&self, leader: NodeId, index: Index, count: u64) -> Text {
-        let of = self.voters(leader);
-        let configuration = self.history.configuration(leader);
-        let is_joint = configuration.is_some_and(raft_core::Configuration::is_joint);
-        if 2 * count <= of && !is_joint {
-            return reasons::stored_on_too_few(index.0, count, of);
+    fn why_committed(&self, leader: NodeId, index: Index, count: u64, line: Story) -> Story {
+        let (on, of) = (self.history.stored_on(leader, index), self.voters(leader));
+        let name = |id: &NodeId| story::server(id.0);
+        let term = self.history.term_at(leader, index).unwrap_or_default();
+        let lacking = on.iter().filter(|&&id| !self.history.has_on_disk(id, index, term));
+        let lacking: Vec<Text> = lacking.map(name).collect();
+        if !lacking.is_empty() {
+            let misleading = [
+                Rule::PersistBeforeAcknowledge,
+                Rule::AcknowledgeOnlyTheRequest,
+                Rule::HintIsNotMatch,
+            ];
+            let line = Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.off(rule)));
+            return line.and(reasons::counts_missing_copy(index.0, lacking));
         }
-        let on = self.history.stored_on(leader, index);
-        if on.len() as u64 != count {
-            return reasons::stored_on_enough(index.0, count, of);
+        // In joint consensus, the count is that of one side.
+        if on.len() as u64 != count || 2 * count <= of {
+            return line;
         }
-        let on = on.iter().map(|id| story::server(id.0)).collect();
-        reasons::stored_on_majority(index.0, on, count, of)
+        line.because(reasons::stored_on_majority(
+            index.0,
+            on.iter().map(name).collect(),
+            count,
+            of,
+        ))
+    }
+
+    /// The new election timeout of a follower, if the leader that it has just heard has fallen silent since it sent this.
+    /// Other heartbeats restart the timer too, but only the last one decides who times out first.
+    fn late_restart_ms(&self, server: NodeId, leader: NodeId) -> Option<u64> {
+        if self.history.role(leader) == Some(Role::Leader) && !self.history.is_paused(leader) {
+            return None;
+        }
+        Some(self.history.election_timeout_us(server)? / 1_000)
     }
 
     /// The number of voters in a server's configuration.
@@ -246,6 +291,14 @@ impl<H: History> Step<'_, H> {
         let configuration = self.history.configuration(server).into_iter();
         let members = configuration.flat_map(|it| it.members().filter(|&id| it.is_voter(id)));
         members.count() as u64
+    }
+}
+
+pub(super) fn plain_line(event: &Event, server: NodeId, reason: &Reason) -> Story {
+    let Decision { what, why, section } = Decision::of(server, reason);
+    Story {
+        why,
+        ..Story::new(event, Who::Server(server.0), what).see(section)
     }
 }
 

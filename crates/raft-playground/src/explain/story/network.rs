@@ -30,7 +30,10 @@ impl<H: History> Step<'_, H> {
         let is_drop = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. }));
         self.events.iter().find(|event| is_drop(event))?;
         let story = Story::new(event, from, story::dropped_message(name(from), name(to)));
-        Some(story.because(reasons::network_loses()).see(Paper("5.1")))
+        Some(match (from, to) {
+            (Who::Server(_), Who::Server(_)) => story.because(reasons::network_loses()).see(Paper("5.1")),
+            _ => story.because(reasons::client_will_retry()).see(Paper("8")),
+        })
     }
 
     /// A duplicate gets a line if the loss of the message would get one, or if the user duplicated it.
@@ -45,13 +48,25 @@ impl<H: History> Step<'_, H> {
         };
         let (from, to) = self.ends(message).or_else(|| self.ends(of))?;
         let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
-        (is_wanted || is_news).then(|| story.because(reasons::network_duplicates()).see(Paper("5.1")))
+        (is_wanted || is_news).then(|| {
+            story
+                .because(self.harmless(reasons::network_duplicates()))
+                .see(Paper("5.1"))
+        })
     }
 
     pub(super) fn delayed(&self, event: &Event, message: MessageId, by_us: u64) -> Option<Story> {
         let (from, to) = self.ends(message)?;
         let story = Story::new(event, from, story::delayed_message(name(from), name(to), by_us));
-        Some(story.because(reasons::network_delays()))
+        Some(story.because(self.harmless(reasons::network_delays())))
+    }
+
+    /// Only Raft promises that the network does no harm.
+    fn harmless(&self, why: Text) -> Text {
+        match self.history.rules().are_all_on() {
+            true => why,
+            false => reasons::network_can_harm(),
+        }
     }
 
     /// The sender and the receiver of a message in flight.

@@ -1,10 +1,11 @@
 //! Decides which events get a line.
 
 use playground_text::{Arg, reasons, story};
-use raft_core::{Index, NodeId, Payload, Reason, Term};
+use raft_core::{Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Command, Event, EventKind, Violation, kv};
 
 use super::StateBefore;
+use super::decisions::plain_line;
 use crate::explain::history::History;
 use crate::model::Section::Paper;
 use crate::model::{Answer, Role, Story, StoryKind, Who, label, property};
@@ -23,7 +24,15 @@ impl<H: History> Step<'_, H> {
     pub(super) fn story(&self, event: &Event) -> Option<Story> {
         match (&event.kind, event.server) {
             (EventKind::Commanded(command), _) => self.commanded(event, command),
-            (EventKind::Because(reason), Some(server)) => self.decided(event, server, reason),
+            (EventKind::Because(reason), Some(server)) => match event.missing_rule {
+                None => self.decided(event, server, reason),
+                // The line about the answer to the read names the rule.
+                Some(_) if matches!(reason, Reason::ReadConfirmed { .. } | Reason::LeaseHolds { .. }) => None,
+                rule => {
+                    let line = self.decided(event, server, reason);
+                    Some(line.unwrap_or_else(|| plain_line(event, server, reason)).without(rule))
+                }
+            },
             (EventKind::Crashed { .. }, Some(server)) => Some(self.crashed(event, server)),
             (EventKind::WriteFailed { .. }, Some(NodeId(server))) => {
                 let story = Story::new(event, Who::Server(server), story::write_failed(server));
@@ -126,6 +135,11 @@ impl<H: History> Step<'_, H> {
             false => story::crashed(server.0),
         };
         crashed(event, Story::new(event, Who::Server(server.0), what))
+    }
+
+    /// The rule, if it is off.
+    pub(super) fn off(&self, rule: Rule) -> Option<Rule> {
+        (!self.history.rules().has(rule)).then_some(rule)
     }
 
     /// The decisions of a server in this step.

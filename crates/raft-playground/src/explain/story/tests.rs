@@ -19,6 +19,7 @@ fn story_line(kinds: &[EventKind]) -> Option<Story> {
         step: 1,
         cause: None,
         reason: None,
+        missing_rule: None,
         server: Some(NodeId(1)),
         kind: kind.clone(),
     });
@@ -92,7 +93,7 @@ fn a_change_of_the_members_is_in_the_story() {
     check(
         in_force(false),
         "S1 switched to a configuration of 4 voters / A server uses the latest configuration in its log, \
-         committed or not: that of entry 19. / §6",
+         committed or not, here as of entry 19. / §6",
     );
     check(
         in_force(true),
@@ -600,7 +601,7 @@ fn what_is_done_to_a_message_is_in_the_story() {
     assert_eq!(
         test.run(Command::Drop { message }),
         [format!(
-            "Client 1 to S{leader}: a message was dropped / Networks lose messages: Raft sends them again."
+            "Client 1 to S{leader}: a message was dropped / Networks lose messages: the client will try again."
         )]
     );
 }

@@ -113,7 +113,8 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     if nodes().any(is_committed) {
         return match stored >= needed {
             true => logs::stored_on_majority(stored, all),
-            false => logs::committed_before(),
+            false if crate::view::history::is_sound(world) => logs::committed_before(),
+            false => logs::committed_on_too_few(stored, all),
         };
     }
     match leader {

@@ -4,6 +4,8 @@ use playground_text::{Text, reasons, server as words};
 use raft_core::{Instant, Node, NodeId, Reason, Role as CoreRole};
 use raft_sim::{Event, EventKind, Milestone, MilestoneKind, Timeline};
 
+use crate::explain::decision::Decision;
+use crate::explain::rule_off::why_without;
 use crate::explain::story::is_made_to_time_out;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::details::{RoleChange, RoleDiagram, Stage};
@@ -48,6 +50,7 @@ struct Change {
     is_by_hand: bool,
     /// Unless it is no longer recorded.
     reason: Option<Reason>,
+    missing_rule: Option<raft_core::Rule>,
 }
 
 fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> Option<RoleChange> {
@@ -64,6 +67,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
         // There is no milestone for the end of the wait.
         let ended = |event: &Event| match event.kind {
             EventKind::Because(reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. })) => Some(Change {
+                missing_rule: event.missing_rule,
                 event: event.id.0,
                 at: event.at,
                 to: now,
@@ -126,6 +130,7 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<Change> {
         is_start,
         is_by_hand: found.is_some_and(|place| is_made_to_time_out(events, &events[place])),
         reason,
+        missing_rule: found.and_then(|place| events[place].missing_rule),
     })
 }
 
@@ -144,7 +149,10 @@ fn moved(from: Option<Stage>, change: Change) -> RoleChange {
         to: change.to,
         at_us: change.at.0,
         event: change.event,
-        why,
+        why: match change.missing_rule {
+            Some(rule) => why_without(rule, Some(why)),
+            None => why,
+        },
         section,
     }
 }
@@ -162,23 +170,13 @@ fn why(from: Option<Stage>, reason: &Reason) -> (Text, Option<Section>) {
         Reason::ElectionTimedOut { waited_us, .. } if from == Some(Stage::Candidate) => {
             (reasons::no_majority(waited_us / 1_000), Paper("5.2"))
         }
-        Reason::ElectionTimedOut { waited_us, .. } => (reasons::election_timed_out(waited_us / 1_000), Paper("5.2")),
-        Reason::PreVoteBegan { waited_us, .. } => {
-            (reasons::checks_before_election(waited_us / 1_000), Dissertation("9.6"))
-        }
-        Reason::HeartbeatTimedOut { waited_us, .. } => (reasons::heartbeat_timed_out(waited_us / 1_000), Paper("5.2")),
-        Reason::ElectionDelayEnded { .. } => (reasons::wait_ended(), Paper("5.2")),
-        Reason::ToldToStand { from, .. } => (reasons::leader_transfers(from.0), Dissertation("3.10")),
-        Reason::Elected { votes, needed, .. } if votes < needed => {
-            (reasons::too_few_voted(votes, needed), Paper("5.2"))
-        }
-        Reason::Elected { votes, needed, .. } => (words::won(votes, needed), Paper("5.2")),
-        Reason::HigherTerm { from, mine, theirs } => (reasons::higher_term(from.0, mine.0, theirs.0), Paper("5.1")),
         Reason::LeaderHeard { leader, term, .. } => (words::leader_elected(leader.0, term.0), Paper("5.2")),
         Reason::VoteGranted { to, .. } => (words::voted_for_another(to.0), Paper("5.2")),
-        Reason::QuorumLost { .. } => (reasons::quorum_lost(), Dissertation("6.2")),
-        Reason::Removed { index, .. } => (reasons::removed(index.0), Paper("6")),
-        _ => return (words::long_ago(), None),
+        _ => {
+            // No reason for a change of role names the server itself.
+            let Decision { why, section, .. } = Decision::of(NodeId::default(), reason);
+            (why.unwrap_or_else(words::long_ago), section)
+        }
     };
     (why, Some(section))
 }

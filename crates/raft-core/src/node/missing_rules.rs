@@ -1,0 +1,154 @@
+//! Finds the decisions that a node makes only because a rule is off: it tries the same input with the rule on.
+
+use alloc::vec::Vec;
+
+use super::Node;
+use crate::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
+use crate::{Command, Effect, Effects, Input, Instant, Reason, Role, Rule, Rules};
+
+/// Which effects of a call are due to rules that are off: see [`Node::missing_rules`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MissingRules<C>(Vec<(Effect<C>, Rule)>);
+
+impl<C: Command> MissingRules<C> {
+    /// No effect is.
+    pub const NONE: Self = MissingRules(Vec::new());
+
+    /// The rule that would prevent or change an effect.
+    #[must_use]
+    pub fn of(&self, effect: &Effect<C>) -> Option<Rule> {
+        self.0.iter().find(|(it, _)| it == effect).map(|(_, rule)| *rule)
+    }
+}
+
+/// What a call would lead to.
+#[derive(PartialEq)]
+struct Trial<C> {
+    effects: Effects<C>,
+    /// It has the timers and the progress of followers.
+    role: Role,
+}
+
+/// How the absence of a rule can bear on a decision.
+enum Influence {
+    /// With the rule, the server may decide otherwise.
+    Decides,
+    /// With the rule, the same decision may come with other writes, messages or timers.
+    Accompanies,
+    /// It has shaped the state that the decision rests on.
+    Earlier,
+}
+
+impl<C: Command> Node<C> {
+    /// The effects of the next call that a switched-off rule would prevent or change, each with that rule. Call it before
+    /// [`step`](Node::step) with the same input, or before [`tick`](Node::tick) with none.
+    ///
+    /// It does nothing while all rules are on. Otherwise it runs the call on copies of the node.
+    ///
+    /// # Panics
+    ///
+    /// If `step` would.
+    #[must_use]
+    pub fn missing_rules(&self, now: Instant, input: Option<&Input<C>>) -> MissingRules<C> {
+        let (mut found, mut rules) = (Vec::new(), self.settings.rules);
+        if rules.are_all_on() {
+            return MissingRules::NONE;
+        }
+        let actual = self.trial(rules, now, input);
+        let mut last = None;
+        for &rule in Rule::ALL.iter().filter(|&&rule| !self.rule(rule)) {
+            if actual.effects.iter().all(|it| self.influence(rule, it).is_none()) {
+                continue;
+            }
+            // Each rule stays on for the next trial, because two that are off can hide each other.
+            rules = rules.with(rule).in_a_broken_cluster();
+            let (without, with) = (last.as_ref().unwrap_or(&actual), self.trial(rules, now, input));
+            for effect in actual.effects.iter() {
+                match self.influence(rule, effect) {
+                    // First, because it explains the most.
+                    Some(Influence::Decides) if without.has(effect) && !with.has(effect) => {
+                        found.insert(0, (effect.clone(), rule))
+                    }
+                    Some(Influence::Accompanies) if *without != with => found.push((effect.clone(), rule)),
+                    Some(Influence::Earlier) => found.push((effect.clone(), rule)),
+                    _ => (),
+                }
+            }
+            last = Some(with);
+        }
+        MissingRules(found)
+    }
+
+    #[cold]
+    fn trial(&self, rules: Rules, now: Instant, input: Option<&Input<C>>) -> Trial<C> {
+        let (mut node, mut effects) = (self.clone(), Effects::new());
+        node.settings.rules = rules;
+        match input {
+            Some(input) => node.step(now, input.clone(), &mut effects),
+            None => node.tick(now, &mut effects),
+        }
+        let role = node.role;
+        Trial { effects, role }
+    }
+
+    fn influence(&self, rule: Rule, effect: &Effect<C>) -> Option<Influence> {
+        use Reason::*;
+        use Rule::*;
+        let reason = match effect {
+            Effect::Because(reason) => reason,
+            Effect::ReadReady { .. } if rule == ConfirmLeadershipForReads => return Some(Influence::Decides),
+            _ => return None,
+        };
+        match (rule, reason) {
+            (OneVotePerTerm | LogUpToDate | CompareTermFirst, VoteGranted { .. } | PreVoteGranted { .. })
+            | (CompareTermFirst | EqualLogsMayWin, VoteDenied { .. } | PreVoteDenied { .. })
+            | (MatchVoteTerm, VoteCounted { .. } | Elected { .. })
+            | (DistinctVotes, Elected { .. })
+            | (
+                Majority | OverlappingMajorities | OnlyVotersCount | ConfigurationWhenAppended,
+                ElectionTimedOut { .. }
+                | Elected { .. }
+                | MajorityMatched { .. }
+                | CommitHeld { .. }
+                | ReadConfirmed { .. },
+            )
+            | (ConfigurationWhenAppended, ConfigurationInForce { .. })
+            | (CommitOwnTermOnly | PersistBeforeAcknowledge, MajorityMatched { .. })
+            | (RefuseLowerTerm | CheckPreviousEntry | TruncateOnlyOnConflict, EntriesAccepted { .. })
+            | (RefuseLowerTerm, LeaderHeard { .. })
+            | (RefuseLowerTerm | KeepMatchingSuffix, SnapshotInstalled { .. })
+            | (BoundCommitByMatch, CommitLearned { .. })
+            | (OwnTermBeforeReads, ReadIndexStarted { .. } | LeaseHolds { .. })
+            | (OwnTermBeforeMembership, Appended { .. }) => Some(Influence::Decides),
+
+            (PersistVote | AdoptHigherTerm, VoteGranted { .. })
+            | (AdoptHigherTerm | KeepTimerOnDeniedVote, VoteDenied { .. })
+            | (RecordOwnVote, ElectionTimedOut { .. } | ElectionDelayEnded { .. } | TimeoutNowReceived { .. })
+            | (RandomizedTimeouts, ElectionTimedOut { .. } | PreVoteBegan { .. } | HeartbeatTimedOut { .. })
+            | (AcknowledgeOnlyTheRequest | PersistBeforeAcknowledge | WriteTermWithEntries, EntriesAccepted { .. })
+            | (HintIsNotMatch, NextIndexDecreased { .. })
+            | (NoOpPerTerm, Elected { .. })
+            | (AnswerStaleLeaders, EntriesRejected { .. }) => Some(Influence::Accompanies),
+
+            (LeaseMargin, LeaseHolds { .. }) => Some(Influence::Earlier),
+            (RecordOwnVote, VoteGranted { term, .. }) => {
+                let has_campaigned = matches!(self.role, Role::Candidate(_) | Role::Leader(_));
+                (has_campaigned && *term == self.current_term()).then_some(Influence::Earlier)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl<C: Command> Trial<C> {
+    /// Whether the same is decided, however the servers are counted.
+    fn has(&self, effect: &Effect<C>) -> bool {
+        use Effect::Because;
+        use Reason::{Elected, MajorityMatched};
+        self.effects.iter().any(|own| match (own, effect) {
+            (Because(Elected { .. }), Because(Elected { .. })) => true,
+            (Because(MajorityMatched { index, .. }), Because(MajorityMatched { index: other, .. })) => index >= other,
+            _ => own == effect,
+        })
+    }
+}
