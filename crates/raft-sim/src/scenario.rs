@@ -71,10 +71,12 @@
 //! `docs/scenarios.md` lists all instructions, messages and conditions.
 
 mod caption;
+mod chinese;
 mod condition;
 mod error;
 mod evaluate;
 mod failure;
+mod file;
 mod happened;
 mod head;
 mod instruction;
@@ -93,9 +95,11 @@ mod who;
 use raft_core::{Instant, Rules};
 
 pub use caption::{Caption, Sight, Stop};
+pub use chinese::in_chinese;
 pub use condition::{Belief, ClientState, Condition, DenialReason, Members, Membership, ServerEvent, ServerState};
 pub use error::{ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
+pub use file::{Decoder, Saved, decode};
 pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, Request, ServerAction, Which};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use play::{Play, Playing, Progress};

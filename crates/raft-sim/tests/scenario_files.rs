@@ -1,9 +1,11 @@
 //! Scenario files as people write and save them: they are understood, or the error names the line, the cause and a
 //! remedy.
 
-use encoding_rs::{BIG5, GB18030, UTF_8, UTF_16BE, UTF_16LE};
+use std::collections::BTreeSet;
+
+use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE};
 use raft_sim::Config;
-use raft_sim::scenario::{Action, Scenario, When};
+use raft_sim::scenario::{Action, Saved, Scenario, When, in_chinese};
 
 #[path = "../examples/play/text.rs"]
 mod text;
@@ -336,18 +338,13 @@ fn files_are_read_in_the_encoding_that_they_were_saved_in() {
         ),
         (utf_16(CHINESE, u16::to_le_bytes), CHINESE, UTF_16LE, true),
         (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE, true),
-        (GB18030.encode(CHINESE).0.into_owned(), CHINESE, GB18030, true),
-        (
-            GB18030.encode("title: 选举").0.into_owned(),
-            "title: 选举",
-            GB18030,
-            true,
-        ),
+        (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK, true),
+        (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
         (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
     ] {
-        let expected = text::Saved {
+        let expected = Saved {
             text: text.to_string(),
-            encoding,
+            encoding: encoding.name(),
             is_guess,
         };
         assert_eq!(text::read(&bytes), Ok(expected));
@@ -383,6 +380,7 @@ fn other_file_formats_get_a_hint() {
         ),
     ] {
         assert_eq!(text::read(bytes), Err(message.to_string()));
+        assert_eq!(english_in(message), None);
     }
 }
 
@@ -395,4 +393,66 @@ fn the_example_of_the_readme_is_as_it_says() {
     let (example, _) = example.split_once("```").expect("it ends");
     let play = Scenario::parse(example).expect("it is a scenario").play();
     assert_eq!(play.failures, []);
+}
+
+/// The Chinese of a message, if it has a word in lower-case English outside of quotation marks.
+fn english_in(message: &str) -> Option<String> {
+    let chinese = in_chinese(message);
+    let unquoted = chinese.split(['“', '”']).step_by(2);
+    let mut words = unquoted.flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphabetic()));
+    let has_english = words.any(|word| word.starts_with(char::is_lowercase) && word != "ms");
+    has_english.then_some(chinese)
+}
+
+/// The lines of the included scenarios are cut off, or get a wrong word, once for each pair of words.
+#[test]
+fn mistakes_are_explained_in_chinese() {
+    let lines = raft_sim::scenarios::all().flat_map(|included| included.source.lines());
+    let lines = lines.filter(|line| line.is_ascii() && line.len() < 70 && !line.contains('"'));
+    let (mut tried, mut english) = (BTreeSet::new(), BTreeSet::new());
+    for line in lines {
+        let head = if line.starts_with(' ') {
+            "title: t\nthen"
+        } else {
+            "title: t"
+        };
+        let words: Vec<&str> = line.split(' ').collect();
+        for place in (0..words.len()).filter(|&place| !words[place].is_empty()) {
+            if !tried.insert(
+                words[place.saturating_sub(1)..=place]
+                    .join(" ")
+                    .replace(char::is_numeric, ""),
+            ) {
+                continue;
+            }
+            for wrong in ["#", "", "0", "99999999", "1,5", "宕机"] {
+                let line = [&words[..place], &[wrong], &words[place + 1..]].concat().join(" ");
+                let error = Scenario::parse(&format!("{head}\n{line}\n{line}")).err();
+                english.extend(error.and_then(|error| english_in(&error.to_string())));
+            }
+        }
+    }
+    assert!(english.is_empty(), "scenario/chinese.txt lacks words of {english:#?}");
+    let error = Scenario::parse("标题：甲\nlatency: 10").unwrap_err();
+    assert_eq!(
+        in_chinese(&error.to_string()),
+        "第 2 行第 12 列：“10”后面缺少单位；请写成“10 ms”"
+    );
+}
+
+#[test]
+fn failures_are_explained_in_chinese() {
+    for script in [
+        "then: expect S1 leads",
+        "when S1 has entry 9",
+        "at 9 ms\nat 1 ms",
+        "then: crash S9",
+        "then: crash the leader",
+        "then: remove S2",
+        "then: time out S1\nwhen S1 leads: remove S2",
+        "then: set heartbeat: 9 s",
+    ] {
+        let play = Scenario::parse(&format!("title: t\n{script}")).unwrap().play();
+        assert_eq!(english_in(&play.failures[0].to_string()), None);
+    }
 }

@@ -13,7 +13,9 @@
 mod report;
 mod text;
 
+use std::ffi::OsString;
 use std::io::Write as _;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use raft_sim::scenario::Scenario;
@@ -25,7 +27,7 @@ const PAGE: &str = "http://127.0.0.1:8080/";
 
 #[derive(Default)]
 struct Options {
-    file: Option<String>,
+    file: Option<PathBuf>,
     all_rules: bool,
     events: bool,
     code: bool,
@@ -35,20 +37,21 @@ struct Options {
 }
 
 fn main() -> ExitCode {
-    let played = parse(std::env::args().skip(1)).and_then(|options| play(&options));
+    let played = parse(std::env::args_os().skip(1)).and_then(|options| play(&options));
     match played {
         Ok(code) => code,
         Err(message) => {
             // A closed pipe must not cause a panic, here and below.
-            let _ = writeln!(std::io::stderr(), "{message}");
+            let _ = writeln!(std::io::stderr(), "{}", plain(&message));
             ExitCode::from(2)
         }
     }
 }
 
-fn parse(args: impl Iterator<Item = String>) -> Result<Options, String> {
+fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
     let mut options = Options::default();
-    for arg in args {
+    for word in args {
+        let arg = word.to_string_lossy();
         match arg.split_once('=') {
             _ if arg == "--all-rules" => options.all_rules = true,
             _ if arg == "--events" => options.events = true,
@@ -65,28 +68,25 @@ fn parse(args: impl Iterator<Item = String>) -> Result<Options, String> {
             _ if options.file.is_some() => {
                 return Err(format!("there can be only one file, so \"{arg}\" is too many\n{USAGE}"));
             }
-            _ => options.file = Some(arg),
+            _ => options.file = Some(word.into()),
         }
     }
     Ok(options)
 }
 
 fn play(options: &Options) -> Result<ExitCode, String> {
-    let file = options
+    let path = options
         .file
         .as_ref()
         .ok_or_else(|| format!("the file is missing\n{USAGE}"))?;
-    let bytes = std::fs::read(file).map_err(|error| format!("cannot read {file}: {error}"))?;
+    let file = &path.display().to_string();
+    let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = text::read(&bytes).map_err(|error| format!("{file}: {error}"))?;
     let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
     if saved.is_guess {
-        let encoding = match saved.encoding.name() {
-            // Most such files use only its subset GBK.
-            "gb18030" => "GBK",
-            name => name,
-        };
+        let encoding = saved.encoding;
         let note = format!("{file} was read as {encoding}. If the title looks wrong, save the file as UTF-8.");
-        let _ = writeln!(std::io::stderr(), "{note}");
+        let _ = writeln!(std::io::stderr(), "{}", plain(&note));
     }
     if options.all_rules {
         scenario = scenario.with_all_rules();
@@ -121,6 +121,18 @@ fn play(options: &Options) -> Result<ExitCode, String> {
             Err(reason) => out += &format!("\n{reason}\n"),
         }
     }
-    let _ = std::io::stdout().write_all(out.as_bytes());
+    let _ = std::io::stdout().write_all(plain(&out).as_bytes());
     Ok(ExitCode::from(u8::from(!play.failures.is_empty())))
+}
+
+/// A title must not control the terminal, nor turn the words after it.
+fn plain(text: &str) -> String {
+    let shown = |letter: char| match letter {
+        '\n' | '\t' => letter.to_string(),
+        '\0'..' ' | '\x7f'..='\u{9f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+            letter.escape_default().to_string()
+        }
+        _ => letter.to_string(),
+    };
+    text.chars().map(shown).collect()
 }

@@ -1,111 +1,11 @@
-//! Decodes a file in any common encoding. The library itself accepts only text, because a decoder for all encodings
-//! would make the page's download larger.
+//! The tables of the encodings for the library's decoder.
 
-use encoding_rs::{BIG5, Encoding, GB18030, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::Encoding;
+use raft_sim::scenario::{Saved, decode};
 
-/// A decoded file.
-#[derive(Debug, PartialEq)]
-pub(crate) struct Saved {
-    pub(crate) text: String,
-    pub(crate) encoding: &'static Encoding,
-    /// Whether the encoding was guessed from the content.
-    pub(crate) is_guess: bool,
-}
-
-/// The first bytes of other file formats, with a description.
-const NO_TEXTS: &[(&[u8], &str)] = &[
-    (b"PK\x03\x04", "a document of a word processor, or an archive"),
-    (b"{\\rtf", "a document in rich text (RTF)"),
-    (b"\xd0\xcf\x11\xe0", "a document of a word processor"),
-    (b"%PDF", "a PDF"),
-    (b"\xff\xfe\0\0", "saved as UTF-32"),
-    (b"\0\0\xfe\xff", "saved as UTF-32"),
-];
-
-/// Old Chinese encodings, each with headings that the text must contain to be recognized.
-const CHINESE: &[(&Encoding, [&str; 2])] = &[(GB18030, ["标题", "说明"]), (BIG5, ["標題", "說明"])];
-
-/// Decodes a file.
-///
-/// # Errors
-///
-/// A message for the person who saved the file.
 pub(crate) fn read(bytes: &[u8]) -> Result<Saved, String> {
-    if let Some((_, what)) = NO_TEXTS.iter().find(|(start, _)| bytes.starts_with(start)) {
-        return Err(format!("line 1: the file is {what}; save it as plain text, in UTF-8"));
-    }
-    if bytes.iter().all(u8::is_ascii_whitespace) {
-        return Err("line 1: the file is empty; begin with a line like \"title: My first scenario\"".to_string());
-    }
-    if let Some((encoding, _)) = Encoding::for_bom(bytes) {
-        return decode(bytes, encoding, false).ok_or_else(|| broken(bytes, encoding));
-    }
-    if let Some(encoding) = utf_16_without_mark(bytes) {
-        return decode(bytes, encoding, true).ok_or_else(|| broken(bytes, encoding));
-    }
-    if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
-        let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
-        return Err(format!(
-            "line {line}: the file is damaged: a zero byte is no text; write the line anew"
-        ));
-    }
-    if let Some(saved) = decode(bytes, UTF_8, false) {
-        return Ok(saved);
-    }
-    let has_headings = |saved: &Saved, headings: &[&str]| headings.iter().any(|heading| saved.text.contains(heading));
-    let known = CHINESE
-        .iter()
-        .find_map(|(encoding, headings)| decode(bytes, encoding, true).filter(|saved| has_headings(saved, headings)));
-    let likely = || decode(bytes, GB18030, true).filter(|_| has_only_common_pairs(bytes));
-    known.or_else(likely).ok_or_else(|| broken(bytes, UTF_8))
-}
-
-fn decode(bytes: &[u8], encoding: &'static Encoding, is_guess: bool) -> Option<Saved> {
-    let (text, had_errors) = encoding.decode_with_bom_removal(bytes);
-    (!had_errors).then(|| Saved {
-        text: text.into_owned(),
-        encoding,
-        is_guess,
+    decode(bytes, &|label, bytes| {
+        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
+        (!had_errors).then(|| text.into_owned())
     })
-}
-
-/// A script is mostly ASCII, so in UTF-16 every other byte is zero.
-fn utf_16_without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
-    let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
-    let (high, low) = (zeros(0), zeros(1));
-    // A few zeros are damage.
-    if high.max(low) < bytes.len() / 8 || high.max(low) < 4 * high.min(low) || high == low {
-        None
-    } else if high > low {
-        Some(UTF_16BE)
-    } else {
-        Some(UTF_16LE)
-    }
-}
-
-/// Whether all non-ASCII bytes come in pairs of high bytes, like the common characters of GBK. An accent in a western
-/// text stands alone, and GBK would combine it with the next letter into a rare character.
-fn has_only_common_pairs(bytes: &[u8]) -> bool {
-    let runs = bytes.split(u8::is_ascii);
-    runs.filter(|run| !run.is_empty())
-        .all(|run| run.len() % 2 == 0 && run.iter().all(|&byte| (0xa1..=0xfe).contains(&byte)))
-}
-
-/// The position of the first invalid byte, and how to fix it.
-fn broken(bytes: &[u8], encoding: &'static Encoding) -> String {
-    let first = match std::str::from_utf8(bytes) {
-        Err(error) if encoding == UTF_8 => error.valid_up_to(),
-        _ => {
-            return format!(
-                "the file is damaged: it is not wholly {}; save it as UTF-8",
-                encoding.name()
-            );
-        }
-    };
-    let before = String::from_utf8_lossy(&bytes[..first]);
-    let line = before.matches('\n').count() + 1;
-    let end = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
-    let start = before.rfind('\n').map_or(0, |start| start + 1);
-    let text = String::from_utf8_lossy(&bytes[start..end.map_or(bytes.len(), |end| first + end)]).into_owned();
-    format!("line {line}: \"{text}\" has characters that are neither UTF-8 nor GBK; save the file as UTF-8")
 }

@@ -106,6 +106,18 @@ impl Scenario {
         }
         head.finish(script, last_line)
     }
+
+    /// Whether a text is meant to be a scenario, perhaps with mistakes: one of its lines is a title or a step.
+    #[must_use]
+    pub fn is_meant(text: &str) -> bool {
+        lines(text).any(|written| {
+            let source = Source::new(1, written);
+            let (mut title, mut step) = (source.line(), source.line());
+            let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
+            let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
+            is_title || is_step && step.optional(action).is_some()
+        })
+    }
 }
 
 /// The mark of a comment in other languages, if the line begins with one.
