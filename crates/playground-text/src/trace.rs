@@ -23,15 +23,17 @@ crate::macros::texts! {
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
 
     // What is open.
-    summary(servers, events: &str, seconds: &str) = "{servers} {servers|server|servers} · {events} events · {seconds} s",
-        "{servers} 个节点 · {events} 个事件 · {seconds} 秒";
+    summary(servers, events: Text, seconds: &str) = "{servers} {servers|server|servers} · {events} · {seconds} s",
+        "{servers} 个节点 · {events} · {seconds} 秒";
+    one_event = "1 event", "1 个事件";
+    events(count: &str) = "{count} events", "{count} 个事件";
     open_another = "Open another…", "打开另一个…";
     close = "Close the trace", "关闭事件记录";
     run = "Run", "运行";
     run_number(number) = "Run {number}", "第 {number} 次运行";
-    guessed_run(line) =
-        "In line {line} all servers start again in a lower term, so another run begins there. If they should have kept their terms, votes and logs, these were not saved.",
-        "在第 {line} 行，所有节点都以更低的任期重新启动，所以从那里算作另一次运行。如果它们本应保留任期、选票和日志，那就是没有保存。";
+    guessed_run(line, mark: &str) =
+        "In line {line} all servers start in a lower term, so another run begins there. If they should have kept their terms, votes and logs, these were not saved. A line {mark} before each run would decide it.",
+        "在第 {line} 行，所有节点都以更低的任期启动，所以从那里算作另一次运行。如果它们本应保留任期、选票和日志，那就是没有保存。在每次运行前写一行 {mark} 即可确定。";
     lines_not_read(count) = "{count} {count|line was|lines were} not read, or only in part", "有 {count} 行没有读取，或只读取了一部分";
     skipped(what: Text, lines: &str) = "{what}: line {lines}", "{what}：第 {lines} 行";
     skipped_lines(what: Text, count: &str, lines: &str) = "{what}: {count} lines ({lines})", "{what}：{count} 行（第 {lines} 行）";
@@ -42,11 +44,43 @@ crate::macros::texts! {
     too_many_servers = "More than a thousand servers", "节点超过一千个";
     unknown_field(field: &str) = "Unknown field “{field}”", "未知字段“{field}”";
     wrong_value(field: &str) = "No valid value of “{field}”", "“{field}”的值无效";
+    misnamed_field(field: &str, meant: &str) = "Unknown field “{field}” (call it “{meant}”?)", "未知字段“{field}”（是否应为“{meant}”？）";
+    wrong_time = "The time is neither a number nor a date such as 2026-12-21T12:35:27Z", "时间既不是数字，也不是 2026-12-21 12:35:27 这样的日期";
+    other_unit(unit: &str) = "“t” is too large for seconds and was read as {unit} (call it “{unit}”)", "时间太大，不可能是秒，已按 {unit} 读取（请把字段改名为“{unit}”）";
+    other_names(names: &str) = "The fields have other names (rename {names})", "字段名不同（请改名：{names}）";
+    other_quotes = "JSON needs straight double quotes", "JSON 只能用半角双引号";
+    not_utf_8 = "Not UTF-8 (save the file as UTF-8)", "不是 UTF-8（请另存为 UTF-8）";
+    after_end = "Written after the end of its run", "写在运行结束之后";
+    damaged = "The compressed file is damaged or cut off, and the rest is missing", "压缩文件已损坏或不完整，后面的内容缺失";
+    archive(kind: &str) = "This is a {kind} archive: unpack it", "这是 {kind} 压缩包，请先解压";
+    not_read_because(name: &str, why: Text) = "{name} cannot be opened. {why}.", "{name} 打不开。{why}。";
+    no_events_because(no_events: Text, why: Text) = "{why}. {no_events}", "{why}。{no_events}";
+
+    // What a trace cannot decide.
+    doubt_unsaved(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: a restart has lost a term or a vote, which is safe if no other server knew of it. A line with {field} for each message would decide it.",
+        "无法判断第 {line} 行是否有错：节点重启后丢了任期或选票；只要别的节点还不知道，这就是安全的。每发一条消息写一行 {field} 即可确定。";
+    doubt_half_changed(line) =
+        "Cannot tell whether line {line} is a mistake: it has a new term with the old vote or role, which is safe in the middle of a change. One line where the server releases its lock would decide it.",
+        "无法判断第 {line} 行是否有错：任期是新的，选票或角色还是旧的；如果只是改到一半，这就是安全的。改为在释放锁时写一行即可确定。";
+    doubt_killed(line, field: &str) =
+        "Cannot tell which server wrote line {line}: it continues an instance that was killed, so such lines are left out. A line with {field} at the kill, and none after it, would decide it.",
+        "无法判断第 {line} 行是谁写的：它接续的是已被终止的旧实例，所以这类行没有计入。终止时写一行 {field}，此后不再写，即可确定。";
+    doubt_first_entry(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: the entry of term 0 can be entry 1, or a placeholder at index 0. A line with its index, as in {field}, would decide it.",
+        "无法判断第 {line} 行是否有错：任期为 0 的条目可能是条目 1，也可能是索引 0 处的占位条目。写出它的索引即可确定，例如 {field}。";
+    doubt_check(line, field: &str) =
+        "Cannot tell which check is missing in line {line}: the follower commits beyond the end of the request, or it does not compare the previous entry. A line with {field} for each request would decide it.",
+        "无法判断第 {line} 行缺的是哪项检查：Follower 可能提交到了请求的末尾之后，也可能没有核对前一个条目。每收到一个请求写一行 {field} 即可确定。";
+    doubt_logs(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: the trace does not show which entries the followers accept. A line with {field} whenever a log changes would decide it.",
+        "无法判断第 {line} 行是否有错：从记录中看不出 Follower 接受了哪些条目。日志每次变化时写一行 {field} 即可确定。";
 
     // The guarantees that only a trace is checked for, and what is shown of a broken one.
     guarantees = "Guarantees", "保证";
     all_hold = "No guarantee is broken", "没有违反任何保证";
     checked(guarantees: Vec<Text>) = "As far as the trace tells, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";
+    all_read_hold = "No guarantee is broken in what could be read", "能读取的部分没有违反任何保证";
     one_vote_per_term = "One Vote per Term", "每个任期一票";
     one_vote_per_term_says = "A server votes for at most one candidate in a term. §5.2", "一个节点在一个任期内最多投一票。§5.2";
     terms_never_fall = "Terms Never Fall", "任期不减小";
@@ -56,6 +90,7 @@ crate::macros::texts! {
     what_led_to_it = "What led to it", "事情的经过";
     line(line: &str) = "line {line}", "第 {line} 行";
     also_broken = "Also broken later", "之后还违反了";
+    consequences = "Broken as a consequence", "由此还违反了";
     usually(what: Text) = "Usually {what}.", "通常是因为{what}。";
     see_rule = "See what the rule is for:", "看看这条规则防的是什么：";
 
@@ -91,8 +126,8 @@ crate::macros::texts! {
     committed(server: &str, index, entry: Text) = "{server} committed entry {index}: {entry}", "{server} 提交条目 {index}：{entry}";
     committed_up_to(server: &str, index) = "{server} committed up to entry {index}", "{server} 提交到条目 {index}";
     lacks(server: &str, index) = "{server} leads, and does not have entry {index}", "{server} 是 Leader，却没有条目 {index}";
-    has(server: &str, index, entry: Text) = "{server} has at index {index} {entry}", "{server} 的条目 {index} 是{entry}";
-    has_after(server: &str, index, entry: Text, previous: Text) = "{server} has at index {index} {entry}, after {previous}",
+    has(server: &str, index, entry: Text) = "{server} has {entry} at index {index}", "{server} 的条目 {index} 是{entry}";
+    has_after(server: &str, index, entry: Text, previous: Text) = "{server} has {entry} at index {index}, after {previous}",
         "{server} 的条目 {index} 是{entry}，前一个是{previous}";
     removed(server: &str, index) = "{server} removed entry {index}", "{server} 删除条目 {index}";
     removed_many(server: &str, first, last) = "{server} removed entries {first} to {last}", "{server} 删除条目 {first} 到 {last}";
@@ -138,6 +173,8 @@ crate::macros::texts! {
         "Leader 把没有确认条目的节点也算了进去，或者没有过半就提交了";
     blame_persist_before_acknowledge = "a server acknowledges entries before it has saved them", "节点还没有保存条目就确认了";
     blame_overlapping_majorities = "the new members decide alone before the change is complete", "成员变更还没有完成，新成员就单独做了决定";
+    blame_only_voters_count = "a leader counts a server that is no voter", "Leader 把没有投票权的节点也算了进去";
+    blame_own_term_before_membership = "a leader changes the members before it has committed an entry of its own term", "Leader 还没有提交本任期的条目就变更了成员";
     blame_keep_matching_suffix = "a snapshot removes entries that follow it", "安装快照时，删掉了快照之后的条目";
     blame_configuration_when_appended = "a server uses a new configuration only once it is committed", "节点等到新配置提交后才使用它";
 }

@@ -53,6 +53,7 @@ fn the_first_broken_guarantee_is_shown_first_with_what_led_to_it() {
     // So it is in the list of all guarantees. Election Safety was broken later.
     assert_eq!(scene.properties[0].name, broken.name);
     assert!(scene.properties[1].violation.is_some());
+    assert!(!broken.is_consequence && about(&scene).broken[1].is_consequence);
     // Time stands right after the last step.
     assert_eq!(viewer.time_us()[0], broken.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
@@ -126,6 +127,7 @@ fn it_plays_at_a_speed_that_fits_its_length() {
         ]
         .concat();
         let mut viewer = open(&text).expect("a trace");
+        viewer.update(Action::SeekTo { us: 0 });
         viewer.update(Action::Play);
         let mut frames = 0;
         let mut was_leader = false;
@@ -176,9 +178,30 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
 fn what_is_no_trace_gets_a_clear_error() {
     let why = open("hello\n").err().expect("no trace");
     assert!(why.starts_with("my.jsonl has no events of Raft servers."), "{why}");
+    let why = open("PK\x03\x04 and so on").err().expect("an archive");
+    assert_eq!(why, "my.jsonl cannot be opened. This is a ZIP archive: unpack it.");
     let why = Opening::new("my.jsonl", Some(3_000_000_000)).err().expect("too large");
     assert_eq!(
         why.text(Lang::En),
         "my.jsonl is too large: it has 3000 MB, and up to 1000 MB can be opened here."
+    );
+}
+
+#[test]
+fn a_correct_trace_begins_where_something_happens() {
+    let text = r#"{"t":0,"server":"a","event":"start","term":0}
+        {"t":1,"server":"b","event":"start","term":0}
+        {"t":3,"server":"b","role":"candidate","term":1}
+        {"t":4,"server":"b","event":"start","term":0}"#;
+    let mut viewer = open(text).expect("a trace");
+    let scene = viewer.scene();
+    assert_eq!(
+        (viewer.time_us()[0], scene.servers[1].role),
+        (3_000_000, Role::Candidate)
+    );
+    assert!(
+        about(&scene).doubts[0]
+            .text(Lang::En)
+            .starts_with("Cannot tell whether line 4")
     );
 }

@@ -3,16 +3,33 @@
 //! What follows from Raft is inferred: a new term begins without a vote, and without a leader. If the trace does not have
 //! the logs, the messages tell what is in them. Everything else stays open.
 
+mod inference;
+mod logs;
+
 use std::collections::{HashMap, VecDeque};
 
+use crate::doubt::Doubt;
+use crate::first_entry;
 use crate::history::{
     Change, Entry, EntryId, Flight, History, Members, Message, MessageId, MessageKind, Role, ServerId, State, Vote,
 };
 use crate::order::Order;
-use crate::statement::{Entries, Fact, Statements};
+use crate::statement::{Fact, Statements};
+use inference::Inference;
 
-/// A log that grows by more unknown entries at once began before the trace did: they are left out.
-const UNKNOWN_MAX: u64 = 1_000;
+/// What programs write for no vote. Each is a name only if a server of that name takes part.
+const NOBODY: [&str; 10] = [
+    "0",
+    "none",
+    "null",
+    "nil",
+    "<nil>",
+    "nobody",
+    "undefined",
+    "-",
+    "4294967295",
+    "18446744073709551615",
+];
 
 const NOT_MAPPED: u32 = u32::MAX;
 
@@ -25,7 +42,7 @@ pub(crate) struct Builder {
     history: History,
     state: State,
     /// From the numbers of the file to those of the run.
-    servers: Vec<ServerId>,
+    servers: Vec<Option<ServerId>>,
     entries: Vec<u32>,
     members: HashMap<u32, u32>,
     notes: HashMap<u32, u32>,
@@ -37,22 +54,23 @@ pub(crate) struct Builder {
     has_log: Vec<bool>,
     /// The messages that have not arrived yet, by their key, oldest first.
     open: HashMap<u64, VecDeque<MessageId>>,
-    /// The entries that each message carries: where they stand in `carried`, and how many they are.
-    loads: Vec<(u32, u32)>,
-    carried: Vec<EntryId>,
-    /// The last request that each server has received and not answered yet.
-    pending: Vec<Option<MessageId>>,
+    /// The event in which each server last started.
+    started_at: Vec<u32>,
+    /// Whether an entry of term 0 at the start of a log stands before entry 1.
+    has_placeholder: bool,
+    inference: Inference,
 }
 
 /// The names of the servers of a run in natural order, and the new number of each server of the file.
-fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<ServerId>) {
+fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerId>>) {
     let mut is_used = vec![false; from.servers.len()];
+    let is_nobody = |name: &String| NOBODY.iter().any(|word| name.eq_ignore_ascii_case(word));
     let mut use_server = |server: ServerId| is_used[usize::from(server.0)] = true;
     for &(record, _) in order {
         use_server(from.records[record as usize].server);
         for fact in from.facts_of(record as usize) {
             match *fact {
-                Fact::Vote(Some(server)) => use_server(server),
+                Fact::Vote(Some(server)) if !is_nobody(&from.servers[usize::from(server.0)]) => use_server(server),
                 Fact::Members(members) => {
                     let Members { voters, old_voters } = &from.members[members as usize];
                     voters.iter().chain(old_voters).copied().for_each(&mut use_server);
@@ -67,9 +85,9 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<ServerId>) {
     }
     let mut used: Vec<usize> = (0..is_used.len()).filter(|&server| is_used[server]).collect();
     used.sort_by_cached_key(|&server| natural(&from.servers[server]));
-    let mut numbers = vec![ServerId(0); is_used.len()];
+    let mut numbers = vec![None; is_used.len()];
     for (place, &server) in used.iter().enumerate() {
-        numbers[server] = ServerId(place as u16);
+        numbers[server] = Some(ServerId(place as u16));
     }
     let names = used.into_iter().map(|server| from.servers[server].clone());
     (names.collect(), numbers)
@@ -95,13 +113,22 @@ fn natural(name: &str) -> Vec<(u128, String)> {
 }
 
 impl Builder {
-    pub(crate) fn new(from: &Statements, order: Order) -> Builder {
+    pub(crate) fn new(from: &Statements, order: Order, stray_line: Option<u32>) -> Builder {
         let (names, servers) = servers(from, &order);
         let says = |is_it: fn(&Fact) -> bool| {
             let mut records = order.iter();
             records.any(|(record, _)| from.facts_of(*record as usize).iter().any(is_it))
         };
+        let infers_logs = !says(|fact| matches!(fact, Fact::Log(_)));
+        let inference = Inference::new(from, &order, names.len());
+        let has_placeholder = first_entry::is_placeholder(from, &order);
         let mut history = History {
+            sends_are_queued: from.is_etcd,
+            stray_line,
+            logs_in_doubt: match has_placeholder {
+                None => Some(Doubt::FirstEntry),
+                Some(_) => (infers_logs && !inference.can_follow_logs()).then_some(Doubt::UnknownLogs),
+            },
             servers: names,
             ..History::default()
         };
@@ -109,19 +136,19 @@ impl Builder {
         Builder {
             done: 0,
             state: State::new(history.servers.len()),
-            pending: vec![None; history.servers.len()],
+            started_at: vec![0; history.servers.len()],
             has_log: vec![false; history.servers.len()],
             history,
             servers,
             entries: vec![NOT_MAPPED; from.entries.len()],
             members: HashMap::new(),
             notes: HashMap::new(),
-            infers_logs: !says(|fact| matches!(fact, Fact::Log(_))),
+            infers_logs,
             infers_votes: !says(|fact| matches!(fact, Fact::Vote(_))),
             infers_terms: !says(|fact| matches!(fact, Fact::Term(_))),
             open: HashMap::new(),
-            loads: Vec::new(),
-            carried: Vec::new(),
+            has_placeholder: has_placeholder.unwrap_or(true),
+            inference,
             order,
         }
     }
@@ -154,19 +181,30 @@ impl Builder {
         let line = from.records[record].line;
         let server = self.server(from.records[record].server);
         let facts = from.facts_of(record);
-        let has_role = facts.iter().any(|fact| matches!(fact, Fact::Role(_)));
-        let has_vote = facts.iter().any(|fact| matches!(fact, Fact::Vote(_)));
+        let stated = from.stated(record);
+        let (has_role, has_vote) = (stated.role.is_some(), stated.vote.is_some());
+        let before = self.state.server(server);
+        let led = before.term.filter(|_| before.role == Role::Leader);
+        self.history.begin_event(&mut self.state);
+        let mut is_inferred = !self.infers_logs;
         for &fact in facts {
+            // After the line's arrival and term, and before all that rests on the log.
+            if !is_inferred && matches!(fact, Fact::LastIndex(_) | Fact::Commit(_) | Fact::Sent(_)) {
+                is_inferred = true;
+                self.infer_from_state(server, &stated);
+            }
             match fact {
                 Fact::Started => {
-                    self.pending[usize::from(server.0)] = None;
+                    self.started_at[usize::from(server.0)] = self.history.events.len() as u32;
+                    self.history.restates_votes |= has_vote;
+                    self.infer_from_start(server, &stated);
                     self.change(server, Change::Started);
                 }
                 Fact::Stopped => self.set_role(server, Role::Down),
                 Fact::Role(role) => self.set_role(server, role),
                 Fact::Term(term) => self.set_term(server, term, has_role, has_vote),
                 Fact::Vote(vote) => {
-                    let vote = vote.map(|vote| self.server(vote));
+                    let vote = vote.and_then(|vote| self.servers[usize::from(vote.0)]);
                     self.set_vote(server, vote);
                 }
                 Fact::Commit(index) => {
@@ -175,15 +213,26 @@ impl Builder {
                     }
                 }
                 Fact::Log(place) => {
-                    let Entries { after, start, len } = from.logs[place as usize];
-                    let entries = &from.items[start as usize..][..len as usize];
+                    let log = from.logs[place as usize];
+                    let is_placeholder = self.has_placeholder && first_entry::has_term_0(from, log);
+                    let entries = &from.items_of(log)[usize::from(is_placeholder)..];
                     let entries: Vec<EntryId> = entries.iter().map(|&id| self.entry(from, id)).collect();
-                    self.replace_log(server, after, &entries);
+                    self.replace_log(server, log.after, &entries);
                 }
-                Fact::LastIndex(index) => self.set_last_index(server, index),
+                Fact::LastIndex(index) => {
+                    if !self.infers_logs {
+                        self.forget_uncommitted(server);
+                    }
+                    self.set_last_index(server, index, led);
+                }
                 Fact::Snapshot(index) => {
-                    if self.state.server(server).snapshot != index {
+                    let before = self.state.server(server).snapshot;
+                    if before != index {
                         self.change(server, Change::Snapshot(index));
+                    }
+                    // A server starts with its snapshot committed, and the later one was not saved.
+                    if stated.starts && index < before {
+                        self.change(server, Change::Commit(index));
                     }
                 }
                 Fact::Members(place) => {
@@ -241,7 +290,7 @@ impl Builder {
     }
 
     fn server(&self, id: ServerId) -> ServerId {
-        self.servers[usize::from(id.0)]
+        self.servers[usize::from(id.0)].expect("the servers of all lines, messages and configurations have a number")
     }
 
     fn entry(&mut self, from: &Statements, id: EntryId) -> EntryId {
@@ -278,132 +327,6 @@ impl Builder {
     }
 }
 
-/// Logs.
-impl Builder {
-    /// The log is now `entries` after an index. Writes only what differs, and what is told for the first time.
-    fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
-        self.fill(server, after);
-        let log = &self.state.server(server).log;
-        // Entries that a snapshot has replaced cannot be written again.
-        let known = log.base().saturating_sub(after).min(entries.len() as u64) as usize;
-        let (after, entries) = (after + known as u64, &entries[known..]);
-        let same = entries.iter().zip(after + 1..);
-        let same = same
-            .take_while(|&(&entry, index)| log.get(index) == Some(entry))
-            .count();
-        let keeps = after + same as u64;
-        let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
-        if is_new || same < entries.len() || keeps < log.last_index() {
-            let change = self.history.add_log_change(keeps, &entries[same..]);
-            self.change(server, change);
-        }
-    }
-
-    /// Makes the log reach an index, with entries of which nothing is known.
-    fn fill(&mut self, server: ServerId, index: u64) {
-        let last = self.state.server(server).log.last_index();
-        if index > last.saturating_add(UNKNOWN_MAX) {
-            self.change(server, Change::Snapshot(index));
-        } else if index > last {
-            let unknown = (last..index).map(|_| self.unknown_entry(None)).collect::<Vec<_>>();
-            let change = self.history.add_log_change(last, &unknown);
-            self.change(server, change);
-        }
-    }
-
-    fn unknown_entry(&mut self, term: Option<u64>) -> EntryId {
-        self.new_entry(Entry {
-            term,
-            value: Box::default(),
-        })
-    }
-
-    /// Only the length of the log is known. What a leader appends has its own term.
-    fn set_last_index(&mut self, server: ServerId, index: u64) {
-        let now = self.state.server(server);
-        let last = now.log.last_index();
-        let pending = self.pending[usize::from(server.0)].map(|id| self.history.messages[id.0 as usize].message);
-        let is_restored =
-            pending.is_some_and(|message| message.kind == MessageKind::InstallSnapshot && message.index == Some(index));
-        if is_restored && index != last {
-            self.restore(server, index);
-        } else if index < last {
-            let change = self.history.add_log_change(index, &[]);
-            self.change(server, change);
-        } else if index > last && now.role == Role::Leader && index - last <= UNKNOWN_MAX {
-            let term = now.term;
-            let new: Vec<EntryId> = (last..index).map(|_| self.unknown_entry(term)).collect();
-            let change = self.history.add_log_change(last, &new);
-            self.change(server, change);
-        } else {
-            self.fill(server, index);
-        }
-    }
-
-    /// A snapshot takes the place of the whole log.
-    fn restore(&mut self, server: ServerId, index: u64) {
-        let now = self.state.server(server);
-        let committed = now.commit.unwrap_or(0);
-        if committed < index && committed < now.log.last_index() {
-            let change = self.history.add_log_change(committed, &[]);
-            self.change(server, change);
-        }
-        self.change(server, Change::Snapshot(index));
-    }
-
-    /// Appends entries as a follower does: it removes its own only from the first that differs.
-    fn append(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
-        self.fill(server, after);
-        for (place, (&entry, index)) in entries.iter().zip(after + 1..).enumerate() {
-            let log = &self.state.server(server).log;
-            if index <= log.base() {
-                continue;
-            }
-            let Some(mine) = log.get(index) else {
-                let change = self.history.add_log_change(index - 1, &entries[place..]);
-                return self.change(server, change);
-            };
-            let term = |id: EntryId| self.history.entry(id).term;
-            match (term(mine), term(entry)) {
-                (Some(a), Some(b)) if a != b => {
-                    let change = self.history.add_log_change(index - 1, &entries[place..]);
-                    return self.change(server, change);
-                }
-                (None, Some(term)) => self.learn(server, index, Some(term)),
-                _ => (),
-            }
-        }
-    }
-
-    /// A message tells the term of an entry. Terms never fall along a log, so the entries before it can follow from that.
-    fn learn(&mut self, server: ServerId, index: u64, term: Option<u64>) {
-        let log = &self.state.server(server).log;
-        let (Some(term), Some(entry)) = (term, log.get(index)) else {
-            return;
-        };
-        if self.history.entry(entry).term.is_some() {
-            return;
-        }
-        let mut learned = vec![entry];
-        let mut before = index - 1;
-        let first = loop {
-            match log.get(before).map(|id| (id, self.history.entry(id).term)) {
-                Some((id, None)) => learned.push(id),
-                Some((_, known)) => break known,
-                // The first term is 1.
-                None => break (before == 0).then_some(1),
-            }
-            before -= 1;
-        };
-        if first != Some(term) {
-            learned.truncate(1);
-        }
-        for id in learned {
-            self.history.entries[id.0 as usize].term = Some(term);
-        }
-    }
-}
-
 /// Messages.
 impl Builder {
     fn new_flight(&mut self, from: &Statements, id: u32, sent: Option<u32>) -> MessageId {
@@ -420,24 +343,26 @@ impl Builder {
             ended: if sent.is_some() { u32::MAX } else { now },
             arrived: false,
         });
-        let start = self.carried.len() as u32;
-        if let Some(Entries { start, len, .. }) = stated.entries.filter(|_| self.infers_logs) {
-            for item in start..start + len {
-                let entry = self.entry(from, from.items[item as usize]);
-                self.carried.push(entry);
-            }
+        if self.infers_logs {
+            self.note_entries(from, stated);
         }
-        self.loads.push((start, self.carried.len() as u32 - start));
         MessageId(self.history.messages.len() as u32 - 1)
     }
 
     fn send(&mut self, from: &Statements, server: ServerId, id: u32, has_role: bool, has_vote: bool) {
         let now = self.history.events.len() as u32;
         let sent = self.new_flight(from, id, Some(now));
-        self.open
-            .entry(from.messages[id as usize].key)
-            .or_default()
-            .push_back(sent);
+        let key = from.messages[id as usize].key;
+        let equal = self.open.entry(key).or_default();
+        // An equal message from before a restart may never have left, so an arrival does not count for it.
+        let started_at = Some(self.started_at[usize::from(server.0)]);
+        if equal
+            .front()
+            .is_some_and(|first| self.history.messages[first.0 as usize].sent < started_at)
+        {
+            equal.clear();
+        }
+        equal.push_back(sent);
         let message = self.history.messages[sent.0 as usize].message;
         let is_pre_vote = matches!(message.kind, MessageKind::PreVote | MessageKind::PreVoteReply);
         if let Some(term) = message.term
@@ -455,60 +380,9 @@ impl Builder {
             }
         }
         if self.infers_logs {
-            self.infer_log(server, sent);
+            self.infer_from_send(server, sent, key);
         }
         self.change(server, Change::Sent(sent));
-    }
-
-    /// What a message tells of the log of its sender.
-    fn infer_log(&mut self, server: ServerId, sent: MessageId) {
-        let message = self.history.messages[sent.0 as usize].message;
-        match message.kind {
-            MessageKind::AppendEntries => {
-                let Some(index) = message.index else { return };
-                self.learn(server, index, message.index_term);
-                let (start, len) = self.loads[sent.0 as usize];
-                if len > 0 {
-                    let entries = self.carried[start as usize..][..len as usize].to_vec();
-                    self.append(server, index, &entries);
-                } else {
-                    let log = &self.state.server(server).log;
-                    let entries = log.iter_from(index + 1).take(message.entries as usize);
-                    self.carried.extend(entries.map(|(_, entry)| entry));
-                    self.loads[sent.0 as usize].1 = self.carried.len() as u32 - start;
-                }
-            }
-            MessageKind::RequestVote => {
-                if let Some(index) = message.index {
-                    self.learn(server, index, message.index_term);
-                }
-            }
-            // The next reply answers another request.
-            MessageKind::AppendEntriesReply if message.accepts == Some(false) => {
-                self.pending[usize::from(server.0)] = None;
-            }
-            MessageKind::AppendEntriesReply => {
-                let Some(request) = self.pending[usize::from(server.0)] else {
-                    return;
-                };
-                let (start, len) = self.loads[request.0 as usize];
-                let request = self.history.messages[request.0 as usize].message;
-                let Some(after) = request.index else { return };
-                let last = self.state.server(server).log.last_index();
-                if request.kind == MessageKind::InstallSnapshot && message.index == Some(last) && after == last {
-                    // The length alone does not tell whether other entries were there.
-                    return self.restore(server, after);
-                }
-                let end = after.saturating_add(u64::from(len));
-                if request.kind == MessageKind::AppendEntries && message.index.is_none_or(|index| index == end) {
-                    self.learn(server, after, request.index_term);
-                    let entries = self.carried[start as usize..][..len as usize].to_vec();
-                    self.append(server, after, &entries);
-                    self.pending[usize::from(server.0)] = None;
-                }
-            }
-            _ => (),
-        }
     }
 
     /// A message arrives or is lost.
@@ -521,12 +395,8 @@ impl Builder {
         let ended = waiting.unwrap_or_else(|| self.new_flight(from, id, None));
         let flight = &mut self.history.messages[ended.0 as usize];
         (flight.ended, flight.arrived) = (self.history.events.len() as u32, arrived);
-        let is_request = matches!(
-            flight.message.kind,
-            MessageKind::AppendEntries | MessageKind::InstallSnapshot
-        );
-        if arrived && is_request && flight.message.index.is_some() {
-            self.pending[usize::from(server.0)] = Some(ended);
+        if arrived && self.infers_logs {
+            self.infer_from_arrival(server, ended, key);
         }
         self.change(
             server,

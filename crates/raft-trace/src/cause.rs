@@ -8,7 +8,16 @@ use crate::check::{Fact, Guarantee, Step, Violation, are_same};
 use crate::history::{Change, EntryId, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 
 pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
-    let logs_differ = violations.iter().any(|it| it.guarantee == Guarantee::LogMatching);
+    // After a snapshot, logs can differ although no follower has appended without comparing.
+    let has_snapshot = |event: u32| {
+        history
+            .changes(event as usize)
+            .iter()
+            .any(|it| matches!(it, Change::Snapshot(_)))
+    };
+    let logs_differ = violations
+        .iter()
+        .any(|it| it.guarantee == Guarantee::LogMatching && !has_snapshot(it.event));
     for place in 0..violations.len() {
         let (earlier, rest) = violations.split_at_mut(place);
         let violation = &mut rest[0];
@@ -17,12 +26,23 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         led_to.dedup();
         led_to.retain(|step| !violation.contradiction.contains(step));
         (violation.led_to, violation.rule) = (led_to, rule);
+        if let Some(first) = earlier.iter().find(|first| leads_to(first, violation)) {
+            violation.follows_from = first.follows_from.or(Some(first.guarantee));
+            violation.rule = first.rule.or(rule);
+        }
     }
     // The checker knows only when logs begin to differ.
     let matching = violations.iter_mut().find(|it| it.guarantee == Guarantee::LogMatching);
     if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
         first.event = written_at(history, first).unwrap_or(first.event);
     }
+}
+
+/// Whether one mistake explains both: the same rule is to blame, or the proof of the later guarantee rests on the first.
+fn leads_to(first: &Violation, later: &Violation) -> bool {
+    let spoils_logs = first.guarantee == Guarantee::ElectionSafety || first.guarantee.is_about_logs();
+    let needs_logs = later.guarantee == Guarantee::CommitsNeverFall || later.guarantee.is_about_logs();
+    first.rule.is_some() && first.rule == later.rule || spoils_logs && needs_logs
 }
 
 /// The event in which a server wrote an entry that it has.
@@ -68,7 +88,28 @@ fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_d
                 None => (Vec::new(), Some(Rule::RefuseLowerTerm)),
             }
         }
+        (Guarantee::CommitsNeverFall, [fell]) => (Vec::new(), removed_committed(history, fell)),
         _ => (Vec::new(), None),
+    }
+}
+
+/// Why a server removed committed entries, if that is how its commit index fell.
+fn removed_committed(history: &History, fell: &Step) -> Option<Rule> {
+    let changes = history.changes(fell.event as usize);
+    changes
+        .iter()
+        .find(|it| matches!(**it, Change::Log(place) if history.log_change(place).0.removes_from.is_some()))?;
+    let is_received = |it: &&Flight| it.arrived && it.message.to == Some(fell.server) && it.ended <= fell.event;
+    let request = history
+        .messages()
+        .iter()
+        .filter(is_received)
+        .max_by_key(|flight| flight.ended);
+    match request.map(|flight| (flight.message.kind, flight.message.index)) {
+        Some((MessageKind::InstallSnapshot, _)) => Some(Rule::KeepMatchingSuffix),
+        _ if changes.iter().any(|it| matches!(it, Change::Snapshot(_))) => Some(Rule::KeepMatchingSuffix),
+        Some((_, None)) => None,
+        _ => Some(Rule::TruncateOnlyOnConflict),
     }
 }
 
@@ -94,6 +135,17 @@ fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> 
 
 fn voted_twice(history: &History, first: &Step, second: &Step) -> Cause {
     let restart = last_restart(history, first.server, first.event + 1, second.event);
+    // A restart after which the server still knows its vote is not to blame.
+    let restart = restart.filter(|restart| {
+        let Fact::Restarted {
+            term: Some(term),
+            vote: Vote::For(candidate),
+        } = restart.fact
+        else {
+            return true;
+        };
+        first.fact != Fact::Voted { term, candidate } || !history.restates_votes
+    });
     let Fact::Voted { term, candidate } = first.fact else {
         return (Vec::new(), None);
     };
@@ -368,7 +420,7 @@ fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u6
     Some((vec![counted], Some(rule)))
 }
 
-/// Fewer than a majority have answered since the leader had the entry, as far as the trace tells of messages.
+/// Fewer than a majority have answered since the leader had the entry. Without messages, the other commits tell.
 fn answered_by_minority(
     history: &History,
     committed: &Step,
@@ -387,7 +439,31 @@ fn answered_by_minority(
         })
     };
     let answered = voters.iter().filter(has_answered).count();
-    knows_replies && (answered + 1) * 2 <= voters.len()
+    match knows_replies {
+        true => (answered + 1) * 2 <= voters.len(),
+        false => often_commits_early(history),
+    }
+}
+
+/// Whether leaders commit before a majority has the entry in a quarter of all cases. A wrong majority does that all the
+/// time; a wrong match index only after a rejection.
+fn often_commits_early(history: &History) -> bool {
+    let (mut state, mut early, mut all) = (history.state(0), 0, 0);
+    while state.advance(history) {
+        let event = state.position() - 1;
+        let leader = state.server(history.events()[event].server);
+        if let (Role::Leader, Some(index)) = (leader.role, leader.commit)
+            && history.changes(event).contains(&Change::Commit(index))
+            && let Some(entry) = leader.log.get(index)
+        {
+            let voters = voters(history, leader);
+            let had = voters
+                .iter()
+                .filter(|&&id| has(history, state.server(id), index, entry));
+            (early, all) = (early + u64::from(had.count() * 2 <= voters.len()), all + 1);
+        }
+    }
+    early > 1 && early * 4 >= all
 }
 
 /// A server that accepted the committed entry although it knew of a later term than that of the leader who sent it.
@@ -534,7 +610,7 @@ fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cau
         let mine = last(&before, vote.server);
         if mine > theirs {
             let is_longer = mine.0 > theirs.0 && mine.1 <= theirs.1;
-            let rule = if is_longer {
+            let rule = if is_longer && !votes_for_shorter_log(history) {
                 Rule::CompareTermFirst
             } else {
                 Rule::LogUpToDate
@@ -560,6 +636,29 @@ fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cau
     (Vec::new(), Some(rule))
 }
 
+/// Whether any server votes for a candidate whose log is behind its own by every measure.
+fn votes_for_shorter_log(history: &History) -> bool {
+    let mut state = history.state(0);
+    while state.advance(history) {
+        let event = state.position() - 1;
+        let voter = state.server(history.events()[event].server);
+        let last_term = |server: &Server| history.entry(server.log.get(server.log.last_index())?).term;
+        if let Vote::For(id) = voter.vote
+            && history
+                .changes(event)
+                .iter()
+                .any(|it| matches!(it, Change::Vote(_) | Change::Term(_)))
+            && let candidate = state.server(id)
+            && (candidate.role, candidate.term) == (Role::Candidate, voter.term)
+            && candidate.log.last_index() < voter.log.last_index()
+            && last_term(candidate) <= last_term(voter)
+        {
+            return true;
+        }
+    }
+    false
+}
+
 /// Two servers committed different entries, although no leader is known to have lacked one: a follower committed too much.
 fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> Cause {
     let is_follower = |step: &&Step| {
@@ -569,22 +668,54 @@ fn committed_differently(history: &History, first: &Step, second: &Step, logs_di
     let Some(follower) = [second, first].into_iter().find(is_follower) else {
         return (Vec::new(), None);
     };
-    // The leader wrote that it has compared this entry, or entries after it.
-    let requests = history.messages().iter().filter(|flight| {
-        let is_request = flight.message.kind == MessageKind::AppendEntries;
-        is_request && flight.arrived && flight.message.to == Some(follower.server) && flight.ended <= follower.event
-    });
-    let request = requests.max_by_key(|flight| flight.ended);
-    let Fact::Committed { index, .. } = follower.fact else {
+    let Fact::Committed { index, entry, in_term } = follower.fact else {
         return (Vec::new(), None);
     };
-    let is_compared = request.is_some_and(|request| request.message.index >= Some(index));
-    let rule = if logs_differ || is_compared {
-        Rule::CheckPreviousEntry
-    } else {
-        Rule::BoundCommitByMatch
+    let has = Step {
+        fact: Fact::Has {
+            index,
+            entry,
+            previous: None,
+        },
+        ..*follower
     };
-    (Vec::new(), Some(rule))
+    let written = written_at(history, &has).map(|event| Step { event, ..has });
+    let rule = match accepted_after(history, follower, index, in_term).unwrap_or(logs_differ) {
+        true => Rule::CheckPreviousEntry,
+        false => Rule::BoundCommitByMatch,
+    };
+    (written.into_iter().collect(), Some(rule))
+}
+
+/// Whether the follower has accepted a request of this term that begins after the index; none if the trace has no requests.
+fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
+    let is_request =
+        |it: &&Flight| it.arrived && it.message.kind == MessageKind::AppendEntries && it.message.index.is_some();
+    history.messages().iter().find(is_request)?;
+    let mut is_unanswered = false;
+    let events = (0..history.events().len()).filter(|&event| history.events()[event].server == follower.server);
+    'events: for event in events {
+        for change in history.changes(event) {
+            let (Change::Received(id) | Change::Sent(id)) = change else {
+                continue;
+            };
+            let message = &history.messages()[id.0 as usize].message;
+            match (change, message.kind) {
+                (Change::Received(_), _) if event > follower.event as usize => break 'events,
+                (Change::Received(_), MessageKind::AppendEntries) => {
+                    is_unanswered = message.index >= Some(index) && (message.term.is_none() || message.term == term);
+                }
+                (Change::Sent(_), MessageKind::AppendEntriesReply) => {
+                    if is_unanswered && message.accepts != Some(false) {
+                        return Some(true);
+                    }
+                    is_unanswered = false;
+                }
+                _ => (),
+            }
+        }
+    }
+    Some(is_unanswered)
 }
 
 /// A leader only removes its own entries if it accepts those of an earlier leader, or if it writes over them itself.

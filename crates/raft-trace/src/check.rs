@@ -2,12 +2,16 @@
 //!
 //! It knows only what the trace tells. Where that is not enough, it assumes that the guarantee holds.
 
+mod votes;
+
 use std::collections::{BTreeMap, HashMap};
 
 use raft_core::Rule;
 
 use crate::cause;
-use crate::history::{Change, EntryId, History, MessageId, MessageKind, Role, ServerId, State, Vote};
+use crate::doubt::Doubt;
+use crate::history::{Change, EntryId, History, LogChange, MessageKind, Role, ServerId, State, Vote};
+use votes::{Cast, Promises};
 
 macro_rules! guarantees {
     ($($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
@@ -49,6 +53,15 @@ guarantees! {
     TermsNeverFall = "terms-never-fall",
     /// The commit index of a running server never falls (figure 2).
     CommitsNeverFall = "commits-never-fall",
+}
+
+impl Guarantee {
+    pub(crate) fn is_about_logs(self) -> bool {
+        matches!(
+            self,
+            Self::LeaderAppendOnly | Self::LogMatching | Self::LeaderCompleteness | Self::StateMachineSafety
+        )
+    }
 }
 
 /// Something that happened, and where in the history.
@@ -133,6 +146,8 @@ pub struct Violation {
     pub led_to: Vec<Step>,
     /// The rule of Raft that usually is to blame.
     pub rule: Option<Rule>,
+    /// The guarantee that the same mistake broke first, if this is only its consequence.
+    pub follows_from: Option<Guarantee>,
 }
 
 impl Violation {
@@ -145,12 +160,27 @@ impl Violation {
     }
 }
 
+/// What a history shows, and what it cannot decide.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Verdict {
+    /// The first violation of each guarantee, in the order in which they happened.
+    pub violations: Vec<Violation>,
+    /// Each kind of doubt, with the first line that raises it.
+    pub doubts: Vec<(Doubt, u32)>,
+}
+
 /// The first violation of each guarantee, in the order in which they happened.
 #[must_use]
 pub fn check(history: &History) -> Vec<Violation> {
+    verdict(history).violations
+}
+
+/// Checks a whole history.
+#[must_use]
+pub fn verdict(history: &History) -> Verdict {
     let mut checker = Checker::new(history);
     while checker.advance(history, usize::MAX) {}
-    checker.finish(history)
+    checker.verdict(history)
 }
 
 /// Checks a history piece by piece, so that a page can answer in between.
@@ -160,9 +190,8 @@ pub struct Checker {
     /// The first leader of each term, and the event of its election.
     leaders: BTreeMap<u64, (ServerId, u32)>,
     votes: HashMap<(ServerId, u64), Cast>,
-    /// Whether servers tell each other of votes, and anything at all. Otherwise whatever they have counts as told.
+    /// Whether the trace has the messages of elections. Otherwise the state of a server must show what it has promised.
     has_vote_messages: bool,
-    has_messages: bool,
     servers: Vec<Memory>,
     /// The entries that any server has committed, after `committed_base`.
     committed: Vec<EntryId>,
@@ -170,26 +199,18 @@ pub struct Checker {
     /// Who was the first to commit, from this index on until the next item.
     first_committed: Vec<(u64, Step)>,
     found: Vec<Violation>,
-}
-
-/// A vote that a server has cast.
-#[derive(Clone, Copy, Debug)]
-struct Cast {
-    candidate: ServerId,
-    event: u32,
-    /// Whether another server knows of it. A crash can delete what only its server knows.
-    is_told: bool,
+    /// Each kind of doubt with its first event.
+    doubts: Vec<(Doubt, u32)>,
 }
 
 /// What a server may forget.
 #[derive(Clone, Copy, Debug, Default)]
 struct Memory {
-    /// The highest term in which it has promised something to others.
-    promised_term: u64,
-    /// The last vote that it has told another server.
-    granted: Option<(u64, ServerId)>,
-    /// Whether it has started and not told its term since.
-    has_started: bool,
+    promises: Promises,
+    /// Whether its last line was written in the middle of a change.
+    is_half_changed: bool,
+    /// The last commit index that it has told since it started.
+    commit: Option<u64>,
     /// Whether the trace has its log.
     has_log: bool,
     /// The last entry that it has committed since it started.
@@ -208,13 +229,13 @@ impl Checker {
             state: State::new(history.servers().len()),
             leaders: BTreeMap::new(),
             votes: HashMap::new(),
-            has_messages: messages.clone().next().is_some(),
             has_vote_messages: messages.any(|flight| is_vote(flight.message.kind)),
             servers: vec![Memory::default(); history.servers().len()],
             committed: Vec::new(),
             committed_base: 0,
             first_committed: Vec::new(),
             found: Vec::new(),
+            doubts: Vec::new(),
         }
     }
 
@@ -230,9 +251,35 @@ impl Checker {
 
     /// The first violation of each guarantee, in the order in which they happened, with their causes.
     #[must_use]
-    pub fn finish(mut self, history: &History) -> Vec<Violation> {
-        cause::explain(history, &mut self.found);
-        self.found
+    pub fn finish(self, history: &History) -> Vec<Violation> {
+        self.verdict(history).violations
+    }
+
+    /// The violations with their causes, and the doubts.
+    #[must_use]
+    pub fn verdict(mut self, history: &History) -> Verdict {
+        let mut violations = std::mem::take(&mut self.found);
+        if let Some(doubt) = history.logs_in_doubt {
+            for violation in violations.extract_if(.., |it| it.guarantee.is_about_logs()) {
+                self.doubt(doubt, violation.event);
+            }
+        }
+        cause::explain(history, &mut violations);
+        let uncompared = violations
+            .first()
+            .filter(|it| it.rule == Some(Rule::BoundCommitByMatch));
+        if let Some(violation) = uncompared.filter(|_| history.messages().is_empty()) {
+            self.doubt(Doubt::WhichCheck, violation.event);
+        }
+        let doubts = self
+            .doubts
+            .iter()
+            .map(|&(doubt, event)| (doubt, history.events()[event as usize].line));
+        let doubts = doubts.chain(history.stray_line.map(|line| (Doubt::KilledInstance, line)));
+        Verdict {
+            violations,
+            doubts: doubts.collect(),
+        }
     }
 
     fn check_next(&mut self, history: &History) -> bool {
@@ -242,37 +289,33 @@ impl Checker {
         };
         let id = happened.server;
         let before = self.state.server(id);
-        let (role, term, commit, last) = (before.role, before.term, before.commit, before.log.last_index());
+        let (role, term, last) = (before.role, before.term, before.log.last_index());
         self.state.advance(history);
         let event = event as u32;
         let changes = history.changes(event as usize);
-        let has_started = changes.contains(&Change::Started);
-        if has_started {
+        if changes.contains(&Change::Started) || role == Role::Down {
             let memory = self.memory(id);
-            (memory.has_started, memory.applied) = (true, 0);
-            self.votes.retain(|(server, _), cast| *server != id || cast.is_told);
+            (memory.commit, memory.applied) = (None, 0);
         }
-        self.check_term(event, id, term);
+        let has_new_term = term.is_some() && term < self.state.server(id).term;
+        let is_half_changed = has_new_term && votes::is_completed_at_once(history, event);
+        self.memory(id).is_half_changed = is_half_changed;
+        self.check_term(event, id, term, changes);
         let had_log = self.memory(id).has_log;
         self.check_log(event, id, changes, (role, term, last), history);
-        for change in changes {
-            if let Change::Sent(message) = change {
-                self.remember_promise(event, id, *message, history);
-            }
-        }
-        self.check_vote(event, id);
+        self.check_votes(event, id, history);
         let now = self.state.server(id);
-        if now.role == Role::Leader && (role, term) != (now.role, now.term) {
+        if now.role == Role::Leader && role == Role::Leader && is_half_changed {
+            self.doubt(Doubt::HalfChanged, event);
+        } else if now.role == Role::Leader && (role, term) != (now.role, now.term) {
             self.check_election(event, id, history);
         } else if now.role == Role::Leader && !had_log {
             // The trace may tell of a log only when its first entry is written.
             self.check_completeness(event, id, history);
         }
-        let now = self.state.server(id).commit;
-        if let (Some(from), Some(to)) = (commit, now)
+        if let Some(&Change::Commit(to)) = changes.iter().rfind(|change| matches!(change, Change::Commit(_)))
+            && let Some(from) = self.memory(id).commit.replace(to)
             && to < from
-            && !has_started
-            && role != Role::Down
         {
             let fact = Fact::CommitFell { from, to };
             self.report(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
@@ -285,6 +328,12 @@ impl Checker {
         &mut self.servers[usize::from(server.0)]
     }
 
+    fn doubt(&mut self, doubt: Doubt, event: u32) {
+        if self.doubts.iter().all(|&(known, _)| known != doubt) {
+            self.doubts.push((doubt, event));
+        }
+    }
+
     fn report(&mut self, guarantee: Guarantee, event: u32, contradiction: Vec<Step>) {
         if self.found.iter().all(|violation| violation.guarantee != guarantee) {
             self.found.push(Violation {
@@ -293,6 +342,7 @@ impl Checker {
                 contradiction,
                 led_to: Vec::new(),
                 rule: None,
+                follows_from: None,
             });
         }
     }
@@ -300,91 +350,6 @@ impl Checker {
 
 fn step(event: u32, server: ServerId, fact: Fact) -> Step {
     Step { event, server, fact }
-}
-
-/// Terms and votes.
-impl Checker {
-    /// After a start, the term may be lower than before if nobody was told of the higher one.
-    fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>) {
-        let now = self.state.server(id).term;
-        let (Some(from), Some(to)) = (before, now) else { return };
-        if from == to {
-            return;
-        }
-        let memory = self.servers[usize::from(id.0)];
-        let from = if memory.has_started && self.has_messages {
-            memory.promised_term
-        } else {
-            from
-        };
-        self.memory(id).has_started = false;
-        if to < from {
-            let fact = Fact::TermFell { from, to };
-            self.report(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
-        }
-    }
-
-    /// Remembers what a message promises. A denial promises nothing, and an acknowledgement only what is in the log.
-    fn remember_promise(&mut self, event: u32, id: ServerId, message: MessageId, history: &History) {
-        let message = &history.messages()[message.0 as usize].message;
-        let term = message.term.unwrap_or(0);
-        let promised = match message.kind {
-            MessageKind::RequestVote => {
-                // A candidate can ask for votes although it has given its own to another one.
-                if !matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id) {
-                    self.cast_vote(event, id, (term, id), true);
-                }
-                term
-            }
-            MessageKind::RequestVoteReply if message.accepts == Some(true) => {
-                if let Some(candidate) = message.to {
-                    self.memory(id).granted = Some((term, candidate));
-                    self.cast_vote(event, id, (term, candidate), true);
-                }
-                term
-            }
-            MessageKind::AppendEntries | MessageKind::InstallSnapshot => term,
-            MessageKind::AppendEntriesReply if message.accepts == Some(true) => {
-                let log = &self.state.server(id).log;
-                let entry = message.index.and_then(|index| log.get(index));
-                entry.and_then(|entry| history.entry(entry).term).unwrap_or(0)
-            }
-            _ => 0,
-        };
-        let memory = self.memory(id);
-        memory.promised_term = memory.promised_term.max(promised);
-    }
-
-    fn check_vote(&mut self, event: u32, id: ServerId) {
-        let server = self.state.server(id);
-        let granted = self.servers[usize::from(id.0)].granted;
-        if let (Vote::For(candidate), Some(term)) = (server.vote, server.term) {
-            // It can forget to adopt the term in which it votes.
-            if granted.is_some_and(|(in_term, to)| to == candidate && in_term > term) {
-                return;
-            }
-            self.cast_vote(event, id, (term, candidate), !self.has_vote_messages);
-        }
-    }
-
-    fn cast_vote(&mut self, event: u32, id: ServerId, (term, candidate): (u64, ServerId), is_told: bool) {
-        let new = Cast {
-            candidate,
-            event,
-            is_told,
-        };
-        let first = self.votes.entry((id, term)).or_insert(new);
-        if first.candidate == candidate {
-            first.is_told |= is_told;
-            return;
-        }
-        let voted = |cast: Cast| {
-            let candidate = cast.candidate;
-            step(cast.event, id, Fact::Voted { term, candidate })
-        };
-        let contradiction = vec![voted(*first), voted(new)];
-        self.report(Guarantee::OneVotePerTerm, event, contradiction);
-    }
 }
 
 /// Leaders and logs.
@@ -459,8 +424,10 @@ impl Checker {
         history: &History,
     ) {
         for change in changes {
-            let keeps = match *change {
-                Change::Log(place) => history.log_change(place).0.keeps,
+            let LogChange {
+                keeps, removes_from, ..
+            } = match *change {
+                Change::Log(place) => history.log_change(place).0,
                 Change::Snapshot(_) => {
                     self.memory(id).has_log = true;
                     continue;
@@ -471,8 +438,10 @@ impl Checker {
             memory.has_log = true;
             memory.agrees = memory.agrees.min(keeps);
             let now = self.state.server(id);
-            if keeps < last && role == Role::Leader && (role, term) == (now.role, now.term) {
-                let first = keeps + 1;
+            if let Some(first) = removes_from
+                && role == Role::Leader
+                && (role, term) == (now.role, now.term)
+            {
                 let removed = step(event, id, Fact::Removed { first, last });
                 self.report(Guarantee::LeaderAppendOnly, event, vec![removed]);
             }
@@ -579,7 +548,8 @@ impl Checker {
     fn check_leaders(&mut self, event: u32, index: u64, entry: EntryId, history: &History) {
         for place in 0..self.servers.len() {
             let server = &self.state.servers()[place];
-            if server.role != Role::Leader || !self.servers[place].has_log || index <= server.log.base() {
+            let memory = &self.servers[place];
+            if server.role != Role::Leader || memory.is_half_changed || !memory.has_log || index <= server.log.base() {
                 continue;
             }
             let has = server.log.get(index);

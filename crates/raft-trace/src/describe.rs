@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::{Text, properties, trace as words};
 use raft_core::Rule;
 
-use crate::{EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote};
+use crate::{Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, other_names};
 
 /// The name of a guarantee, and what it says.
 pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
@@ -78,7 +78,7 @@ fn entry_text(history: &History, id: EntryId) -> Text {
     match (&*entry.value, entry.term) {
         (_, None) => words::some_entry(),
         ("", Some(term)) => words::entry_of(term),
-        (value, Some(term)) => words::value_of(value, term),
+        (value, Some(term)) => words::value_of(&plain(value), term),
     }
 }
 
@@ -105,6 +105,8 @@ pub fn blame(rule: Rule) -> Option<Text> {
         Rule::OverlappingMajorities => words::blame_overlapping_majorities(),
         Rule::KeepMatchingSuffix => words::blame_keep_matching_suffix(),
         Rule::ConfigurationWhenAppended => words::blame_configuration_when_appended(),
+        Rule::OnlyVotersCount => words::blame_only_voters_count(),
+        Rule::OwnTermBeforeMembership => words::blame_own_term_before_membership(),
         _ => return None,
     })
 }
@@ -126,8 +128,19 @@ pub fn skipped(skipped: &Skipped) -> Text {
         Problem::Malformed => words::malformed(),
         Problem::Lacks(field) => words::lacks_field(field),
         Problem::TooManyServers => words::too_many_servers(),
-        Problem::UnknownField(field) => words::unknown_field(field),
+        Problem::UnknownField(field) => match other_names::meant(field) {
+            Some(meant) => words::misnamed_field(&plain(field), meant),
+            None => words::unknown_field(&plain(field)),
+        },
         Problem::WrongValue(field) => words::wrong_value(field),
+        Problem::WrongTime => words::wrong_time(),
+        Problem::OtherUnit(unit) => words::other_unit(unit),
+        Problem::OtherNames(names) => words::other_names(&plain(names)),
+        Problem::OtherQuotes => words::other_quotes(),
+        Problem::NotUtf8 => words::not_utf_8(),
+        Problem::AfterEnd => words::after_end(),
+        Problem::Damaged => words::damaged(),
+        Problem::Archive(kind) => return words::archive(kind),
     };
     let lines: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
     let more = if skipped.count > lines.len() as u64 {
@@ -142,6 +155,52 @@ pub fn skipped(skipped: &Skipped) -> Text {
     }
 }
 
+/// What a line leaves open, and what would decide it.
+pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
+    let line = line.into();
+    match doubt {
+        Doubt::Unsaved => words::doubt_unsaved(line, r#""send":{"type":"RequestVote","to":…}"#),
+        Doubt::HalfChanged => words::doubt_half_changed(line),
+        Doubt::KilledInstance => words::doubt_killed(line, r#""event":"crash""#),
+        Doubt::FirstEntry => words::doubt_first_entry(line, r#""log":[{"term":0,"index":1},…]"#),
+        Doubt::WhichCheck => words::doubt_check(line, r#""receive":{"type":"AppendEntries","index":…}"#),
+        Doubt::UnknownLogs => words::doubt_logs(line, r#""log":[1,1,2]"#),
+    }
+}
+
+/// Says why a run begins in a line that does not announce one.
+pub fn guessed_run(line: u32) -> Text {
+    words::guessed_run(line.into(), r#"{"run":"my test"}"#)
+}
+
+/// The verdict if nothing is broken. It says whether events may be missing.
+pub fn all_hold(skipped: &[Skipped]) -> Text {
+    let loses_nothing =
+        |it: &Skipped| matches!(it.problem, Problem::NotJson | Problem::OtherUnit(_) | Problem::AfterEnd);
+    match skipped.iter().all(loses_nothing) {
+        true => words::all_hold(),
+        false => words::all_read_hold(),
+    }
+}
+
+/// Words from a file, such that they can neither control a terminal nor turn the words beside them.
+pub fn plain(text: &str) -> String {
+    let mut plain = String::new();
+    for letter in text.chars() {
+        if letter.is_control() || matches!(letter, '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') {
+            plain.extend(letter.escape_default());
+        } else {
+            plain.push(letter);
+        }
+    }
+    let is_right_to_left = |letter: char| matches!(letter as u32, 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff);
+    match plain.contains(is_right_to_left) {
+        // Unicode's marks around an isolated direction.
+        true => ["\u{2068}", &plain, "\u{2069}"].concat(),
+        false => plain,
+    }
+}
+
 /// Says that a file has no events, and what a line needs.
 pub fn no_events(file: &str) -> Text {
     words::no_events(file, r#"{"t":0.15,"server":"S1","role":"leader","term":1}"#)
@@ -151,7 +210,12 @@ pub fn no_events(file: &str) -> Text {
 pub fn summary(history: &History) -> Text {
     let (servers, events) = (history.servers().len() as u64, history.events().len() as u64);
     let end_us = history.events().last().map_or(0, |event| event.at_us);
-    words::summary(servers, &grouped(events), &seconds(end_us))
+    let events = if events == 1 {
+        words::one_event()
+    } else {
+        words::events(&grouped(events))
+    };
+    words::summary(servers, events, &seconds(end_us))
 }
 
 /// To the millisecond, if it is short.

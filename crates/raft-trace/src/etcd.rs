@@ -1,7 +1,7 @@
 //! Reads a line that etcd's Raft library writes when it is built `with_tla`.
 //!
 //! Each line has the whole state of a server, but only the length of its log. Right after a start the library has not
-//! loaded its term and its vote yet: the first `BecomeFollower` tells them.
+//! loaded its term and its vote yet: the first `BecomeFollower` tells them, and counts as the start.
 
 use crate::history::{Members, Message, MessageKind, Role};
 use crate::json::{self, Malformed, Value};
@@ -85,28 +85,30 @@ impl Etcd {
             self.last.resize(place + 1, None);
         }
         let last = self.last[place].take();
-        let starts = fields.name == "InitState";
-        let was_loading = last.as_ref().is_some_and(|last| last.is_loading);
-        now.is_loading = starts || was_loading && fields.name != "BecomeFollower";
+        let starts = last.as_ref().is_some_and(|last| last.is_loading);
+        to.is_etcd = true;
+        now.is_loading = fields.name == "InitState" || starts && fields.name == "ApplyConfChange";
+        if now.is_loading {
+            self.last[place] = Some(now);
+            return Ok(true);
+        }
         if starts {
             to.facts.push(Fact::Started);
         }
-        let last = last.filter(|_| !starts && !was_loading);
+        let last = last.filter(|_| !starts);
         let is_new = |is_same: &dyn Fn(&Last) -> bool| last.as_ref().is_none_or(|last| !is_same(last));
         let has_new_term = is_new(&|last: &Last| last.term == now.term);
-        if !now.is_loading {
-            if has_new_term || is_new(&|last: &Last| last.role == now.role) {
-                to.facts.push(Fact::Role(now.role));
-            }
-            if has_new_term {
-                to.facts.push(Fact::Term(now.term));
-            }
-            if has_new_term || is_new(&|last: &Last| last.vote == now.vote) {
-                // The library numbers servers from 1.
-                let vote = Some(&now.vote).filter(|vote| *vote != "0");
-                let vote = vote.and_then(|name| to.server(name));
-                to.facts.push(Fact::Vote(vote));
-            }
+        if has_new_term || is_new(&|last: &Last| last.role == now.role) {
+            to.facts.push(Fact::Role(now.role));
+        }
+        if has_new_term {
+            to.facts.push(Fact::Term(now.term));
+        }
+        if has_new_term || is_new(&|last: &Last| last.vote == now.vote) {
+            // The library numbers servers from 1.
+            let vote = Some(&now.vote).filter(|vote| *vote != "0");
+            let vote = vote.and_then(|name| to.server(name));
+            to.facts.push(Fact::Vote(vote));
         }
         let has_new_log = is_new(&|last: &Last| last.log == now.log);
         let mut log = Some(Fact::LastIndex(now.log)).filter(|_| has_new_log);
@@ -128,7 +130,7 @@ impl Etcd {
             }
         }
         to.facts.extend(log);
-        if !now.is_loading && is_new(&|last: &Last| last.commit == now.commit) {
+        if is_new(&|last: &Last| last.commit == now.commit) {
             to.facts.push(Fact::Commit(now.commit));
         }
         if now.members != Members::default() && is_new(&|last: &Last| last.members == now.members) {

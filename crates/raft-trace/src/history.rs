@@ -2,6 +2,7 @@
 //!
 //! A million events take about a hundred megabytes, and any moment is at most [`EVENTS_PER_KEYFRAME`] events away.
 
+use crate::doubt::Doubt;
 use crate::log::Log;
 
 /// Replaying so many events takes less than a millisecond.
@@ -137,6 +138,9 @@ pub enum Change {
 pub struct LogChange {
     /// The last index that it keeps.
     pub keeps: u64,
+    /// The first index whose entry is gone or differs now; none if the change only appends, or tells more or less of the
+    /// same entries.
+    pub removes_from: Option<u64>,
     /// Where the new entries stand in the table of written entries, and how many they are.
     start: u32,
     len: u32,
@@ -210,6 +214,14 @@ pub struct History {
     pub(crate) members: Vec<Members>,
     pub(crate) notes: Vec<String>,
     pub(crate) keyframes: Vec<State>,
+    /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
+    pub(crate) sends_are_queued: bool,
+    /// Whether a server tells its vote when it starts.
+    pub(crate) restates_votes: bool,
+    /// The first line that was left out because a killed instance of its server seems to have written it.
+    pub(crate) stray_line: Option<u32>,
+    /// Why the logs are too uncertain to accuse a server.
+    pub(crate) logs_in_doubt: Option<Doubt>,
 }
 
 /// Reading.
@@ -323,12 +335,16 @@ impl History {
 
 /// Writing.
 impl History {
-    /// Ends an event, after its changes have been added, and carries it out.
-    pub(crate) fn end_event(&mut self, at_us: u64, line: u32, server: ServerId, state: &mut State) {
+    /// Begins an event, before any of its changes.
+    pub(crate) fn begin_event(&mut self, state: &mut State) {
         if self.events.len().is_multiple_of(EVENTS_PER_KEYFRAME) {
             self.keyframes.push(state.clone());
             state.sent.clear();
         }
+    }
+
+    /// Ends an event, after its changes have been added and carried out.
+    pub(crate) fn end_event(&mut self, at_us: u64, line: u32, server: ServerId, state: &mut State) {
         self.events.push(Event {
             at_us,
             line,
@@ -339,11 +355,23 @@ impl History {
     }
 
     /// Adds new entries of a log, and returns the change.
-    pub(crate) fn add_log_change(&mut self, keeps: u64, entries: &[EntryId]) -> Change {
+    pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
+        let mut replaced = old.iter_from(keeps + 1);
+        let removes_from = replaced.find_map(|(index, old)| {
+            let new = usize::try_from(index - keeps - 1)
+                .ok()
+                .and_then(|place| entries.get(place));
+            new.is_none_or(|&new| !self.are_same(old, new)).then_some(index)
+        });
         let start = self.written.len() as u32;
         self.written.extend_from_slice(entries);
         let len = entries.len() as u32;
-        self.log_changes.push(LogChange { keeps, start, len });
+        self.log_changes.push(LogChange {
+            keeps,
+            removes_from,
+            start,
+            len,
+        });
         Change::Log(self.log_changes.len() as u32 - 1)
     }
 
@@ -427,13 +455,18 @@ impl State {
             Change::Commit(index) => server.commit = Some(index),
             Change::Log(place) => {
                 let (change, entries) = history.log_change(place);
+                if change.keeps < server.log.base() {
+                    server.log.reset(change.keeps);
+                }
                 server.log.truncate(change.keeps);
                 entries.iter().for_each(|&entry| server.log.push(entry));
             }
             Change::Snapshot(index) => {
                 server.snapshot = index;
-                if index > server.log.last_index() {
-                    server.log.reset(index);
+                // A snapshot beyond the commit index can come from the leader, and replace entries that conflict with it.
+                let may_be_installed = server.role != Role::Leader && Some(index) > server.commit;
+                if may_be_installed || index > server.log.last_index() {
+                    server.log.begin_after(index);
                 }
             }
             Change::Members(place) => server.members = Some(place),

@@ -101,6 +101,11 @@ pub(crate) fn items<'a>(text: &'a [u8], mut each: impl FnMut(Value<'a>)) -> Resu
     }
 }
 
+/// The length of the object or list at the start of a text, whatever is inside.
+pub(crate) fn len(text: &[u8]) -> Result<usize, Malformed> {
+    Scanner { text, at: 0 }.nested().map(<[u8]>::len)
+}
+
 struct Scanner<'a> {
     text: &'a [u8],
     at: usize,
@@ -215,8 +220,13 @@ impl<'a> Scanner<'a> {
         }
         let start = self.at + 1;
         let has_escapes = self.skip_string()?;
-        let text = String::from_utf8_lossy(&self.text[start..self.at - 1]);
-        Ok(if has_escapes { Cow::Owned(unescape(&text)) } else { text })
+        let bytes = &self.text[start..self.at - 1];
+        Ok(match str::from_utf8(bytes) {
+            Ok(text) if has_escapes => Cow::Owned(unescape(text)),
+            Ok(text) => Cow::Borrowed(text),
+            // Names in another encoding must stay different.
+            Err(_) => Cow::Owned(bytes.escape_ascii().to_string()),
+        })
     }
 }
 

@@ -3,23 +3,29 @@
 mod builder;
 mod cause;
 mod check;
+mod decode;
 pub mod describe;
+mod doubt;
 mod etcd;
-#[cfg(feature = "gzip")]
 mod file;
+mod first_entry;
 mod history;
 mod json;
+mod lines;
 mod log;
 mod native;
+mod objects;
 mod order;
+mod other_names;
 mod reader;
 mod report;
 mod runs;
 mod statement;
+mod strays;
 mod time;
 
-pub use check::{Checker, Fact, Guarantee, Step, Violation, check};
-#[cfg(feature = "gzip")]
+pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
+pub use doubt::Doubt;
 pub use file::read;
 pub use history::{
     Change, Entry, EntryId, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server,

@@ -65,6 +65,15 @@ impl Log {
         }
     }
 
+    /// Forgets the entries up to an index.
+    pub(crate) fn begin_after(&mut self, index: u64) {
+        if index > self.base {
+            let old = std::mem::take(self);
+            self.base = index;
+            old.iter_from(index + 1).for_each(|(_, entry)| self.push(entry));
+        }
+    }
+
     /// Forgets all entries, and begins after an index.
     pub(crate) fn reset(&mut self, base: u64) {
         *self = Log {

@@ -3,16 +3,35 @@
 //! The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.
 
 use std::fs::File;
-use std::io::{self, BufReader, Write as _};
+use std::io::{self, Write as _};
 use std::process::ExitCode;
 
-const USAGE: &str = "usage: raft-trace FILE
+const USAGE: &str = r#"usage: raft-trace FILE
 
 Checks Raft's guarantees on a trace of any implementation. - reads from a pipe.
-The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.";
+The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.
+
+Each line of a trace is JSON that says when, which server, and what is new there:
+
+  {"t":0.15,"server":"S1","role":"leader","term":2,"vote":"S1","log":[1,2],"commit":1}
+
+  t          seconds or a date; or else ms, us or ns
+  server     its name or number
+  role       follower, pre-candidate, candidate or leader
+  term, vote, commit
+  log        the terms of the entries, or only how many they are
+  after      log has only the entries after this index
+  snapshot   the last index that a snapshot replaces
+  members    the voters; in a joint configuration old_members too
+  event      start, crash, or a note
+  send, receive, lose
+             a message: type, to, from, id, term, ok, index, index_term, entries, commit
+
+{"run":"name"} begins a run, and {"end":"name"} ends it.
+Traces of etcd's library, built with_tla, are read as they are."#;
 
 fn main() -> ExitCode {
-    let files: Vec<String> = std::env::args().skip(1).collect();
+    let files: Vec<_> = std::env::args_os().skip(1).collect();
     let [file] = &files[..] else {
         let _ = writeln!(io::stderr(), "{USAGE}");
         return ExitCode::from(2);
@@ -24,11 +43,12 @@ fn main() -> ExitCode {
     let trace = if file == "-" {
         raft_trace::read(io::stdin().lock())
     } else {
-        File::open(file).and_then(|file| raft_trace::read(BufReader::new(file)))
+        File::open(file).and_then(raft_trace::read)
     };
     let trace = match trace {
         Ok(trace) => trace,
         Err(error) => {
+            let file = raft_trace::describe::plain(&file.to_string_lossy());
             let _ = writeln!(io::stderr(), "cannot read {file}: {error}");
             return ExitCode::from(2);
         }

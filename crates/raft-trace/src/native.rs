@@ -4,30 +4,35 @@ use std::borrow::Cow;
 
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
 use crate::json::{self, Malformed, Value};
+use crate::reader::Problem;
 use crate::statement::{Entries, Fact, Statements};
 use crate::time;
 
 /// What a line is, if it can be read.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Line {
-    /// It says something about a server.
-    Statement,
-    /// It begins another run.
+    /// It says something about a server, perhaps in a run that it names.
+    Statement(Option<String>),
+    /// It begins a run.
     Run(String),
-    /// It lacks this field.
-    Lacks(&'static str),
-    TooManyServers,
+    /// It ends a run.
+    End(String),
+    /// It names no server, but perhaps a time: it may have another format.
+    Foreign(Option<i64>),
+    Unread(Problem),
 }
-
-/// A field that has an unknown name, or a value that cannot be right.
-pub(crate) type Unread = (String, bool);
 
 /// The fields of a line. Its order does not matter.
 #[derive(Default)]
 struct Fields<'a> {
     at_ns: Option<i64>,
+    /// The unit of a `t` that cannot be seconds.
+    other_unit: Option<&'static str>,
+    /// The time that a logger has added.
+    logged_ns: Option<i64>,
     server: Option<Value<'a>>,
     run: Option<String>,
+    end: Option<String>,
     event: Option<String>,
     role: Option<Role>,
     term: Option<u64>,
@@ -43,37 +48,57 @@ struct Fields<'a> {
     lose: Option<&'a [u8]>,
 }
 
-/// Reads one line. A logger may have written a date `before` it. `unread` receives the fields that say nothing.
+/// Reads the object at the start of a text, and returns its length too. A logger may have written a time around it.
+/// `unread` receives the fields that say nothing.
 pub(crate) fn read(
     text: &[u8],
-    before: &[u8],
+    logged_ns: Option<i64>,
     line: u32,
     to: &mut Statements,
-    unread: &mut Vec<Unread>,
-) -> Result<Line, Malformed> {
-    let mut fields = Fields::default();
-    json::fields(text, |key, value| {
+    unread: &mut Vec<Problem>,
+) -> Result<(Line, usize), Malformed> {
+    let mut fields = Fields {
+        logged_ns,
+        ..Fields::default()
+    };
+    let len = json::fields(text, |key, value| {
         let is_null = value == Value::Null;
-        if let Some(is_read) = fields.set(key, value)
-            && (is_read || is_null)
-        {
-            return;
+        match fields.set(key, value) {
+            Some(is_read) if is_read || is_null => (),
+            Some(_) => unread.push(wrong(&lower_case(key))),
+            None => unread.push(Problem::UnknownField(key.to_string())),
         }
-        let is_known = Fields::default().set(key, Value::Null).is_some();
-        unread.push((key.to_string(), is_known));
     })?;
-    let Some(name) = fields.server.as_ref().and_then(Value::as_name) else {
-        return Ok(fields.run.map_or(Line::Lacks("server"), Line::Run));
+    let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
+    let has_wrong_time = || {
+        ["t", "ms", "us", "ns"]
+            .iter()
+            .any(|field| unread.contains(&wrong(field)))
     };
-    let Some(at_ns) = fields.at_ns.or_else(|| time::logged(before)) else {
-        return Ok(Line::Lacks("t"));
+    let line = match (fields.server.as_ref().map(Value::as_name), at_ns) {
+        (None, _) => fields
+            .end
+            .map(Line::End)
+            .or(run.map(Line::Run))
+            .unwrap_or(Line::Foreign(at_ns)),
+        (Some(None), _) => Line::Unread(wrong("server")),
+        (_, None) if has_wrong_time() => Line::Unread(Problem::WrongTime),
+        (_, None) => Line::Unread(Problem::Lacks("t")),
+        (Some(Some(name)), Some(at_ns)) => match to.server(name) {
+            None => Line::Unread(Problem::TooManyServers),
+            Some(server) => {
+                unread.extend(fields.other_unit.map(Problem::OtherUnit));
+                fields.state(server, to, unread);
+                to.end_record(at_ns, line, server);
+                Line::Statement(run)
+            }
+        },
     };
-    let Some(server) = to.server(name) else {
-        return Ok(Line::TooManyServers);
-    };
-    fields.state(server, to, unread);
-    to.end_record(at_ns, line, server);
-    Ok(Line::Statement)
+    Ok((line, len))
+}
+
+fn wrong(field: &str) -> Problem {
+    Problem::WrongValue(field.to_string())
 }
 
 impl<'a> Fields<'a> {
@@ -92,12 +117,18 @@ impl<'a> Fields<'a> {
         };
         let name = |value: &Value<'a>| value.as_name().map(str::to_string);
         match &*lower_case(key) {
-            "t" => put(&mut self.at_ns, time::read(&value, 1_000_000_000)),
+            "t" => {
+                let (at_ns, unit) = time::in_any_unit(&value).unzip();
+                self.other_unit = unit.filter(|&unit| unit != "s");
+                put(&mut self.at_ns, at_ns)
+            }
+            "time" | "ts" | "timestamp" => put(&mut self.logged_ns, time::in_any_unit(&value).map(|(at_ns, _)| at_ns)),
             "ms" => put(&mut self.at_ns, time::read(&value, 1_000_000)),
             "us" => put(&mut self.at_ns, time::read(&value, 1_000)),
             "ns" => put(&mut self.at_ns, time::read(&value, 1)),
             "server" => put(&mut self.server, Some(value)),
             "run" => put(&mut self.run, name(&value)),
+            "end" => put(&mut self.end, name(&value)),
             "event" => put(&mut self.event, name(&value)),
             "role" => put(&mut self.role, value.as_name().and_then(role)),
             "term" => put(&mut self.term, value.as_u64()),
@@ -105,7 +136,7 @@ impl<'a> Fields<'a> {
             "commit" => put(&mut self.commit, value.as_u64()),
             "log" => put(
                 &mut self.log,
-                Some(value).filter(|value| matches!(value, Value::List(_))),
+                Some(value).filter(|value| matches!(value, Value::List(_)) || value.as_u64().is_some()),
             ),
             "after" => put(&mut self.after, value.as_u64()),
             "snapshot" => put(&mut self.snapshot, value.as_u64()),
@@ -119,7 +150,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Adds what the line says, in the order in which it happens.
-    fn state(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Unread>) {
+    fn state(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
             Some("start" | "restart") => to.facts.push(Fact::Started),
             Some("crash" | "stop") => to.facts.push(Fact::Stopped),
@@ -143,7 +174,7 @@ impl<'a> Fields<'a> {
             Some(vote) if is_nobody(&vote) => to.facts.push(Fact::Vote(None)),
             Some(vote) => match vote.as_name().and_then(|name| to.server(name)) {
                 Some(vote) => to.facts.push(Fact::Vote(Some(vote))),
-                None => unread.push(("vote".to_string(), true)),
+                None => unread.push(wrong("vote")),
             },
             None => (),
         }
@@ -153,6 +184,9 @@ impl<'a> Fields<'a> {
             to.logs.push(log);
             to.facts.push(Fact::Log(to.logs.len() as u32 - 1));
         }
+        let len = self.log.as_ref().and_then(Value::as_u64);
+        to.facts
+            .extend(len.map(|len| Fact::LastIndex(self.after.unwrap_or(0) + len)));
         to.facts.extend(self.commit.map(Fact::Commit));
         if let Some(members) = self.members {
             let members = Members {
@@ -183,7 +217,7 @@ fn lower_case(key: &str) -> Cow<'_, str> {
     }
 }
 
-fn letters(name: &str) -> String {
+pub(crate) fn letters(name: &str) -> String {
     let letters = name.chars().filter(|letter| letter.is_alphanumeric());
     letters.flat_map(char::to_lowercase).collect()
 }
@@ -210,37 +244,47 @@ pub(crate) fn read_servers(value: &Value<'_>, to: &mut Statements) -> Vec<Server
     servers
 }
 
-/// An entry is its term, or an object with `term` and `value`. Many programs keep a placeholder of term 0 at index 0.
-fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Unread>) -> Entries {
-    let start = to.items.len();
+/// An entry is its term, or an object with `term` and `value`.
+fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Problem>) -> Entries {
+    let (start, mut first_index, mut is_wrong) = (to.items.len(), None, false);
     let items = json::items(text, |item| {
+        let mut index = None;
         let entry = match &item {
-            Value::Object(text) => read_entry(text, to),
-            term => term.as_u64().map(|term| to.entry(term, "")),
+            Value::Object(text) => read_entry(text, &mut index, to),
+            term => entry_term(term).map(|term| to.entry(term, "")),
         };
-        match entry {
-            Some(entry) => to.items.push(entry),
-            None => unread.push(("log".to_string(), true)),
+        let is_first = to.items.len() == start;
+        if is_first {
+            first_index = index;
+        }
+        // `null` before entry 1 is a placeholder.
+        if !(is_first && after == 0 && item == Value::Null) {
+            is_wrong |= entry.is_none();
+            let entry = entry.unwrap_or_else(|| to.unknown_entry());
+            to.items.push(entry);
         }
     });
-    if items.is_err() {
-        unread.push(("log".to_string(), true));
-    }
-    let first = to.items.get(start).map(|id| to.entries[id.0 as usize].term);
-    if after == 0 && first == Some(Some(0)) {
-        to.items.remove(start);
+    if is_wrong || items.is_err() {
+        unread.push(wrong("log"));
     }
     Entries {
         after,
         start: start as u32,
         len: (to.items.len() - start) as u32,
+        first_index,
     }
 }
 
-fn read_entry(text: &[u8], to: &mut Statements) -> Option<crate::history::EntryId> {
+/// Some programs give their placeholder the term -1.
+fn entry_term(value: &Value<'_>) -> Option<u64> {
+    value.as_u64().or((*value == Value::Number("-1")).then_some(0))
+}
+
+fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<crate::history::EntryId> {
     let (mut term, mut content) = (None, String::new());
     json::fields(text, |key, value| match &*lower_case(key) {
-        "term" => term = value.as_u64(),
+        "term" => term = entry_term(&value),
+        "index" => *index = value.as_u64(),
         "value" | "command" => {
             content = match value {
                 Value::Null => String::new(),
@@ -257,7 +301,7 @@ fn read_entry(text: &[u8], to: &mut Statements) -> Option<crate::history::EntryI
 }
 
 /// `is_sent`: the server is the sender, otherwise the receiver.
-fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statements, unread: &mut Vec<Unread>) -> u32 {
+fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statements, unread: &mut Vec<Problem>) -> u32 {
     let mut message = Message::default();
     let (mut id, mut list) = (None, None);
     let fields = json::fields(text, |key, value| {
@@ -281,11 +325,11 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
             _ => false,
         };
         if !is_read {
-            unread.push((key.to_string(), false));
+            unread.push(Problem::UnknownField(key.to_string()));
         }
     });
     if fields.is_err() {
-        unread.push(("message".to_string(), true));
+        unread.push(wrong("message"));
     }
     // The sender can say that a message was lost, or the server that should have received it.
     if is_sent || message.from.is_none() && message.to.is_some() {
@@ -353,15 +397,15 @@ mod tests {
     fn a_line_may_lack_everything_but_time_and_server() {
         let line = |text: &str| {
             let (mut to, mut unread) = (Statements::default(), Vec::new());
-            let line = read(text.as_bytes(), b"", 1, &mut to, &mut unread).unwrap();
+            let (line, _) = read(text.as_bytes(), None, 1, &mut to, &mut unread).unwrap();
             (line, to.facts, unread)
         };
-        assert_eq!(line(r#"{"t":1,"server":0}"#), (Line::Statement, vec![], vec![]));
-        assert_eq!(line(r#"{"t":1}"#).0, Line::Lacks("server"));
-        assert_eq!(line(r#"{"server":"a","t":"soon"}"#).0, Line::Lacks("t"));
+        assert_eq!(line(r#"{"t":1,"server":0}"#), (Line::Statement(None), vec![], vec![]));
+        assert_eq!(line(r#"{"t":1}"#).0, Line::Foreign(Some(1_000_000_000)));
+        assert_eq!(line(r#"{"server":"a","t":"soon"}"#).0, Line::Unread(Problem::WrongTime));
         let (_, facts, unread) =
             line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"colour":"red","commit":null}"#);
         assert_eq!(facts, [Fact::Term(3), Fact::Vote(None)]);
-        assert_eq!(unread, [("role".to_string(), true), ("colour".to_string(), false)]);
+        assert_eq!(unread, [wrong("role"), Problem::UnknownField("colour".to_string())]);
     }
 }

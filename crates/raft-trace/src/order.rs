@@ -4,7 +4,6 @@
 //! they are not, such as in files that were put one after the other, they are merged by time.
 
 use std::collections::HashMap;
-use std::ops::Range;
 
 use crate::history::ServerId;
 use crate::statement::{Fact, Record, Statements};
@@ -15,17 +14,17 @@ pub(crate) type Order = Vec<(u32, u64)>;
 /// A line can be written so much later than its time says.
 const LATE_NS: i64 = 100_000_000;
 
-pub(crate) fn order(statements: &Statements, range: Range<usize>) -> Order {
-    let records = &statements.records[range.clone()];
+pub(crate) fn order(statements: &Statements, places: &[u32]) -> Order {
+    let records: &Vec<Record> = &places.iter().map(|&place| statements.records[place as usize]).collect();
     let servers = statements.servers.len();
-    let mut times = on_one_clock(records, range.start, &offsets_by_neighbours(records, servers));
+    let mut times = on_one_clock(records, places, &offsets_by_neighbours(records, servers));
     let mut latest = i64::MIN;
     let is_late = |(_, at_ns): &&(u32, i64)| {
         latest = latest.max(*at_ns);
         latest.saturating_sub(*at_ns) > LATE_NS
     };
     if times.iter().filter(is_late).count() * 100 > times.len() {
-        times = on_one_clock(records, range.start, &offsets_by_messages(statements, range.clone()));
+        times = on_one_clock(records, places, &offsets_by_messages(statements, places));
         times.sort_by_key(|(_, at_ns)| *at_ns);
     }
     let first = times.iter().map(|(_, at_ns)| *at_ns).min().unwrap_or(0);
@@ -38,12 +37,12 @@ pub(crate) fn order(statements: &Statements, range: Range<usize>) -> Order {
 }
 
 /// The clock of a server never goes back, or its own events would change places.
-fn on_one_clock(records: &[Record], first: usize, offsets: &[i64]) -> Vec<(u32, i64)> {
+fn on_one_clock(records: &[Record], places: &[u32], offsets: &[i64]) -> Vec<(u32, i64)> {
     let mut last = vec![i64::MIN; offsets.len()];
-    let times = records.iter().enumerate().map(|(place, record)| {
+    let times = records.iter().zip(places).map(|(record, &place)| {
         let server = usize::from(record.server.0);
         last[server] = record.at_ns.saturating_sub(offsets[server]).max(last[server]);
-        ((first + place) as u32, last[server])
+        (place, last[server])
     });
     times.collect()
 }
@@ -93,11 +92,11 @@ fn offset_between(low: i64, high: i64) -> i64 {
 }
 
 /// By how much each clock is ahead of the first server's. No message arrives before it was sent.
-fn offsets_by_messages(statements: &Statements, range: Range<usize>) -> Vec<i64> {
+fn offsets_by_messages(statements: &Statements, places: &[u32]) -> Vec<i64> {
     let servers = statements.servers.len();
     let mut sent: HashMap<u64, Vec<i64>> = HashMap::new();
     let mut received: Vec<(u64, ServerId, ServerId, i64)> = Vec::new();
-    for place in range {
+    for place in places.iter().map(|&place| place as usize) {
         let at_ns = statements.records[place].at_ns;
         for fact in statements.facts_of(place) {
             match *fact {

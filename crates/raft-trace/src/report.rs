@@ -22,23 +22,25 @@ pub fn report(trace: &Trace) -> Report {
     for (number, run) in (1..).zip(&trace.runs) {
         let summary = en(&describe::summary(&run.history));
         lines.push(match &run.name {
-            Some(name) => format!("{name}: {summary}"),
+            Some(name) => format!("{}: {summary}", describe::plain(name)),
             None if trace.runs.len() > 1 => format!("{}: {summary}", en(&words::run_number(number))),
             None => summary,
         });
-        lines.extend(run.guessed_at.map(|line| indented(&words::guessed_run(line.into()))));
-        for violation in crate::check(&run.history) {
-            violations += 1;
-            add_violation(&run.history, &violation, &mut lines);
+        lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
+        let verdict = crate::verdict(&run.history);
+        violations += verdict.violations.len();
+        for first in verdict.violations.iter().filter(|it| it.follows_from.is_none()) {
+            add_violation(&run.history, first, &verdict.violations, &mut lines);
         }
+        lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
     }
     if !trace.skipped.is_empty() {
-        lines.push("Not read:".to_string());
+        lines.push("Not read, or only in part:".to_string());
         lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
     }
     lines.push(match (trace.runs.len(), violations) {
-        (0, _) => en(&describe::no_events("The file")),
-        (_, 0) => en(&words::all_hold()) + ".",
+        (0, _) => en(&describe::no_events("The file")) + "\n`raft-trace --help` lists the fields.",
+        (_, 0) => en(&describe::all_hold(&trace.skipped)) + ".",
         (_, 1) => "1 guarantee is broken.".to_string(),
         (_, count) => format!("{count} guarantees are broken."),
     });
@@ -46,7 +48,7 @@ pub fn report(trace: &Trace) -> Report {
     Report { text, violations }
 }
 
-fn add_violation(history: &History, violation: &Violation, lines: &mut Vec<String>) {
+fn add_violation(history: &History, violation: &Violation, all: &[Violation], lines: &mut Vec<String>) {
     let names = names(history);
     let guarantee = en(&describe::guarantee(violation.guarantee)[0]);
     let headline = en(&describe::headline(&names, violation));
@@ -62,6 +64,17 @@ fn add_violation(history: &History, violation: &Violation, lines: &mut Vec<Strin
         let usually = usually.unwrap_or_default();
         lines.push(format!("{} (rule {}).", usually.trim_end_matches('.'), rule.id()));
     }
+    for later in all.iter().filter(|it| it.follows_from == Some(violation.guarantee)) {
+        let guarantee = en(&describe::guarantee(later.guarantee)[0]);
+        let (headline, line) = (
+            en(&describe::headline(&names, later)),
+            history.events()[later.event as usize].line,
+        );
+        lines.push(format!(
+            "{}: {guarantee}. {headline}, line {line}",
+            indented(&words::consequences())
+        ));
+    }
     lines.push(String::new());
 }
 
@@ -69,7 +82,7 @@ fn add_violation(history: &History, violation: &Violation, lines: &mut Vec<Strin
 fn names(history: &History) -> Vec<Rc<str>> {
     let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
         true => format!("server {name}").into(),
-        false => name.as_str().into(),
+        false => describe::plain(name).into(),
     };
     history.servers().iter().map(name).collect()
 }

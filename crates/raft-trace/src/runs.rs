@@ -1,10 +1,10 @@
-//! Separates the runs in a file: tests write one after the other.
+//! Separates the runs in a file: tests write one after the other, or in turns.
 //!
 //! Usually a line announces each run. Otherwise a run begins where all servers start again and have forgotten everything.
 
-use std::ops::Range;
-
-use crate::statement::{Fact, Statements};
+use crate::history::Role;
+use crate::statement::Statements;
+use crate::strays;
 
 /// A clock that goes back so far was started again. Less can be two threads that write at the same time.
 const CLOCK_RESET_NS: i64 = 1_000_000_000;
@@ -13,81 +13,178 @@ const CLOCK_RESET_NS: i64 = 1_000_000_000;
 const END_RECORDS: usize = 20;
 
 /// A run, before anything is known of it but where it is.
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Default, PartialEq)]
 pub(crate) struct Part {
-    pub(crate) records: Range<usize>,
+    pub(crate) records: Vec<u32>,
     pub(crate) name: Option<String>,
     /// The line where it begins, if only the servers' memory tells that it does.
     pub(crate) guessed_at: Option<u32>,
+    /// The first line that is left out because a killed server wrote it.
+    pub(crate) stray_line: Option<u32>,
 }
 
-pub(crate) fn split(statements: &Statements, marks: Vec<(usize, String)>) -> Vec<Part> {
-    let len = statements.records.len();
-    let is_announced = !marks.is_empty();
-    let mut starts = vec![(0, None, None)];
-    starts.extend(marks.into_iter().map(|(first, name)| (first, Some(name), None)));
-    if !is_announced {
-        let guessed = new_clusters(statements).into_iter();
-        starts.extend(guessed.map(|first| (first, None, Some(statements.records[first].line))));
+/// The runs that a file announces.
+#[derive(Debug, Default)]
+pub(crate) struct Marks {
+    /// The name of each run, and whether it has ended.
+    runs: Vec<(String, bool)>,
+    /// From which record on the lines belong to which run.
+    turns: Vec<(usize, usize)>,
+}
+
+impl Marks {
+    pub(crate) fn begin(&mut self, record: usize, name: &str) {
+        self.turns.push((record, self.runs.len()));
+        self.runs.push((name.to_string(), false));
     }
-    let ends: Vec<usize> = starts.iter().skip(1).map(|(first, ..)| *first).chain([len]).collect();
-    let parts = starts
-        .into_iter()
-        .zip(ends)
-        .map(|((first, name, guessed_at), end)| Part {
-            records: first..end,
-            name,
-            guessed_at,
-        });
-    parts.filter(|part| !part.records.is_empty()).collect()
+
+    /// Continues the last run of this name, or begins it.
+    pub(crate) fn resume(&mut self, record: usize, name: &str) {
+        match self.named(name) {
+            run @ Some(_) if run == self.current() => (),
+            Some(run) => self.turns.push((record, run)),
+            None => self.begin(record, name),
+        }
+    }
+
+    pub(crate) fn end(&mut self, name: &str) {
+        if let Some(run) = self.named(name) {
+            self.runs[run].1 = true;
+        }
+    }
+
+    pub(crate) fn current(&self) -> Option<usize> {
+        self.turns.last().map(|&(_, run)| run)
+    }
+
+    pub(crate) fn has_ended(&self) -> bool {
+        self.current().is_some_and(|run| self.runs[run].1)
+    }
+
+    fn named(&self, name: &str) -> Option<usize> {
+        self.runs.iter().rposition(|(known, _)| known == name)
+    }
 }
 
-/// The records at which all servers start again with less than they had.
-fn new_clusters(statements: &Statements) -> Vec<usize> {
+pub(crate) fn split(statements: &Statements, Marks { runs, mut turns }: Marks) -> Vec<Part> {
     let records = &statements.records;
-    let forgetful = forgetful_starts(statements);
-    if forgetful.is_empty() {
-        return Vec::new();
+    // Tests that run in turns have several servers of the same name alive.
+    let is_stray = match turns.is_sorted_by_key(|&(_, run)| run) {
+        true => strays::find(statements),
+        false => vec![false; records.len()],
+    };
+    // The first part has what comes before any mark.
+    let mut parts = vec![Part::default()];
+    parts.extend(runs.into_iter().map(|(name, _)| Part {
+        name: Some(name),
+        ..Part::default()
+    }));
+    if turns.is_empty() {
+        for (run, first) in new_clusters(statements, &is_stray).into_iter().enumerate() {
+            turns.push((first, run));
+            parts.push(Part {
+                guessed_at: Some(records[first].line),
+                ..Part::default()
+            });
+        }
     }
-    let mut found = Vec::new();
-    let mut first = vec![usize::MAX; statements.servers.len()];
-    for (place, record) in records.iter().enumerate().rev() {
-        first[usize::from(record.server.0)] = place;
+    let (mut turns, mut part) = (turns.into_iter().peekable(), 0);
+    // For each server the part in which it last started, if it has done nothing but campaign in others since.
+    let mut started_in = vec![None; statements.servers.len()];
+    let mut is_new_cluster = vec![false; parts.len()];
+    for (place, record) in records.iter().enumerate() {
+        while let Some((_, run)) = turns.next_if(|&(first, _)| first <= place) {
+            part = run + 1;
+        }
+        let line = statements.stated(place);
+        let started_in = &mut started_in[usize::from(record.server.0)];
+        is_new_cluster[part] |= line.starts && line.term == Some(0);
+        if line.starts || started_in.is_some() && line.role != Some(Role::Candidate) {
+            *started_in = Some(part).max(*started_in);
+        }
+        if is_stray[place] || is_new_cluster[part] && started_in.is_some_and(|earlier| earlier < part) {
+            parts[part].stray_line.get_or_insert(record.line);
+        } else {
+            parts[part].records.push(place as u32);
+        }
     }
+    // A test without events is no run, and a test of 6.5840 is announced twice: by Go, and by itself.
+    parts.retain(|part| !part.records.is_empty());
+    parts
+}
+
+/// The records at which all servers start again with less than they had, or other servers take their place.
+fn new_clusters(statements: &Statements, is_stray: &[bool]) -> Vec<usize> {
+    let records = &statements.records;
+    let server_of = |place: usize| usize::from(records[place].server.0);
+    let (mut first, mut last) = (
+        vec![usize::MAX; statements.servers.len()],
+        vec![0; statements.servers.len()],
+    );
+    for place in 0..records.len() {
+        first[server_of(place)] = place.min(first[server_of(place)]);
+        last[server_of(place)] = place;
+    }
+    let mut found = other_servers(statements, &first, &last);
     // What the next record of each server is, looking from the end: none if there is none.
     let mut next_is_forgetful: Vec<Option<bool>> = vec![None; statements.servers.len()];
-    let mut forgetful = forgetful.into_iter().rev().peekable();
-    for place in (0..records.len()).rev() {
-        let is_forgetful = forgetful.next_if_eq(&place).is_some();
-        next_is_forgetful[usize::from(records[place].server.0)] = Some(is_forgetful);
+    let mut forgetful = forgetful_starts(statements, is_stray);
+    for place in (forgetful.first().copied().unwrap_or(records.len())..records.len()).rev() {
+        let is_forgetful = forgetful.pop_if(|start| *start == place).is_some();
+        // A candidacy does not show that the old cluster lives: a killed server can write one.
+        if is_forgetful || statements.stated(place).role != Some(Role::Candidate) {
+            next_is_forgetful[server_of(place)] = Some(is_forgetful);
+        }
         if is_forgetful {
-            let returning = next_is_forgetful.iter().flatten().count();
-            let before = first.iter().filter(|&&first| first < place).count();
+            // The new servers of a larger cluster can be the first to start.
+            let is_new = |&earlier: &usize| {
+                let server = server_of(earlier);
+                first[server] == earlier && statements.stated(earlier).starts && next_is_forgetful[server] != Some(true)
+            };
+            let start = (0..place).rev().take_while(is_new).last().unwrap_or(place);
+            let old = || {
+                next_is_forgetful
+                    .iter()
+                    .zip(&first)
+                    .filter(|&(_, &first)| first < start)
+                    .map(|(next, _)| *next)
+            };
+            let returning = old().flatten().count();
             // At the end of a file, a few servers can start again and the others have nothing more to say.
-            let is_end = returning * 2 <= before && records.len() - place < END_RECORDS * returning;
-            if returning >= 2 && !is_end && next_is_forgetful.iter().all(|next| *next != Some(false)) {
-                found.push(place);
+            let is_end = returning * 2 <= old().count() && records.len() - place < END_RECORDS * returning;
+            if returning >= 2 && !is_end && old().all(|next| next != Some(false)) {
+                found.push(start);
                 // Each run is judged by its own servers.
                 next_is_forgetful.fill(None);
             }
         }
     }
-    found.reverse();
+    found.sort_unstable();
+    found.dedup();
     found
+}
+
+/// The records from which on only new servers write, which start in term 0. `first` and `last` are the records of each.
+fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Vec<usize> {
+    let spans = || first.iter().copied().zip(last.iter().copied());
+    let begins_cluster = |&(start, end): &(usize, usize)| {
+        let are_all_gone = spans().all(|(first, last)| first >= start || last < start);
+        // The files of single servers, one after the other, do not overlap.
+        let has_peer = spans().any(|(first, _)| start < first && first < end);
+        let is_later = || statements.records[start - 1].at_ns <= statements.records[start].at_ns;
+        let is_new = || matches!(statements.stated(start), line if line.starts && line.term == Some(0));
+        let had_term = || statements.stated(start - 1).term != Some(0) && !statements.stated(start - 1).starts;
+        start > 0 && are_all_gone && has_peer && is_later() && is_new() && had_term()
+    };
+    spans().filter(begins_cluster).map(|(start, _)| start).collect()
 }
 
 /// The records at which a server that has run before starts in a lower term. A trace without starts still shows that a
 /// clock begins anew, or that a server is in term 0 again.
-fn forgetful_starts(statements: &Statements) -> Vec<usize> {
+fn forgetful_starts(statements: &Statements, is_stray: &[bool]) -> Vec<usize> {
     let records = &statements.records;
     let servers = statements.servers.len();
-    let term_in = |place: usize| {
-        let facts = statements.facts_of(place).iter().rev();
-        facts.copied().find_map(|fact| match fact {
-            Fact::Term(term) => Some(term),
-            _ => None,
-        })
-    };
+    let term_in = |place: usize| statements.stated(place).term.filter(|_| !is_stray[place]);
     // Each with the first term that would be no surprise.
     let mut starts: Vec<(usize, u64)> = Vec::new();
     let mut last_at = vec![i64::MIN; servers];
@@ -98,7 +195,7 @@ fn forgetful_starts(statements: &Statements) -> Vec<usize> {
         let has_run = last_at[server] != i64::MIN;
         // Only a new server is in term 0.
         let is_new = term[server] > Some(0) && term_in(place) == Some(0);
-        if has_run && (is_reset || is_new || statements.facts_of(place).contains(&Fact::Started)) {
+        if has_run && (is_reset || is_new || statements.stated(place).starts) {
             // In term 0 a server has nothing to forget.
             let term = term[server].unwrap_or(0);
             starts.push((place, (term + u64::from(is_reset)).max(1)));

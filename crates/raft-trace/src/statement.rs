@@ -47,6 +47,21 @@ pub(crate) struct Entries {
     pub(crate) after: u64,
     pub(crate) start: u32,
     pub(crate) len: u32,
+    /// The index that the first entry names as its own.
+    pub(crate) first_index: Option<u64>,
+}
+
+/// The state of its server, as far as one line says it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Stated {
+    pub(crate) starts: bool,
+    pub(crate) stops: bool,
+    pub(crate) role: Option<Role>,
+    pub(crate) term: Option<u64>,
+    pub(crate) vote: Option<Option<ServerId>>,
+    pub(crate) commit: Option<u64>,
+    pub(crate) log: Option<Entries>,
+    pub(crate) last_index: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -70,6 +85,8 @@ pub(crate) struct Statements {
     pub(crate) messages: Vec<StatedMessage>,
     pub(crate) members: Vec<Members>,
     pub(crate) notes: Vec<String>,
+    /// Whether etcd's library wrote the lines.
+    pub(crate) is_etcd: bool,
     server_ids: HashMap<String, ServerId>,
     entry_ids: HashMap<Entry, EntryId>,
     /// The entries of the latest terms without a content: most traces have only these.
@@ -91,6 +108,43 @@ impl Statements {
     pub(crate) fn facts_of(&self, record: usize) -> &[Fact] {
         let start = record.checked_sub(1).map_or(0, |before| self.records[before].facts_end);
         &self.facts[start as usize..self.records[record].facts_end as usize]
+    }
+
+    pub(crate) fn stated(&self, record: usize) -> Stated {
+        let mut stated = Stated::default();
+        for &fact in self.facts_of(record) {
+            match fact {
+                Fact::Started => stated.starts = true,
+                Fact::Stopped => stated.stops = true,
+                Fact::Role(role) => stated.role = Some(role),
+                Fact::Term(term) => stated.term = Some(term),
+                Fact::Vote(vote) => stated.vote = Some(vote),
+                Fact::Commit(index) => stated.commit = Some(index),
+                Fact::Log(place) => stated.log = Some(self.logs[place as usize]),
+                Fact::LastIndex(index) => stated.last_index = Some(index),
+                _ => (),
+            }
+        }
+        stated
+    }
+
+    pub(crate) fn items_of(&self, entries: Entries) -> &[EntryId] {
+        &self.items[entries.start as usize..][..entries.len as usize]
+    }
+
+    /// The term of one of these entries, counted from 0.
+    pub(crate) fn term_in(&self, entries: Entries, place: u64) -> Option<u64> {
+        let entry = self.items_of(entries).get(usize::try_from(place).ok()?)?;
+        self.entries[entry.0 as usize].term
+    }
+
+    /// Takes the place of an entry that cannot be read, so that those after it keep their indexes.
+    pub(crate) fn unknown_entry(&mut self) -> EntryId {
+        self.entries.push(Entry {
+            term: None,
+            value: Box::default(),
+        });
+        EntryId(self.entries.len() as u32 - 1)
     }
 
     /// None if there are too many servers.

@@ -13,25 +13,44 @@ pub(crate) fn read(value: &Value<'_>, unit_ns: i64) -> Option<i64> {
     }
 }
 
-/// The date with which a logger begins its lines.
-pub(crate) fn logged(before: &[u8]) -> Option<i64> {
-    date(str::from_utf8(before).ok()?.trim_start_matches('['))
+/// A time that should be in seconds, and the unit that it has. A count since 1970 in a finer one would be after 2262.
+pub(crate) fn in_any_unit(value: &Value<'_>) -> Option<(i64, &'static str)> {
+    let units = [(NS_PER_S, "s"), (1_000_000, "ms"), (1_000, "us"), (1, "ns")];
+    units
+        .into_iter()
+        .find_map(|(unit_ns, unit)| Some((read(value, unit_ns)?, unit)))
 }
 
-/// A decimal number of units. A double would round nanoseconds since 1970.
+/// The date, or else the time of day, that a logger has written anywhere before the JSON.
+pub(crate) fn logged(before: &[u8]) -> Option<i64> {
+    let texts = before.utf8_chunks().map(|chunk| chunk.valid());
+    // Where a time would begin whose first colon comes after so many bytes.
+    let starts = |len: usize| {
+        let texts = texts.clone();
+        texts.flat_map(move |text| {
+            text.match_indices(':')
+                .filter_map(move |(at, _)| text.get(at.checked_sub(len)?..))
+        })
+    };
+    let of_day = |text: &str| date(&["1970-01-01 ", &text[..text.floor_char_boundary(18)]].concat());
+    starts(13).find_map(date).or_else(|| starts(2).find_map(of_day))
+}
+
+/// A decimal number of units, perhaps with an exponent. A double would round nanoseconds since 1970.
 fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
     let (sign, unsigned) = digits.strip_prefix('-').map_or((1, digits), |rest| (-1, rest));
-    let (whole, fraction) = unsigned.split_once('.').unwrap_or((unsigned, ""));
-    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() || !is_number(whole) || !is_number(fraction) {
+    let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
+    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+    let digits = whole.bytes().chain(fraction.bytes());
+    if whole.is_empty() || !digits.clone().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let mut ns = whole.parse::<i64>().ok()?.checked_mul(unit_ns)?;
-    let mut place_ns = unit_ns;
-    for digit in fraction.bytes() {
-        place_ns /= 10;
-        ns = ns.checked_add(i64::from(digit - b'0') * place_ns)?;
-    }
+    // So many digits stand before the point when it counts nanoseconds.
+    let places = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.parse::<i16>().ok()?.into());
+    let mut digits = digits.chain(std::iter::repeat(b'0')).take(places);
+    let ns = digits.try_fold(0_i64, |ns, digit| {
+        ns.checked_mul(10)?.checked_add(i64::from(digit - b'0'))
+    })?;
     Some(sign * ns)
 }
 
@@ -41,7 +60,12 @@ fn date(text: &str) -> Option<i64> {
     let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
     let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
     let is_date = (1..=12).contains(&month) && (1..=31).contains(&day) && (0..=9999).contains(&year);
-    if !is_date || !(0..24).contains(&hour) || !(0..60).contains(&minute) || !(0..=60).contains(&second) {
+    if !is_date
+        || text.get(16..17) != Some(":")
+        || !(0..24).contains(&hour)
+        || !(0..60).contains(&minute)
+        || !(0..=60).contains(&second)
+    {
         return None;
     }
     let rest = text.get(19..)?;
@@ -90,6 +114,9 @@ mod tests {
             ("-0.25", NS_PER_S, Some(-250_000_000)),
             ("1712329729602453701", 1, Some(1_712_329_729_602_453_701)),
             ("99999999999999999999", NS_PER_S, None),
+            ("5e-05", NS_PER_S, Some(50_000)),
+            ("1.7663200001E9", NS_PER_S, Some(1_766_320_000_100_000_000)),
+            ("1e999", NS_PER_S, None),
             ("", NS_PER_S, None),
         ] {
             assert_eq!(read(&Value::Number(digits), unit_ns), expected, "{digits}");

@@ -185,3 +185,19 @@ fn a_follower_that_compares_nothing_commits_too_much_before_logs_differ() {
     assert_eq!(guarantees, [Guarantee::StateMachineSafety, Guarantee::LogMatching]);
     assert_eq!(blamed(&violations), Some("check-previous-entry"));
 }
+
+#[test]
+fn only_what_the_first_mistake_explains_is_its_consequence() {
+    let causes = |text: &str| check(text).iter().map(|it| it.follows_from).collect::<Vec<_>>();
+    assert_eq!(
+        causes(&written("persist-vote"))[..2],
+        [None, Some(Guarantee::OneVotePerTerm)]
+    );
+    let two_mistakes = states(
+        "a follower  1 b  1    0
+         a follower  1 c  1    0
+         b leader    2 b  1,2  0
+         b leader    2 b  1    0",
+    );
+    assert_eq!(causes(&two_mistakes), [None, None]);
+}

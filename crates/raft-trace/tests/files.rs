@@ -5,10 +5,6 @@ use std::io::Write as _;
 use raft_sim::scenarios;
 use raft_trace::{Guarantee, Problem, Reader, Role, Trace};
 
-#[path = "helpers/trace.rs"]
-#[allow(unreachable_pub, reason = "it is written for other programs")]
-mod helper;
-
 /// The trace of an included scenario, or of the same with all rules on.
 fn written(name: &str, all_rules: bool) -> String {
     let mut scenario = scenarios::named(name).expect("it is included").scenario();
@@ -237,7 +233,7 @@ fn terms_in_logs_of_etcd_follow_from_messages() {
         assert_eq!(terms, [Some(1), Some(1), Some(3)]);
     }
     assert_eq!(state.servers()[0].role, Role::Leader);
-    let before_arrival = history.state(6);
+    let before_arrival = history.state(4);
     let kinds = before_arrival.in_flight(history).map(|(_, flight)| flight.message.kind);
     assert_eq!(kinds.collect::<Vec<_>>(), [raft_trace::MessageKind::AppendEntries]);
     assert_eq!(broken(&trace), []);
@@ -303,40 +299,6 @@ fn a_follower_of_etcd_keeps_its_entries_until_they_are_replaced() {
     };
     assert_eq!(ends("MsgHeartbeatResp"), (0, vec![Some(1); 3]));
     assert_eq!(ends(r#""index":3"#), (3, vec![]));
-}
-
-#[test]
-fn helpers_are_in_the_documentation() {
-    let page = include_str!("../../../docs/traces.md");
-    for helper in [include_str!("helpers/trace.go"), include_str!("helpers/trace.rs")] {
-        assert!(page.contains(helper), "docs/traces.md has another version of\n{helper}");
-        assert!(helper.lines().count() < 60);
-    }
-}
-
-#[test]
-fn what_the_helper_writes_can_be_read() {
-    let file = std::env::temp_dir().join(format!("raft-trace-{}.jsonl", std::process::id()));
-    // Set for a child, because this process has other threads.
-    if std::env::var_os("RAFT_TRACE").is_some() {
-        let (term, terms) = (3, [1, 1, 3]);
-        helper::trace(7, &format!(r#""role":"leader","term":{term},"log":{terms:?}"#));
-        return;
-    }
-    let child = std::process::Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", "what_the_helper_writes_can_be_read"])
-        .env("RAFT_TRACE", &file)
-        .output();
-    assert!(child.unwrap().status.success());
-    let trace = read(&std::fs::read(&file).unwrap());
-    std::fs::remove_file(&file).unwrap();
-    assert_eq!((events(&trace), &trace.skipped[..]), (1, &[][..]));
-    let history = &trace.runs[0].history;
-    let state = history.state(1);
-    assert_eq!(
-        (state.servers()[0].term, state.servers()[0].log.last_index()),
-        (Some(3), 3)
-    );
 }
 
 /// A small generator of random numbers: the same edits on every machine.

@@ -51,6 +51,10 @@ pub struct OpenTrace {
     pub not_read: Option<Text>,
     /// What could not be read, with its lines.
     pub skipped: Rc<[Text]>,
+    /// What the trace cannot decide.
+    pub doubts: Rc<[Text]>,
+    /// The verdict if nothing is broken.
+    pub all_hold: Text,
     /// What was checked.
     pub checked: Text,
     /// The broken guarantees, the first one first.
@@ -62,6 +66,8 @@ pub struct OpenTrace {
 pub struct Broken {
     /// What happened, in a few words.
     pub headline: Text,
+    /// Whether the mistake that broke the first guarantee explains this one too.
+    pub is_consequence: bool,
     pub name: Text,
     pub meaning: Text,
     /// What led to it, oldest first. The last one broke the guarantee.

@@ -10,7 +10,7 @@ use super::id_of;
 use crate::model::rules::rule_texts;
 use crate::model::trace::{Broken, Step};
 
-pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation) -> Broken {
+pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, first: &Violation) -> Broken {
     let [name, meaning] = guarantee(violation.guarantee);
     let step = |step: &raft_trace::Step| {
         let event = &history.events()[step.event as usize];
@@ -23,6 +23,7 @@ pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation
     };
     Broken {
         headline: headline(names, violation),
+        is_consequence: violation.follows_from == Some(first.guarantee),
         name,
         meaning,
         steps: violation.steps().iter().map(step).collect(),

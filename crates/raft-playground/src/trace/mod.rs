@@ -13,7 +13,7 @@ mod ring;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_trace::{History, State, Violation, describe};
+use raft_trace::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
 use crate::model::trace::{Broken, OpenTrace, TraceHandle};
@@ -22,7 +22,7 @@ use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, spee
 use crate::view::diagram::Window;
 use crate::view::shared::{shared, shared_rc};
 use logs::Logs;
-use overview::{Note, Overview};
+use overview::{Note, Overview, What};
 
 pub use opening::{EVENTS_MAX, MB_MAX, Opening};
 
@@ -40,7 +40,7 @@ pub struct Viewer {
     name: Rc<str>,
     runs: Vec<Run>,
     run: usize,
-    skipped: (Option<Text>, Rc<[Text]>),
+    skipped: Vec<Skipped>,
     /// The cluster at the cursor.
     state: State,
     now_us: u64,
@@ -66,6 +66,7 @@ struct Run {
     names: Vec<Rc<str>>,
     title: Text,
     guessed: Option<Text>,
+    doubts: Rc<[Text]>,
     violations: Vec<Violation>,
     broken: Rc<[Broken]>,
     properties: Rc<[Property]>,
@@ -76,6 +77,13 @@ struct Run {
 impl Run {
     fn end_us(&self) -> u64 {
         self.history.events().last().map_or(1, |event| event.at_us.max(1))
+    }
+
+    /// The number of events after which there is something to see: a server has done more than start.
+    fn first_sight(&self) -> usize {
+        let mut notes = self.overview.notes.iter();
+        let first = notes.find(|note| !matches!(note.what, What::Started | What::Members(_)));
+        first.map_or(self.history.events().len(), |note| note.event as usize + 1)
     }
 
     /// The number of events after which the first guarantee is broken.
@@ -91,7 +99,7 @@ fn id_of(event: u32) -> u64 {
 
 impl Viewer {
     /// Begins with the first run in which a guarantee is broken, at that moment.
-    fn new(name: Rc<str>, runs: Vec<Run>, skipped: (Option<Text>, Rc<[Text]>)) -> Viewer {
+    fn new(name: Rc<str>, runs: Vec<Run>, skipped: Vec<Skipped>) -> Viewer {
         let first = runs.iter().position(|run| run.first_broken().is_some()).unwrap_or(0);
         let mut viewer = Viewer {
             name,
@@ -120,7 +128,7 @@ impl Viewer {
         let Some(opened) = self.runs.get(run) else { return };
         let slowdown_milli = (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(1, SLOWDOWN_MILLI_MAX);
         self.slowdown_milli = speed::faster(slowdown_milli + 1);
-        let position = opened.first_broken().unwrap_or(0);
+        let position = opened.first_broken().unwrap_or_else(|| opened.first_sight());
         self.run = run;
         self.playing = false;
         (self.marked, self.selected) = (None, None);
@@ -238,14 +246,17 @@ impl Viewer {
     fn about(&self) -> TraceHandle {
         let run = self.shown();
         let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
+        let count = self.skipped.iter().map(|skipped| skipped.count).sum();
         let about = OpenTrace {
             name: self.name.clone(),
             summary: describe::summary(&run.history),
             runs: runs.collect(),
             run: self.run,
             guessed: run.guessed.clone(),
-            not_read: self.skipped.0.clone(),
-            skipped: self.skipped.1.clone(),
+            not_read: (count > 0).then(|| words::lines_not_read(count)),
+            skipped: self.skipped.iter().map(describe::skipped).collect(),
+            doubts: run.doubts.clone(),
+            all_hold: describe::all_hold(&self.skipped),
             checked: words::checked(run.properties.iter().map(|it| it.name.clone()).collect()),
             broken: run.broken.clone(),
         };

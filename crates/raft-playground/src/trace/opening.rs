@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
 use raft_trace::describe::{self, grouped};
-use raft_trace::{Checker, Guarantee, History, Loading, Reader, Run as TracedRun, Skipped};
+use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
 
 use super::overview::Surveyor;
 use super::{Run, Viewer, broken, names, with_violations};
@@ -21,7 +21,7 @@ const EVENTS_PER_STEP: usize = 500;
 /// A trace that is being opened.
 pub struct Opening {
     name: Rc<str>,
-    /// The length of the file; none if that does not tell how much there is to read.
+    /// The length of the file; none if it is not known.
     bytes: Option<u64>,
     read_bytes: u64,
     stage: Stage,
@@ -47,7 +47,7 @@ struct Check {
 }
 
 impl Opening {
-    /// `bytes` is the length of the file, if that is known and the file is not compressed.
+    /// `bytes` is the length of the file, if that is known.
     ///
     /// # Errors
     ///
@@ -58,7 +58,7 @@ impl Opening {
             return Err(words::too_large(name, mb, MB_MAX));
         }
         Ok(Opening {
-            name: name.into(),
+            name: describe::plain(name).into(),
             bytes,
             read_bytes: 0,
             stage: Stage::Reading(Box::default()),
@@ -138,12 +138,18 @@ impl Opening {
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
         if self.runs.is_empty() {
-            return Err(describe::no_events(&self.name));
+            let no_events = describe::no_events(&self.name);
+            // Other output of the program is rarely the reason.
+            let reasons = self.skipped.iter().filter(|it| it.problem != Problem::NotJson);
+            return Err(match reasons.max_by_key(|it| it.count) {
+                Some(it) if matches!(it.problem, Problem::Archive(_)) => {
+                    words::not_read_because(&self.name, describe::skipped(it))
+                }
+                Some(it) => words::no_events_because(no_events, describe::skipped(it)),
+                None => no_events,
+            });
         }
-        let count: u64 = self.skipped.iter().map(|skipped| skipped.count).sum();
-        let not_read = (count > 0).then(|| words::lines_not_read(count));
-        let skipped = self.skipped.iter().map(describe::skipped).collect();
-        Ok(Viewer::new(self.name, self.runs, (not_read, skipped)))
+        Ok(Viewer::new(self.name, self.runs, self.skipped))
     }
 }
 
@@ -176,7 +182,8 @@ impl Check {
             ..
         } = self;
         let names = names::short(history.servers());
-        let violations = checker.finish(&history);
+        let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect();
+        let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = surveyor.finish(&names, end_us);
         // What was broken first comes first.
@@ -199,14 +206,16 @@ impl Check {
             }
         });
         Run {
-            title: run
-                .name
-                .map_or_else(|| words::run_number(number), |name| words::name(&name)),
-            guessed: run.guessed_at.map(|line| words::guessed_run(line.into())),
+            title: run.name.map_or_else(
+                || words::run_number(number),
+                |name| words::name(&describe::plain(&name)),
+            ),
+            guessed: run.guessed_at.map(describe::guessed_run),
             broken: violations
                 .iter()
-                .map(|violation| broken::broken(&history, &names, violation))
+                .map(|violation| broken::broken(&history, &names, violation, &violations[0]))
                 .collect(),
+            doubts: doubts.iter().map(describe::doubt).collect(),
             properties: properties.collect(),
             marks: with_violations(&overview.marks, &history, &violations),
             violations,

@@ -104,8 +104,8 @@ impl Surveyor {
                     })
                 }
                 Change::Log(change) => {
-                    let keeps = history.log_change(change).0.keeps;
-                    (keeps < last).then_some(What::Removed(keeps + 1, last))
+                    let first = history.log_change(change).0.removes_from;
+                    first.map(|first| What::Removed(first, last))
                 }
                 Change::Snapshot(index) => Some(What::Snapshot(index)),
                 Change::Members(members) => Some(What::Members(members)),
@@ -201,7 +201,7 @@ impl What {
                 let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect();
                 words::switched_members(server, &voters.join(", "))
             }
-            What::Noted(note) => words::noted(server, history.note(note)),
+            What::Noted(note) => words::noted(server, &describe::plain(history.note(note))),
         }
     }
 

@@ -1,0 +1,314 @@
+//! Infers the logs from the messages, if no line has their entries.
+//!
+//! A request changes a log only once the follower shows that it has accepted it. An entry that may be one of two becomes
+//! unknown: a wrong entry would accuse a correct server.
+
+use std::collections::HashMap;
+use std::ops::Range;
+
+use super::Builder;
+use super::logs::UNKNOWN_MAX;
+use crate::history::{Change, EntryId, Message, MessageId, MessageKind, Role, ServerId};
+use crate::order::Order;
+use crate::statement::{Fact, Stated, StatedMessage, Statements};
+
+/// So many unanswered requests of each server are remembered.
+const PENDING_MAX: usize = 256;
+
+#[derive(Debug, Default)]
+pub(super) struct Inference {
+    has_lengths: bool,
+    /// Whether the trace has requests with their indexes, arrivals, and replies.
+    has_replication: bool,
+    /// Where the entries of each request stand in `carried`, by its key. It can arrive more than once.
+    loads: HashMap<u64, Range<usize>>,
+    carried: Vec<EntryId>,
+    followers: Vec<Follower>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Follower {
+    /// The requests that it has received and not answered, with their keys, oldest first.
+    pending: Vec<(Message, u64)>,
+    /// Where it has overwritten entries, and a crash could bring the old ones back.
+    unsaved: Vec<Overwrite>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Overwrite {
+    event: u32,
+    after: u64,
+    /// The server's term, and the index of its snapshot before.
+    term: Option<u64>,
+    snapshot: u64,
+}
+
+impl Inference {
+    pub(super) fn new(from: &Statements, order: &Order, servers: usize) -> Inference {
+        let facts = || order.iter().flat_map(|&(record, _)| from.facts_of(record as usize));
+        let messages = || {
+            facts().filter_map(|fact| match *fact {
+                Fact::Sent(id) | Fact::Received(id) => Some(&from.messages[id as usize].message),
+                _ => None,
+            })
+        };
+        Inference {
+            has_lengths: facts().any(|fact| matches!(fact, Fact::LastIndex(_))),
+            has_replication: facts().any(|fact| matches!(fact, Fact::Received(_)))
+                && messages().any(|it| it.kind == MessageKind::AppendEntries && it.index.is_some())
+                && messages().any(|it| it.kind == MessageKind::AppendEntriesReply && it.accepts.is_some()),
+            followers: vec![Follower::default(); servers],
+            ..Inference::default()
+        }
+    }
+
+    /// Whether the trace shows each time that a log grows.
+    pub(super) fn can_follow_logs(&self) -> bool {
+        self.has_lengths || self.has_replication
+    }
+
+    fn load(&mut self, key: u64, entries: &[EntryId]) {
+        self.loads
+            .insert(key, self.carried.len()..self.carried.len() + entries.len());
+        self.carried.extend(entries);
+    }
+
+    fn entries(&self, key: u64) -> Option<Vec<EntryId>> {
+        Some(self.carried[self.loads.get(&key)?.clone()].to_vec())
+    }
+}
+
+/// The index of the last entry in a request.
+fn end_of(request: &Message) -> Option<u64> {
+    Some(request.index? + u64::from(request.entries))
+}
+
+impl Builder {
+    /// Keeps the entries of a new message, if its line lists them.
+    pub(super) fn note_entries(&mut self, from: &Statements, stated: &StatedMessage) {
+        if let Some(entries) = stated.entries {
+            let entries: Vec<EntryId> = from.items_of(entries).iter().map(|&id| self.entry(from, id)).collect();
+            self.inference.load(stated.key, &entries);
+        }
+    }
+
+    pub(super) fn infer_from_start(&mut self, server: ServerId, line: &Stated) {
+        self.accept_fitting(server, usize::MAX);
+        let mut unsaved = std::mem::take(&mut self.follower(server).unsaved);
+        // Writes are saved in order.
+        unsaved.retain(|write| line.term <= write.term && line.commit <= Some(write.after));
+        if let Some(first) = unsaved.first()
+            && first.snapshot != self.state.server(server).snapshot
+        {
+            self.change(server, Change::Snapshot(first.snapshot));
+        }
+        if let Some(after) = unsaved.iter().map(|write| write.after).min() {
+            self.forget_after(server, after);
+        }
+    }
+
+    /// A higher commit index or the length of its log shows that the server has accepted requests, before it answers them.
+    pub(super) fn infer_from_state(&mut self, server: ServerId, line: &Stated) {
+        let now = self.state.server(server);
+        let (commits, last) = (line.commit > now.commit, now.log.last_index());
+        let new_last = line.last_index.unwrap_or(last);
+        let mut pending = self.follower(server).pending.iter().map(|(request, _)| *request);
+        let snapshot = pending.rfind(|it| it.kind == MessageKind::InstallSnapshot && it.index == line.commit);
+        if !self.inference.has_replication {
+            self.forget_uncommitted(server);
+        }
+        // etcd answers in the line that shows the change.
+        if !self.history.sends_are_queued && (commits || line.last_index.is_some()) {
+            for (request, key) in std::mem::take(&mut self.follower(server).pending) {
+                if !self.accept_if_it_fits(server, &request, key, new_last) {
+                    self.follower(server).pending.push((request, key));
+                }
+            }
+        }
+        // If its log goes on after the snapshot, the server had that entry and only commits it.
+        let has_more = self.inference.has_lengths && Some(new_last) > line.commit;
+        if let Some(snapshot) = snapshot.filter(|_| commits && !has_more) {
+            self.install(server, &snapshot);
+        }
+    }
+
+    pub(super) fn infer_from_arrival(&mut self, server: ServerId, id: MessageId, key: u64) {
+        let flight = self.history.messages[id.0 as usize];
+        let message = flight.message;
+        match (message.kind, message.from) {
+            (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => {
+                let is_old = message.term.is_some() && message.term < self.state.server(server).term;
+                // etcd answers a request before it looks at the next one, or never.
+                let answers_at_once = self.history.sends_are_queued;
+                if answers_at_once {
+                    self.follower(server).pending.clear();
+                } else if self.follower(server).pending.len() == PENDING_MAX {
+                    self.accept_fitting(server, 1);
+                }
+                if answers_at_once || !is_old {
+                    self.follower(server).pending.push((message, key));
+                }
+            }
+            // An acknowledgement leaves only after its entries are saved.
+            (MessageKind::AppendEntriesReply, Some(sender)) if message.accepts == Some(true) => {
+                let is_saved =
+                    |write: &Overwrite| Some(write.event) <= flight.sent && Some(write.after) < message.index;
+                self.follower(sender).unsaved.retain(|write| !is_saved(write));
+            }
+            _ => (),
+        }
+    }
+
+    /// What a message tells of the log of its sender.
+    pub(super) fn infer_from_send(&mut self, server: ServerId, id: MessageId, key: u64) {
+        let message = self.history.messages[id.0 as usize].message;
+        match (message.kind, message.index) {
+            (MessageKind::AppendEntries, Some(after)) => self.replicate(server, &message, after, key),
+            (MessageKind::RequestVote, Some(last)) => {
+                if !self.inference.has_lengths {
+                    self.accept_fitting(server, usize::MAX);
+                    self.set_last_index(server, last, None);
+                }
+                if self.conflicts(server, &message) {
+                    self.forget_uncommitted(server);
+                }
+                self.learn(server, last, message.index_term);
+            }
+            (MessageKind::AppendEntriesReply, _) => self.answer(server, &message),
+            _ => (),
+        }
+    }
+
+    /// A leader sends entries: it has them.
+    fn replicate(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
+        let end = after + u64::from(request.entries);
+        let now = self.state.server(server);
+        let own_term = now
+            .term
+            .filter(|_| now.role == Role::Leader && self.has_log[usize::from(server.0)]);
+        self.fill(server, after, own_term);
+        self.learn(server, after, request.index_term);
+        if let Some(entries) = self.inference.entries(key).filter(|_| !self.history.sends_are_queued) {
+            self.append(server, after, &entries);
+        } else if end > after {
+            self.fill(server, end, own_term);
+            let log = &self.state.server(server).log;
+            if let Some(entries) = (after + 1..=end)
+                .map(|index| log.get(index))
+                .collect::<Option<Vec<_>>>()
+            {
+                self.inference.load(key, &entries);
+            }
+        }
+    }
+
+    fn answer(&mut self, server: ServerId, reply: &Message) {
+        let (rejects, answers_at_once) = (reply.accepts == Some(false), self.history.sends_are_queued);
+        let is_answered = |(request, _): &(Message, u64)| {
+            let is_about_it = rejects || reply.index.is_none() || reply.index == end_of(request);
+            let is_current = request
+                .term
+                .zip(reply.term)
+                .is_none_or(|(asked, answered)| asked == answered);
+            is_about_it
+                && (is_current || answers_at_once)
+                && (reply.to.is_none() || request.from.is_none() || request.from == reply.to)
+        };
+        let pending = &mut self.follower(server).pending;
+        let Some(place) = pending.iter().rposition(is_answered) else {
+            return;
+        };
+        let (request, key) = pending.remove(place);
+        if !rejects {
+            self.accept_fitting(server, place);
+            if request.kind == MessageKind::AppendEntries {
+                self.accept(server, &request, key);
+            } else if !self.inference.has_lengths {
+                self.install(server, &request);
+            }
+        }
+    }
+
+    /// Of so many unanswered requests, the server has accepted those that follow on its log.
+    fn accept_fitting(&mut self, server: ServerId, count: usize) {
+        let pending = &mut self.follower(server).pending;
+        let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
+        for (request, key) in requests {
+            self.accept_if_it_fits(server, &request, key, self.state.server(server).log.last_index());
+        }
+    }
+
+    /// `last` is the length of the log afterwards, if the trace has lengths.
+    fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
+        let (now, has_lengths) = (self.state.server(server), self.inference.has_lengths);
+        let follows =
+            request.index.is_some_and(|after| after <= now.log.last_index()) && !self.conflicts(server, request);
+        let is_too_long = has_lengths && end_of(request) > Some(last);
+        if request.kind != MessageKind::AppendEntries || self.history.sends_are_queued || !follows || is_too_long {
+            return false;
+        }
+        // Some libraries ignore a request that begins before their commit index. Only the reply tells.
+        if has_lengths && request.index < now.commit {
+            if self.term_at(server, now.log.last_index()) < request.term {
+                self.forget_uncommitted(server);
+            }
+            return false;
+        }
+        // If the entry before the new ones is unknown, the server may have rejected them.
+        let unknown = request
+            .index
+            .filter(|&after| Some(after) > now.commit && self.term_at(server, after).is_none());
+        if let Some(after) = unknown.filter(|_| has_lengths && last == now.log.last_index()) {
+            self.forget_after(server, after);
+            return false;
+        }
+        self.accept(server, request, key);
+        true
+    }
+
+    fn accept(&mut self, server: ServerId, request: &Message, key: u64) {
+        let Some(after) = request.index else { return };
+        self.learn(server, after, request.index_term);
+        let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
+        let entries = self.inference.entries(key);
+        let entries = entries.unwrap_or_else(|| unknown.map(|_| self.unknown_entry(None)).collect());
+        if let Some(after) = self.append(server, after, &entries) {
+            self.note_overwrite(server, after);
+        }
+        self.fill(server, after + u64::from(request.entries), None);
+    }
+
+    fn install(&mut self, server: ServerId, snapshot: &Message) {
+        let committed = self.state.server(server).commit.unwrap_or(0);
+        let Some(index) = snapshot.index.filter(|&index| index > committed) else {
+            return;
+        };
+        self.note_overwrite(server, committed);
+        if self.conflicts(server, snapshot) {
+            self.write(server, index, &[]);
+        }
+        self.change(server, Change::Snapshot(index));
+    }
+
+    /// Whether the server has another entry than the one that the message names.
+    fn conflicts(&self, server: ServerId, message: &Message) -> bool {
+        let mine = message.index.and_then(|index| self.term_at(server, index));
+        mine.zip(message.index_term)
+            .is_some_and(|(mine, theirs)| mine != theirs)
+    }
+
+    fn note_overwrite(&mut self, server: ServerId, after: u64) {
+        let now = self.state.server(server);
+        let write = Overwrite {
+            event: self.history.events.len() as u32,
+            after,
+            term: now.term,
+            snapshot: now.snapshot,
+        };
+        self.follower(server).unsaved.push(write);
+    }
+
+    fn follower(&mut self, server: ServerId) -> &mut Follower {
+        &mut self.inference.followers[usize::from(server.0)]
+    }
+}

@@ -1,0 +1,129 @@
+//! Changes the log of a server, of which some entries may be unknown.
+
+use super::Builder;
+use crate::history::{Change, Entry, EntryId, Role, ServerId};
+
+/// A log that grows by more unknown entries at once began before the trace did: they are left out.
+pub(super) const UNKNOWN_MAX: u64 = 1_000;
+
+impl Builder {
+    /// The log is now `entries` after an index. Writes only what differs, and what is told for the first time.
+    pub(super) fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
+        self.fill(server, after, None);
+        let log = &self.state.server(server).log;
+        let same = entries.iter().zip(after + 1..);
+        let same = same
+            .take_while(|&(&entry, index)| log.get(index) == Some(entry))
+            .count();
+        let keeps = after + same as u64;
+        let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
+        if is_new || same < entries.len() || keeps < log.last_index() {
+            self.write(server, keeps, &entries[same..]);
+        }
+    }
+
+    /// Only the length of the log is known. `led` is the term that the server led before: what it appends has that term.
+    pub(super) fn set_last_index(&mut self, server: ServerId, index: u64, led: Option<u64>) {
+        let now = self.state.server(server);
+        let still_leads = now.role == Role::Leader && now.term == led;
+        let term = led.filter(|_| still_leads && self.has_log[usize::from(server.0)]);
+        self.fill(server, index, term);
+        self.replace_log(server, index, &[]);
+    }
+
+    /// Makes the log reach an index, with entries of which at most the term is known.
+    pub(super) fn fill(&mut self, server: ServerId, index: u64, term: Option<u64>) {
+        let last = self.state.server(server).log.last_index();
+        if index > last.saturating_add(UNKNOWN_MAX) {
+            self.change(server, Change::Snapshot(index));
+        } else if index > last {
+            let unknown: Vec<EntryId> = (last..index).map(|_| self.unknown_entry(term)).collect();
+            self.write(server, last, &unknown);
+        }
+    }
+
+    /// A leader may have replaced what this follower has not committed, and the trace would not show it.
+    pub(super) fn forget_uncommitted(&mut self, server: ServerId) {
+        let now = self.state.server(server);
+        if now.role != Role::Leader && self.term_at(server, now.log.last_index()).is_some() {
+            self.forget_after(server, now.commit.unwrap_or(0));
+        }
+    }
+
+    /// The entries after an index may be other ones now.
+    pub(super) fn forget_after(&mut self, server: ServerId, index: u64) {
+        let log = &self.state.server(server).log;
+        let (keeps, last) = (index.max(log.base()), log.last_index());
+        if keeps < last {
+            let unknown: Vec<EntryId> = (keeps..last).map(|_| self.unknown_entry(None)).collect();
+            self.write(server, keeps, &unknown);
+        }
+    }
+
+    /// Appends entries as a follower does: it removes its own only from the first that differs. Returns the index after
+    /// which it may have overwritten some.
+    pub(super) fn append(&mut self, server: ServerId, after: u64, entries: &[EntryId]) -> Option<u64> {
+        self.fill(server, after, None);
+        let now = self.state.server(server);
+        let (log, history) = (&now.log, &self.history);
+        let is_known = |entry: EntryId| history.entry(entry).term.is_some();
+        let has = |&(&entry, index): &(&EntryId, u64)| match log.get(index) {
+            Some(mine) if is_known(mine) && is_known(entry) => history.are_same(mine, entry),
+            Some(mine) => mine == entry || is_known(mine) && Some(index) <= now.commit,
+            None => index <= log.base(),
+        };
+        let same = entries.iter().zip(after + 1..).take_while(has).count();
+        let (keeps, mut new) = (after + same as u64, entries[same..].to_vec());
+        if new.is_empty() {
+            return None;
+        }
+        let both = || log.iter_from(keeps + 1).zip(&entries[same..]);
+        if both().all(|((_, mine), &entry)| history.are_same(mine, entry)) {
+            new.extend(log.iter_from(after + entries.len() as u64 + 1).map(|(_, entry)| entry));
+        }
+        let overwrites = keeps < log.last_index();
+        self.write(server, keeps, &new);
+        overwrites.then_some(keeps)
+    }
+
+    /// A message tells the term of an entry. Terms never fall along a log, so the entries before it can follow from that.
+    pub(super) fn learn(&mut self, server: ServerId, index: u64, term: Option<u64>) {
+        let log = &self.state.server(server).log;
+        let is_unknown = |entry: &EntryId| self.history.entry(*entry).term.is_none();
+        let unknown = (1..=index)
+            .rev()
+            .map_while(|index| log.get(index).filter(|it| term.is_some() && is_unknown(it)));
+        let mut unknown: Vec<EntryId> = unknown.collect();
+        let before = index - unknown.len() as u64;
+        // The first term is 1.
+        let term_before = if before == 0 {
+            Some(1)
+        } else {
+            self.term_at(server, before)
+        };
+        if term_before != term {
+            unknown.truncate(1);
+        }
+        for id in unknown {
+            self.history.entries[id.0 as usize].term = term;
+        }
+    }
+
+    pub(super) fn term_at(&self, server: ServerId, index: u64) -> Option<u64> {
+        self.history.entry(self.state.server(server).log.get(index)?).term
+    }
+
+    pub(super) fn unknown_entry(&mut self, term: Option<u64>) -> EntryId {
+        self.new_entry(Entry {
+            term,
+            value: Box::default(),
+        })
+    }
+
+    pub(super) fn write(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
+        let change = self
+            .history
+            .add_log_change(&self.state.server(server).log, keeps, entries);
+        self.change(server, change);
+    }
+}

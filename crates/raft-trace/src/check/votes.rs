@@ -1,0 +1,227 @@
+//! Checks terms and votes. A restart may lose those that the server has promised to no other one.
+
+use super::{Checker, Fact, Guarantee, step};
+use crate::doubt::Doubt;
+use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, Vote};
+
+/// Two lines that a server writes without releasing its lock are at most so far apart.
+const AT_ONCE_US: u64 = 2_000;
+/// And the other servers write at most so many lines in between.
+const AT_ONCE_EVENTS: usize = 32;
+
+/// A vote that a server has cast.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Cast {
+    candidate: ServerId,
+    event: u32,
+    /// Whether another server relies on it.
+    is_told: bool,
+    /// Why it may not count.
+    doubt: Option<Doubt>,
+}
+
+/// What other servers rely on.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Promises {
+    /// The highest term in which the server has promised something.
+    term: u64,
+    /// The last vote that it has granted.
+    granted: Option<(u64, ServerId)>,
+    /// Whether it has started and not told another term since.
+    has_started: bool,
+}
+
+/// Whether the server changes its role or its vote right after this event, without any reason from outside.
+pub(super) fn is_completed_at_once(history: &History, event: u32) -> bool {
+    let this = history.events()[event as usize];
+    let later = history
+        .events()
+        .iter()
+        .enumerate()
+        .skip(event as usize + 1)
+        .take(AT_ONCE_EVENTS);
+    let mut soon = later.take_while(|(_, next)| next.at_us - this.at_us <= AT_ONCE_US);
+    soon.find(|(_, next)| next.server == this.server)
+        .is_some_and(|(next, _)| {
+            let changes = history.changes(next);
+            let completes =
+                |change: &Change| matches!(change, Change::Role(Role::Follower | Role::Candidate) | Change::Vote(_));
+            !changes.is_empty() && changes.iter().all(completes)
+        })
+}
+
+impl Checker {
+    /// After a start, the term may be lower than before if nobody was told of the higher one.
+    pub(super) fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>, changes: &[Change]) {
+        if changes.contains(&Change::Started) {
+            self.memory(id).promises.has_started = true;
+            self.forget_untold_votes(id, changes);
+        }
+        let (Some(from), Some(to)) = (before, self.state.server(id).term) else {
+            return;
+        };
+        if from == to {
+            return;
+        }
+        let promises = &mut self.memory(id).promises;
+        let least = if std::mem::take(&mut promises.has_started) {
+            promises.term
+        } else {
+            from
+        };
+        if to < least {
+            let fact = Fact::TermFell {
+                from: from.max(least),
+                to,
+            };
+            self.report(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
+        } else if to < from && !self.has_vote_messages {
+            self.doubt(Doubt::Unsaved, event);
+        }
+    }
+
+    fn forget_untold_votes(&mut self, id: ServerId, changes: &[Change]) {
+        let now = self.state.server(id);
+        let saved_term = now.term.filter(|_| changes.contains(&Change::Vote(None)));
+        self.votes.retain(|&(server, term), cast| {
+            // A candidate saves its new term together with its own vote.
+            let was_saved = cast.candidate == id && saved_term == Some(term);
+            if server != id || cast.is_told || was_saved {
+                return true;
+            }
+            cast.doubt = Some(Doubt::Unsaved);
+            !self.has_vote_messages
+        });
+    }
+
+    pub(super) fn check_votes(&mut self, event: u32, id: ServerId, history: &History) {
+        let changes = history.changes(event as usize);
+        for change in changes {
+            match *change {
+                Change::Sent(message) => {
+                    self.remember_promise(event, id, &history.messages()[message.0 as usize], history);
+                }
+                // Without messages, a server has told of the term in which it leads or accepts entries.
+                Change::Log(_) | Change::Role(Role::Leader) if !self.has_vote_messages => {
+                    let now = self.state.server(id);
+                    if let Some(term) = now
+                        .term
+                        .filter(|_| now.role != Role::Down && !changes.contains(&Change::Started))
+                    {
+                        self.promise(id, term);
+                    }
+                }
+                _ => (),
+            }
+        }
+        if changes
+            .iter()
+            .any(|change| matches!(change, Change::Term(_) | Change::Vote(_)))
+        {
+            self.check_stated_vote(event, id, changes);
+        }
+    }
+
+    /// Remembers what a message promises. A denial promises nothing, and an acknowledgement only what is in the log.
+    fn remember_promise(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
+        let message = &flight.message;
+        let Some(term) = message.term.or(self.state.server(id).term) else {
+            return;
+        };
+        let accepts = message.accepts == Some(true);
+        let promised = match (message.kind, message.to) {
+            (MessageKind::RequestVote, _) => {
+                // A candidate can ask for votes although it has given its own to another one.
+                if !matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id) {
+                    self.cast_vote(event, id, (term, id), None);
+                }
+                // etcd may ask before it has saved: it counts its own vote only afterwards.
+                Some(term).filter(|_| !history.sends_are_queued)
+            }
+            (MessageKind::RequestVoteReply, Some(candidate)) if accepts => {
+                self.memory(id).promises.granted = Some((term, candidate));
+                self.cast_vote(event, id, (term, candidate), None);
+                Some(term)
+            }
+            (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => Some(term),
+            (MessageKind::AppendEntriesReply, _) if accepts => {
+                let entry = message.index.and_then(|index| self.state.server(id).log.get(index));
+                entry.and_then(|entry| history.entry(entry).term)
+            }
+            _ => None,
+        };
+        if let Some(term) = promised.filter(|_| flight.arrived || !history.sends_are_queued) {
+            self.promise(id, term);
+        }
+    }
+
+    /// Another server relies on this term of the server, and on its vote there.
+    fn promise(&mut self, id: ServerId, term: u64) {
+        let promises = &mut self.memory(id).promises;
+        promises.term = promises.term.max(term);
+        if let Some(cast) = self.votes.get_mut(&(id, term)) {
+            cast.is_told = true;
+        }
+    }
+
+    fn check_stated_vote(&mut self, event: u32, id: ServerId, changes: &[Change]) {
+        let (server, memory) = (self.state.server(id), self.servers[usize::from(id.0)]);
+        let (Vote::For(candidate), Some(term)) = (server.vote, server.term) else {
+            return;
+        };
+        // It can forget to adopt the term in which it votes.
+        if memory
+            .promises
+            .granted
+            .is_some_and(|(in_term, to)| to == candidate && in_term > term)
+        {
+            return;
+        }
+        let is_of_last_term = !changes.contains(&Change::Vote(Some(candidate)));
+        let campaigns = matches!(server.role, Role::Candidate | Role::Unknown);
+        let candidate_term = self.state.server(candidate).term;
+        let is_unasked = match candidate == id {
+            true => !campaigns && memory.is_half_changed,
+            false => {
+                let is_candidate = self
+                    .votes
+                    .get(&(candidate, term))
+                    .is_some_and(|it| it.candidate == candidate);
+                server.role == Role::Candidate || memory.is_half_changed && !is_candidate
+            }
+        };
+        let doubt = (is_of_last_term && is_unasked).then_some(Doubt::HalfChanged);
+        self.cast_vote(event, id, (term, candidate), doubt);
+        if !self.has_vote_messages && doubt.is_none() && candidate != id {
+            self.promise(id, term);
+            if candidate_term >= Some(term) {
+                self.promise(candidate, term);
+            }
+        }
+    }
+
+    fn cast_vote(&mut self, event: u32, id: ServerId, (term, candidate): (u64, ServerId), doubt: Option<Doubt>) {
+        let new = Cast {
+            candidate,
+            event,
+            is_told: false,
+            doubt,
+        };
+        let known = self.votes.entry((id, term)).or_insert(new);
+        let first = *known;
+        if first.doubt.is_some() {
+            *known = new;
+        }
+        if first.candidate == candidate {
+            return;
+        }
+        match first.doubt {
+            Some(Doubt::HalfChanged) => self.doubt(Doubt::HalfChanged, first.event),
+            Some(doubt) => self.doubt(doubt, event),
+            None => {
+                let voted = |Cast { event, candidate, .. }| step(event, id, Fact::Voted { term, candidate });
+                self.report(Guarantee::OneVotePerTerm, event, vec![voted(first), voted(new)]);
+            }
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Turns the bytes of a file into UTF-8, piece by piece: it undoes gzip and UTF-16, and recognises archives.
+
+use std::io::Write as _;
+use std::mem;
+
+use flate2::write::MultiGzDecoder;
+
+use crate::reader::Problem;
+
+/// So many bytes tell what a file is.
+const START_LEN: usize = 6;
+/// A download can compress a compressed file again. A file that contains itself must end.
+const LAYERS_MAX: u8 = 3;
+
+/// The first bytes of formats that have to be unpacked first.
+const ARCHIVES: [(&[u8], &str); 6] = [
+    (b"PK\x03\x04", "ZIP"),
+    (b"7z\xbc\xaf", "7z"),
+    (b"\xfd7zXZ", "xz"),
+    (b"BZh", "bzip2"),
+    (b"\x28\xb5\x2f\xfd", "Zstandard"),
+    (b"\x1f\x8b", "gzip"),
+];
+
+#[derive(Debug, Default)]
+pub(crate) struct Decoder {
+    format: Format,
+    /// Bytes that need the next ones to be understood.
+    rest: Vec<u8>,
+    layer: u8,
+}
+
+#[derive(Debug, Default)]
+enum Format {
+    #[default]
+    Unknown,
+    Utf8,
+    /// PowerShell writes it when it redirects the output of a program.
+    Utf16(fn([u8; 2]) -> u16),
+    Gzip(Box<(MultiGzDecoder<Vec<u8>>, Decoder)>),
+    Unreadable(Problem),
+}
+
+impl Decoder {
+    pub(crate) fn push(&mut self, bytes: &[u8], out: &mut dyn FnMut(&[u8])) {
+        match &mut self.format {
+            Format::Unknown => {
+                self.rest.extend_from_slice(bytes);
+                if self.rest.len() >= START_LEN {
+                    self.begin(out);
+                }
+            }
+            Format::Utf8 => out(bytes),
+            Format::Utf16(unit) => {
+                self.rest.extend_from_slice(bytes);
+                let mut units: Vec<u16> = self.rest.as_chunks().0.iter().map(|&pair| unit(pair)).collect();
+                // The first half of a surrogate pair waits for the second.
+                units.pop_if(|last| (0xd800..0xdc00).contains(last));
+                self.rest.drain(..2 * units.len());
+                out(String::from_utf16_lossy(&units).as_bytes());
+            }
+            Format::Gzip(both) => {
+                let (gzip, content) = &mut **both;
+                let written = gzip.write_all(bytes).and(gzip.flush());
+                content.push(&mem::take(gzip.get_mut()), out);
+                if written.is_err() {
+                    self.format = Format::Unreadable(Problem::Damaged);
+                }
+            }
+            Format::Unreadable(_) => (),
+        }
+    }
+
+    /// Ends the file. Returns why it could not be read to its end.
+    pub(crate) fn finish(mut self, out: &mut dyn FnMut(&[u8])) -> Option<Problem> {
+        if matches!(self.format, Format::Unknown) {
+            self.begin(out);
+        }
+        match self.format {
+            Format::Gzip(both) => {
+                let (gzip, content) = *both;
+                content.finish(out).or(gzip.finish().err().map(|_| Problem::Damaged))
+            }
+            Format::Unreadable(problem) => Some(problem),
+            _ => None,
+        }
+    }
+
+    fn begin(&mut self, out: &mut dyn FnMut(&[u8])) {
+        let start = mem::take(&mut self.rest);
+        self.format = match start[..] {
+            [0x1f, 0x8b, ..] if self.layer < LAYERS_MAX => {
+                let content = Decoder {
+                    layer: self.layer + 1,
+                    ..Decoder::default()
+                };
+                Format::Gzip(Box::new((MultiGzDecoder::new(Vec::new()), content)))
+            }
+            [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => Format::Unreadable(Problem::NotUtf8),
+            [0xff, 0xfe, ..] | [1..=0xff, 0, 1..=0xff, 0, ..] => Format::Utf16(u16::from_le_bytes),
+            [0xfe, 0xff, ..] | [0, 1..=0xff, 0, 1..=0xff, ..] => Format::Utf16(u16::from_be_bytes),
+            _ => match ARCHIVES.iter().find(|(mark, _)| start.starts_with(mark)) {
+                Some((_, name)) => Format::Unreadable(Problem::Archive(name)),
+                None => Format::Utf8,
+            },
+        };
+        self.push(&start, out);
+    }
+}

@@ -1,0 +1,18 @@
+//! What a trace cannot decide. A doubt is no violation: it names the line in question, and what would decide it.
+
+/// What is left open. Mostly it looks like a violation, and a correct server can write it too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Doubt {
+    /// A restart lost a term or a vote, and nothing shows that another server had learned of it.
+    Unsaved,
+    /// A line has a new term with the vote or the role of the old one, and the next line corrects that.
+    HalfChanged,
+    /// A line continues an instance of its server that another one has replaced.
+    KilledInstance,
+    /// Logs begin with an entry of term 0, which can be entry 1 or a placeholder before it.
+    FirstEntry,
+    /// No line has a log, and the messages do not show what the followers accept.
+    UnknownLogs,
+    /// A follower has committed a wrong entry, and only the requests would show which of two checks it lacks.
+    WhichCheck,
+}

@@ -1,0 +1,53 @@
+//! Decides what an entry of term 0 at the start of a log is: a placeholder at index 0, as in most solutions of 6.5840, or
+//! entry 1, as in PySyncObj. The other indexes of the run tell.
+
+use crate::history::{MessageKind, Role};
+use crate::order::Order;
+use crate::statement::{Entries, Fact, Stated, Statements};
+
+/// Whether these are all entries of a log, and the first one has term 0.
+pub(crate) fn has_term_0(from: &Statements, log: Entries) -> bool {
+    log.after == 0 && from.term_in(log, 0) == Some(0)
+}
+
+/// Whether the entry is a placeholder; none if the run does not tell.
+pub(crate) fn is_placeholder(from: &Statements, order: &Order) -> Option<bool> {
+    // Each counts up for a placeholder, and down for entry 1. The program may have bugs, so no single line decides.
+    let (mut proofs, mut hints) = (0_i64, 0_i64);
+    let weigh = |placeholder_fits: bool, entry_fits: bool| i64::from(placeholder_fits) - i64::from(entry_fits);
+    let mut matters = false;
+    let mut servers = vec![Stated::default(); from.servers.len()];
+    for record in order.iter().map(|&(record, _)| record as usize) {
+        let new = from.stated(record);
+        let known = &mut servers[usize::from(from.records[record].server.0)];
+        let committed = new.commit.filter(|&index| index > known.commit.unwrap_or(0));
+        (known.role, known.term) = (new.role.or(known.role), new.term.or(known.term));
+        (known.commit, known.log) = (new.commit.or(known.commit), new.log.or(known.log));
+        let Some(log) = known.log.filter(|&log| has_term_0(from, log)) else {
+            continue;
+        };
+        if let Some(index) = log.first_index {
+            return Some(index == 0);
+        }
+        let ends_at = |index: u64| weigh(index + 1 == u64::from(log.len), index == u64::from(log.len));
+        if let Some(index) = committed {
+            matters = true;
+            hints += ends_at(index);
+            // A leader commits up to an entry of its own term. In term 0, there is no other entry to commit.
+            if known.role == Some(Role::Leader) || known.term == Some(0) {
+                let is_own = |place| known.term.is_some() && from.term_in(log, place) == known.term;
+                proofs += weigh(is_own(index), is_own(index - 1));
+            }
+        }
+        for fact in from.facts_of(record) {
+            if let Fact::Sent(id) = *fact
+                && let message = from.messages[id as usize].message
+                && message.kind == MessageKind::RequestVote
+            {
+                proofs += message.index.map_or(0, ends_at);
+            }
+        }
+    }
+    let decisive = [proofs, hints, i64::from(!matters)].into_iter().find(|&sum| sum != 0);
+    decisive.map(|sum| sum > 0)
+}

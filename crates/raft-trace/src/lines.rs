@@ -1,0 +1,138 @@
+//! Cuts a text into lines, whatever their ends are, and removes colours. JSON that is spread over lines becomes one.
+
+use std::borrow::Cow;
+use std::mem;
+
+const ESCAPE: u8 = 0x1b;
+
+/// Receives each line that is not empty, with its number.
+type Out<'a> = &'a mut dyn FnMut(&[u8], u32);
+
+#[derive(Debug, Default)]
+pub(crate) struct Lines {
+    /// How many lines have ended.
+    pub(crate) count: u32,
+    /// The beginning of a line whose end has not been read yet.
+    rest: Vec<u8>,
+    /// In a file with line feeds, editors do not count a carriage return as the end of a line.
+    has_line_feeds: bool,
+    follows_return: bool,
+    open: Option<Open>,
+}
+
+/// A JSON object that goes on in the next line.
+#[derive(Debug)]
+struct Open {
+    text: Vec<u8>,
+    line: u32,
+    depth: i64,
+}
+
+impl Lines {
+    pub(crate) fn push(&mut self, mut bytes: &[u8], out: Out<'_>) {
+        while let Some(end) = bytes
+            .iter()
+            .position(|&byte| byte == b'\n' || byte == b'\r' && !self.has_line_feeds)
+        {
+            let is_feed = bytes[end] == b'\n';
+            let follows_return = mem::replace(&mut self.follows_return, !is_feed);
+            self.has_line_feeds |= is_feed;
+            if !self.rest.is_empty() {
+                let mut whole = mem::take(&mut self.rest);
+                whole.extend_from_slice(&bytes[..end]);
+                self.end_line(&whole, out);
+            } else if !(is_feed && follows_return && end == 0) {
+                self.end_line(&bytes[..end], out);
+            }
+            bytes = &bytes[end + 1..];
+        }
+        self.rest.extend_from_slice(bytes);
+    }
+
+    pub(crate) fn finish(&mut self, out: Out<'_>) {
+        let rest = mem::take(&mut self.rest);
+        if !rest.is_empty() {
+            self.end_line(&rest, out);
+        }
+        if let Some(open) = self.open.take() {
+            out(&open.text, open.line);
+        }
+    }
+
+    fn end_line(&mut self, line: &[u8], out: Out<'_>) {
+        self.count = self.count.saturating_add(1);
+        let line = without_colours(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
+        let line = line.trim_ascii();
+        if let Some(mut open) = self.open.take() {
+            let goes_on = open.goes_on_with(line);
+            if goes_on {
+                open.text.push(b'\n');
+                open.text.extend_from_slice(line);
+                open.depth += depth(line);
+            }
+            if goes_on && open.depth > 0 {
+                self.open = Some(open);
+            } else {
+                out(&open.text, open.line);
+            }
+            if goes_on {
+                return;
+            }
+        }
+        match line.last() {
+            None => (),
+            Some(b'{' | b'[' | b',') if depth(line) > 0 => {
+                self.open = Some(Open {
+                    text: line.to_vec(),
+                    line: self.count,
+                    depth: depth(line),
+                });
+            }
+            Some(_) => out(line, self.count),
+        }
+    }
+}
+
+impl Open {
+    /// A line that was cut off must not swallow the next ones.
+    fn goes_on_with(&self, line: &[u8]) -> bool {
+        let text = self.text.trim_ascii_end();
+        match line.first() {
+            None | Some(b'"' | b'}' | b']') => true,
+            Some(b'{' | b'[') => text.ends_with(b"[") || text.ends_with(b"},") || text.ends_with(b"],"),
+            Some(_) => !line.contains(&b'{') && !line.starts_with(b"=== "),
+        }
+    }
+}
+
+/// How many more braces a line opens than it closes, outside of strings.
+fn depth(line: &[u8]) -> i64 {
+    let (mut depth, mut is_in_string) = (0, false);
+    let mut bytes = line.iter();
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'\\' => drop(bytes.next()),
+            b'"' => is_in_string = !is_in_string,
+            b'{' if !is_in_string => depth += 1,
+            b'}' if !is_in_string => depth -= 1,
+            _ => (),
+        }
+    }
+    depth
+}
+
+fn without_colours(line: &[u8]) -> Cow<'_, [u8]> {
+    if !line.contains(&ESCAPE) {
+        return Cow::Borrowed(line);
+    }
+    let mut parts = line.split(|&byte| byte == ESCAPE);
+    let mut plain = parts.next().unwrap_or_default().to_vec();
+    for part in parts {
+        let end = part
+            .iter()
+            .position(u8::is_ascii_alphabetic)
+            .filter(|_| part.starts_with(b"["));
+        plain.extend_from_slice(&part[end.map_or(0, |end| end + 1)..]);
+    }
+    Cow::Owned(plain)
+}

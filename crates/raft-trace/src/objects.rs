@@ -1,0 +1,227 @@
+//! Finds the JSON objects in a line, and gives each to the reader of its format. Notes what is left over.
+
+use std::mem;
+
+use crate::etcd::Etcd;
+use crate::json::{self, Malformed, Value};
+use crate::native::{self, Line};
+use crate::reader::{Problem, Skipped};
+use crate::runs::Marks;
+use crate::statement::Statements;
+use crate::{other_names, time};
+
+/// For each kind of problem, so many of its lines are named.
+const NAMED_MAX: usize = 5;
+/// So many kinds of problems are told apart. A file of something else can have any number of unknown fields.
+const PROBLEMS_MAX: usize = 50;
+/// Events are looked for inside so many other objects.
+const WRAPPERS_MAX: u8 = 3;
+
+#[derive(Debug, Default)]
+pub(crate) struct Objects {
+    pub(crate) statements: Statements,
+    pub(crate) marks: Marks,
+    pub(crate) skipped: Vec<Skipped>,
+    /// One for each run, because tests can write in turns.
+    etcd: Vec<Etcd>,
+    /// The fields of the current object that say nothing.
+    unread: Vec<Problem>,
+}
+
+/// Where a text stands.
+#[derive(Clone, Copy, Default)]
+struct Place {
+    line: u32,
+    wrappers: u8,
+    /// The time that a logger wrote around it.
+    at_ns: Option<i64>,
+}
+
+impl Objects {
+    pub(crate) fn read_line(&mut self, text: &[u8], line: u32) {
+        self.read_text(
+            text,
+            Place {
+                line,
+                ..Place::default()
+            },
+        );
+    }
+
+    fn read_text(&mut self, text: &[u8], mut place: Place) {
+        if object_start(text).is_none() {
+            return self.read_other_output(&String::from_utf8_lossy(text), place.line);
+        }
+        if str::from_utf8(text).is_err_and(|error| error.error_len().is_some()) {
+            self.skip(Problem::NotUtf8, place.line);
+        }
+        let (mut at, mut counted) = (0, 0);
+        while let Some(start) = object_start(&text[at..]).map(|start| at + start) {
+            place.at_ns = time::logged(&text[at..start]).or(place.at_ns);
+            place.line = place
+                .line
+                .saturating_add(line_feeds(&text[mem::replace(&mut counted, start)..start]));
+            let facts = self.statements.facts.len();
+            let len = self.read_object(&text[start..], place).or_else(|mistake| {
+                // What the object says before the mistake does not count.
+                self.statements.facts.truncate(facts);
+                match mistake {
+                    Malformed::CutOff => self.skip(Problem::CutOff, place.line),
+                    Malformed::At(_) => self.skip(Problem::Malformed, place.line),
+                }
+                json::len(&text[start..])
+            });
+            at = match len {
+                Ok(len) => start + len,
+                // The lines after a broken one may be whole.
+                Err(_) if place.wrappers == 0 => return self.read_singly(&text[start..], place),
+                Err(_) => return,
+            };
+        }
+    }
+
+    fn read_singly(&mut self, text: &[u8], place: Place) {
+        for (text, line) in text.split(|&byte| byte == b'\n').zip(place.line..=u32::MAX).skip(1) {
+            self.read_line(text, line);
+        }
+    }
+
+    /// Reads the object at the start of a text, and returns its length.
+    fn read_object(&mut self, text: &[u8], place: Place) -> Result<usize, Malformed> {
+        let (records, facts) = (self.statements.records.len(), self.statements.facts.len());
+        self.unread.clear();
+        let (line, len) = match self
+            .statements
+            .is_etcd
+            .then(|| self.read_etcd(text, place))
+            .transpose()?
+            .flatten()
+        {
+            Some(len) => (Line::Statement(None), len),
+            None => native::read(text, place.at_ns, place.line, &mut self.statements, &mut self.unread)?,
+        };
+        match line {
+            Line::Statement(run) => {
+                if let Some(name) = run {
+                    self.marks.resume(records, &name);
+                }
+                if self.marks.has_ended() {
+                    self.statements.records.truncate(records);
+                    self.statements.facts.truncate(facts);
+                    self.skip(Problem::AfterEnd, place.line);
+                }
+                for problem in mem::take(&mut self.unread) {
+                    self.skip(problem, place.line);
+                }
+            }
+            Line::Run(name) => self.marks.begin(records, &name),
+            Line::End(name) => self.marks.end(&name),
+            Line::Unread(problem) => self.skip(problem, place.line),
+            Line::Foreign(at_ns) => {
+                let place = Place { at_ns, ..place };
+                if self.read_etcd(text, place)?.is_none() && !self.read_wrapped(text, place)? {
+                    let problem = other_names::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
+                    self.skip(problem, place.line);
+                }
+            }
+        }
+        Ok(len)
+    }
+
+    /// Returns the length of the object, if it is one of etcd's.
+    fn read_etcd(&mut self, text: &[u8], place: Place) -> Result<Option<usize>, Malformed> {
+        let (mut event, mut at_ns) = (None, place.at_ns);
+        let len = json::fields(text, |key, value| match (key, value) {
+            ("event", Value::Object(text)) => event = Some(text),
+            ("nid", _) => event = event.or(Some(text)),
+            ("ts" | "time" | "t", value) => at_ns = time::in_any_unit(&value).map(|(at_ns, _)| at_ns),
+            _ => (),
+        })?;
+        let (Some(event), Some(at_ns)) = (event, at_ns) else {
+            return Ok(None);
+        };
+        let run = self.marks.current().map_or(0, |run| run + 1);
+        self.etcd.resize_with(self.etcd.len().max(run + 1), Etcd::default);
+        let is_read = self.etcd[run].read(event, at_ns, place.line, &mut self.statements)?;
+        Ok(is_read.then_some(len))
+    }
+
+    /// Reads events inside another object: `{"events":[…]}`, Docker's log files, `go test -json`. Returns whether it has any.
+    fn read_wrapped(&mut self, text: &[u8], place: Place) -> Result<bool, Malformed> {
+        let mut has_events = false;
+        json::fields(text, |_, value| {
+            let (inner, offset) = match &value {
+                Value::Text(inner) => (inner.as_bytes(), 0),
+                Value::List(inner) | Value::Object(inner) => (*inner, inner.as_ptr().addr() - text.as_ptr().addr()),
+                _ => return,
+            };
+            let has = |word: &str| inner.windows(word.len()).any(|it| it == word.as_bytes());
+            let is_ours = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "]
+                .into_iter()
+                .any(has);
+            if is_ours && place.wrappers < WRAPPERS_MAX {
+                has_events = true;
+                let line = place.line.saturating_add(line_feeds(&text[..offset]));
+                self.read_text(
+                    inner.trim_ascii(),
+                    Place {
+                        line,
+                        wrappers: place.wrappers + 1,
+                        ..place
+                    },
+                );
+            }
+        })?;
+        Ok(has_events)
+    }
+
+    /// Go's tests announce themselves, and so do those of the course 6.5840.
+    fn read_other_output(&mut self, text: &str, line: u32) {
+        let record = self.statements.records.len();
+        match text.split_once("=== ").and_then(|(_, rest)| rest.split_once(' ')) {
+            Some(("RUN", name)) => self.marks.begin(record, name.trim()),
+            Some(("CONT" | "NAME", name)) => self.marks.resume(record, name.trim()),
+            Some(("PAUSE", _)) => (),
+            _ if text.starts_with("Test (") => self.marks.begin(record, text.trim_end_matches([' ', '.'])),
+            // What stands around the items of an array.
+            _ if text.bytes().all(|byte| b"[], ".contains(&byte)) => (),
+            _ if text.contains("{'") || text.contains("{“") => self.skip(Problem::OtherQuotes, line),
+            _ if text == "{" => self.skip(Problem::CutOff, line),
+            _ if text.starts_with('{') => self.skip(Problem::Malformed, line),
+            _ => self.skip(Problem::NotJson, line),
+        }
+    }
+
+    pub(crate) fn skip(&mut self, problem: Problem, line: u32) {
+        let is_new = self.skipped.iter().all(|skipped| skipped.problem != problem);
+        let problem = match problem {
+            _ if !is_new || self.skipped.len() < PROBLEMS_MAX => problem,
+            Problem::UnknownField(_) => Problem::UnknownField("…".to_string()),
+            Problem::OtherNames(_) => Problem::Lacks("server"),
+            _ => problem,
+        };
+        match self.skipped.iter_mut().find(|skipped| skipped.problem == problem) {
+            Some(skipped) if skipped.lines.last() == Some(&line) => (),
+            Some(skipped) => {
+                skipped.count += 1;
+                if skipped.lines.len() < NAMED_MAX {
+                    skipped.lines.push(line);
+                }
+            }
+            None => self.skipped.push(Skipped {
+                problem,
+                count: 1,
+                lines: vec![line],
+            }),
+        }
+    }
+}
+
+/// Loggers write braces of their own before the JSON, as in `node{id=1}:`.
+fn object_start(text: &[u8]) -> Option<usize> {
+    (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
+}
+
+fn line_feeds(text: &[u8]) -> u32 {
+    text.iter().filter(|&&byte| byte == b'\n').count() as u32
+}

@@ -1,0 +1,50 @@
+//! What other programs call the fields of a trace. These names are suggested, and not read: the meaning may differ.
+
+use crate::json::{self, Value};
+use crate::native::letters;
+
+/// Each field, with its other names in lower case and without signs.
+const NAMES: [(&str, &str); 7] = [
+    ("server", "node nodeid mynodeid serverid peer me id replica"),
+    ("t", "hts at clock elapsed"),
+    ("role", "state leadership leadershipstate status"),
+    ("term", "currentterm currentview view"),
+    ("vote", "votedfor votefor"),
+    ("commit", "commitindex commitidx committed"),
+    ("log", "logs entries lastidx lastindex lastlogindex"),
+];
+
+/// So deep inside an object fields are looked for.
+const DEPTH_MAX: u8 = 3;
+
+/// The field that a name probably means.
+pub(crate) fn meant(name: &str) -> Option<&'static str> {
+    let name = letters(name);
+    let found = NAMES
+        .iter()
+        .find(|(_, others)| others.split(' ').any(|other| other == name));
+    found.map(|&(field, _)| field)
+}
+
+/// The fields of an object to rename, as in `msg.node → server, msg.view → term`; none if no field names a server.
+pub(crate) fn find(object: &[u8]) -> Option<String> {
+    let mut found = Vec::new();
+    collect(object, "", DEPTH_MAX, &mut found);
+    let first = |field: &str| Some(format!("{} → {field}", found.iter().find(|(it, _)| *it == field)?.1));
+    first("server")?;
+    Some(
+        NAMES
+            .iter()
+            .filter_map(|(field, _)| first(field))
+            .collect::<Vec<_>>()
+            .join(", "),
+    )
+}
+
+fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
+    // The fields before a mistake are still worth a suggestion.
+    let _ = json::fields(object, |key, value| match value {
+        Value::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
+        _ => found.extend(meant(key).map(|field| (field, format!("{path}{key}")))),
+    });
+}

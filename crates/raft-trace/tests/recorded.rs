@@ -1,0 +1,80 @@
+//! Recorded runs of real libraries.
+//!
+//! - `etcd-*`: etcd-io/raft at commit cdfbeed, built `with_tla` and traced by `helpers/etcd.go`. Three `RawNode`s follow a
+//!   script, or in `etcd-random` meet lost messages, snapshots, and crashes before they have saved.
+//! - `pysyncobj-*`: PySyncObj 0.3.17 with its own indexes. Three servers on one machine take snapshots, are cut off and
+//!   restart.
+
+use std::fs::File;
+use std::io::read_to_string;
+use std::path::Path;
+
+use raft_core::Rule;
+use raft_trace::{Guarantee, History, Verdict};
+
+fn open(name: &str) -> File {
+    File::open(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recorded").join(name)).unwrap()
+}
+
+fn history(name: &str) -> History {
+    let mut trace = raft_trace::read(open(&format!("{name}.jsonl.gz"))).unwrap();
+    assert_eq!((trace.runs.len(), &trace.skipped[..]), (1, &[][..]), "{name}");
+    trace.runs.remove(0).history
+}
+
+#[test]
+fn correct_runs_raise_no_doubt() {
+    for name in [
+        "etcd-crash-before-save",
+        "etcd-late-append",
+        "etcd-snapshot-same-length",
+        "etcd-random",
+        "pysyncobj-correct",
+    ] {
+        assert_eq!(raft_trace::verdict(&history(name)), Verdict::default(), "{name}");
+    }
+}
+
+/// Each true log is the number of a line in the trace, the first and the last index, and the terms.
+#[test]
+fn inferred_logs_are_those_that_etcd_had() {
+    let history = history("etcd-random");
+    let (mut state, mut known, mut all) = (history.state(0), 0, 0);
+    for truth in read_to_string(flate2::read::GzDecoder::new(open("etcd-random.logs.gz")))
+        .unwrap()
+        .lines()
+    {
+        let numbers: Vec<u64> = truth.split(' ').map(|word| word.parse().unwrap()).collect();
+        let [line, first, last, ref terms @ ..] = numbers[..] else {
+            panic!("{truth}")
+        };
+        while history
+            .events()
+            .get(state.position())
+            .is_some_and(|next| u64::from(next.line) <= line)
+        {
+            state.advance(&history);
+        }
+        let log = &state.server(history.events()[state.position() - 1].server).log;
+        assert_eq!(log.last_index(), last, "line {line}");
+        for (index, &term) in (first..).zip(terms) {
+            let inferred = log.get(index).and_then(|entry| history.entry(entry).term);
+            assert!(inferred.is_none_or(|it| it == term), "line {line}, entry {index}");
+            (known, all) = (known + u32::from(inferred.is_some()), all + 1);
+        }
+    }
+    assert!(known * 100 > all * 95, "{known} of {all} entries are known");
+}
+
+/// A follower takes the leader's commit index from the first part of a snapshot, while it still has its own entries.
+#[test]
+fn a_commit_of_entries_that_were_never_compared_leads() {
+    let history = history("pysyncobj-stale-commit");
+    let violations = raft_trace::check(&history);
+    let first = &violations[0];
+    assert_eq!(
+        (first.guarantee, first.rule),
+        (Guarantee::StateMachineSafety, Some(Rule::BoundCommitByMatch))
+    );
+    assert_eq!(history.events()[first.event as usize].line, 602);
+}
