@@ -15,3 +15,16 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask fuzz --seeds 50000 --from $((GITHUB_RUN_NUMBER * 50000))
+
+  libraries:
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo xtask libraries --seeds 500 --from $((GITHUB_RUN_NUMBER * 500))
+      # The seed does not decide openraft's timeouts, so only the trace shows a failure again.
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: traces
+          path: target/peer/*.jsonl

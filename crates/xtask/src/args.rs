@@ -8,8 +8,8 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 
 use crate::process::Outcome;
 use crate::{
-    bench, check, figure16, finish, fuzz, package, page, play, rules, screenshots, serve, site, size, test, trace,
-    verify,
+    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, site, size, test,
+    trace, verify,
 };
 
 /// The options that were given to a command.
@@ -127,6 +127,13 @@ fn commands() -> Vec<(Command, Run)> {
                         .help("The trace; docs/traces.md describes the format"),
                 ),
             trace::run,
+        ),
+        (
+            Command::new("libraries")
+                .about("Try the reader of traces on random runs of the crates raft and openraft, and on planted bugs")
+                .arg(number("seeds", "How many runs of each library [default: 50]").value_parser(value_parser!(u64).range(1..)))
+                .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64))),
+            libraries::run,
         ),
         (
             Command::new("rules").about("Switch off each rule, find what breaks, and write the table of the results"),

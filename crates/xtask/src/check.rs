@@ -115,7 +115,9 @@ fn format() -> Outcome {
     for manifest in fuzz.chain([PEER.to_owned()]) {
         process::run(process::cargo(&format!("fmt --check --manifest-path {manifest}")))?;
     }
-    Ok(())
+    process::run(process::cargo(&format!(
+        "fmt --check --manifest-path {PEER} --package raft-libraries"
+    )))
 }
 
 fn spelling() -> Outcome {

@@ -12,6 +12,7 @@ mod figure16;
 mod files;
 mod finish;
 mod fuzz;
+mod libraries;
 mod metadata;
 mod notices;
 mod one_file;

@@ -1,0 +1,181 @@
+//! Tries the reader of traces on real libraries: `raft-libraries FIRST_SEED SEEDS`.
+//!
+//! No correct run may be called broken, inferred logs must be the true ones, and a planted bug must get the blame.
+//! `RAFT_TRACE` names the file for the runs of openraft. The traces that fail are saved beside it.
+
+mod open;
+mod tikv;
+#[path = "../../../../raft-trace/helpers/trace.rs"]
+mod trace;
+#[path = "../../../../raft-trace/helpers/openraft.rs"]
+mod watch;
+
+use std::ops::Range;
+use std::path::Path;
+use std::process::ExitCode;
+use std::{env, fs};
+
+use raft_trace::{Change, History};
+use tikv::lines::{Detail, Logs};
+
+fn main() -> ExitCode {
+    let numbers: Result<Vec<u64>, _> = env::args().skip(1).map(|word| word.parse()).collect();
+    let (Ok(&[first, count]), Some(file)) = (numbers.as_deref(), env::var_os("RAFT_TRACE")) else {
+        eprintln!("usage: RAFT_TRACE=FILE raft-libraries FIRST_SEED SEEDS");
+        return ExitCode::from(2);
+    };
+    let (seeds, file) = (first..first.saturating_add(count), Path::new(&file));
+    let passed = [
+        correct_runs(seeds.clone(), file),
+        openraft(seeds, file),
+        planted_bugs(file),
+    ];
+    ExitCode::from(u8::from(passed.contains(&false)))
+}
+
+/// Each bug is planted in the same runs every time, so that it certainly breaks some of them.
+const SEEDS_OF_BUGS: Range<u64> = 0..30;
+
+fn correct_runs(seeds: Range<u64>, file: &Path) -> bool {
+    let (mut failures, mut seen, mut compared) = (0, Seen::default(), 0);
+    for seed in seeds {
+        let lines = tikv::run(seed, None);
+        let truth = history(&Detail::FULL.write(&lines));
+        seen.add(&truth);
+        for detail in Detail::ALL {
+            let text = detail.write(&lines);
+            let history = history(&text);
+            let mut problem = raft_trace::check(&history).first().map(|it| format!("{it:?}"));
+            if detail.logs == Logs::Lengths {
+                problem = problem.or(compare(&history, &truth).map(|known| compared += known).err());
+            }
+            if let Some(problem) = problem {
+                failures += 1;
+                save(file, &format!("raft-{seed}-{detail}"), &text, &problem);
+            }
+        }
+    }
+    println!("raft: {seen}; {compared} inferred entries compared; {failures} traces misjudged");
+    failures == 0
+}
+
+/// Compares inferred logs with the true ones after each event. Returns how many entries were known.
+fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
+    let (mut ours, mut theirs, mut known) = (inferred.state(0), truth.state(0), 0);
+    while ours.advance(inferred) && theirs.advance(truth) {
+        let event = truth.events()[theirs.position() - 1];
+        let (ours, theirs) = (&ours.server(event.server).log, theirs.server(event.server));
+        if ours.last_index() != theirs.log.last_index() {
+            return Err(format!("line {}: the inferred log has another length", event.line));
+        }
+        for (index, entry) in theirs.log.iter_from(theirs.snapshot + 1) {
+            match ours.get(index).and_then(|entry| inferred.entry(entry).term) {
+                None => (),
+                term if term == truth.entry(entry).term => known += 1,
+                Some(term) => return Err(format!("line {}: entry {index} is not of term {term}", event.line)),
+            }
+        }
+    }
+    Ok(known)
+}
+
+fn openraft(seeds: Range<u64>, file: &Path) -> bool {
+    let (mut failures, mut seen) = (0, Seen::default());
+    for seed in seeds {
+        fs::write(file, "").expect("the trace can be written");
+        open::run(seed);
+        let text = fs::read_to_string(file).expect("the trace can be read");
+        let history = history(&text);
+        seen.add(&history);
+        if let Some(violation) = raft_trace::check(&history).first() {
+            failures += 1;
+            save(file, &format!("openraft-{seed}"), &text, &format!("{violation:?}"));
+        }
+    }
+    println!("openraft: {seen}; {failures} traces misjudged");
+    failures == 0 && seen.commits > 0
+}
+
+fn planted_bugs(file: &Path) -> bool {
+    let mut passed = true;
+    for bug in tikv::bugs::ALL {
+        let (mut broken, mut named) = (0, 0);
+        for seed in SEEDS_OF_BUGS {
+            let lines = tikv::run(seed, Some(bug));
+            for detail in [Detail::FULL, Detail::STATE, Detail::LIKE_ETCD] {
+                let text = detail.write(&lines);
+                let Some(first) = raft_trace::check(&history(&text)).into_iter().next() else {
+                    continue;
+                };
+                broken += 1;
+                if first.rule == Some(bug) {
+                    named += 1;
+                } else {
+                    // Without messages, two bugs can look the same.
+                    passed &= !detail.has_messages;
+                    save(
+                        file,
+                        &format!("{}-{seed}-{detail}", bug.id()),
+                        &text,
+                        &format!("blames {:?}", first.rule),
+                    );
+                }
+            }
+        }
+        println!("raft without {}: named in {named} of {broken} broken traces", bug.id());
+        passed &= named > 0;
+    }
+    passed
+}
+
+fn history(text: &str) -> History {
+    let mut trace = raft_trace::read(text.as_bytes()).expect("a text can be read");
+    assert_eq!((trace.runs.len(), &trace.skipped[..]), (1, &[][..]));
+    trace.runs.remove(0).history
+}
+
+fn save(beside: &Path, name: &str, text: &str, problem: &str) {
+    let file = beside.with_file_name(format!("{name}.jsonl"));
+    fs::write(&file, text).expect("the trace can be written");
+    println!("  {}: {problem}", file.display());
+}
+
+/// How much has happened in the runs.
+#[derive(Default)]
+struct Seen {
+    runs: usize,
+    crashes: usize,
+    commits: usize,
+    snapshots: usize,
+    configurations: usize,
+}
+
+impl Seen {
+    fn add(&mut self, history: &History) {
+        self.runs += 1;
+        self.configurations += history.members().len();
+        for change in (0..history.events().len()).flat_map(|event| history.changes(event)) {
+            match change {
+                Change::Role(raft_trace::Role::Down) => self.crashes += 1,
+                Change::Commit(1..) => self.commits += 1,
+                Change::Snapshot(_) => self.snapshots += 1,
+                _ => (),
+            }
+        }
+    }
+}
+
+impl std::fmt::Display for Seen {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(
+            f,
+            "{} runs with {} commits, {} crashes, ",
+            self.runs, self.commits, self.crashes
+        )?;
+        write!(
+            f,
+            "{} snapshots and {} configurations",
+            self.snapshots, self.configurations
+        )
+    }
+}

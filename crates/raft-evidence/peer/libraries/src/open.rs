@@ -1,0 +1,167 @@
+//! A random run of openraft in virtual time, with crashes, partitions, snapshots and changes of members. The helper of
+//! the manual writes its trace. The seed decides the faults, but not the library's timeouts.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::error::Error;
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+use fastrand::Rng;
+use openraft::error::{InstallSnapshotError, NetworkError, RPCError, RaftError};
+use openraft::network::{RPCOption, RaftNetwork, RaftNetworkFactory};
+use openraft::raft::{
+    AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse, VoteRequest,
+    VoteResponse,
+};
+use openraft::storage::Adaptor;
+use openraft::{AnyError, Config, SnapshotPolicy};
+use openraft_memstore::{ClientRequest, IntoMemClientRequest, MemStore, TypeConfig};
+use tokio::task::JoinHandle;
+use tokio::time::sleep;
+
+use crate::trace::Run;
+use crate::watch::watch;
+
+const IDS: [u64; 5] = [1, 2, 3, 4, 5];
+const ROUNDS: u64 = 150;
+
+type Raft = openraft::Raft<TypeConfig>;
+type Reply<T, E = RaftError<u64>> = Result<T, RPCError<u64, (), E>>;
+
+#[derive(Default)]
+struct Servers {
+    /// Each with the task that traces it.
+    running: BTreeMap<u64, (Raft, JoinHandle<()>)>,
+    /// They reach only each other.
+    apart: BTreeSet<u64>,
+}
+
+#[derive(Clone, Default)]
+struct Network(Arc<Mutex<Servers>>);
+
+#[derive(Clone)]
+struct Link {
+    network: Network,
+    from: u64,
+    to: u64,
+}
+
+pub(crate) fn run(seed: u64) {
+    let _run = Run::begin(&format!("openraft {seed}"));
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_time()
+        .start_paused(true)
+        .build();
+    runtime.expect("a runtime").block_on(disturb(Rng::with_seed(seed)));
+}
+
+async fn disturb(mut random: Rng) {
+    let network = Network::default();
+    let disks = IDS.map(|_| Arc::new(MemStore::new()));
+    for (id, disk) in IDS.into_iter().zip(&disks) {
+        network.toggle(id, disk).await;
+    }
+    let first = network.servers().running[&1].0.clone();
+    first.initialize(BTreeSet::from(IDS)).await.expect("the cluster is new");
+    for round in 0..ROUNDS {
+        sleep(Duration::from_millis(random.u64(20..100))).await;
+        let (place, dice) = (random.usize(..IDS.len()), random.u32(0..100));
+        let is_down = !network.servers().running.contains_key(&IDS[place]);
+        match dice {
+            0..6 => network.servers().apart = random.choose_multiple(IDS, 2).into_iter().collect(),
+            6..10 => network.servers().apart.clear(),
+            _ if dice < 16 || is_down => network.toggle(IDS[place], &disks[place]).await,
+            _ => (),
+        }
+        let voters: BTreeSet<u64> = random.choose_multiple(IDS, 3 + place % 3).into_iter().collect();
+        for (raft, _) in network.servers().running.values() {
+            let (raft, voters) = (raft.clone(), voters.clone());
+            // Only a leader accepts, and it may never answer.
+            tokio::spawn(async move {
+                match dice {
+                    96.. => _ = raft.change_membership(voters, true).await,
+                    _ => _ = raft.client_write(ClientRequest::make_request("client", round)).await,
+                }
+            });
+        }
+    }
+}
+
+impl Network {
+    /// Stops a server that runs, and starts one that does not.
+    async fn toggle(&self, id: u64, disk: &Arc<MemStore>) {
+        let running = self.servers().running.remove(&id);
+        if let Some((raft, watcher)) = running {
+            raft.shutdown().await.expect("the server stops");
+            return watcher.await.expect("the helper ends with its server");
+        }
+        let config = Config {
+            snapshot_policy: SnapshotPolicy::LogsSinceLast(10),
+            max_in_snapshot_log_to_keep: 2,
+            ..Config::default()
+        };
+        let (log, machine) = Adaptor::new(disk.clone());
+        let link = Link {
+            network: self.clone(),
+            from: id,
+            to: id,
+        };
+        let raft = Raft::new(id, Arc::new(config), link, log, machine)
+            .await
+            .expect("the server starts");
+        let watcher = tokio::spawn(watch(raft.clone(), disk.clone()));
+        self.servers().running.insert(id, (raft, watcher));
+    }
+
+    fn servers(&self) -> MutexGuard<'_, Servers> {
+        self.0.lock().expect("no task has panicked with the lock")
+    }
+}
+
+impl Link {
+    /// The other server, after the latency of the link.
+    async fn reach(&self) -> Result<Raft, NetworkError> {
+        sleep(Duration::from_millis(3 * self.from + self.to)).await;
+        let Servers { running, apart } = &*self.network.servers();
+        let reached = running
+            .get(&self.to)
+            .filter(|_| apart.contains(&self.from) == apart.contains(&self.to));
+        reached
+            .map(|(raft, _)| raft.clone())
+            .ok_or_else(|| failed(AnyError::error("no connection")))
+    }
+}
+
+fn failed(error: impl Error + 'static) -> NetworkError {
+    NetworkError::new(&error)
+}
+
+impl RaftNetworkFactory<TypeConfig> for Link {
+    type Network = Link;
+
+    async fn new_client(&mut self, to: u64, (): &()) -> Link {
+        Link { to, ..self.clone() }
+    }
+}
+
+impl RaftNetwork<TypeConfig> for Link {
+    async fn append_entries(
+        &mut self,
+        request: AppendEntriesRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Reply<AppendEntriesResponse<u64>> {
+        Ok(self.reach().await?.append_entries(request).await.map_err(failed)?)
+    }
+
+    async fn install_snapshot(
+        &mut self,
+        request: InstallSnapshotRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Reply<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
+        Ok(self.reach().await?.install_snapshot(request).await.map_err(failed)?)
+    }
+
+    async fn vote(&mut self, request: VoteRequest<u64>, _: RPCOption) -> Reply<VoteResponse<u64>> {
+        Ok(self.reach().await?.vote(request).await.map_err(failed)?)
+    }
+}

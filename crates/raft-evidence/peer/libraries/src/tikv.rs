@@ -1,0 +1,210 @@
+//! A random run of the crate `raft`, with crashes, partitions, snapshots and changes of members.
+
+pub(crate) mod bugs;
+pub(crate) mod lines;
+
+use std::panic::{self, AssertUnwindSafe};
+
+use fastrand::Rng;
+use lines::Line;
+use protobuf::Message as _;
+use raft::prelude::*;
+use raft::storage::MemStorage;
+use raft::{SnapshotStatus, StateRole};
+use raft_core::Rule;
+
+const TICKS: u32 = 500;
+
+type Node = RawNode<MemStorage>;
+
+struct Server {
+    node: Option<Node>,
+    disk: MemStorage,
+    /// Only servers on the same side reach each other.
+    side: bool,
+}
+
+struct Cluster {
+    servers: Vec<Server>,
+    network: Vec<Message>,
+    random: Rng,
+    has_pre_vote: bool,
+    bug: Option<Rule>,
+    lines: Vec<Line>,
+}
+
+/// Runs a cluster whose hosts break a rule, or none.
+pub(crate) fn run(seed: u64, bug: Option<Rule>) -> Vec<Line> {
+    let mut random = Rng::with_seed(seed);
+    let ids = 1..=if random.bool() { 3 } else { 5 };
+    let server = |_| Server {
+        node: None,
+        disk: MemStorage::new_with_conf_state((ids.clone(), [])),
+        side: false,
+    };
+    let mut cluster = Cluster {
+        servers: ids.clone().map(server).collect(),
+        network: Vec::new(),
+        has_pre_vote: bug.is_none() && random.bool(),
+        random,
+        bug,
+        lines: Vec::new(),
+    };
+    ids.for_each(|id| cluster.start(id));
+    let mut run = || (0..TICKS).for_each(|_| cluster.tick());
+    if bug.is_some() {
+        // The library panics when it notices the damage. The run ends there.
+        panic::set_hook(Box::new(|_| ()));
+        let _ = panic::catch_unwind(AssertUnwindSafe(run));
+        drop(panic::take_hook());
+    } else {
+        run();
+    }
+    cluster.lines
+}
+
+impl Cluster {
+    fn tick(&mut self) {
+        let ids = 1..=self.servers.len() as u64;
+        let chosen = self.random.u64(ids.clone());
+        let is_up = self.server(chosen).node.is_some();
+        let dice = self.random.u32(0..100);
+        match dice {
+            0..3 => self.servers.iter_mut().for_each(|it| it.side = self.random.bool()),
+            3..6 => self.servers.iter_mut().for_each(|it| it.side = false),
+            6..16 if is_up => self.crash(chosen),
+            16..20 => self.act(chosen, None, |node| {
+                let applied = node.raft.raft_log.applied;
+                node.store()
+                    .wl()
+                    .compact(applied)
+                    .expect("applied entries can be compacted");
+            }),
+            _ if !is_up => self.start(chosen),
+            _ => (),
+        }
+        let changes_members = dice >= 97 && self.bug.is_none();
+        for id in ids {
+            // Clocks of different speeds take the place of the library's random timeouts, which have no seed.
+            if self.random.u32(0..4) > 0 {
+                self.act(id, None, |node| _ = node.tick());
+            }
+            // A leader may refuse either proposal.
+            self.act(id, None, |node| match node.raft.state {
+                StateRole::Leader if changes_members && id != chosen => {
+                    let change = toggle(node, chosen);
+                    _ = node.propose_conf_change(vec![], change);
+                }
+                StateRole::Leader if dice % 4 == 0 => _ = node.propose(vec![], vec![1]),
+                _ => (),
+            });
+        }
+        self.random.shuffle(&mut self.network);
+        for message in std::mem::take(&mut self.network) {
+            match self.random.u32(0..20) {
+                0 => self.network.extend([message.clone(), message]),
+                1..6 => self.network.push(message),
+                dice => self.deliver(&message, dice == 6),
+            }
+        }
+    }
+
+    fn deliver(&mut self, message: &Message, is_lost: bool) {
+        let (from, to, bug) = (message.from, message.to, self.bug);
+        if !is_lost && self.server(from).side == self.server(to).side {
+            // The library refuses replies of servers that are no members.
+            self.act(to, Some(message), |node| {
+                let message = bugs::on_receive(bug, node, message.clone());
+                _ = node.step(message);
+            });
+        }
+        if message.msg_type == MessageType::MsgSnapshot {
+            self.act(from, None, |node| node.report_snapshot(to, SnapshotStatus::Finish));
+        }
+    }
+
+    fn start(&mut self, id: u64) {
+        let disk = self.server(id).disk.clone();
+        let config = Config {
+            election_tick: 8,
+            min_election_tick: 8,
+            max_election_tick: 9,
+            applied: disk.rl().hard_state().commit,
+            pre_vote: self.has_pre_vote,
+            check_quorum: self.has_pre_vote,
+            max_size_per_msg: 40,
+            ..Config::new(id)
+        };
+        let node =
+            Node::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).expect("a valid configuration");
+        self.lines.push(Line::start(&node));
+        self.server(id).node = Some(node);
+    }
+
+    fn crash(&mut self, id: u64) {
+        self.server(id).node = None;
+        bugs::on_crash(self.bug, &self.server(id).disk);
+        self.lines.push(Line::crash(id));
+    }
+
+    /// Does something on a server that runs. Then saves, applies and sends what comes of it.
+    fn act(&mut self, id: u64, received: Option<&Message>, action: impl FnOnce(&mut Node)) {
+        let Some(node) = &mut self.servers[id as usize - 1].node else {
+            return;
+        };
+        action(node);
+        if received.is_none() && !node.has_ready() {
+            return;
+        }
+        let mut sent = Vec::new();
+        while node.has_ready() {
+            let mut ready = node.ready();
+            let mut disk = node.store().wl();
+            if !ready.snapshot().is_empty() {
+                disk.apply_snapshot(ready.snapshot().clone())
+                    .expect("the snapshot is new");
+            }
+            disk.append(ready.entries()).expect("the entries follow on the log");
+            drop(disk);
+            sent.extend(ready.take_messages().into_iter().chain(ready.take_persisted_messages()));
+            let mut committed = ready.take_committed_entries();
+            let mut rest = node.advance_append(ready);
+            node.store().wl().set_hardstate(node.raft.hard_state());
+            sent.extend(rest.take_messages());
+            committed.extend(rest.take_committed_entries());
+            for entry in committed
+                .iter()
+                .filter(|entry| entry.entry_type == EntryType::EntryConfChange)
+            {
+                let change = ConfChange::parse_from_bytes(&entry.data).expect("it was proposed here");
+                let members = node.apply_conf_change(&change).expect("some voters remain");
+                node.store().wl().set_conf_state(members);
+            }
+            node.advance_apply();
+        }
+        self.lines.push(Line::state(node, received));
+        for mut message in sent {
+            bugs::on_send(self.bug, node, &mut message);
+            self.lines.push(Line::send(&message));
+            self.network.push(message);
+        }
+    }
+
+    fn server(&mut self, id: u64) -> &mut Server {
+        &mut self.servers[id as usize - 1]
+    }
+}
+
+/// Makes a voter a learner, or a learner a voter.
+fn toggle(leader: &Node, node_id: u64) -> ConfChange {
+    let voters = leader.raft.prs().conf().to_conf_state().voters;
+    let change_type = match voters.contains(&node_id) && voters.len() > 2 {
+        true => ConfChangeType::AddLearnerNode,
+        false => ConfChangeType::AddNode,
+    };
+    ConfChange {
+        change_type,
+        node_id,
+        ..ConfChange::default()
+    }
+}

@@ -1,0 +1,132 @@
+//! Writes a run of the crate `raft` as a trace, in more or less detail. Each detail has the same lines.
+
+use std::fmt::{self, Write as _};
+
+use raft::prelude::*;
+
+use super::Node;
+
+/// The parts of a line. Each is empty or begins with a comma.
+#[derive(Default)]
+pub(crate) struct Line {
+    server: u64,
+    state: String,
+    entries: String,
+    length: String,
+    message: String,
+}
+
+/// What a trace has besides roles, terms, votes and commit indexes.
+#[derive(Clone, Copy)]
+pub(crate) struct Detail {
+    pub(crate) logs: Logs,
+    pub(crate) has_messages: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Logs {
+    Entries,
+    Lengths,
+    None,
+}
+
+impl Detail {
+    pub(crate) const FULL: Detail = Detail::new(Logs::Entries, true);
+    pub(crate) const STATE: Detail = Detail::new(Logs::Entries, false);
+    pub(crate) const LIKE_ETCD: Detail = Detail::new(Logs::Lengths, true);
+    pub(crate) const ALL: [Detail; 5] = [
+        Detail::FULL,
+        Detail::STATE,
+        Detail::LIKE_ETCD,
+        Detail::new(Logs::Lengths, false),
+        Detail::new(Logs::None, true),
+    ];
+
+    const fn new(logs: Logs, has_messages: bool) -> Detail {
+        Detail { logs, has_messages }
+    }
+
+    pub(crate) fn write(self, lines: &[Line]) -> String {
+        let mut text = String::from("{\"run\":\"raft\"}\n");
+        for (ms, line @ Line { server, state, .. }) in lines.iter().enumerate() {
+            let log = match self.logs {
+                Logs::Entries => &line.entries,
+                Logs::Lengths => &line.length,
+                Logs::None => "",
+            };
+            let message = if self.has_messages { &line.message } else { "" };
+            let _ = writeln!(text, r#"{{"ms":{ms},"server":{server}{state}{log}{message}}}"#);
+        }
+        text
+    }
+}
+
+impl fmt::Display for Detail {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?}{}", self.logs, if self.has_messages { "-messages" } else { "" })
+    }
+}
+
+impl Line {
+    pub(super) fn state(node: &Node, received: Option<&Message>) -> Line {
+        let (raft, log) = (&node.raft, &node.raft.raft_log);
+        let (role, term, vote, commit) = (raft.state, raft.term, raft.vote, log.committed);
+        let members = raft.prs().conf().to_conf_state().voters;
+        let (after, last) = (log.first_index() - 1, log.last_index());
+        let terms: Vec<u64> = (after + 1..=last)
+            .map(|index| log.term(index).expect("the log has it"))
+            .collect();
+        Line {
+            server: raft.id,
+            state: format!(r#","role":"{role:?}","term":{term},"vote":{vote},"commit":{commit},"members":{members:?}"#),
+            entries: format!(r#","snapshot":{after},"after":{after},"log":{terms:?}"#),
+            length: format!(r#","log":{last}"#),
+            message: received.map(|it| message("receive", it)).unwrap_or_default(),
+        }
+    }
+
+    pub(super) fn start(node: &Node) -> Line {
+        let mut line = Line::state(node, None);
+        line.state += r#","event":"start""#;
+        line
+    }
+
+    pub(super) fn crash(server: u64) -> Line {
+        Line {
+            server,
+            state: r#","event":"crash""#.to_string(),
+            ..Line::default()
+        }
+    }
+
+    pub(super) fn send(sent: &Message) -> Line {
+        Line {
+            server: sent.from,
+            message: message("send", sent),
+            ..Line::default()
+        }
+    }
+}
+
+fn message(field: &str, message: &Message) -> String {
+    let Message {
+        from, to, term, index, ..
+    } = *message;
+    let entry = |index: u64, term: u64| format!(r#","index":{index},"index_term":{term}"#);
+    let ok = format!(r#","ok":{}"#, !message.reject);
+    let snapshot = message.get_snapshot().get_metadata();
+    let rest = match message.msg_type {
+        MessageType::MsgAppend => format!(
+            r#"{},"entries":{}"#,
+            entry(index, message.log_term),
+            message.entries.len()
+        ),
+        MessageType::MsgRequestVote => entry(index, message.log_term),
+        MessageType::MsgSnapshot => entry(snapshot.index, snapshot.term),
+        MessageType::MsgAppendResponse => format!(r#"{ok},"index":{index}"#),
+        MessageType::MsgRequestVoteResponse | MessageType::MsgHeartbeatResponse => ok,
+        _ => String::new(),
+    };
+    let kind = format!("{:?}", message.msg_type).replace("Msg", "");
+    format!(r#","{field}":{{"type":"{kind}","from":{from},"to":{to},"term":{term}{rest}}}"#)
+}
