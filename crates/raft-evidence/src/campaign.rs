@@ -626,6 +626,12 @@ mod tests {
         );
     }
 
+    /// S7 is removed while it is down, and gets one last heartbeat after its restart.
+    #[test]
+    fn a_server_that_was_away_at_its_removal_may_time_out() {
+        run(2676).expect("the leader owes it no heartbeats");
+    }
+
     #[test]
     fn a_recording_replays_the_campaign() {
         let mut random = Random::new(4);

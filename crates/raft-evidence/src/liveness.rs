@@ -106,6 +106,8 @@ pub struct LivenessChecker {
     /// The committed entry that removed each server which is not a member.
     removed_at: BTreeMap<NodeId, Index>,
     disturbed_at: Instant,
+    /// The last entry that was committed before all servers had time to answer after the last disturbance.
+    unsettled_until: Index,
     /// When the cluster last made progress.
     progress_at: Instant,
     /// How far it was then: see [`progress`].
@@ -245,6 +247,9 @@ impl LivenessChecker {
         }
         // Heartbeats can have been lost before. The next ones must have arrived.
         let has_settled = world.now().since_us(self.disturbed_at) >= world.settings().election_timeout_us_max;
+        if !has_settled {
+            self.unsettled_until = self.searched;
+        }
         if self.guarantee == Guarantee::LeaderStays && !self.is_led && has_settled {
             self.is_led = is_led(world, &self.group);
             self.was_led |= self.is_led;
@@ -352,8 +357,13 @@ impl LivenessChecker {
         let is_in_group = self.group.contains(&server);
         let is_removed = self.was_led && is_in_group && !self.is_member(world, server);
         // The leader tells a removed server of its removal. If it stepped down just then, the next leader does so when
-        // the removed server campaigns, which must not affect the others.
-        let is_expected = is_removed && self.leader.is_none_or(|(_, term)| term.next() != next_term);
+        // the removed server campaigns, which must not affect the others. The same holds for a server that was away, because
+        // the leader stops sending to a removed server that is silent.
+        let was_away = self
+            .removed_at
+            .get(&server)
+            .is_some_and(|&index| index <= self.unsettled_until);
+        let is_expected = is_removed && (was_away || self.leader.is_none_or(|(_, term)| term.next() != next_term));
         if self.is_led && (is_in_group || raised) && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
