@@ -30,6 +30,7 @@ pub(crate) fn why(history: &impl History, event: u64, server: u64) -> Option<(Te
         | Reason::ElectionDelayEnded { term, .. }
         | Reason::ToldToStand { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
         Reason::PreVoteBegan { next_term, .. } => (reasons::asks_before_election(next_term.0), Dissertation("9.6")),
+        Reason::VoteGranted { to, .. } => (reasons::vote_free(to.0), Paper("5.4.1")),
         Reason::SnapshotGrew { .. } => (reasons::next_piece(), Paper("7")),
         Reason::SnapshotInstalled { last, .. } => (reasons::log_matches(last.index.0), Paper("7")),
         Reason::TransferBegan { to } | Reason::TransferTold { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
