@@ -56,8 +56,9 @@ pub trait Sink<C: Clone> {
 
     /// Takes [`Effect::Send`]. The message must not leave before the write `after` is durable.
     ///
-    /// Call `message` once. It is a function so that a queue can make room first and have the message built there, with
-    /// `queue.extend(iter::once_with(message))`: copying a new message takes as long as handling a heartbeat.
+    /// `message` is a function so that a queue can make room first and have the message built there, with
+    /// `queue.extend(iter::once_with(message))`: copying a new message takes as long as handling a heartbeat. A
+    /// message that is never built is lost, like any other that does not arrive.
     fn send(&mut self, after: Seq, message: impl FnOnce() -> Message<C>) {
         let message = message();
         self.push(Effect::Send { message, after });

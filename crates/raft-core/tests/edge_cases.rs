@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use raft_core::{
     AppendEntries, Body, Change, Command, Configuration, Effect, Effects, Entry, Index, Input, InstallSnapshot,
-    Instant, Message, Node, NodeId, Payload, Position, Round, Rule, Rules, Settings, Stable, Term,
+    Instant, Message, Node, NodeId, Payload, Position, Round, Rule, Rules, Seq, Settings, Sink, Stable, Term,
 };
 
 /// A command with this size in bytes.
@@ -258,4 +258,27 @@ fn committed_entries_are_removed_only_if_messages_may_be_invalid() {
             rule.id()
         );
     }
+}
+
+#[test]
+fn a_sink_may_drop_a_message_without_building_it() {
+    struct FullQueue(u32);
+    impl Sink<Sized> for FullQueue {
+        fn push(&mut self, _: Effect<Sized>) {}
+
+        fn send(&mut self, _: Seq, _: impl FnOnce() -> Message<Sized>) {
+            self.0 += 1;
+            assert_eq!(self.0, 1, "the leader sends the entry again at once");
+        }
+    }
+    let mut leader = Server::new(1, Settings::default(), Configuration::new([1, 2].map(NodeId)));
+    leader.next();
+    leader.receive(2, 1, Body::RequestVoteReply { granted: true });
+    let (match_index, round) = (Index(1), Round(1));
+    leader.receive(2, 1, Body::AppendEntriesReply { match_index, round });
+    let mut listed = leader.node.clone();
+    listed.step(leader.now, Input::Propose(Sized(1)), &mut Effects::new());
+    let mut queue = FullQueue(0);
+    leader.node.step_into(leader.now, Input::Propose(Sized(1)), &mut queue);
+    assert_eq!((queue.0, leader.node), (1, listed));
 }

@@ -114,17 +114,17 @@ impl<C: Command> Replicator<'_, C> {
         to: NodeId,
         peer: &mut Progress,
         next_index: Index,
-        entries: impl FnOnce() -> Entries<C>,
+        entries: impl Fn() -> Entries<C>,
         round: Round,
         effects: &mut impl Sink<C>,
     ) {
         let Some(previous) = self.log.position_at(next_index.previous()) else {
             return self.send_snapshot_chunk(to, peer, effects);
         };
-        let mut last = previous.index;
+        let mut count = None;
         let request = || {
             let entries = entries();
-            last.0 += entries.len() as u64;
+            count = Some(entries.len());
             Body::AppendEntries(AppendEntries {
                 previous,
                 entries,
@@ -133,7 +133,9 @@ impl<C: Command> Replicator<'_, C> {
             })
         };
         self.send(to, request, effects);
-        peer.sent(last);
+        // A message that the sink has dropped without building it counts as sent and lost.
+        let count = count.unwrap_or_else(|| entries().len());
+        peer.sent(Index(previous.index.0 + count as u64));
         peer.told_commit = self.commit_index;
     }
 
