@@ -217,6 +217,7 @@ impl Campaign {
         while self.properties().awaits_liveness() {
             self.advance_us(10 * MS)?;
         }
+        self.end_overload();
         let write = self.put(FRESH_CLIENT).to(self.world.leader().unwrap_or(NodeId(1)));
         self.command(write);
         // Any command except a client's call restarts the time that the cluster has to agree.
@@ -229,6 +230,17 @@ impl Campaign {
             self.advance_us(10 * MS)?;
         }
         Ok(())
+    }
+
+    /// Allows larger batches if many entries wait for their commit. With one entry in each round trip, clients can repeat
+    /// their writes faster than any leader could commit them.
+    fn end_overload(&mut self) {
+        let leader = self.world.leader().and_then(|leader| self.world.server(leader)?.node());
+        if leader.is_some_and(|node| node.log().last_index().0 > node.commit_index().0 + 100) {
+            let mut settings = self.world.settings().clone();
+            settings.batch_bytes_max = 64 * 1024;
+            self.command(Command::SetSettings(settings.into()));
+        }
     }
 
     /// Whether a client waits for an answer.
@@ -626,10 +638,11 @@ mod tests {
         );
     }
 
-    /// S7 is removed while it is down, and gets one last heartbeat after its restart.
+    /// Each seed has its case in the second phase.
     #[test]
-    fn a_server_that_was_away_at_its_removal_may_time_out() {
-        run(2676).expect("the leader owes it no heartbeats");
+    fn rare_cases_keep_to_the_bounds_of_cost() {
+        run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
+        run(55492).expect("a deposed leader may send entries that its follower has");
     }
 
     #[test]

@@ -170,16 +170,14 @@ impl CostChecker {
     #[must_use]
     pub fn new(world: &World) -> CostChecker {
         let nodes = || world.servers().iter().filter_map(Server::node);
-        let leader = world
-            .leader()
-            .and_then(|leader| world.server(leader)?.node()?.leader_state());
         let account = |node: &raft_core::Node<kv::Command>| {
-            let known = leader.and_then(|leader| leader.progress.get(node.id()));
-            let known = known.map_or(node.commit_index(), |progress| progress.match_index);
+            // A deposed leader, too, sends what it believes to be missing.
+            let known = nodes().filter_map(|leader| Some(leader.leader_state()?.progress.get(node.id())?.match_index));
+            let known = known.fold(node.commit_index(), Index::min);
             let is_unanswered = |packet: &Packet| matches!(packet, Packet::Raft(message) if [message.from, message.to].contains(&node.id()));
             let in_flight = world.in_flight().map(|in_flight| &in_flight.packet);
             Account {
-                lacked: Volume::after(known.min(node.commit_index()), world),
+                lacked: Volume::after(known, world),
                 unanswered: in_flight.filter(|packet| is_unanswered(packet)).count() as u64,
                 ..Account::default()
             }

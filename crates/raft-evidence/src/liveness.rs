@@ -27,7 +27,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Term};
 use raft_sim::{Command, Event, EventKind, Instant, NodeId, Observer, Packet, Server, World};
 
-use crate::cost::{CostChecker, Resource, Usages};
+use crate::cost::{CostChecker, Resource, Usage, Usages};
 
 /// A violated guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -273,6 +273,14 @@ impl LivenessChecker {
                 self.highest.raise(&usages);
                 if let Some(resource) = usages.exceeded() {
                     return Err(Outage::Waste(resource));
+                }
+            } else if self.group.contains(&id) {
+                // A removed server may need a snapshot to learn of its removal. Its questions make the leader start over, so
+                // it may get more chunks than a member, but not for ever.
+                let is_endless =
+                    |(resource, usage): (_, Usage)| resource == Resource::Chunks && usage.spent > 3 * usage.allowed;
+                if usages.iter().any(is_endless) {
+                    return Err(Outage::Waste(Resource::Chunks));
                 }
             }
         }

@@ -1,4 +1,4 @@
-//! Drives the crate `raft` as its documentation says, with our own storage in memory.
+//! Drives the crate `raft` as its documentation says, with its storage in memory.
 
 use raft::eraftpb::{Entry, EntryType, Message};
 use raft::storage::MemStorage;

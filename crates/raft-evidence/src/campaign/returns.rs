@@ -28,11 +28,9 @@ impl Campaign {
         if self.swarm.config.workload.is_some() {
             plain.batch_bytes_max = 64 * 1024;
         }
-        // A snapshot in many chunks takes seconds, in which the leader compacts its log further. It must have room to keep
-        // what the follower will lack then.
+        // A snapshot in many chunks takes seconds, in which the leader compacts its log further.
         if coin(&mut self.random) {
             (plain.snapshot_chunk_bytes, plain.compaction_keeps) = (8, 0);
-            plain.uncommitted_bytes_max = 64 * 1024;
         }
         self.command(Command::SetSettings(plain.into()));
         self.liveness = Some(LivenessChecker::default());
@@ -65,7 +63,11 @@ impl Campaign {
                 self.command(Command::Cut { from, to });
             }
         }
-        self.change_while_away(away)?;
+        if self.random.between(0, 7) == 0 {
+            self.replace_at_once(away)?;
+        } else {
+            self.change_while_away(away)?;
+        }
         let ppm = if coin(&mut self.random) { 500_000 } else { 0 };
         let on = Links::All;
         self.command(Command::SetDuplication { on, ppm });
@@ -91,6 +93,19 @@ impl Campaign {
         let commit_index = |id| self.world.server(id)?.node().map(|node| node.commit_index().0);
         let leader = self.world.leader().and_then(commit_index);
         !self.configuration_in_force().contains(id) || commit_index(id).map(|index| index + 5) >= leader
+    }
+
+    /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
+    fn replace_at_once(&mut self, away: NodeId) -> Found {
+        self.change(Change::Remove(away))?;
+        for _ in 0..30 {
+            if may_lose_disk(&self.world, away) {
+                self.command(Command::EraseDisk { server: away });
+                return self.change(Change::AddVoter(away));
+            }
+            self.advance_us(10 * MS)?;
+        }
+        Ok(())
     }
 
     /// What happens while a server is away.
