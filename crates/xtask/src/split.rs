@@ -64,7 +64,7 @@ pub(crate) fn split_program(page: &Path) -> Outcome {
     fs::write(page.join(LOADER), loader.replace(STREAMING_LOAD, PLAIN_LOAD)).map_err(problem)?;
     fs::rename(page.join(FIRST_FILE), parts.join(FIRST_FILE)).map_err(problem)?;
     fs::remove_file(parts.join("web.wasm")).map_err(problem)?;
-    for file in program_files().map_err(problem)? {
+    let finish = |file: String| {
         let named = parts.join(&file);
         if !page::is_quick() {
             run(
@@ -74,9 +74,15 @@ pub(crate) fn split_program(page: &Path) -> Outcome {
             )?;
         }
         let program = fs::read(&named).map_err(problem)?;
-        fs::write(page.join(file), without_names(&program)?).map_err(problem)?;
-    }
-    Ok(())
+        fs::write(page.join(file), without_names(&program)?).map_err(problem)
+    };
+    // Side by side, because wasm-opt spends much of its time on one core.
+    let files = program_files().map_err(problem)?;
+    std::thread::scope(|scope| {
+        let jobs: Vec<_> = files.into_iter().map(|file| scope.spawn(|| finish(file))).collect();
+        jobs.into_iter()
+            .try_for_each(|job| job.join().expect("a failure is an error, not a panic"))
+    })
 }
 
 /// The files of the last build with function names, which `cargo xtask size` needs.

@@ -4,6 +4,7 @@
 //! does not run if its tools cannot be installed or if the stage that it needs has failed.
 
 use std::fmt;
+use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::args::Flags;
@@ -29,6 +30,9 @@ enum Half {
     Native,
     Browser,
 }
+
+/// Runs beside the native stages, because most of it can use only one core.
+const PAGE_BUILD: &str = "page build";
 
 const STAGES: &[Stage] = &[
     Stage {
@@ -60,7 +64,7 @@ const STAGES: &[Stage] = &[
         run: wasm,
     },
     Stage {
-        name: "page build",
+        name: PAGE_BUILD,
         half: Half::Browser,
         needs: &[tools::FOR_PAGE],
         after: None,
@@ -70,14 +74,14 @@ const STAGES: &[Stage] = &[
         name: "browser tests",
         half: Half::Browser,
         needs: &[tools::FOR_BROWSERS],
-        after: Some("page build"),
+        after: Some(PAGE_BUILD),
         run: in_browsers,
     },
     Stage {
         name: "npm package",
         half: Half::Browser,
         needs: &[tools::FOR_BROWSERS, &[&tools::JAVASCRIPT_CHECKS, &tools::PACKAGE_TESTS]],
-        after: Some("page build"),
+        after: Some(PAGE_BUILD),
         run: published,
     },
     // Elsewhere there is no driver for it.
@@ -86,7 +90,7 @@ const STAGES: &[Stage] = &[
         name: "WebKit test",
         half: Half::Browser,
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
-        after: Some("page build"),
+        after: Some(PAGE_BUILD),
         run: || browser::script("webkit", "about 10 seconds"),
     },
 ];
@@ -103,18 +107,17 @@ fn bare_metal() -> Outcome {
     process::run(process::cargo(&format!("{build} --features serde")))
 }
 
-/// Packs `raft-core` as for publishing, and runs its tests outside the workspace, with all features.
+/// Packs `raft-core` as for publishing. Outside the workspace, it runs the tests that depend on files or features; the
+/// others have run already.
 fn packaged() -> Outcome {
     say::step("packing raft-core and testing the package: about 1 minute");
     let target = process::root().join("target");
     let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
     process::run(package.env("CARGO_TARGET_DIR", &target))?;
-    let mut test = process::cargo("test --quiet --locked --all-features");
+    let mut test = process::cargo("test --quiet --locked --all-features --test encoding --test transcripts");
     test.current_dir(target.join(concat!("package/raft-core-", env!("CARGO_PKG_VERSION"))))
         .env("CARGO_TARGET_DIR", &target)
-        // A package does not contain the profile of the workspace.
-        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "1")
-        .env("CARGO_PROFILE_DEV_DEBUG", "line-tables-only");
+        .env("CARGO_PROFILE_DEV_DEBUG", "0");
     process::run(&mut test)
 }
 
@@ -151,8 +154,19 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     let needs: Vec<&Tool> = stages.iter().flat_map(|stage| stage.needs.concat()).collect();
     let missing = tools::install(&needs);
     let mut report = Report::default();
+    let can_begin = |stage: &&&Stage| stage.name == PAGE_BUILD && report.obstacle(stage, &missing).is_none();
+    let mut begun = stages
+        .iter()
+        .find(can_begin)
+        .map(|&stage| thread::spawn(move || timed(stage.run)));
     for stage in stages {
-        report.add(stage, &missing);
+        match begun.take_if(|_| stage.name == PAGE_BUILD) {
+            Some(build) => report.lines.push(Line {
+                stage: stage.name,
+                verdict: build.join().expect("a stage does not panic"),
+            }),
+            None => report.add(stage, &missing),
+        }
     }
     say::step("summary");
     say::line(&report.summary());
