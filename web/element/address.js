@@ -7,17 +7,49 @@ export const GUIDE = "guide";
 // The step of the tour at which the user is.
 export const TOUR = "tour";
 
-// The code of a recording in the address, behind the hash: servers never see it, and it may be long.
+/**
+ * Undoes what mail programs and chats do to a link: percent signs, `&amp;`, spaces, capital letters.
+ * @param {string} text
+ */
+function restored(text) {
+  return text
+    .replace(/(%[\da-f]{2})+/gi, (bytes) => new URLSearchParams(`=${bytes}`).get("") ?? "")
+    .replace(/%([2-7][\da-f])/gi, (_, code) => String.fromCharCode(parseInt(code, 16)))
+    .replace(/&(amp;)+/gi, "&")
+    .replace(/#[\s#/]*(example=[\w-]*|v\d)/gi, (_, start) => `#${start.toLowerCase()}`);
+}
+
+// What stands behind the hash, without the punctuation of the sentence around the link.
+function fragment() {
+  return restored(location.hash).replace(/^#|[^\p{L}\d_-]+$/gu, "");
+}
+
+// The options in the address.
+export function query() {
+  const search = location.search.includes("=") ? location.search.replace(/&(amp(;|%3B))+/gi, "&") : restored(location.search);
+  return new URLSearchParams(search.replace(/[?&]\w+=/g, (name) => name.toLowerCase()));
+}
+
+// The code of a recording in the address, behind the hash: servers never see it, and it may be long. What only resembles a
+// link counts too, so that the page says why it cannot be opened.
 export function linked() {
-  const code = location.hash.slice(1);
-  return /^v\d/.test(code) ? code : null;
+  const code = fragment();
+  return /^v\d|^example|&step=|\.[\w-]{8}/.test(code) && !linkedExample() ? code.split(/[?&]/)[0] : null;
 }
 
 // An example in the address, as in `#example=split-vote&step=2`, perhaps with a time after that step in microseconds: `&at=652417`.
 export function linkedExample() {
-  const hash = new URLSearchParams(location.hash.slice(1));
-  const id = hash.get("example");
-  return id ? { id, step: Number(hash.get("step")) || 1, at: Number(hash.get("at")) || undefined } : null;
+  const id = /(?:^|&)example=([^&?]+)/.exec(fragment())?.[1];
+  return id ? placeIn(id, fragment()) : null;
+}
+
+/**
+ * @param {string} id
+ * @param {string} link
+ */
+function placeIn(id, link) {
+  const [step, at] = [/\bstep=(\d+)/i, /\bat=(\d+)/i].map((field) => Number(field.exec(link)?.[1]));
+  return { id, step: step || 1, at: at || undefined };
 }
 
 /** @param {import("./web.js").Choice} choice */
@@ -29,6 +61,7 @@ export function keep([name, value]) {
       if (name === "state" && !linked()) return;
       if (name === "example" && !value && !linkedExample()) return;
       const address = new URL(location.href);
+      if (name !== "state" && name !== "example") address.search = String(query());
       if (name === "state") address.hash = value;
       else if (name === "example") address.hash = value && `example=${value}`;
       else if (value) address.searchParams.set(name, value);
@@ -55,7 +88,7 @@ export function remembered(name) {
  * @returns {{ example?: { id: string, step: number, at?: number }, code?: string }}
  */
 export function parseLink(text) {
-  const [, id, step, at] = /#example=((?:s\d+\.)?[\w-]+)(?:&step=(\d+))?(?:&at=(\d+))?/.exec(text) ?? [];
-  if (id) return { example: { id, step: Number(step) || 1, at: Number(at) || undefined } };
-  return { code: /\bv\d+\.[\w-]{8,}/.exec(text)?.[0] };
+  const plain = restored(text);
+  const [link, id] = /#example=((?:s\d+\.)?[\w-]+)\S*/.exec(plain) ?? [];
+  return link ? { example: placeIn(id, link) } : { code: /\bv\d+\.[\w-]{8,}/.exec(plain)?.[0] };
 }

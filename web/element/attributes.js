@@ -1,6 +1,6 @@
 // The attributes of the element: what they ask of the program, their properties, and misspelled names.
 
-import { GUIDE, REMEMBERED, TOUR, linked, linkedExample, parseLink, remembered } from "./address.js";
+import { GUIDE, REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
@@ -26,8 +26,7 @@ export function readAttributes(element, seed, surroundings) {
   attributes.push(["state", code ?? null]);
   if (fullPage) {
     // Only the page itself may be asked by its address and remembers; an embed never looks there.
-    const query = new URLSearchParams(location.search);
-    attributes.push(...REMEMBERED.map((name) => [name, remembered(name)]), ...ASKED.map((name) => [name, query.get(name)]));
+    attributes.push(...REMEMBERED.map((name) => [name, remembered(name)]), ...ASKED.map((name) => [name, query().get(name)]));
     attributes.push(["state", linked()], [TOUR, remembered(TOUR)]);
   } else {
     // Somebody may put it elsewhere before its history is worth keeping: there it is the same.

@@ -1,6 +1,6 @@
 // The life of one <raft-playground>: it starts the program in its shadow root, and passes on what scripts ask of it.
 
-import { keep, linked, linkedExample, parseLink } from "./address.js";
+import { keep, linked, linkedExample, parseLink, query } from "./address.js";
 import { checkGroups, checkServer, checkText } from "./arguments.js";
 import { HISTORY, OBSERVED, asked, followsPage, languages, readAttributes, takeOver } from "./attributes.js";
 import { NOT_LOADED, blocked, failurePanel } from "./failure.js";
@@ -372,23 +372,21 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   /** @type {import("./files.js").Opener} */
-  #opener = { text: (text) => this.#open(text), trace: (source) => this.#playground?.readTrace(source) };
-
-  /**
-   * Opens a file: one that was saved, any text with a link in it, or a scenario.
-   * @param {string} text
-   */
-  async #open(text) {
-    const { example, code } = parseLink(text);
-    if (example) this.#goTo(example);
-    else if (code) this.#openCode(code);
-    else {
+  #opener = {
+    file: (file) => this.#playground?.openFile(file),
+    trace: (source) => this.#playground?.readTrace(source),
+    link: (text) => {
+      const { example, code } = parseLink(text);
+      if (example) this.#goTo(example);
+      else if (code) this.#openCode(code);
+      return Boolean(example ?? code);
+    },
+    scenario: async (file) => {
       const { opened, pack } = await fetchScenario();
-      const scenario = opened(text);
-      const name = await pack(scenario.text).catch(() => "");
-      this.#playground?.playScenario(scenario.text, name, scenario.step);
-    }
-  }
+      const { text, step } = opened(file);
+      this.#playground?.playScenario(text, await pack(text).catch(() => ""), step);
+    },
+  };
 
   /**
    * Opens an example: one of ours, or a scenario that is its own name.
@@ -482,7 +480,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       else this.#stopWaiting = this.#surroundings?.whenNoticed(this, () => this.#loadAll());
       whenIdle(() => import("./print.js").then(({ print }) => print(elements), () => {}));
       if (this.hasAttribute("full-page")) {
-        fetchFiles().then(({ attend }) => attend(this.#opener), () => {});
+        fetchFiles().then(({ attend }) => attend(this.#opener, query().get("trace")), () => {});
         import("./beside.js").then(({ drawBeside }) => this.#playground && drawBeside(this.#playground, this.#root)).catch(() => {});
       }
       this.#setLanguage(detail);

@@ -3,14 +3,15 @@
 
 /**
  * What becomes of a file. The program reads a trace piece by piece; everything else is short.
- * @typedef {{ text(text: string): void, trace(source: import("./web.js").TraceSource): void }} Opener
+ * @typedef {object} Opener
+ * @property {(file: import("./web.js").ShortFile) => void} file Finds out what it is.
+ * @property {(source: import("./web.js").TraceSource) => void} trace
+ * @property {(text: string) => unknown} scenario
+ * @property {(text: string) => boolean} link Opens the link in a text, if there is one.
  */
 
-const GZIP = [0x1f, 0x8b];
-// Of the beginning of a file: enough to tell what it is.
-const START_BYTES = 65_536;
-// A link or a code, or a line as in a scenario.
-const NO_TRACE = /#example=|\bv\d+\.[\w-]{8,}|^\s*(title|标题|servers|question|at \d+ ms|when [\w ]+)\s*(:|$)/m;
+// Only a trace is longer.
+const SHORT_BYTES = 2_000_000;
 
 /**
  * Something that gives its bytes piece by piece.
@@ -21,44 +22,14 @@ const NO_TRACE = /#example=|\bv\d+\.[\w-]{8,}|^\s*(title|标题|servers|question
 function source(name, open) {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
-  /** @type {Uint8Array<ArrayBuffer> | undefined} */
-  let first;
-  let hasBegun = false;
   return {
     name,
     async open() {
       const { stream, size } = await open();
       reader = stream.getReader();
-      first = (await reader.read()).value;
-      if (!GZIP.every((byte, place) => first?.[place] === byte)) return size;
-      const compressed = reader;
-      const start = first;
-      const whole = new ReadableStream({
-        start: (into) => into.enqueue(start),
-        async pull(into) {
-          const { value, done } = await compressed.read();
-          if (done) into.close();
-          else into.enqueue(value);
-        },
-        cancel: () => compressed.cancel(),
-      });
-      reader = whole.pipeThrough(new DecompressionStream("gzip")).getReader();
-      first = undefined;
-      return undefined;
+      return size;
     },
-    async next() {
-      const [piece] = [first, (first = undefined)];
-      if (piece) return piece;
-      try {
-        const value = (await reader?.read())?.value;
-        hasBegun ||= Boolean(value);
-        return value;
-      } catch (error) {
-        // What is cut off can be read up to there.
-        if (hasBegun) return undefined;
-        throw error;
-      }
-    },
+    next: async () => (await reader?.read())?.value,
     stop: async () => reader?.cancel(),
   };
 }
@@ -68,9 +39,16 @@ function source(name, open) {
  * @param {Opener} opener
  */
 async function openFile(file, opener) {
-  const start = await file.slice(0, START_BYTES).text();
-  if (NO_TRACE.test(start) && !start.includes('{"')) opener.text(await file.text());
-  else opener.trace(source(file.name, async () => ({ stream: file.stream(), size: file.size })));
+  const trace = () => opener.trace(source(file.name, async () => ({ stream: file.stream(), size: file.size })));
+  // The reader of traces also says why a file cannot be read.
+  const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
+  if (!buffer) return trace();
+  return opener.file({
+    bytes: new Uint8Array(buffer),
+    decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
+    scenario: opener.scenario,
+    other: (text) => opener.link(text) || trace(),
+  });
 }
 
 /**
@@ -89,8 +67,9 @@ export function chooseFile(opener) {
 /**
  * Opens what is dropped on the page or pasted there, and the trace in its address.
  * @param {Opener} opener
+ * @param {string | null} asked
  */
-export function attend(opener) {
+export function attend(opener, asked) {
   addEventListener("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
   });
@@ -109,7 +88,6 @@ export function attend(opener) {
     if (file) openFile(file, opener);
     else if (text.trim()) openFile(new File([text], "clipboard"), opener);
   });
-  const asked = new URLSearchParams(location.search).get("trace");
   if (asked) openAddress(asked, opener);
 }
 

@@ -52,6 +52,7 @@ export class Playground {
   openExample(id: string, step: number, at?: number): void;
   /** Plays the text of a scenario as an example with this name, at a step; nothing if it was damaged on its way. */
   playScenario(text: string | undefined, id: string, step: number, at?: number): void;
+  openFile(file: ShortFile): void;
   readTrace(source: TraceSource): void;
   /** Answers the notice `share`, with what could not be copied, and how long the link is. */
   shared(notCopied: string | undefined, length: number): void;
@@ -75,12 +76,22 @@ export interface TraceSource {
   name: string;
   /** Whether it would come from another site, which is not allowed. */
   isElsewhere?: boolean;
-  /** Gives the length, if that is known and the file is not compressed. */
+  /** Gives the length, if that is known. */
   open(): Promise<number | undefined>;
   /** Gives the next bytes, or nothing at the end. */
   next(): Promise<Uint8Array | undefined>;
   /** Ends the reading, complete or not. */
   stop(): Promise<unknown>;
+}
+
+/** A file of which the program finds out what it is. */
+export interface ShortFile {
+  bytes: Uint8Array;
+  /** Its text in an encoding. Throws if it is not valid there. */
+  decode(label: string): string;
+  scenario(text: string): unknown;
+  /** It is no scenario. The text may have a link; it is empty for a trace. */
+  other(text: string): unknown;
 }
 
 /** The name of an event, and its detail. */

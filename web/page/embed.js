@@ -1,7 +1,7 @@
 // The playground in a frame: takes its options from the address, and tells the page around how high it is.
 
 const element = document.createElement("raft-playground");
-const asked = new URLSearchParams(location.search);
+const asked = new URLSearchParams(location.search.replaceAll("&amp;", "&"));
 const known = /** @type {{ observedAttributes: string[] }} */ (/** @type {unknown} */ (customElements.get("raft-playground")));
 for (const name of [...known.observedAttributes, "autoplay"]) {
   const value = asked.get(name);

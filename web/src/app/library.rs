@@ -59,7 +59,7 @@ impl App {
     /// Plays an example of the user.
     pub(super) fn play_own(&mut self, ctx: &Context<App>, own: examples::Own, place: Option<examples::Place>) {
         let lang = self.ui.lang;
-        late::play(script::Task { own, lang, place }, self.job.begin(ctx.link()));
+        late::play(script::Task::Play(own, lang, place), self.job.begin(ctx.link()));
     }
 
     /// After another language was chosen, the open example speaks it as soon as its file is there.

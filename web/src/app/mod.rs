@@ -91,6 +91,8 @@ pub(crate) enum Msg {
     /// The second file was loaded, or could not be.
     Late,
     Examples(examples::Msg),
+    /// Finds out what a file of `files.js` is.
+    OpenFile(JsValue),
     /// Reads a trace from an object of `files.js`.
     ReadTrace(JsValue),
     TraceOpened(Box<dyn Player>),
@@ -340,6 +342,7 @@ impl App {
                 }
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
+            Msg::OpenFile(file) => late::play(script::Task::Identify(file, self.ui.lang), self.job.begin(ctx.link())),
             Msg::ReadTrace(source) => {
                 late::run(traces::Task::Read(source, self.job.begin(ctx.link())), ctx.link());
                 late::load();

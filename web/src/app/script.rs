@@ -1,40 +1,57 @@
-//! Plays the script of an example that somebody has written. This code is loaded for the first such example.
+//! Recognises and plays the script of an example that somebody has written. This code is loaded for the first such example
+//! or file.
 
+use js_sys::{Function, Reflect, Uint8Array};
 use playground_text::{Lang, Text};
-use raft_playground::view::{Played, Script};
+use raft_playground::view::{File, Played, Script};
+use wasm_bindgen::{JsCast, JsValue};
 use yew::platform::spawn_local;
 
 use super::Msg;
 use super::examples::{self, Own, Place};
 use super::job::Worker;
 
-/// What is to be played.
-pub(super) struct Task {
-    pub(super) own: Own,
-    pub(super) lang: Lang,
-    /// Where to open the example; none: it is open, and is to speak another language.
-    pub(super) place: Option<Place>,
+pub(super) enum Task {
+    /// Plays a script, and opens it at a place; none: it is open, and is to speak another language.
+    Play(Own, Lang, Option<Place>),
+    /// Finds out what a `ShortFile` of `files.js` is.
+    Identify(JsValue, Lang),
 }
 
 pub(super) fn run(task: Task, mut worker: Worker) {
-    spawn_local(async move {
-        if let Some(played) = play(&task, &mut worker).await.transpose() {
-            worker.finish(played.map_or_else(Msg::Failed, |played| {
-                Msg::Examples(examples::Msg::Played(played, task.place))
-            }));
-        }
-    });
+    match task {
+        Task::Play(own, lang, place) => spawn_local(async move {
+            if let Some(played) = play(own, lang, &mut worker).await.transpose() {
+                worker.finish(played.map_or_else(Msg::Failed, |played| {
+                    Msg::Examples(examples::Msg::Played(played, place))
+                }));
+            }
+        }),
+        Task::Identify(file, lang) => identify(&file, lang, worker),
+    }
 }
 
 /// Nothing if it is cancelled.
-async fn play(task: &Task, worker: &mut Worker) -> Result<Option<Box<Played>>, Text> {
-    let mut script = Script::new(&task.own.text)?;
+async fn play(own: Own, lang: Lang, worker: &mut Worker) -> Result<Option<Box<Played>>, Text> {
+    let mut script = Script::new(&own.text, lang)?;
     while script.advance() {
         if !worker.rest(|| script.progress()).await {
             return Ok(None);
         }
     }
-    let mut played = script.finish(task.lang)?;
-    played.example.id = task.own.id.clone();
+    let mut played = script.finish(lang)?;
+    played.example.id = own.id;
     Ok(Some(Box::new(played)))
+}
+
+fn identify(file: &JsValue, lang: Lang, worker: Worker) {
+    let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
+    let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
+    let bytes = get("bytes").unchecked_into::<Uint8Array>().to_vec();
+    match File::identify(&bytes, &|label, _| call("decode", label)?.as_string(), lang) {
+        Ok(File::Scenario(text)) => call("scenario", &text),
+        Ok(File::Other(text)) => call("other", &text),
+        Ok(File::Trace) => call("other", ""),
+        Err(why) => return worker.finish(Msg::Failed(why)),
+    };
 }

@@ -288,6 +288,12 @@ impl Playground {
         }
     }
 
+    /// Finds out what a file of `files.js` is, and calls its method for that.
+    #[wasm_bindgen(js_name = openFile)]
+    pub fn open_file(&self, file: JsValue) {
+        self.send(Msg::OpenFile(file));
+    }
+
     /// Reads a trace from an object of `files.js`, and shows it.
     #[wasm_bindgen(js_name = readTrace)]
     pub fn read_trace(&self, source: JsValue) {

@@ -64,16 +64,13 @@ fn panel(trace: &OpenTrace, props: &Props) -> Html {
         <section class="broken" role="tabpanel" aria-label={words::guarantees().text(lang)}>
             if let Some((first, others)) = trace.broken.split_first() {
                 { broken(first, props) }
-                if !others.is_empty() {
-                    <h3>{ words::also_broken().text(lang) }</h3>
-                    { for others.iter().map(|other| html! {
-                        <details><summary>{ other.headline.text(lang) }</summary>{ broken(other, props) }</details>
-                    }) }
-                }
+                { later(others, true, props) }
+                { later(others, false, props) }
             } else {
-                <h2>{ words::all_hold().text(lang) }</h2>
+                <h2>{ trace.all_hold.text(lang) }</h2>
                 <p>{ trace.checked.text(lang) }</p>
             }
+            { for trace.doubts.iter().map(|doubt| html! { <p class="hint">{ doubt.text(lang) }</p> }) }
             if let Some(guessed) = &trace.guessed { <p class="hint">{ guessed.text(lang) }</p> }
             if let Some(not_read) = &trace.not_read {
                 <details class="skipped">
@@ -82,6 +79,27 @@ fn panel(trace: &OpenTrace, props: &Props) -> Html {
                 </details>
             }
         </section>
+    }
+}
+
+/// The other broken guarantees that follow from the first one, or those that do not.
+fn later(others: &[Broken], are_consequences: bool, props: &Props) -> Html {
+    let others: Vec<&Broken> = others
+        .iter()
+        .filter(|it| it.is_consequence == are_consequences)
+        .collect();
+    let heading = if are_consequences {
+        words::consequences()
+    } else {
+        words::also_broken()
+    };
+    html! {
+        if !others.is_empty() {
+            <h3>{ heading.text(props.ui.lang) }</h3>
+            { for others.iter().map(|other| html! {
+                <details><summary>{ other.headline.text(props.ui.lang) }</summary>{ broken(other, props) }</details>
+            }) }
+        }
     }
 }
 

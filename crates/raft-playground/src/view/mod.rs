@@ -8,6 +8,7 @@ mod details;
 pub(crate) mod diagram;
 mod differences;
 mod draw_scheduler;
+mod file;
 mod history;
 mod in_flight;
 pub(crate) mod lanes;
@@ -32,6 +33,7 @@ pub(crate) use details::followed;
 pub(crate) use diagram::DiagramView;
 pub(crate) use draw_scheduler::install as install_draw_scheduler;
 pub use draw_scheduler::{DrawScheduler, Turn};
+pub use file::File;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;

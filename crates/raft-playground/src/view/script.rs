@@ -1,7 +1,7 @@
 //! Plays the text of a scenario piece by piece, so that the page can answer in between.
 
 use playground_text::{Lang, Text, examples as words, problems};
-use raft_sim::scenario::{Failure, FailureKind, Play, Playing, Scenario};
+use raft_sim::scenario::{Failure, FailureKind, Play, Playing, Scenario, in_chinese};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::library::told;
@@ -50,8 +50,9 @@ impl Script {
     /// # Errors
     ///
     /// What is wrong with the text.
-    pub fn new(text: &str) -> Result<Script, Text> {
-        let scenario = Scenario::parse(text).map_err(|error| problems::bad_file(&error.to_string()))?;
+    pub fn new(text: &str, lang: Lang) -> Result<Script, Text> {
+        let scenario =
+            Scenario::parse(text).map_err(|error| problems::bad_file(&in_language(&error.to_string(), lang)))?;
         let stage = Stage::Playing(Some(Box::new(scenario.begin())));
         Ok(Script { scenario, stage })
     }
@@ -107,7 +108,7 @@ impl Script {
         let failure = failures.clone().find(|failure| is_stop(failure)).or(failures.next());
         let is_stopped = failure.is_some_and(is_stop);
         Code::decode(&code).map_err(|error| match failure.filter(|_| is_stopped) {
-            Some(failure) => describe(failure),
+            Some(failure) => describe(failure, lang),
             None => problems::bad_file(&error.to_string()),
         })?;
         let mut example = told(&self.scenario, &play.stops, last, code.into(), lang);
@@ -121,7 +122,7 @@ impl Script {
         }
         Ok(Played {
             example,
-            failure: failure.map(describe),
+            failure: failure.map(|failure| describe(failure, lang)),
             timeline: is_long(last).then(|| Box::new(timeline)),
         })
     }
@@ -136,11 +137,26 @@ fn is_stop(failure: &Failure) -> bool {
     failure.kind == FailureKind::TooManySteps
 }
 
-fn describe(failure: &Failure) -> Text {
+fn describe(failure: &Failure, lang: Lang) -> Text {
     if is_stop(failure) {
-        return problems::script_stopped(failure.line as u64, failure.at.0 / 1_000_000, &failure.situation);
+        return problems::script_stopped(
+            failure.line as u64,
+            failure.at.0 / 1_000_000,
+            &in_language(&failure.situation, lang),
+        );
     }
-    problems::not_as_it_says(&format!("{failure} ({})", failure.situation))
+    // The situation is in the words of a script.
+    let what = in_language(&failure.to_string(), lang);
+    problems::not_as_it_says(&format!("{what} ({})", failure.situation))
+}
+
+/// A message of the simulator about a scenario.
+pub(super) fn in_language(message: &str, lang: Lang) -> String {
+    if lang == Lang::Zh {
+        in_chinese(message)
+    } else {
+        message.to_string()
+    }
 }
 
 impl Replay {
@@ -187,7 +203,7 @@ mod tests {
     use super::*;
 
     fn play(text: &str, lang: Lang) -> Played {
-        let script = Script::new(text).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let script = Script::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         script
             .finish(lang)
             .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)))
@@ -229,7 +245,7 @@ mod tests {
     #[test]
     fn a_long_history_comes_with_the_example() {
         let busy = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\nat 30 s\n    say: Done.";
-        let mut script = Script::new(busy).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let mut script = Script::new(busy, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         let mut told = Vec::new();
         while script.advance() {
             told.push(script.progress().text(Lang::En));
@@ -250,7 +266,8 @@ mod tests {
     #[test]
     fn what_fits_into_no_link_is_told() {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
-        let script = Script::new(&format!("title: t\nat 0 ms:\n  {crashes}")).unwrap_or_else(|_| panic!("it is read"));
+        let script =
+            Script::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En).unwrap_or_else(|_| panic!("it is read"));
         assert!(script.finish(Lang::En).is_err());
     }
 }

@@ -1,0 +1,80 @@
+//! Finds out what a file is that somebody opens. The parser of scenarios decides first: a scenario can quote JSON and links.
+
+use playground_text::{Lang, Text, problems};
+use raft_sim::scenario::{Decoder, Scenario, decode};
+
+use super::script::in_language;
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum File {
+    /// Perhaps with mistakes.
+    Scenario(String),
+    /// Or a format that the reader of traces knows more about.
+    Trace,
+    /// Another text, which may have a link in it.
+    Other(String),
+}
+
+impl File {
+    /// # Errors
+    ///
+    /// Why a scenario or a document cannot be decoded.
+    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, lang: Lang) -> Result<File, Text> {
+        let decoded = decode(bytes, decoder);
+        let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");
+        let text = decoded.as_ref().map_or_else(|_| lossy(), |saved| saved.text.clone());
+        let has_events = ["\"server\"", "\"nid\""].iter().any(|field| text.contains(field));
+        let is_document = ["{\\rtf", "%PDF-", "word/document"]
+            .iter()
+            .any(|mark| text.contains(mark));
+        match decoded {
+            Ok(_) if Scenario::parse(&text).is_ok() => Ok(File::Scenario(text)),
+            _ if has_events => Ok(File::Trace),
+            Ok(_) if Scenario::is_meant(&text) => Ok(File::Scenario(text)),
+            Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(&in_language(&why, lang))),
+            // JSON, or no text at all.
+            _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(File::Trace),
+            _ => Ok(File::Other(text)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn identify(bytes: &[u8]) -> Result<File, String> {
+        let decoder = |label: &str, bytes: &[u8]| String::from_utf8(bytes.to_vec()).ok().filter(|_| label == "UTF-8");
+        File::identify(bytes, &decoder, Lang::Zh).map_err(|why| why.text(Lang::Zh))
+    }
+
+    #[test]
+    fn a_scenario_is_one_whatever_it_quotes() {
+        for text in [
+            "TITLE: t\nAt 5 ms: Crash S2",
+            "标题：甲\nat 5 ms：crash S2",
+            "title: Like #example=tour in v2.something\nthen\n  say: It writes {\"server\":1}.",
+            "title: Like #example=tour\nat 5 ms: explode",
+            "No title\nat 5 ms: crash S2",
+        ] {
+            assert_eq!(identify(text.as_bytes()), Ok(File::Scenario(text.into())));
+        }
+    }
+
+    #[test]
+    fn other_files_go_to_their_readers() {
+        for bytes in [
+            &b"title: v2.something\n{\"t\":1,\"server\":\"\xe9\"}"[..],
+            b"\x1f\x8b\x08\0",
+            b"PK\x03\x04",
+        ] {
+            assert_eq!(identify(bytes), Ok(File::Trace));
+        }
+        assert_eq!(
+            identify(b"See #example=tour"),
+            Ok(File::Other("See #example=tour".into()))
+        );
+        assert!(identify(b"title: D\xe9j\xe0").unwrap_err().contains("请另存为 UTF-8"));
+        assert!(identify(b"{\\rtf1 title: t}").unwrap_err().contains("富文本"));
+    }
+}

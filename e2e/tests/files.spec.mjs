@@ -1,0 +1,49 @@
+// Files as people save them, and links as mail programs and chats change them.
+
+import { gzipSync } from 'node:zlib';
+
+import { expect, isolated, Playground } from './playground.mjs';
+
+function drop(page, ...parts) {
+  const bytes = [...Buffer.concat(parts.map((part) => Buffer.from(part)))];
+  return page.evaluate((bytes) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array(bytes)], 'mine'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, bytes);
+}
+
+isolated('the page reads files as the commands do @chromium', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const { host } = await Playground.openPaused(page, 'index.html?seed=7&lang=zh');
+  await drop(page, 'Title: t\nlatency: 10');
+  await expect(host.getByRole('alert')).toContainText('第 2 行第 12 列：“10”后面缺少单位');
+
+  const [gbk, long] = [[0xd1, 0xa1, 0xbe, 0xd9], '9f'.repeat(40)];
+  await drop(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${long}`);
+  const caption = host.getByText(`{"x":1} 选举 ${long}`).first();
+  await expect(caption).toBeVisible();
+  expect(await caption.evaluate((text) => text.getBoundingClientRect().left + text.scrollWidth)).toBeLessThanOrEqual(390);
+
+  await drop(page, ...['b', 'c'].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));
+  await expect(host.locator('.broken')).toContainText('a 在任期 4 投了两次票');
+});
+
+isolated('a link that was changed on its way opens the same, or says why not @chromium', async ({ page }) => {
+  const playground = await Playground.openPaused(page, 'index.html?Seed=7&amp;nodes=3');
+  await playground.call('seek', 700_000);
+  const [code, moment] = [await playground.call('getState'), await playground.snapshot()];
+  expect(moment.servers).toHaveLength(3);
+  const follow = (hash) => page.evaluate((hash) => Object.assign(location, { hash }) && undefined, hash);
+  for (const [example, changed] of [
+    ['Example=Split-Vote&amp;Step=2).', `V${code.slice(1)}.`],
+    ['example%3Dsplit-vote%2526step%253D2。', `%20${code}?from=chat`],
+  ]) {
+    await follow(example);
+    await expect(page).toHaveURL(/#example=split-vote&step=2$/);
+    await follow(changed);
+    await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(moment.traceHash);
+  }
+  await follow(code.slice(1));
+  await expect(playground.host.getByRole('alert')).toContainText('does not begin with a version');
+});
