@@ -69,11 +69,11 @@ fn whole(digits: &str) -> Option<u64> {
 pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, Value<'a>)) -> Result<usize, Malformed> {
     let mut scanner = Scanner { text, at: 0 };
     scanner.expect(b'{')?;
-    if scanner.next_is(b'}') {
-        return Ok(scanner.at);
-    }
     loop {
-        scanner.skip_space();
+        // Also after a comma, which a loop around `printf` leaves there.
+        if scanner.next_is(b'}') {
+            return Ok(scanner.at);
+        }
         let key = scanner.string()?;
         scanner.expect(b':')?;
         let value = scanner.value()?;
@@ -89,10 +89,10 @@ pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, Value<'a>)) 
 pub(crate) fn items<'a>(text: &'a [u8], mut each: impl FnMut(Value<'a>)) -> Result<(), Malformed> {
     let mut scanner = Scanner { text, at: 0 };
     scanner.expect(b'[')?;
-    if scanner.next_is(b']') {
-        return Ok(());
-    }
     loop {
+        if scanner.next_is(b']') {
+            return Ok(());
+        }
         each(scanner.value()?);
         if scanner.next_is(b']') {
             return Ok(());

@@ -40,6 +40,7 @@ fn objects_are_found_in_any_layout() {
     let pretty = |text: &str| text.replace('{', "{\n  ").replace(',', ",\n  ").replace('}', "\n}");
     check(format!("[{ONE}, {TWO}]"), [1, 1]);
     check(format!("{ONE}{TWO}"), [1, 1]);
+    check(format!("{ONE}{TWO}").replace('}', r#","log":[1,2,],}"#), [1, 1]);
     check(format!("{ONE}\r{TWO}\r"), [1, 2]);
     check(format!("{ONE}\r\n\r\n{TWO}\r\n"), [1, 3]);
     check(format!("[\n{ONE},\n{TWO}\n]"), [2, 3]);
