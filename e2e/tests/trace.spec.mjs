@@ -37,6 +37,8 @@ isolated('a trace is shown from the guarantee that it breaks, and closed again @
   await expect(panel(playground).getByRole('listitem')).toHaveText([/S3 voted for S1.*line 2/, /restarted.*line 5/, /S2.*line 7/]);
   await expect(playground.host.getByText('3 servers · 8 events · 0.220 s')).toBeVisible();
   await expect(playground.button('Write')).toHaveCount(0);
+  await expect(playground.button(/^Link /)).toHaveCount(0);
+  await expect(panel(playground)).toContainText('Broken as a consequence');
   // What else is broken is large enough for a finger.
   const { height } = await panel(playground).locator('summary').first().boundingBox();
   expect(height).toBeGreaterThanOrEqual(24);

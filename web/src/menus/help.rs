@@ -1,11 +1,12 @@
 //! The help dialog: what to try first, what the pointer does, and the keyboard shortcuts.
 
 use playground_text::{Lang, Text, controls, help};
+use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
-use crate::menus::controls::{ALL, Control};
+use crate::menus::controls::{ALL, Control, Does};
 use crate::ui::dom;
 
 /// Creates a text, because a constant cannot contain one.
@@ -47,7 +48,7 @@ pub(crate) fn open(root: &Element) {
 }
 
 pub(crate) fn dialog(&lang: &Lang) -> Html {
-    let key = |sign: String, does: Text| html! { <div><dt><kbd>{ sign }</kbd></dt><dd>{ does.text(lang) }</dd></div> };
+    let key = |sign: String, does: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ does.text(lang) }</dd></div> };
     html! {
         <dialog aria-label={controls::help().text(lang)}>
             <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
@@ -60,8 +61,8 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
             </dl>
             <h3>{ help::keys().text(lang) }</h3>
             <dl>
-                { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)())) }
-                { for KEYS.into_iter().map(|(sign, does)| key(sign.to_owned(), does())) }
+                { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
+                { for KEYS.into_iter().map(|(sign, does)| key(sign.to_owned(), does(), None)) }
             </dl>
             // This method makes the browser close the dialog.
             <form method="dialog">
@@ -69,6 +70,15 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
                 <small>{ help::version(VERSION).text(lang) }</small>
             </form>
         </dialog>
+    }
+}
+
+/// Whether a control has nothing to do in a trace.
+fn needs_cluster(control: &Control) -> bool {
+    match control.does {
+        Does::Act(action) => action().changes_cluster() || matches!(action(), Action::NextMessage { .. }),
+        Does::ActOnServer(_) | Does::OpenMenu | Does::Open(_) => true,
+        Does::Tell(_) | Does::Close => false,
     }
 }
 
