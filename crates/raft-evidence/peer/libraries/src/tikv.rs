@@ -95,7 +95,7 @@ impl Cluster {
                     let change = toggle(node, chosen);
                     _ = node.propose_conf_change(vec![], change);
                 }
-                StateRole::Leader if dice % 4 == 0 => _ = node.propose(vec![], vec![1]),
+                StateRole::Leader if dice.is_multiple_of(4) => _ = node.propose(vec![], vec![1]),
                 _ => (),
             });
         }

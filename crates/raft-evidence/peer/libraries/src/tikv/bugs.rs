@@ -21,10 +21,10 @@ pub(super) fn on_receive(bug: Option<Rule>, node: &mut Node, mut message: Messag
     let Some(bug) = bug else { return message };
     let log = &node.raft.raft_log;
     match (bug, message.msg_type) {
-        (Rule::OneVotePerTerm, MessageType::MsgRequestVote) => {
-            if message.term == node.raft.term && log.is_up_to_date(message.index, message.log_term) {
-                node.raft.vote = message.from;
-            }
+        (Rule::OneVotePerTerm, MessageType::MsgRequestVote)
+            if message.term == node.raft.term && log.is_up_to_date(message.index, message.log_term) =>
+        {
+            node.raft.vote = message.from;
         }
         (Rule::LogUpToDate, MessageType::MsgRequestVote) => message.log_term = u64::MAX,
         (Rule::CompareTermFirst, MessageType::MsgRequestVote) if message.index != log.last_index() => {
