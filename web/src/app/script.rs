@@ -49,9 +49,9 @@ fn identify(file: &JsValue, lang: Lang, worker: Worker) {
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
     let bytes = get("bytes").unchecked_into::<Uint8Array>().to_vec();
     match File::identify(&bytes, &|label, _| call("decode", label)?.as_string(), lang) {
-        Ok(File::Scenario(text)) => call("scenario", &text),
-        Ok(File::Other(text)) => call("other", &text),
-        Ok(File::Trace) => call("other", ""),
-        Err(why) => return worker.finish(Msg::Failed(why)),
-    };
+        Ok(File::Scenario(text)) => drop(call("scenario", &text)),
+        Ok(File::Other(text)) => drop(call("other", &text)),
+        Ok(File::Trace) => drop(call("other", "")),
+        Err(why) => worker.finish(Msg::Failed(why)),
+    }
 }
