@@ -72,6 +72,12 @@ crate::macros::texts! {
     doubt_check(line, field: &str) =
         "Cannot tell which check is missing in line {line}: the follower commits beyond the end of the request, or it does not compare the previous entry. A line with {field} for each request would decide it.",
         "无法判断第 {line} 行缺的是哪项检查：Follower 可能提交到了请求的末尾之后，也可能没有核对前一个条目。每收到一个请求写一行 {field} 即可确定。";
+    doubt_restart(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: the commit index falls, which is safe only in a restart. A line with {field} at each start would decide it.",
+        "无法判断第 {line} 行是否有错：提交索引变小了，只有重启时这才是安全的。每次启动时写一行 {field} 即可确定。";
+    doubt_log_start(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: the trace does not say where a log begins after a snapshot. The index before its first entry, as {field}, would decide it.",
+        "无法判断第 {line} 行是否有错：看不出快照之后的日志从哪里开始。用 {field} 写出第一个条目之前的索引即可确定。";
     doubt_logs(line, field: &str) =
         "Cannot tell whether line {line} is a mistake: the trace does not show which entries the followers accept. A line with {field} whenever a log changes would decide it.",
         "无法判断第 {line} 行是否有错：从记录中看不出 Follower 接受了哪些条目。日志每次变化时写一行 {field} 即可确定。";

@@ -93,6 +93,17 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
     (names.collect(), numbers)
 }
 
+/// Whether a line has a log that, counted from index 1, ends before its snapshot.
+fn lacks_log_start(from: &Statements, record: usize) -> bool {
+    from.facts_of(record).windows(2).any(|pair| match *pair {
+        [Fact::Snapshot(index), Fact::Log(place)] => {
+            let log = from.logs[place as usize];
+            log.after == 0 && u64::from(log.len) < index
+        }
+        _ => false,
+    })
+}
+
 /// Compares numbers in names by their value.
 fn natural(name: &str) -> Vec<(u128, String)> {
     let mut parts = Vec::new();
@@ -126,6 +137,7 @@ impl Builder {
             sends_are_queued: from.is_etcd,
             stray_line,
             logs_in_doubt: match has_placeholder {
+                _ if order.iter().any(|&(record, _)| lacks_log_start(from, record as usize)) => Some(Doubt::LogStart),
                 None => Some(Doubt::FirstEntry),
                 Some(_) => (infers_logs && !inference.can_follow_logs()).then_some(Doubt::UnknownLogs),
             },

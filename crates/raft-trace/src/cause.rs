@@ -420,7 +420,8 @@ fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u6
     Some((vec![counted], Some(rule)))
 }
 
-/// Fewer than a majority have answered since the leader had the entry. Without messages, the other commits tell.
+/// Fewer than a majority have answered since the leader had the entry, other than to acknowledge earlier ones. Without
+/// messages, the other commits tell.
 fn answered_by_minority(
     history: &History,
     committed: &Step,
@@ -435,7 +436,11 @@ fn answered_by_minority(
         replies.clone().any(|flight| {
             let message = &flight.message;
             let is_from = (message.from, message.to) == (Some(**voter), Some(committed.server));
-            is_from && flight.arrived && (since..=Some(committed.event)).contains(&Some(flight.ended))
+            let is_about_earlier = message.accepts == Some(true) && message.index.is_some_and(|last| last < index);
+            is_from
+                && !is_about_earlier
+                && flight.arrived
+                && (since..=Some(committed.event)).contains(&Some(flight.ended))
         })
     };
     let answered = voters.iter().filter(has_answered).count();

@@ -207,6 +207,8 @@ pub struct Checker {
 #[derive(Clone, Copy, Debug, Default)]
 struct Memory {
     promises: Promises,
+    /// Whether the trace has shown it start.
+    writes_starts: bool,
     /// Whether its last line was written in the middle of a change.
     is_half_changed: bool,
     /// The last commit index that it has told since it started.
@@ -296,6 +298,7 @@ impl Checker {
         if changes.contains(&Change::Started) || role == Role::Down {
             let memory = self.memory(id);
             (memory.commit, memory.applied) = (None, 0);
+            memory.writes_starts = true;
         }
         let has_new_term = term.is_some() && term < self.state.server(id).term;
         let is_half_changed = has_new_term && votes::is_completed_at_once(history, event);
@@ -317,11 +320,25 @@ impl Checker {
             && let Some(from) = self.memory(id).commit.replace(to)
             && to < from
         {
-            let fact = Fact::CommitFell { from, to };
-            self.report(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
+            if self.may_have_restarted(id, changes, history) {
+                self.doubt(Doubt::Restart, event);
+            } else {
+                let fact = Fact::CommitFell { from, to };
+                self.report(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
+            }
         }
         self.check_commit(event, id, history);
         true
+    }
+
+    /// Whether these changes can be a restart that the server does not announce.
+    fn may_have_restarted(&self, id: ServerId, changes: &[Change], history: &History) -> bool {
+        let is_at_work = changes.iter().any(|it| match *it {
+            Change::Log(place) => history.log_change(place).0.removes_from.is_some(),
+            Change::Received(_) => true,
+            _ => false,
+        });
+        !self.servers[usize::from(id.0)].writes_starts && !is_at_work && self.state.server(id).role != Role::Leader
     }
 
     fn memory(&mut self, server: ServerId) -> &mut Memory {

@@ -164,6 +164,8 @@ pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
         Doubt::KilledInstance => words::doubt_killed(line, r#""event":"crash""#),
         Doubt::FirstEntry => words::doubt_first_entry(line, r#""log":[{"term":0,"index":1},…]"#),
         Doubt::WhichCheck => words::doubt_check(line, r#""receive":{"type":"AppendEntries","index":…}"#),
+        Doubt::Restart => words::doubt_restart(line, r#""event":"start""#),
+        Doubt::LogStart => words::doubt_log_start(line, r#""after":…"#),
         Doubt::UnknownLogs => words::doubt_logs(line, r#""log":[1,1,2]"#),
     }
 }

@@ -15,4 +15,8 @@ pub enum Doubt {
     UnknownLogs,
     /// A follower has committed a wrong entry, and only the requests would show which of two checks it lacks.
     WhichCheck,
+    /// A commit index falls as it does in a restart, on a server that has not written any start.
+    Restart,
+    /// A log ends before its snapshot, so it does not begin at index 1, and nothing says where.
+    LogStart,
 }

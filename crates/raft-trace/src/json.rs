@@ -106,6 +106,37 @@ pub(crate) fn len(text: &[u8]) -> Result<usize, Malformed> {
     Scanner { text, at: 0 }.nested().map(<[u8]>::len)
 }
 
+/// The string at the start of a text, and how long it is there.
+pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
+    let mut scanner = Scanner { text, at: 0 };
+    Ok((scanner.string()?, scanner.at))
+}
+
+/// Values that lie deeper stay as they are written.
+const DEPTH_MAX: u8 = 8;
+
+/// One text for equal values, whatever their spaces and the order of their fields.
+pub(crate) fn canonical(value: &Value<'_>, depth: u8) -> String {
+    let mut parts = Vec::new();
+    let inner = |value| canonical(&value, depth + 1);
+    match value {
+        Value::Null => "null".to_string(),
+        Value::Bool(is) => is.to_string(),
+        Value::Number(digits) => (*digits).to_string(),
+        Value::Text(text) => format!("\"{}\"", text.replace('"', "\\\"")),
+        Value::List(text) if depth < DEPTH_MAX && items(text, |it| parts.push(inner(it))).is_ok() => {
+            format!("[{}]", parts.join(","))
+        }
+        Value::Object(text)
+            if depth < DEPTH_MAX && fields(text, |key, it| parts.push(format!("\"{key}\":{}", inner(it)))).is_ok() =>
+        {
+            parts.sort_unstable();
+            format!("{{{}}}", parts.join(","))
+        }
+        Value::List(text) | Value::Object(text) => String::from_utf8_lossy(text).into_owned(),
+    }
+}
+
 struct Scanner<'a> {
     text: &'a [u8],
     at: usize,

@@ -172,7 +172,7 @@ impl<'a> Fields<'a> {
         to.facts.extend(self.term.map(Fact::Term));
         match self.vote {
             Some(vote) if is_nobody(&vote) => to.facts.push(Fact::Vote(None)),
-            Some(vote) => match vote.as_name().and_then(|name| to.server(name)) {
+            Some(vote) => match vote.as_name().and_then(|name| to.server(without_some(name))) {
                 Some(vote) => to.facts.push(Fact::Vote(Some(vote))),
                 None => unread.push(wrong("vote")),
             },
@@ -180,7 +180,10 @@ impl<'a> Fields<'a> {
         }
         to.facts.extend(self.snapshot.map(Fact::Snapshot));
         if let Some(Value::List(text)) = self.log {
-            let log = read_entries(text, self.after.unwrap_or(0), to, unread);
+            let mut log = read_entries(text, self.after.unwrap_or(0), to, unread);
+            if let (None, Some(first)) = (self.after, log.first_index) {
+                log.after = first.saturating_sub(1);
+            }
             to.logs.push(log);
             to.facts.push(Fact::Log(to.logs.len() as u32 - 1));
         }
@@ -208,6 +211,12 @@ fn is_nobody(vote: &Value<'_>) -> bool {
     *vote == Value::Null || matches!(vote.as_name(), Some("" | "-1"))
 }
 
+/// Rust prints an `Option` as `Some(2)`.
+fn without_some(name: &str) -> &str {
+    let inner = name.strip_prefix("Some(").and_then(|rest| rest.strip_suffix(')'));
+    inner.map_or(name, |inner| inner.trim_matches('"'))
+}
+
 /// Go writes the fields of a struct with a capital.
 fn lower_case(key: &str) -> Cow<'_, str> {
     if key.bytes().any(|letter| letter.is_ascii_uppercase()) {
@@ -223,6 +232,8 @@ pub(crate) fn letters(name: &str) -> String {
 }
 
 fn role(name: &str) -> Option<Role> {
+    // Python prints an enum as `Role.LEADER`.
+    let name = name.rsplit(['.', ':']).find(|part| !part.is_empty())?;
     match letters(name).trim_start_matches("state") {
         "follower" | "learner" => Some(Role::Follower),
         "precandidate" => Some(Role::PreCandidate),
@@ -291,7 +302,7 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Opti
                 Value::Bool(is) => is.to_string(),
                 Value::Number(digits) => digits.to_string(),
                 Value::Text(text) => text.into_owned(),
-                Value::List(text) | Value::Object(text) => String::from_utf8_lossy(text).into_owned(),
+                Value::List(_) | Value::Object(_) => json::canonical(&value, 0),
             }
         }
         _ => (),

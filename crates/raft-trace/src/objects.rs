@@ -16,6 +16,8 @@ const NAMED_MAX: usize = 5;
 const PROBLEMS_MAX: usize = 50;
 /// Events are looked for inside so many other objects.
 const WRAPPERS_MAX: u8 = 3;
+/// The name of the first field of an event ends within so many bytes.
+const FIELD_LEN_MAX: usize = 32;
 
 #[derive(Debug, Default)]
 pub(crate) struct Objects {
@@ -50,12 +52,15 @@ impl Objects {
 
     fn read_text(&mut self, text: &[u8], mut place: Place) {
         if object_start(text).is_none() {
-            return self.read_other_output(&String::from_utf8_lossy(text), place.line);
+            if !self.read_quoted(text, place) {
+                self.read_other_output(&String::from_utf8_lossy(text), place.line);
+            }
+            return;
         }
         if str::from_utf8(text).is_err_and(|error| error.error_len().is_some()) {
             self.skip(Problem::NotUtf8, place.line);
         }
-        let (mut at, mut counted) = (0, 0);
+        let (mut at, mut counted, mut is_torn) = (0, 0, false);
         while let Some(start) = object_start(&text[at..]).map(|start| at + start) {
             place.at_ns = time::logged(&text[at..start]).or(place.at_ns);
             place.line = place
@@ -69,7 +74,11 @@ impl Objects {
                     Malformed::CutOff => self.skip(Problem::CutOff, place.line),
                     Malformed::At(_) => self.skip(Problem::Malformed, place.line),
                 }
-                json::len(&text[start..])
+                // Once in a line, because each attempt can read to its end.
+                json::len(&text[start..]).or_else(|mistake| match mem::replace(&mut is_torn, true) {
+                    false => torn_len(&text[start..]).ok_or(mistake),
+                    true => Err(mistake),
+                })
             });
             at = match len {
                 Ok(len) => start + len,
@@ -78,6 +87,25 @@ impl Objects {
                 Err(_) => return,
             };
         }
+    }
+
+    /// Reads events that a logger has put in quotation marks, as in `msg="{\"t\":…}"`. Returns whether there are any.
+    fn read_quoted(&mut self, mut text: &[u8], mut place: Place) -> bool {
+        let mut has_events = false;
+        place.wrappers += 1;
+        while place.wrappers <= WRAPPERS_MAX
+            && let Some(start) = find(text, br#""{\""#)
+        {
+            has_events = true;
+            let Ok((inner, len)) = json::string(&text[start..]) else {
+                self.skip(Problem::CutOff, place.line);
+                break;
+            };
+            place.at_ns = time::logged(&text[..start]).or(place.at_ns);
+            self.read_text(inner.as_bytes().trim_ascii(), place);
+            text = &text[start + len..];
+        }
+        has_events
     }
 
     fn read_singly(&mut self, text: &[u8], place: Place) {
@@ -114,7 +142,15 @@ impl Objects {
                     self.skip(problem, place.line);
                 }
             }
-            Line::Run(name) => self.marks.begin(records, &name),
+            Line::Run(name) => {
+                self.marks.begin(records, &name);
+                let unread = mem::take(&mut self.unread);
+                if !unread.is_empty() && !self.read_wrapped(text, place)? {
+                    for problem in unread {
+                        self.skip(problem, place.line);
+                    }
+                }
+            }
             Line::End(name) => self.marks.end(&name),
             Line::Unread(problem) => self.skip(problem, place.line),
             Line::Foreign(at_ns) => {
@@ -155,7 +191,7 @@ impl Objects {
                 Value::List(inner) | Value::Object(inner) => (*inner, inner.as_ptr().addr() - text.as_ptr().addr()),
                 _ => return,
             };
-            let has = |word: &str| inner.windows(word.len()).any(|it| it == word.as_bytes());
+            let has = |word: &str| find(inner, word.as_bytes()).is_some();
             let is_ours = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "]
                 .into_iter()
                 .any(has);
@@ -187,7 +223,9 @@ impl Objects {
             _ if text.bytes().all(|byte| b"[], ".contains(&byte)) => (),
             _ if text.contains("{'") || text.contains("{“") => self.skip(Problem::OtherQuotes, line),
             _ if text == "{" => self.skip(Problem::CutOff, line),
-            _ if text.starts_with('{') => self.skip(Problem::Malformed, line),
+            // PowerShell appends UTF-16 to any file.
+            _ if text.contains("{\0\"") => self.skip(Problem::NotUtf8, line),
+            _ if text.starts_with('{') || text.contains("\"server\":") => self.skip(Problem::Malformed, line),
             _ => self.skip(Problem::NotJson, line),
         }
     }
@@ -220,6 +258,17 @@ impl Objects {
 /// Loggers write braces of their own before the JSON, as in `node{id=1}:`.
 fn object_start(text: &[u8]) -> Option<usize> {
     (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
+}
+
+/// A program that is killed leaves half a line, and its next line goes on there. That begins with the same field.
+fn torn_len(text: &[u8]) -> Option<usize> {
+    let line = text.split(|&byte| byte == b'\n').next()?;
+    let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;
+    Some(1 + find(&line[1..], &line[..=colon])?)
+}
+
+fn find(text: &[u8], part: &[u8]) -> Option<usize> {
+    text.windows(part.len()).position(|it| it == part)
 }
 
 fn line_feeds(text: &[u8]) -> u32 {

@@ -201,3 +201,17 @@ fn only_what_the_first_mistake_explains_is_its_consequence() {
     );
     assert_eq!(causes(&two_mistakes), [None, None]);
 }
+
+#[test]
+fn an_acknowledgement_of_earlier_entries_is_no_hint() {
+    let text = r#"{"t":1,"server":"a","role":"leader","term":1,"log":[1,1]}
+        {"t":2,"server":"b","role":"follower","term":1,"log":[1]}
+        {"t":3,"server":"c","role":"follower","term":1,"log":[1]}
+        {"t":4,"server":"a","receive":{"type":"AppendEntriesReply","from":"b","ok":true,"index":1},"commit":2}
+        {"t":5,"server":"c","role":"leader","term":2}"#;
+    assert_eq!(blamed(&check(text)), Some("majority"));
+    assert_eq!(
+        blamed(&check(&text.replace("true", "false"))),
+        Some("hint-is-not-match")
+    );
+}

@@ -135,3 +135,69 @@ fn the_length_of_a_log_shows_missing_entries_but_not_replaced_ones() {
         &[],
     );
 }
+
+#[test]
+fn a_commit_index_may_fall_in_a_restart_that_no_line_announces() {
+    let table = "a leader 1 a [1] 1 \n a follower 1 a [1] 0";
+    check(table, &[], &[(Doubt::Restart, 2)]);
+    let lengths = "a leader 1 a 0 0 \n a leader 1 a 2 1 \n a follower 1 a 2 0";
+    check(lengths, &[], &[(Doubt::Restart, 3)]);
+    check(
+        &format!("a follower 0 - [] 0 start \n {table}"),
+        &[Guarantee::CommitsNeverFall],
+        &[],
+    );
+    check(
+        &table.replace("follower", "leader"),
+        &[Guarantee::CommitsNeverFall],
+        &[],
+    );
+}
+
+#[test]
+fn a_log_need_not_say_after_which_index_it_begins() {
+    let table = |rest: &str| format!("a leader 2 a [1,1,2] 3 \n a leader 2 a {rest}");
+    check(&table(r#"[{"term":2,"index":3}] 3"#), &[], &[]);
+    check(&table("[2] 3 snapshot=2"), &[], &[(Doubt::LogStart, 2)]);
+    check(&table("[] 3 snapshot=2 after=2"), &[Guarantee::LeaderAppendOnly], &[]);
+}
+
+#[test]
+fn values_are_read_as_languages_print_them() {
+    check("a Role.FOLLOWER 1 Some(b) [] 0 \n a follower 1 b [] 0", &[], &[]);
+    let table = r#"a leader   1 a [{"term":1,"value":[{"x":1,"y":"z"}]}] 0
+                   b follower 1 a [{"term":1,"value":[{"y":"z","x":1}]}] 0"#;
+    check(table, &[], &[]);
+    check(&table.replacen('z', "w", 1), &[Guarantee::LogMatching], &[]);
+}
+
+#[test]
+fn a_rejected_request_explains_no_entry_of_a_later_term() {
+    let text = r#"{"t":1,"server":"a","role":"follower","term":1,"log":0}
+        {"t":2,"server":"a","receive":{"type":"AppendEntries","term":1,"index":1,"index_term":1,"entries":[1]}}
+        {"t":3,"server":"a","receive":{"type":"AppendEntries","term":1,"index":0,"entries":[1]},"log":1}
+        {"t":4,"server":"a","role":"leader","term":2,"log":1}
+        {"t":5,"server":"a","log":2}"#;
+    let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+    let entry = history.state(5).servers()[0].log.get(2).unwrap();
+    assert_eq!(history.entry(entry).term, Some(2));
+}
+
+#[test]
+fn arrivals_alone_do_not_show_what_a_follower_has() {
+    let text = r#"{"t":1,"server":"a","term":1,"receive":{"type":"AppendEntries","index":0,"entries":[1,1]},"commit":2}
+        {"t":2,"server":"b","term":1,"receive":{"type":"AppendEntries","index":0,"entries":[1]},"commit":1}
+        {"t":3,"server":"b","receive":{"type":"AppendEntries","index":1,"entries":[1]}}
+        {"t":4,"server":"c","receive":{"type":"AppendEntriesReply","from":"b","ok":true}}
+        {"t":5,"server":"b","role":"leader","term":2}"#;
+    let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+    assert_eq!(raft_trace::check(history), []);
+}
+
+#[test]
+fn without_commit_indexes_the_reply_shows_that_a_snapshot_is_installed() {
+    let text = r#"{"t":1,"server":"a","receive":{"type":"InstallSnapshot","term":2,"index":7,"index_term":2}}
+        {"t":2,"server":"a","send":{"type":"InstallSnapshotReply","term":2}}"#;
+    let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
+    assert_eq!(history.state(2).servers()[0].snapshot, 7);
+}

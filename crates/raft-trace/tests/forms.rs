@@ -180,3 +180,27 @@ fn the_command_takes_any_file_name_and_needs_no_manual() {
     let text = String::from_utf8(run(b"-").stdout).unwrap();
     assert!(text.contains("--help") && !text.contains("docs/"), "{text}");
 }
+
+#[test]
+fn events_are_found_in_quotation_marks_and_inside_their_run() {
+    check(format!("level=INFO msg={ONE:?}\nlevel=INFO msg={TWO:?}"), [1, 2]);
+    check(format!("[{ONE:?},{TWO:?}]"), [1, 1]);
+    check(format!(r#"{{"run":"x","events":[{ONE},{TWO}]}}"#), [1, 1]);
+}
+
+#[test]
+fn half_a_line_does_not_take_the_next_one_with_it() {
+    for len in r#"{"t":"#.len()..ONE.len() {
+        let trace = read(format!("{ONE}\n{}{TWO}", &ONE[..len]));
+        assert_eq!((trace.skipped.len(), report(&trace).violations), (1, 1), "{len}");
+    }
+}
+
+#[test]
+fn the_verdict_admits_events_that_were_not_read() {
+    let utf_16: String = TWO.chars().flat_map(|letter| [letter, '\0']).collect();
+    for lost in [&utf_16, &TWO[1..], r#"{"run":"x","node":"a"}"#] {
+        let text = report(&read(format!("{ONE}\n {lost}"))).text;
+        assert!(text.ends_with("in what could be read.\n"), "{text}");
+    }
+}

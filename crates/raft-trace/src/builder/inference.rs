@@ -18,8 +18,11 @@ const PENDING_MAX: usize = 256;
 #[derive(Debug, Default)]
 pub(super) struct Inference {
     has_lengths: bool,
+    has_commits: bool,
     /// Whether the trace has requests with their indexes, arrivals, and replies.
     has_replication: bool,
+    /// Whether followers write the replies that they send.
+    has_answers: bool,
     /// Where the entries of each request stand in `carried`, by its key. It can arrive more than once.
     loads: HashMap<u64, Range<usize>>,
     carried: Vec<EntryId>,
@@ -52,7 +55,10 @@ impl Inference {
                 _ => None,
             })
         };
+        let is_reply = |id: u32| from.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
         Inference {
+            has_answers: facts().any(|fact| matches!(*fact, Fact::Sent(id) if is_reply(id))),
+            has_commits: facts().any(|fact| matches!(fact, Fact::Commit(_))),
             has_lengths: facts().any(|fact| matches!(fact, Fact::LastIndex(_))),
             has_replication: facts().any(|fact| matches!(fact, Fact::Received(_)))
                 && messages().any(|it| it.kind == MessageKind::AppendEntries && it.index.is_some())
@@ -64,7 +70,7 @@ impl Inference {
 
     /// Whether the trace shows each time that a log grows.
     pub(super) fn can_follow_logs(&self) -> bool {
-        self.has_lengths || self.has_replication
+        self.has_lengths || self.has_replication && self.has_answers
     }
 
     fn load(&mut self, key: u64, entries: &[EntryId]) {
@@ -120,7 +126,10 @@ impl Builder {
         // etcd answers in the line that shows the change.
         if !self.history.sends_are_queued && (commits || line.last_index.is_some()) {
             for (request, key) in std::mem::take(&mut self.follower(server).pending) {
-                if !self.accept_if_it_fits(server, &request, key, new_last) {
+                // No reply will take a rejected request away, and it must not explain the entries of a later term.
+                let is_old = request.term.is_some() && request.term < self.state.server(server).term;
+                let is_over = is_old && !self.inference.has_answers;
+                if !self.accept_if_it_fits(server, &request, key, new_last) && !is_over {
                     self.follower(server).pending.push((request, key));
                 }
             }
@@ -175,6 +184,8 @@ impl Builder {
                 self.learn(server, last, message.index_term);
             }
             (MessageKind::AppendEntriesReply, _) => self.answer(server, &message),
+            // Otherwise the commit index shows when a snapshot is installed.
+            (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => self.answer(server, &message),
             _ => (),
         }
     }
