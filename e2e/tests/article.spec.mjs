@@ -272,6 +272,7 @@ test('a reader of a whole `readonly` one starts no other cluster @chromium', asy
   const whole = await add(page, { seed: '7', show: 'all', readonly: '' });
   await whole.ready();
   await whole.chooseServers(7);
+  await whole.button('Cluster').click();
   await whole.button('More').click();
   await whole.host.getByRole('button', { name: 'New cluster' }).click();
   const { seed, servers } = await whole.snapshot();

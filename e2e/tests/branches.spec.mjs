@@ -158,7 +158,7 @@ test('in the diagram the lines of the servers go on with time, as far as it has 
   expect(Math.abs((await places())[0] - end)).toBeLessThan(2);
 });
 
-test('the diagram takes the whole width and hides neither the ring, nor a lane, nor Play @chromium', async ({ page }) => {
+test('the diagram stands beside the ring and hides neither the ring, nor a lane, nor Play @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const box = (selector) => playground.host.locator(selector).first().boundingBox();
   const bottom = async (selector) => {
@@ -182,7 +182,7 @@ test('the diagram takes the whole width and hides neither the ring, nor a lane, 
     const [play, opens] = [await box('.play'), await box('.opens-diagram')];
 
     const diagram = await openDiagram(playground);
-    expect((await box('.space-time')).width, where).toBeGreaterThan(width - 100);
+    expect((await box('.space-time')).width, where).toBeGreaterThan(width / 2 - 100);
     expect(await bottom('.diagram .scroller'), `lines of ${where}`).toBeLessThanOrEqual((await bottom('.diagram')) + 1);
     await expect(diagram.locator('.lane-names span').last()).toBeInViewport({ ratio: 1 });
     expect((await box('.play')).y, where).toBeCloseTo(play.y, 0);

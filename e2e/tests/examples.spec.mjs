@@ -19,7 +19,7 @@ test('a question leads to an example, which is told in steps @chromium', async (
   await page.keyboard.press('Enter');
   await expect(guide(playground)).toContainText('A client writes x=1 there');
   await expect(playground.button('Play')).toBeVisible();
-  await expect(playground.host.locator('.sights circle')).toHaveCount(2);
+  await expect(playground.host.locator('.sights > *')).toHaveCount(2);
   await guide(playground).getByRole('button', { name: 'Next' }).click();
   await expect(guide(playground)).toContainText('which entry keeps its place');
   const { nowUs, servers } = await playground.snapshot();
@@ -103,7 +103,7 @@ test('the tour sees what the visitor does, and can be left @chromium', async ({ 
   await playground.host.getByRole('button', { name: 'Take the tour' }).click();
   await expect(guide(playground)).toContainText('Which one runs out first?');
   await playground.button('Play').click();
-  await expect(guide(playground)).toContainText('has become a candidate');
+  await expect(guide(playground)).toContainText('is now a candidate');
   await playground.button('Play').click();
   await expect(guide(playground)).toContainText('Press Write');
   await playground.host.locator('.write').click();

@@ -142,13 +142,13 @@ test('Space plays and pauses wherever a click or a key has been, and presses onl
   await expect(playground.button('Play')).toBeVisible();
 });
 
-test('after 1 T 3 T Space plays @chromium', async ({ page }) => {
+test('after 1 T 3 T, K plays and Space presses the server @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await press(page, '1', 't', '3', 't');
   for (const server of [1, 3]) await expect(playground.label(server)).toContainText('candidate');
-  await page.keyboard.press(' ');
+  await press(page, 'k', ' ');
   await expect(playground.button('Pause')).toBeVisible();
-  for (const server of [1, 3]) await expect(playground.label(server)).not.toContainText('crashed');
+  await expect(playground.label(3)).toContainText('crashed');
 });
 
 test('full stop and comma go to the next event and the previous, as a presenter’s remote does @chromium', async ({ page }) => {
@@ -294,7 +294,7 @@ test('the help opens with ?, lists the keys, and gives the focus back', async ({
   await page.keyboard.press('?');
   const help = playground.host.getByRole('dialog', { name: 'Help' });
   await expect(help).toBeVisible();
-  const keys = ['Space', '.', ',', '[', ']', '1 – 9', '← → ↑ ↓', 'X, Enter', 'M', 'T', 'W', 'R', 'N', 'B', 'P', 'H'];
+  const keys = ['Space, K', '.', ',', '[', ']', '1 – 9', '← → ↑ ↓', 'X, Enter', 'M', 'T', 'W', 'R', 'N', 'B', 'P', 'H'];
   for (const key of [...keys, 'Ctrl+Z, ⌘Z', 'Esc', 'F', 'Page ↓', 'Page ↑', 'L', '?']) {
     await expect(help.locator('kbd').getByText(key, { exact: true }).first()).toBeAttached();
   }

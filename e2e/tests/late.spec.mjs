@@ -135,3 +135,24 @@ test('a file that does not come is told where somebody asks for it, and the next
   await expect(message).toBeHidden();
   await playground.ready();
 });
+
+test('the link of an example shows no other cluster until it is there @chromium', async ({ page }) => {
+  const letGo = await hold(page);
+  await page.goto('index.html#example=split-vote&step=2');
+  await expect(page.locator('.ring')).toBeAttached();
+  await expect(page.locator('.ring')).toBeHidden();
+  letGo();
+  await expect(page.locator('.example')).toBeVisible();
+  await page.goto('');
+  await expect(page.locator('.first-steps')).toBeVisible();
+});
+
+test('until it is there, the list of events does not deny an election @chromium', async ({ page }) => {
+  await hold(page);
+  await page.goto('index.html?seed=7');
+  const playground = new Playground(page.locator('raft-playground'));
+  await playground.leader();
+  await playground.button('Pause').click();
+  await expect(playground.button('Play')).toBeVisible();
+  await expect(playground.story()).toHaveText('Loading the events …');
+});

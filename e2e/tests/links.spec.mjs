@@ -99,3 +99,26 @@ test('setState throws at what is no code, and nothing happens @chromium', async 
   expect(thrown.messages[0]).toContain('must be a string');
   for (const message of thrown.messages.slice(1)) expect(message).toContain('cannot be opened');
 });
+
+test('a long history is replayed in slices, and that can be cancelled @chromium', async ({ page }) => {
+  const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9&writes-per-second=20');
+  await playground.call('seek', 60_000_000);
+  const code = await playground.call('getState');
+  await Playground.open(page, `index.html#${code}`);
+  expect(await playground.call('getState')).toBe(code);
+
+  await Playground.openPaused(page);
+  const progress = await playground.host.evaluate(({ shadowRoot }, code) => {
+    location.hash = code;
+    return new Promise((resolve) => {
+      new MutationObserver(() => {
+        const progress = shadowRoot.querySelector('.reading');
+        progress?.querySelector('button').click();
+        if (progress) resolve(progress.textContent);
+      }).observe(shadowRoot, { childList: true, subtree: true });
+    });
+  }, code);
+  expect(progress).toMatch(/Replaying the link: \d+ of 60 s/);
+  await expect(page).not.toHaveURL(/#/);
+  expect((await playground.snapshot()).servers).toHaveLength(5);
+});

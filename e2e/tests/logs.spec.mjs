@@ -154,7 +154,7 @@ test('on a phone a tab shows the logs, and is there again when an entry has been
   await scrollerOf(playground).evaluate((scroller) => scroller.scrollTo(300, 0));
   await expect(playground.button('To the end')).toBeVisible();
   await settle(page);
-  const entry = playground.row(2).locator('.entry[aria-label^="Entry 9"], .entry').nth(7);
+  const entry = playground.row(2).locator('[data-index="6"] .entry');
   const [before, name] = [await entry.boundingBox(), await entry.getAttribute('aria-label')];
   await entry.click();
   await expect(details(playground)).toBeInViewport({ ratio: 0.9 });

@@ -49,24 +49,8 @@ isolated('the first visit stands still, with four things to try, each ticked off
   await playground.writeButton().click();
   await expect(done).toHaveCount(4);
 
-  // Once all is done, it does not come back by itself, and is one click away.
-  await page.reload();
-  await playground.ready();
-  await expect(playground.button('Pause')).toBeVisible();
-  await expect(playground.host.locator('.first-steps')).toHaveCount(0);
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
-  await expect(steps).toHaveCount(4);
   // The watch would have found anything from elsewhere; this shows that it was looking.
   expect(watch.requests.some((address) => address.endsWith('.wasm'))).toBe(true);
-});
-
-isolated('who leaves the first steps does not begin with them again @chromium', async ({ page }) => {
-  await page.goto('');
-  const playground = new Playground(page.locator('raft-playground'));
-  await playground.host.getByRole('tab', { name: 'What happened' }).click();
-  await page.reload();
-  await expect(playground.button('Pause')).toBeVisible();
-  await expect(playground.host.locator('.first-steps')).toHaveCount(0);
 });
 
 test('the first steps say what their click does, and name a key only if it does the same @chromium', async ({ page }) => {

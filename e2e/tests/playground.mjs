@@ -165,7 +165,7 @@ export class Playground {
 
   /** The entry of a server's log, from 1. */
   entry(server, index) {
-    return this.row(server).locator('.entry-cell').nth(index - 1).locator('.entry');
+    return this.row(server).locator(`[data-index="${index}"] .entry`);
   }
 
   /** The key-value map of a server. */

@@ -19,7 +19,7 @@ test('the secondary button opens a menu, and its items act', async ({ page }) =>
   await expect(menu(playground).getByRole('menuitem', { name: 'Transfer leadership to it' })).toHaveAttribute('title', 'It is already the leader');
   await menu(playground).getByRole('menuitem', { name: /^Pause/ }).click();
   await expect(menu(playground)).toBeHidden();
-  await expect(playground.shape(leader)).toBeFocused();
+  await expect(playground.host.locator('.stage')).toBeFocused();
   const { servers } = await playground.snapshot();
   expect(servers[leader - 1].paused).toBe(true);
 });
@@ -84,7 +84,7 @@ test('options that exclude each other are refused in words @chromium', async ({ 
 
 test('a rule that is off is seen until all are on @chromium', async ({ page }) => {
   const { playground } = await led(page);
-  const warning = playground.host.locator('.not-raft');
+  const warning = playground.host.locator('header .warning:visible');
   await expect(warning).toHaveCount(0);
   await playground.button('Rules').click();
   const rules = playground.host.locator('.rules');

@@ -2,8 +2,6 @@
 
 // What is remembered of what the reader has chosen on the page.
 export const REMEMBERED = ["theme", "lang"];
-// Says whether the user has gone on from the first steps.
-export const GUIDE = "guide";
 // The step of the tour at which the user is.
 export const TOUR = "tour";
 
@@ -55,7 +53,7 @@ function placeIn(id, link) {
 /** @param {import("./web.js").Choice} choice */
 export function keep([name, value]) {
   try {
-    if ([...REMEMBERED, GUIDE, TOUR].includes(name)) {
+    if ([...REMEMBERED, TOUR].includes(name)) {
       localStorage.setItem(`raft-playground-${name}`, value);
     } else {
       if (name === "state" && !linked()) return;

@@ -1,6 +1,6 @@
 // The attributes of the element: what they ask of the program, their properties, and misspelled names.
 
-import { GUIDE, REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
+import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
@@ -40,7 +40,7 @@ export function readAttributes(element, seed, surroundings) {
     autoplay: element.hasAttribute("autoplay"),
     readonly: element.hasAttribute("readonly"),
     fullPage,
-    firstVisit: fullPage && !location.search && !linked() && !linkedExample() && !remembered(GUIDE),
+    plainAddress: fullPage && !location.search && !linked() && !linkedExample(),
   };
 }
 

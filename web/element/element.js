@@ -5,7 +5,8 @@ import { checkGroups, checkServer, checkText } from "./arguments.js";
 import { HISTORY, OBSERVED, asked, followsPage, languages, readAttributes, takeOver } from "./attributes.js";
 import { NOT_LOADED, blocked, failurePanel } from "./failure.js";
 import {
-  fetchFiles, fetchScenario, fetchScript, fetchShare, fetchTexts, installTexts, isWhole, load, loadLate, stopped, stoppedWords,
+  fetchExamples, fetchFiles, fetchScenario, fetchScript, fetchShare, fetchTexts,
+  installTexts, isWhole, load, loadLate, stopped, stoppedWords,
 } from "./program.js";
 import { elements, sheetsOf } from "./styles.js";
 
@@ -227,6 +228,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       this.#lang = this.#guess(attributes);
       // Together with the program, and not after it. If it fails, that is told below.
       fetchTexts(this.#lang, false).catch(() => {});
+      if (this.hasAttribute("full-page") && linkedExample()) fetchExamples(this.#lang);
       const around = fetchScript("surroundings.js", () => import("./surroundings.js"));
       around.catch(() => {});
       const web = await load();
@@ -267,9 +269,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     this.#mount = free?.mount ?? Object.assign(document.createElement("div"), { className: "mount" });
     this.#place.append(this.#mount);
     const attributes = this.#attributes();
-    const example = this.#kept ? parseLink(`#example=${this.#kept.example}`).example : asked(this).example;
+    const isPage = this.hasAttribute("full-page");
+    const example = this.#kept ? parseLink(`#example=${this.#kept.example}`).example : (isPage && linkedExample()) || asked(this).example;
     const { code, snapshot, trace = this.getAttribute("trace") } = this.#kept ?? {};
-    this.#waits = Boolean(trace || example);
+    this.#waits = Boolean(trace || example || (isPage && query().get("trace")));
     if (snapshot) Object.assign(attributes, { state: code, speed: String(snapshot.slowdown) });
     const notify = (/** @type {import("./web.js").Notice} */ ...notice) => {
       // Later, so that a listener may call a method: now the program is in the middle of something.
@@ -290,7 +293,6 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       if (code) this.#openCode(code);
       this.#openLinkedExample();
     });
-    this.#openLinkedExample();
   }
 
   /** Frees what a removed element needs. It keeps the code of what it shows. */
@@ -397,8 +399,8 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       this.#playground?.openExample(id, step, at);
       return;
     }
-    const { unpack } = await fetchScenario();
-    this.#playground?.playScenario(await unpack(id), id, step, at);
+    const file = await fetchScenario().catch(() => this.#onNotice(["error", { message: NOT_COMPLETE }]));
+    if (file) this.#playground?.playScenario(await file.unpack(id), id, step, at);
   }
 
   /** Loads the rest of the program, and tells if it does not come. */
@@ -440,7 +442,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} lang
    */
   async #fetchExamples(lang) {
-    const file = await fetchScript(`examples.${lang}.js`, () => import(`./examples.${lang}.js`)).catch(() => undefined);
+    const file = await fetchExamples(lang);
     this.#playground?.examplesArrived(lang, file?.default);
     if (!file && this.#waits) this.#onNotice(["error", { message: `examples.${lang}.js could not be loaded.` }]);
   }
@@ -469,7 +471,12 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
         this.#playground?.play();
       }
       this.#becomeReady();
+    } else if (event === "replayed") {
+      this.#becomeReady();
     } else if (event === "busy") {
+      // Until what was asked for is open, only the progress is shown.
+      this.#waits ||= !this.#started;
+      this.#mount?.classList.toggle("opening", this.#waits);
       this.#show();
     } else if (event === "shown") {
       // After the first picture, so that it need not wait. An article is read before anybody tries its playgrounds, and
@@ -480,7 +487,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
       else this.#stopWaiting = this.#surroundings?.whenNoticed(this, () => this.#loadAll());
       whenIdle(() => import("./print.js").then(({ print }) => print(elements), () => {}));
       if (this.hasAttribute("full-page")) {
-        fetchFiles().then(({ attend }) => attend(this.#opener, query().get("trace")), () => {});
+        fetchFiles().then(({ attend }) => attend(this.#opener, query().get("trace")), () => this.#becomeReady());
         import("./beside.js").then(({ drawBeside }) => this.#playground && drawBeside(this.#playground, this.#root)).catch(() => {});
       }
       this.#setLanguage(detail);
@@ -516,6 +523,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** It is ready when it shows what it was asked for, and can also do all that it may be asked to. */
   #becomeReady() {
     this.#waits = false;
+    this.#mount?.classList.remove("opening");
     if (this.#isReady || !this.#started || !this.#mount) return;
     this.#show();
     if (!this.#isShown || !this.#isComplete) return;

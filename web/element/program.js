@@ -54,6 +54,8 @@ export async function fetchScript(name, load) {
 
 export const fetchFiles = () => fetchScript("files.js", () => import("./files.js"));
 export const fetchScenario = () => fetchScript("scenario.js", () => import("./scenario.js"));
+/** @param {string} lang */
+export const fetchExamples = (lang) => fetchScript(`examples.${lang}.js`, () => import(`./examples.${lang}.js`)).catch(() => undefined);
 export const fetchShare = () => fetchScript("share.js", () => import("./share.js"));
 
 // One program for all.

@@ -102,8 +102,8 @@ export type Notice =
   | ["complete", null]
   | ["texts" | "examples", string]
   | ["share", [kind: string, example: string]]
-  // A trace is open.
-  | ["trace", null]
+  // A trace is open, or a link with a long history.
+  | ["trace" | "replayed", null]
   // Something takes long, and can be cancelled.
   | ["busy", null]
   | ["chosen", Choice]

@@ -27,6 +27,10 @@ crate::macros::texts! {
     first_steps = "Start here", "从这里开始";
     what_happened = "What happened", "发生了什么";
     nothing_happened = "Nothing has happened yet. Press Play, or do something to the cluster.", "还没有发生任何事。点“播放”，或对集群做点什么。";
+    events_loading = "Loading the events …", "正在加载事件……";
+    /// What an entry without a command is called in a log.
+    no_op = "no-op", "空条目";
+    term_key = "T = term", "T = 任期";
     logs = "Logs", "日志";
     guarantees = "What Raft guarantees", "Raft 的保证";
     timeline = "Time", "时间";
@@ -79,6 +83,13 @@ crate::macros::texts! {
         "S{server} 仍以为自己是 Leader：由另一个客户端向它写入。";
     undo(what: crate::Text) = "Undo: {what}", "撤销：{what}";
     nothing_to_undo = "Nothing to undo", "没有可撤销的操作";
+    // For screen readers.
+    done(what: crate::Text) = "Done: {what}", "已执行：{what}";
+    undone(what: crate::Text) = "Undone: {what}", "已撤销：{what}";
+    results(count) = "{count} {count|result|results}", "{count} 个结果";
+    one_side = "Or choose the servers of one side", "或者选出同一侧的节点";
+    split_off = "Split them off", "与其余节点断开";
+    replaying(now, until) = "Replaying the link: {now} of {until} s", "正在重放链接中的历史：{now} 秒 / 共 {until} 秒";
     more = "More", "更多";
     new_cluster = "New cluster", "新建集群";
     new_cluster_hint = "with other random numbers", "使用另一个随机种子";

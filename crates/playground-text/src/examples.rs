@@ -38,7 +38,7 @@ crate::macros::texts! {
     to_restart(server) = "S{server} is down. Click it to restart it.", "S{server} 宕机了。点一下，让它重启。";
     to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
     to_heal = "Now press Heal.", "现在点“恢复网络”。";
-    empty_entry = "“—” is the leader’s first entry; it is empty.", "“—”是空条目：每个新 Leader 上任都先写一个。";
+    empty_entry = "“no-op” is the leader’s first entry; it is empty.", "每个新 Leader 上任，都先写一个空条目。";
     take_the_tour = "Take the tour: Raft in eight steps", "入门导览：八步看懂 Raft";
     go_on_with_tour(step) = "Go on with the tour: step {step} of 8", "继续导览：第 {step} 步，共 8 步";
     back = "Back", "上一步";

@@ -30,7 +30,8 @@ crate::macros::texts! {
     // Keys.
     keys = "Keys", "快捷键";
     space = "Space", "空格";
-    play_or_pause = "play or pause; on a button, a link or a server: press it", "播放或暂停；焦点在按钮、链路或节点上时则按下它";
+    play_or_pause = "play or pause; Space presses the server, link or button that keys have led to",
+        "播放或暂停；用键盘移到节点、链路或按钮上时，空格键会按下它";
     next_event = "next event", "下一个事件";
     previous_event = "previous event", "上一个事件";
     slower = "slower", "放慢";
@@ -38,7 +39,7 @@ crate::macros::texts! {
     select_server = "select a server", "选中节点";
     next_server = "move from server to server", "在节点之间移动";
     toggle_selected = "crash or restart the selected server", "让选中的节点宕机或重启";
-    menu_of_selected = "menu of the selected server", "打开选中节点的操作菜单";
+    menu_of_selected = "menu of the selected server; on a link: its latency and loss", "打开选中节点的操作菜单；焦点在链路上时，设置延迟和丢包";
     time_out_selected = "let the selected server time out", "让选中的节点立即超时";
     write = "write", "写入";
     next_message = "next message in flight", "下一条在途消息";

@@ -30,7 +30,7 @@ use crate::{Command, Config, Moment, Recording, TraceHash};
 use moments::MomentFormat;
 use part::{Part, Reader, Writer};
 
-pub use engine::ENGINE;
+pub use engine::{Conversion, ENGINE};
 pub use error::{CodeError, Place, Problem};
 
 /// A recording, a moment to show, and what is needed to notice that a replay differs.

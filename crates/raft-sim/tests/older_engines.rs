@@ -37,6 +37,9 @@ fn a_history_that_has_changed_has_its_commands_at_their_times() {
     for line in include_str!("older_engines.txt").lines() {
         let older = Code::decode(line).expect("a code can be read for ever");
         let code = older.clone().for_this_engine(END);
+        let mut conversion = raft_sim::Conversion::new(older.clone(), END);
+        let in_pieces = std::iter::repeat_with(|| conversion.advance(7)).flatten().next();
+        assert_eq!(in_pieces.as_ref(), Some(&code));
         assert_eq!(by_the_clock(&code), by_the_clock(&older), "{line}");
         let mut timeline = Timeline::replay(code.recording.clone());
         timeline.seek(code.moment);

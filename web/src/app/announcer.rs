@@ -1,6 +1,7 @@
-//! Announces elections, crashes and violations to screen readers through a live region, at most once a second.
+//! Announces what is done and what happens to screen readers through a live region, at most once a second.
 
 use gloo_timers::callback::Timeout;
+use playground_text::{Lang, Text};
 use yew::{AttrValue, Callback};
 
 const PAUSE_MS: u32 = 1_000;
@@ -30,9 +31,13 @@ impl Announcer {
         }
     }
 
-    /// Queues a sentence. Returns whether there is a new text.
-    pub(crate) fn say(&mut self, sentence: String) -> bool {
-        self.waiting.push(sentence);
+    /// Queues sentences, each once. Returns whether there is a new text.
+    pub(crate) fn say(&mut self, texts: &[Text], lang: Lang) -> bool {
+        for sentence in texts.iter().map(|text| text.sentence(lang)) {
+            if !self.waiting.contains(&sentence) {
+                self.waiting.push(sentence);
+            }
+        }
         self.pause.is_none() && self.next()
     }
 
@@ -50,7 +55,9 @@ impl Announcer {
         let too_many = self.waiting.len().saturating_sub(WAITING_MAX);
         self.waiting.drain(..too_many);
         let at_once = self.waiting.len().min(AT_ONCE_MAX);
-        self.text = self.waiting.drain(..at_once).collect::<Vec<_>>().join(" ").into();
+        let text = self.waiting.drain(..at_once).collect::<Vec<_>>().join(" ");
+        // A region that does not change is not read again.
+        self.text = if self.text == text { text + "\u{a0}" } else { text }.into();
         let on_pause_over = self.on_pause_over.clone();
         self.pause = Some(Timeout::new(PAUSE_MS, move || on_pause_over.emit(())));
         true

@@ -76,6 +76,7 @@ impl Drawing {
 impl App {
     /// Takes over the scene of the session. Returns whether the components have to render it.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
+        let mut spoken = self.player().announcements();
         let notices = self.player().notices();
         let scene = self.next_scene(pace);
         let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
@@ -94,21 +95,19 @@ impl App {
             self.panels.focus.note(root.as_ref(), &self.drawing.scene, &scene);
         }
         if scene.branches > self.drawing.scene.branches {
-            changed |= self.announcer.say(controls::new_branch().text(self.ui.lang));
+            spoken.push(controls::new_branch());
         }
-        let has_done_all = |scene: &Scene| scene.first_steps.iter().all(|step| step.is_done);
-        if has_done_all(&scene) && !has_done_all(&self.drawing.scene) {
-            // The next visit does not begin with them.
-            ctx.props().host.chosen("guide", "seen");
+        if scene.diagram.is_some() != self.drawing.scene.diagram.is_some() {
+            ctx.link().send_message(Msg::Resized);
         }
         self.drawing.scene = scene;
-        self.keep_example(&ctx.props().host);
         for notice in notices {
             ctx.props().host.tell("change", &Changed::of(&notice, self.ui.lang));
             if notice.kind != MarkKind::Committed {
-                changed |= self.announcer.say(notice.text.text(self.ui.lang));
+                spoken.push(notice.text);
             }
         }
+        changed |= self.announcer.say(&spoken, self.ui.lang);
         let is_running = self.drawing.scene.playing && self.viewport.is_visible();
         self.drawing.frames.set_running(is_running);
         changed |= self.is_legend_open() && late::add_signs(&mut self.panels.signs, &self.drawing.scene, &[]);

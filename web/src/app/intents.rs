@@ -57,10 +57,6 @@ impl App {
                 ctx.link().send_message(Msg::Resized);
             }
             Intent::Tab(tab) => {
-                if tab != Tab::Start {
-                    // A user who has gone on from the first steps does not begin with them again.
-                    host.chosen("guide", "seen");
-                }
                 self.panels.tab = tab;
                 let shows_diagram = self.drawing.scene.diagram.is_some();
                 if self.appearance.frame.has_diagram_tab() && (tab == Tab::Time) != shows_diagram {
@@ -93,6 +89,7 @@ impl App {
                 return before != self.partitioning;
             }
             Intent::DrawLine => self.partitioning.is_asked_for ^= true,
+            Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsScrolled => {
                 let (root, is_rendering) = (self.root.element(), self.drawing.is_rendering());
                 return root.is_some_and(|root| self.panels.log_scroll.measure(&root, is_rendering));
@@ -111,6 +108,7 @@ impl App {
                 self.job.cancel();
                 // The address leads to what is open, and a script need not wait for `ready` any longer.
                 host.chosen("example", &self.address.example);
+                host.chosen("state", "");
                 host.error(problems::cancelled().text(self.ui.lang));
             }
             Intent::CloseTrace => {
@@ -140,13 +138,13 @@ impl App {
             _ => None,
         };
         let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
+        let is_step = matches!(action, Action::StepForward | Action::StepBack);
         self.act(action);
         if self.awaits_play && is_first_try {
             self.session.get_mut().update(Action::Play);
         }
         self.awaits_play &= !self.session.get_mut().is_playing();
         if let Some(tab) = tab {
-            host.chosen("guide", "seen");
             self.panels.tab = tab;
         }
         if changes_cluster {
@@ -154,7 +152,11 @@ impl App {
             host.chosen("state", "");
         }
         self.keep_options(host);
-        self.show(ctx, pace)
+        let changed = self.show(ctx, pace);
+        // A session names the event of a step itself.
+        let scene = &self.drawing.scene;
+        let line = scene.story.first().filter(|_| is_step && scene.trace.is_some());
+        line.is_some_and(|line| self.announcer.say(std::slice::from_ref(&line.what), self.ui.lang)) || changed
     }
 
     /// Switches to the next language, or asks for its texts first: until they are there, the old one stays.

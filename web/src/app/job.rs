@@ -6,13 +6,11 @@ use std::rc::{Rc, Weak};
 use std::time::Duration;
 
 use js_sys::Date;
-use playground_text::{Text, examples};
+use playground_text::Text;
 use yew::html::Scope;
 use yew::platform::time::sleep;
-use yew::prelude::*;
 
 use super::{App, Msg};
-use crate::ui::{Intent, Ui};
 
 /// The page does not answer for so long.
 const SLICE_MS: f64 = 16.0;
@@ -42,15 +40,8 @@ impl Job {
         self.0.take();
     }
 
-    /// How far it is, with a button that cancels it.
-    pub(super) fn view(&self, ui: &Ui) -> Option<Html> {
-        let progress = self.0.borrow().borrow().as_ref()?.text(ui.lang);
-        Some(html! {
-            <div class="reading">
-                <p role="status">{ progress }</p>
-                <button onclick={ui.click(Intent::Cancel)}>{ examples::cancel().text(ui.lang) }</button>
-            </div>
-        })
+    pub(super) fn progress(&self) -> Option<Text> {
+        self.0.borrow().borrow().clone()
     }
 }
 

@@ -96,9 +96,12 @@ fn command(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
         _ => 0,
     };
     match focus {
-        Focus::Server(server) if is_press => return Some(KeyCommand::Press(Action::Toggle { server })),
+        Focus::Server(server) if is_press || key == " " => return Some(KeyCommand::Press(Action::Toggle { server })),
         Focus::Server(_) if step != 0 => return Some(KeyCommand::FocusNextServer(step)),
         Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
+        Focus::Link(a, b) if matches!(key, "m" | "M" | "ContextMenu") => {
+            return Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))));
+        }
         Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
         Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => return Some(KeyCommand::FocusNextEntry(step, 0)),
         Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry(0, step)),
@@ -133,7 +136,7 @@ fn key_of(event: &KeyboardEvent) -> Option<String> {
     (is_bracket || !(ctrl || alt || meta)).then_some(key)
 }
 
-/// How the focus came to where it is: Space presses only what the user has moved to with Tab, and plays everywhere else.
+/// How the focus came to where it is: Space presses a server, or what Tab has led to, and plays everywhere else.
 /// Browsers do not agree on `:focus-visible` once a key has been pressed.
 #[derive(Default)]
 pub(crate) struct FocusOrigin {
@@ -245,7 +248,7 @@ fn focus(target: &Element) -> Focus {
     let inside = |selector| matches!(target.closest(selector), Ok(Some(_)));
     if inside(".entry") {
         Focus::Entry
-    } else if inside("button, a") {
+    } else if inside("button, a, summary") {
         Focus::Button
     } else if inside("input, [role=slider], .scroller") {
         Focus::Slider

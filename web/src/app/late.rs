@@ -45,7 +45,7 @@ struct Second {
     /// The code for what a session shows.
     code: fn(&Session) -> String,
     snapshot: fn(u64, &Session, &Scene, Lang) -> JsValue,
-    open: fn(&mut Session, &str) -> Opened,
+    open: fn(&mut Session, &str, Option<Worker>) -> Opened,
     add_signs: fn(&mut Rc<[Sign]>, &Scene, &[MessageKind]) -> bool,
     latest_messages: fn(&Session) -> Vec<MessageKind>,
 }
@@ -104,7 +104,7 @@ pub(crate) fn snapshot(now_us: u64, session: &Session, scene: &Scene, lang: Lang
 }
 
 /// Shows what a code describes.
-pub(crate) fn open(session: &mut Session, code: &str) -> Opened {
+pub(super) fn open(session: &mut Session, code: &str, worker: Option<Worker>) -> Opened {
     let not_loaded = || Opened {
         is_valid: false,
         is_exact: false,
@@ -112,7 +112,7 @@ pub(crate) fn open(session: &mut Session, code: &str) -> Opened {
     };
     SECOND
         .get()
-        .map_or_else(not_loaded, |second| (second.open)(session, code))
+        .map_or_else(not_loaded, |second| (second.open)(session, code, worker))
 }
 
 /// Adds the signs on the screen to those that the legend names, and returns whether there are new ones. The others stay

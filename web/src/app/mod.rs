@@ -12,6 +12,7 @@ mod job;
 mod keyboard;
 pub(crate) mod late;
 mod library;
+mod links;
 pub(crate) mod place;
 mod root;
 mod script;
@@ -28,6 +29,7 @@ use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
 use raft_playground::view::DrawScheduler;
 use wasm_bindgen::JsValue;
+use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::app::address::Address;
@@ -96,6 +98,8 @@ pub(crate) enum Msg {
     /// Reads a trace from an object of `files.js`.
     ReadTrace(JsValue),
     TraceOpened(Box<dyn Player>),
+    /// The history of a link, and what is wrong with it.
+    Replayed(Box<Session>, Option<Text>),
     /// The job has got further.
     Progress {
         is_first: bool,
@@ -129,7 +133,7 @@ pub(crate) struct App {
     session: RefCell<Session>,
     /// While there is a trace, that is shown instead.
     trace: RefCell<Option<Box<dyn Player>>>,
-    /// Whether this is a first visit, and time has not run yet. Then the first write or crash starts it, too.
+    /// Whether the page began with the first steps, and time has not run yet. Then the first write or crash starts it, too.
     awaits_play: bool,
     examples: Examples,
     job: Job,
@@ -161,9 +165,14 @@ impl Component for App {
         if let Some(milli) = options.slowdown_milli {
             session.update(Action::SetSlowdown { milli });
         }
-        let opened = options.state.as_deref().map(|code| late::open(&mut session, code));
-        // A moment that somebody sent is there to be looked at, and a first visit begins with a sentence.
-        let stands = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_first_visit;
+        let job = Job::default();
+        let open = |code| late::open(&mut session, code, Some(job.begin(link)));
+        let opened = options.state.as_deref().map(open);
+        if job.progress().is_some() {
+            ctx.props().host.tell("busy", &());
+        }
+        // A moment that somebody sent is there to be looked at, and the plain address begins with a sentence.
+        let stands = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_plain_address;
         let problem = opened.and_then(|opened| opened.problem);
         let problems = options.problems.iter().cloned().chain(problem).collect();
         // Nothing moves until asked where the user prefers it so.
@@ -186,9 +195,9 @@ impl Component for App {
             },
             session: RefCell::new(session),
             trace: RefCell::default(),
-            awaits_play: options.is_first_visit,
+            awaits_play: options.is_plain_address,
             examples: Examples::default(),
-            job: Job::default(),
+            job,
             problems,
             appearance: Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len())),
             panels: Panels::new(options),
@@ -212,6 +221,7 @@ impl Component for App {
         let renders = self.handle(ctx, msg);
         if renders {
             self.drawing.begin_render();
+            self.panels.focus.before_render(self.root.element().as_ref());
         }
         renders
     }
@@ -228,6 +238,7 @@ impl Component for App {
             partitioning: self.partitioning,
             library: self.examples.library(lang),
             has_library_failed: self.examples.state == Loading::Failed,
+            progress: self.job.progress(),
             late_part: late::parts(),
             trace_view: late::trace_view,
         };
@@ -239,7 +250,6 @@ impl Component for App {
                         { for self.problems.iter().map(|problem| html! { <p>{ problem.text(lang) }</p> }) }
                     </div>
                 }
-                if let Some(progress) = self.job.view(&self.ui) { { progress } }
             </>
         };
         let content =
@@ -251,11 +261,13 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
         let Some(root) = self.root.element() else { return };
         self.end_render(ctx, &root);
+        // Not before: an element that waits for an example shows itself when it hears of it.
+        self.keep_example(&ctx.props().host);
         self.panels.show_what_is_new(&root, &self.drawing.scene);
         self.panels.focus.rendered(&root, &self.drawing.scene);
         late::run_pending();
         if first {
-            frame::measure(&root, self.drawing.scene.servers.len(), self.appearance.is_lecture);
+            frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
             ctx.props().host.tell("shown", &Spoken::of(self.ui.lang));
@@ -298,8 +310,8 @@ impl App {
             }
             Msg::PauseOver => return self.announcer.resume(),
             Msg::Resized => {
-                let (root, servers) = (self.root.element(), self.drawing.scene.servers.len());
-                return root.is_some_and(|root| self.appearance.measure(&root, servers));
+                let root = self.root.element();
+                return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
             }
             Msg::OnScreen(is_on_screen) => {
                 self.viewport.is_on_screen = is_on_screen;
@@ -360,6 +372,11 @@ impl App {
                 }
                 host.tell("busy", &());
             }
+            Msg::Replayed(session, problem) => {
+                self.session.get_mut().replace_with(*session);
+                self.complain(ctx, problem.into_iter().collect());
+                host.tell("replayed", &());
+            }
             Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
             Msg::Shared(shared) => self.panels.shared = shared,
         }
@@ -396,11 +413,12 @@ impl App {
         self.player().update(action);
     }
 
-    /// Shows the history that a code describes.
-    pub(crate) fn open(&self, code: &str) -> late::Opened {
+    /// Shows the history that a code describes. With the scope of this playground, a long one is replayed as a job.
+    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> late::Opened {
         self.job.cancel();
         self.trace.take();
-        late::open(&mut self.session.borrow_mut(), code)
+        let worker = scope.map(|scope| self.job.begin(scope));
+        late::open(&mut self.session.borrow_mut(), code, worker)
     }
 
     /// Lets the script read what is shown, or will be in the next frame.

@@ -222,7 +222,12 @@ impl Playground {
     /// The reason why the code is invalid; then nothing has changed.
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
-        let Some(opened) = self.ask(|app| app.open(code)) else {
+        self.open_code(code, false)
+    }
+
+    fn open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
+        let scope = self.app.get().filter(|_| may_take_time);
+        let Some(opened) = self.ask(|app| app.open(code, scope.as_ref())) else {
             return Ok(false);
         };
         let error = opened
@@ -245,7 +250,7 @@ impl Playground {
         // Without a value, it has its default again.
         let change = match name {
             "state" => {
-                let _ = self.open(value);
+                let _ = self.open_code(value, true);
                 return;
             }
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),

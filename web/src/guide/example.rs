@@ -56,6 +56,8 @@ pub(crate) fn view(props: &Props) -> Html {
                     <div aria-live="polite">{ caption(props) }</div>
                 }
             </div>
+            // Outside of what scrolls, so that it is always in sight.
+            if let Some(task) = open.task { <p class="task" aria-live="polite">{ instruction(task).text(ui.lang) }</p> }
             { buttons(props) }
         </section>
     }
@@ -77,7 +79,6 @@ fn caption(props: &Props) -> Html {
     html! {
         <>
             { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
-            if let Some(task) = open.task { <p class="task">{ instruction(task).text(ui.lang) }</p> }
             if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
             if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour()) { <p class="look">{ look_at.text(ui.lang) }</p> }
             if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.lang) } }
@@ -256,12 +257,15 @@ pub(crate) fn sights(props: &SightsProps) -> Html {
     let places = servers
         .iter()
         .filter_map(|&server| ring.places.get(server as usize - 1));
-    let servers = places.map(|place| (*place, ring.radius + 16.0));
-    let clients = clients.iter().map(|&client| (client_place(client), 24.0));
+    let clients = clients.iter().map(|&client| client_place(client));
     html! {
         <svg class="sights" viewBox={view_box()} aria-hidden="true">
-            { for servers.chain(clients).map(|(at, radius)| html! {
-                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(radius).to_string()} />
+            { for places.map(|at| html! {
+                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 16.0).to_string()} />
+            }) }
+            // A circle would cross the line below a client.
+            { for clients.map(|at| html! {
+                <rect x={tenths(at.x - 22.0).to_string()} y={tenths(at.y - 18.0).to_string()} width="44" height="36" rx="11" />
             }) }
         </svg>
     }

@@ -5,6 +5,7 @@ pub(crate) mod example;
 pub(crate) mod first_steps;
 pub(crate) mod guarantees;
 pub(crate) mod panel_focus;
+pub(crate) mod progress;
 mod role_diagram;
 pub(crate) mod story;
 pub(crate) mod tabs;

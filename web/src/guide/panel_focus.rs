@@ -1,14 +1,15 @@
 //! The focus when something opens over the guide. The style sheet hides what it covers, see `details.css`: so the focus goes
-//! into what has opened, and back when that is closed.
+//! into what has opened, and back when that is closed. And when a render removes what has the focus, it stays nearby.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use raft_playground::model::details::Details;
 use raft_playground::model::{Scene, Selection};
 use web_sys::Element;
 
-use crate::ui::dom::{focus_without_scrolling, focused};
+use crate::ui::dom::{self, focus_without_scrolling, focused};
 
 const PANEL: &str = ".body > .panel";
 
@@ -16,10 +17,12 @@ const PANEL: &str = ".body > .panel";
 pub(crate) struct PanelFocus {
     /// What had the focus when the panel opened.
     opener: Option<Element>,
-    /// Whether the panel covers it, so that the focus has moved.
-    is_covered: Rc<Cell<bool>>,
+    /// Whether the focus moves into the panel.
+    moves_in: Rc<Cell<bool>>,
     /// Whether a panel has just opened or closed.
     has_changed: bool,
+    /// What had the focus before the render, and the part of the page that it was in.
+    before: Option<(Element, Option<Element>)>,
 }
 
 /// Whether something lies over the guide.
@@ -27,11 +30,48 @@ pub(crate) fn has_panel(scene: &Scene) -> bool {
     scene.details.is_some() || scene.selection == Selection::Guarantees || scene.branch_list.is_some()
 }
 
+/// Messages and links are opened to do something to them, and their buttons are far from the ring.
+fn takes_focus(scene: &Scene) -> bool {
+    matches!(scene.details.as_deref(), Some(Details::Message(_) | Details::Link(_)))
+}
+
 impl PanelFocus {
+    pub(crate) fn before_render(&mut self, root: Option<&Element>) {
+        if let Some(element) = root.and_then(focused) {
+            let part = element.closest(".body > *").ok().flatten();
+            self.before = Some((element, part));
+        }
+    }
+
+    /// The scene was rendered.
+    pub(crate) fn rendered(&mut self, root: &Element, scene: &Scene) {
+        self.follow_panel(root, scene);
+        let Some((element, part)) = self.before.take() else {
+            return;
+        };
+        let is_lost = match focused(root) {
+            Some(now) => now.has_attribute("disabled"),
+            None => !element.is_connected() || element.has_attribute("disabled"),
+        };
+        if !is_lost {
+            return;
+        }
+        let find = |selector| root.query_selector(selector).ok().flatten();
+        let near = part
+            .filter(|part| part.is_connected())
+            .or_else(|| find(PANEL))
+            .or_else(|| find("[role=tabpanel]"));
+        if let Some(near) = &near {
+            let _ = near.set_attribute("tabindex", "-1");
+        }
+        focus_without_scrolling(near.as_ref().unwrap_or(root));
+    }
+
     /// Another scene is about to be rendered.
     pub(crate) fn note(&mut self, root: Option<&Element>, before: &Scene, after: &Scene) {
         let opens = has_panel(after);
-        if has_panel(before) == opens {
+        let is_new_card = takes_focus(after) && before.selection != after.selection;
+        if has_panel(before) == opens && !is_new_card {
             return;
         }
         let focused = root.and_then(focused);
@@ -42,15 +82,21 @@ impl PanelFocus {
         };
         let is_in_panel = is_in(PANEL);
         if opens {
-            self.has_changed = is_in(".body") && !is_in_panel;
-            self.opener = focused.filter(|_| self.has_changed);
+            self.has_changed = (is_new_card || is_in(".body")) && !is_in_panel;
+            if self.has_changed {
+                // An item of a menu is hidden by then: the button of the menu stands for it.
+                let menu = focused.as_ref().and_then(|it| it.closest(".popover").ok()?);
+                self.opener = menu
+                    .and_then(|menu| menu.previous_element_sibling())
+                    .or(focused)
+                    .or_else(|| dom::find_near(root?, ".stage"));
+            }
         } else {
-            self.has_changed = self.is_covered.take() && is_in_panel;
+            self.has_changed = self.moves_in.take() && is_in_panel;
         }
     }
 
-    /// The scene was rendered.
-    pub(crate) fn rendered(&mut self, root: &Element, scene: &Scene) {
+    fn follow_panel(&mut self, root: &Element, scene: &Scene) {
         const TRIES_MAX: u32 = 20;
         if !std::mem::take(&mut self.has_changed) {
             return;
@@ -61,20 +107,21 @@ impl PanelFocus {
                 .into_iter()
                 .for_each(|opener| move_back(root, opener, TRIES_MAX));
         } else if let Some(opener) = self.opener.clone() {
-            move_into_panel(root, opener, Rc::clone(&self.is_covered), TRIES_MAX);
+            self.moves_in.set(takes_focus(scene));
+            move_into_panel(root, opener, Rc::clone(&self.moves_in), TRIES_MAX);
         }
     }
 }
 
 /// A slow browser renders the panel some frames later than what is around it.
-fn move_into_panel(root: &Element, opener: Element, is_covered: Rc<Cell<bool>>, tries: u32) {
+fn move_into_panel(root: &Element, opener: Element, moves_in: Rc<Cell<bool>>, tries: u32) {
     let Some(panel) = root.query_selector(PANEL).ok().flatten() else {
         return try_again(root, tries, move |root, tries| {
-            move_into_panel(root, opener, is_covered, tries);
+            move_into_panel(root, opener, moves_in, tries);
         });
     };
-    if !is_visible(&opener) {
-        is_covered.set(true);
+    if moves_in.get() || !is_visible(&opener) {
+        moves_in.set(true);
         let _ = panel.set_attribute("tabindex", "-1");
         focus_without_scrolling(&panel);
     }

@@ -54,6 +54,8 @@ pub(crate) struct Props {
     pub(crate) before: u64,
     /// How many lines are rendered, from the latest on.
     pub(crate) lines: usize,
+    /// Whether the cluster stands at its start.
+    pub(crate) is_new: bool,
     /// Which element shows which line.
     pub(crate) shown: RecycledKeys,
     pub(crate) ui: Ui,
@@ -63,7 +65,9 @@ pub(crate) struct Props {
 pub(crate) fn before_loaded(&(is_new, lang): &(bool, Lang)) -> Html {
     html! {
         <section class="story">
-            if is_new { <ol class="scroller" role="list">{ nothing(lang) }</ol> }
+            <ol class="scroller" role="list">
+                if is_new { { nothing(lang) } } else { <li class="nothing">{ controls::events_loading().text(lang) }</li> }
+            </ol>
         </section>
     }
 }
@@ -101,7 +105,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     is_stop: place == last,
                     ui: ui.clone(),
                 }).keyed(shown.key(place))) }</>
-                if story.is_empty() { { nothing(ui.lang) } }
+                if story.is_empty() && props.is_new { { nothing(ui.lang) } }
                 if left_out > 0 {
                     <li class="left-out" aria-hidden="true"><svg width="1" height={(left_out * LINE_USUAL).to_string()} /></li>
                 }

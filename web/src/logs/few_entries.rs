@@ -35,6 +35,6 @@ fn entry(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
     };
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(lang);
     Some(html! {
-        <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}><b>{ &*entry.label }</b></span>
+        <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>{ super::label(&entry.label, lang) }</span>
     })
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, logs, ring};
 use raft_playground::layout;
-use raft_playground::model::{LogEntry, LogRow, Role, Selection, Server, Title};
+use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, Server, Title};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use web_sys::Element;
@@ -17,10 +17,12 @@ use crate::logs::log_scroll::{Columns, go_to_end, index_of};
 use crate::ring::server::role_class;
 use crate::ui::{Intent, Part, Ui, dom};
 
-/// Longer labels make the columns wide, beside a term of one digit. A label that still does not fit is clipped.
+/// Longer labels make the columns wide, beside a term of one digit. In bytes.
 const LABEL_LEN_MAX: usize = 4;
-/// The width that always fits into a wide column on a phone, in em. Only longer labels can be clipped.
-const LABEL_EMS_MAX: f64 = 4.4;
+/// So much fits into two lines of a wide column.
+const WIDE_LABEL_LEN_MAX: usize = 19;
+/// Wider labels, in em, get two lines.
+const LABEL_EMS_MAX: f64 = 4.0;
 /// Only this many of the last labels of each log determine the width.
 const LABELS_MEASURED: usize = 100;
 /// At most this many key-value pairs of a state machine are shown, and one on a phone, where the logs need the space.
@@ -70,17 +72,21 @@ pub(crate) fn view(props: &Props) -> Html {
         _ => None,
     };
     let columns = *columns;
-    let mut entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
-    let wide = entries.any(|entry| {
-        let more_digits = entry.term.checked_ilog10().unwrap_or(0) as usize;
-        entry.label.len() + more_digits > LABEL_LEN_MAX
-    });
+    let entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
+    let longest = entries
+        .map(|entry| entry.label.len() + entry.term.checked_ilog10().unwrap_or(0) as usize)
+        .max();
+    let width = match longest.unwrap_or(0) {
+        ..=LABEL_LEN_MAX => None,
+        len if len <= WIDE_LABEL_LEN_MAX => Some("wide"),
+        _ => Some("widest"),
+    };
     html! {
         <section class="logs">
             if !at_end {
                 <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.lang) }<span aria-hidden="true">{ " ⇥" }</span></button>
             }
-            <div class={classes!("scroller", wide.then_some("wide"))} tabindex="0" role="group"
+            <div class={classes!("scroller", width)} tabindex="0" role="group"
                 aria-label={controls::logs().text(ui.lang)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
                 onpointerover={ui.on(|event: PointerEvent| index_under(&event))}
                 onpointerleave={ui.on(|_: PointerEvent| Intent::Point(None))}
@@ -89,7 +95,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 <table>
                     <thead>
                         <tr>
-                            <th class="corner">{ controls::logs().text(ui.lang) }</th>
+                            <th class="corner"><span>{ controls::logs().text(ui.lang) }</span><small aria-hidden="true">{ controls::term_key().text(ui.lang) }</small></th>
                             { left_out(columns.before) }
                             <>{ for (columns.from..=columns.to).map(|index| html! { <th key={columns.keys.key(index)} class="index" scope="col">{ index }</th> }) }</>
                             { left_out(columns.after) }
@@ -220,13 +226,13 @@ pub(crate) fn row(props: &RowProps) -> Html {
     let class = classes!(role_class(*role), selected.then_some("selected"));
     let facts = logs::log_facts(row.last_index(), row.commit_index);
     let (name, title) = (name.text(ui.lang), title.text(ui.lang));
-    let mut label = [&*name, " ", &title, ". ", &facts.text(ui.lang)].concat();
+    let mut label = facts.text(ui.lang);
     if let Some(progress) = progress(row) {
         label = [&*label, ". ", &progress.text(ui.lang)].concat();
     }
     html! {
         <tr {class}>
-            <th class={classes!("who", term_class(*term))} scope="row" aria-label={label} onclick={on_select.clone()}>
+            <th class={classes!("who", term_class(*term))} scope="row" aria-label={[&*name, " ", &title].concat()} aria-description={label} onclick={on_select.clone()}>
                 <span class="name">{ name }</span>
                 <span class="role">{ title }</span>
                 // Otherwise the row would look empty.
@@ -383,9 +389,20 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     }
     html! {
         <button {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={title.clone()} {title} onclick={on_click}>
-            <b class={classes!((layout::ems(label) > LABEL_EMS_MAX).then_some("long"))}>{ &**label }</b>
-            if *term > 0 { <small>{ *term }</small> }
+            { self::label(label, lang) }
+            if *term > 0 { <small class="of-term">{ *term }</small> }
         </button>
+    }
+}
+
+/// What is written on an entry. The dash of a no-op would be read as a minus before the term.
+fn label(label: &str, lang: Lang) -> Html {
+    match label {
+        NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(lang) }</b> },
+        _ if layout::ems(label) <= LABEL_EMS_MAX => html! { <b>{ label }</b> },
+        _ => {
+            html! { <b class="long">{ for label.split_inclusive(['→', '+']).map(|piece| html! { <>{ piece }<wbr /></> }) }</b> }
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The row below the ring: what can be done to the cluster. Its buttons are declared in `controls.rs`.
 
-use playground_text::{Text, cluster, controls as words, details, share};
+use playground_text::{Text, cluster, controls as words, details, share, story};
 use raft_playground::model::network::Preset;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
@@ -90,7 +90,7 @@ fn close_menu(event: &MouseEvent) {
 }
 
 /// Partitions by name, with who is on which side.
-pub(crate) fn presets(now: &Now) -> Html {
+pub(crate) fn presets((now, side): &(Now, u64)) -> Html {
     let plans = Preset::ALL
         .into_iter()
         .filter_map(|preset| Some((preset, preset.plan(now.servers, now.leader())?)));
@@ -112,6 +112,25 @@ pub(crate) fn presets(now: &Now) -> Html {
                     { cluster::draw_line().text(now.ui.lang) }<small>{ cluster::draw_line_where().text(now.ui.lang) }</small>
                 </button>
             </li>
+            <li>{ sides(now, *side) }</li>
         </ul>
+    }
+}
+
+/// Any partition without drawing. `side` has a bit for each server that is chosen.
+fn sides(now: &Now, side: u64) -> Html {
+    let ui = &now.ui;
+    let sides: Vec<bool> = (1..=now.servers).map(|server| side >> server & 1 == 1).collect();
+    let splits = sides.contains(&true) && sides.contains(&false);
+    let name = words::one_side().text(ui.lang);
+    html! {
+        <div class="sides" role="group" aria-label={name.clone()}>
+            <small aria-hidden="true">{ name }</small>
+            { for (1..).zip(&sides).map(|(server, is_chosen)| html! {
+                <button aria-pressed={is_chosen.to_string()} onclick={ui.click(Intent::ChooseSide(server))}>{ story::server(server).text(ui.lang) }</button>
+            }) }
+            <button popovertarget={splits.then_some("partition")} popovertargetaction="hide" aria-disabled={(!splits).then_some("true")}
+                onclick={splits.then(|| ui.click(Action::PartitionAlongLine { sides: sides.as_slice().into() }))}>{ words::split_off().text(ui.lang) }</button>
+        </div>
     }
 }

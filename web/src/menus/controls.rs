@@ -94,7 +94,7 @@ const fn repeating(keys: &'static [&'static str], about: fn() -> Text, does: Doe
     }
 }
 
-pub(crate) const PLAY_OR_PAUSE: Control = control(&[" "], help::play_or_pause, Does::Act(|| Action::TogglePlay));
+pub(crate) const PLAY_OR_PAUSE: Control = control(&[" ", "k"], help::play_or_pause, Does::Act(|| Action::TogglePlay));
 pub(crate) const NEXT_EVENT: Control = repeating(&["."], help::next_event, Does::Act(|| Action::StepForward));
 pub(crate) const PREVIOUS_EVENT: Control = repeating(&[","], help::previous_event, Does::Act(|| Action::StepBack));
 const SLOWER: Control = repeating(&["["], help::slower, Does::Act(|| Action::Slower));

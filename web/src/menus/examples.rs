@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{examples as words, problems};
+use playground_text::{controls, examples as words, problems};
 use raft_playground::model::example::{Example, Library};
 use raft_playground::model::example_search::Found;
 use raft_playground::session::Action;
@@ -77,10 +77,12 @@ fn on_search_key(event: &KeyboardEvent) {
 
 /// What has been found, or else the chapters.
 fn content(props: &Props, library: &Library) -> Html {
+    let is_search = !props.query.trim().is_empty();
     let found = search(library, &props.query);
     html! {
         <>
-            if !props.query.trim().is_empty() { { results(props, &found) } }
+            <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.lang)) }</span>
+            if is_search { { results(props, &found) } }
             if found.is_empty() {
                 { for library.chapters.iter().map(|chapter| html! {
                     <details name="chapter">
@@ -95,7 +97,7 @@ fn content(props: &Props, library: &Library) -> Html {
 
 fn results(props: &Props, found: &[Found]) -> Html {
     html! {
-        <div role="group" aria-live="polite">
+        <div role="group">
             if found.is_empty() { <p>{ words::nothing_found().text(props.ui.lang) }</p> }
             { for found.iter().map(|found| item(props, &found.example, found.question.as_ref())) }
         </div>

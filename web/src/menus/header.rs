@@ -34,12 +34,8 @@ pub(crate) fn view(props: &Props) -> Html {
     let warning = &props.warning;
     let rules_class = warning.as_ref().map(|_| "not-raft");
     let rules_name = rules::rules().text(ui.lang);
-    let rules_name = match warning {
-        Some(warning) => html! {
-            <><span class="whole">{ warning.text(ui.lang) }</span><span class="short">{ rules_name }</span></>
-        },
-        None => html! { rules_name },
-    };
+    let warning = warning.as_ref().map(|warning| warning.text(ui.lang));
+    let rules_name = html! { <>{ rules_name }if let Some(warning) = &warning { <span class="unseen">{ ": " }{ warning }</span> }</> };
     let icon = |control: &Control, class: &'static str, text: Text, content: Html| {
         let text = text.text(ui.lang);
         html! {
@@ -53,6 +49,8 @@ pub(crate) fn view(props: &Props) -> Html {
         <header>
             { logo() }
             if *full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
+            // Before the menus, where it moves none of them.
+            <span class="warning" aria-hidden="true">{ warning }</span>
 
             if *full_page {
                 <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>

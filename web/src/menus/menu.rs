@@ -65,6 +65,10 @@ fn item(item: &Item, props: &Props) -> Html {
             ui.send(action.clone());
             if let Some(menu) = menu_of(event.target()) {
                 close(&menu);
+                // As after a click on the server itself.
+                if event.detail() > 0 && dom::find_near(&menu, ".shape:focus").is_some() {
+                    dom::find_near(&menu, ".stage").inspect(dom::focus_without_scrolling);
+                }
             }
         }
     };
@@ -129,9 +133,11 @@ fn place(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
     // If the playground is lower than the menu, the menu may extend beyond it, but never beyond the window.
     let top = within(y, own.height(), bounds.top().max(0.0), bounds.bottom().min(height));
     let top = within(top, own.height(), 0.0, height);
+    // Its position is enlarged together with its text.
+    let zoom = bounds.width() / f64::from(root.unchecked_ref::<HtmlElement>().offset_width().max(1));
     let style = menu.style();
-    let _ = style.set_property("left", &px(left));
-    let _ = style.set_property("top", &px(top));
+    let _ = style.set_property("left", &px(left / zoom));
+    let _ = style.set_property("top", &px(top / zoom));
 }
 
 fn menu_of(target: Option<web_sys::EventTarget>) -> Option<HtmlElement> {

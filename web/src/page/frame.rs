@@ -2,6 +2,7 @@
 
 use js_sys::{Function, Promise, Reflect};
 use raft_playground::layout::{Frame, RingRoom, RingText, tenths};
+use raft_playground::model::Scene;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
@@ -16,10 +17,14 @@ const SMALLEST_LETTER_PX: f64 = 13.0;
 /// Enlarged parts have at least the width of a phone. In less, words would be cut.
 const LECTURE_WIDTH_PX: f64 = 390.0;
 
+/// The diagram needs about so much of the height beside the ring.
+const DIAGRAM_HEIGHT_PX: f64 = 200.0;
+
 /// How the parts stand in the area that the playground has now.
-pub(crate) fn measure(root: &Element, servers: usize, is_lecture: bool) -> Frame {
-    let area = root.get_bounding_client_rect();
-    let (width, height) = (area.width(), area.height());
+pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame {
+    let (area, servers) = (root.get_bounding_client_rect(), scene.servers.len());
+    let text = follow_text_size(root, area.width(), area.height()).unwrap_or(1.0);
+    let (width, height) = (area.width() / text, area.height() / text);
     let zoom = (height * LECTURE_LETTER / SMALLEST_LETTER_PX)
         .min(width / LECTURE_WIDTH_PX)
         .max(1.0);
@@ -28,8 +33,22 @@ pub(crate) fn measure(root: &Element, servers: usize, is_lecture: bool) -> Frame
     if is_lecture {
         Frame::for_audience(width, height, servers, zoom)
     } else {
-        Frame::of(width, height, servers)
+        let mut frame = Frame::of(width, height, servers);
+        frame.has_logs &= scene.diagram.is_none() || Frame::of(width, height - DIAGRAM_HEIGHT_PX, servers).has_logs;
+        frame
     }
+}
+
+/// Enlarges everything as much as the reader has enlarged the browser's text, as long as the room of a small phone is left.
+/// Returns the factor. The unit `rem` would follow the page around an element instead, and leave the buttons too small.
+fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
+    let mount = root.parent_element()?;
+    let style = web_sys::window()?.get_computed_style(&mount).ok()??;
+    let wanted = js_sys::parse_float(&style.get_property_value("font-size").ok()?) / 16.0;
+    let room = f64::max((width / 320.0).min(height / 568.0), (width / 600.0).min(height / 320.0));
+    let factor = wanted.min(room).max(1.0);
+    set(&mount, "--text", factor);
+    Some(factor)
 }
 
 /// Sets the sizes of the words in the ring. Returns what has room there.

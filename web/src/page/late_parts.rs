@@ -5,10 +5,10 @@ use std::rc::Rc;
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
 use raft_playground::model::tour::{Subject, Task};
-use raft_playground::model::{LogRow, Scene, Selection};
+use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 
 use super::Page;
-use crate::guide::{details, example, guarantees, story};
+use crate::guide::{details, example, guarantees, progress, story};
 use crate::logs;
 use crate::menus::{actions, examples, help, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line};
@@ -86,7 +86,8 @@ late_parts! { |page, scene, ui|
         line: page.partitioning.line,
         lang: ui.lang,
     };
-    Presets => actions::presets, page.now();
+    Presets => actions::presets, (page.now(), page.partitioning.side);
+    Progress => progress::view, (page.progress.clone()?, ui);
     Rules => settings_panel::rule_switches, settings(scene, ui);
     Settings => settings_panel::settings, settings(scene, ui);
     Share => share::menu, share::Props { shared: page.panels.shared.clone(), ui };
@@ -94,6 +95,7 @@ late_parts! { |page, scene, ui|
     Story => story::view, story::Props {
         story: scene.story.clone(),
         before: scene.story_before,
+        is_new: is_new(scene),
         lines: page.panels.lines.lines(scene.story.len()),
         shown: RecycledKeys::update(&page.panels.line_keys, scene.story_before, scene.story.len() as u64),
         ui,
@@ -104,9 +106,15 @@ late_parts! { |page, scene, ui|
 pub(crate) fn placeholder(part: Late, page: &Page) -> Part {
     match part {
         Late::Lanes => Part::new(lanes::waiting, page.scene.lanes.len() as u64),
-        Late::Story => Part::new(story::before_loaded, (!page.scene.playing, page.ui.lang)),
+        Late::Story => Part::new(story::before_loaded, (is_new(page.scene), page.ui.lang)),
         _ => Part::default(),
     }
+}
+
+/// Whether the cluster stands at its start.
+fn is_new(scene: &Scene) -> bool {
+    let waits = |server: &Server| server.term == 0 && server.role == Role::Follower;
+    !scene.playing && scene.servers.iter().all(waits)
 }
 
 fn settings(scene: &Scene, ui: Ui) -> settings_panel::Props {

@@ -11,7 +11,7 @@ pub(crate) mod style;
 
 use std::rc::Rc;
 
-use playground_text::{cluster, controls, examples as words, trace as trace_words};
+use playground_text::{Text, cluster, controls, examples as words, trace as trace_words};
 use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
 use raft_playground::model::example::Library;
 use raft_playground::model::tour::Task;
@@ -43,6 +43,8 @@ pub(crate) struct Page<'a> {
     /// The examples, once they are loaded.
     pub(crate) library: Option<&'a Rc<Library>>,
     pub(crate) has_library_failed: bool,
+    /// How far the job is, if there is one.
+    pub(crate) progress: Option<Text>,
     /// Views from files that are loaded later, or what stands in for them.
     pub(crate) late_part: fn(Late, &Page) -> Part,
     pub(crate) trace_view: fn(&trace::Props) -> Html,
@@ -151,7 +153,7 @@ impl Page<'_> {
             ui: ui.clone(),
         };
         html! {
-            <section class="stage" role="group" aria-label={controls::cluster().text(ui.lang)}>
+            <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.lang)}>
                 <div {class}>
                     { Part::new(ring::view, ring).html() }
                     { self.late(Late::PartitionLine).html() }
@@ -214,7 +216,7 @@ impl Page<'_> {
     fn opened(&self, tab: Tab) -> Html {
         let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
         let diagram = has_diagram.then(|| self.late(Late::Diagram));
-        let panels = [Late::Details, Late::Guarantees, Late::Branches].map(|panel| self.late(panel));
+        let panels = [Late::Details, Late::Guarantees, Late::Branches, Late::Progress].map(|panel| self.late(panel));
         html! { <>{ for panels.iter().map(Part::html) }{ diagram.unwrap_or_default().html() }</> }
     }
 

@@ -28,7 +28,7 @@ pub(crate) struct Attributes {
     show: Option<String>,
     readonly: bool,
     full_page: bool,
-    is_first_visit: bool,
+    is_plain_address: bool,
     /// The step of the tour at which the user left it.
     tour: Option<String>,
 }
@@ -50,8 +50,8 @@ pub(crate) struct Options {
     pub(crate) readonly: bool,
     /// Whether the playground is the whole page, not embedded in another one.
     pub(crate) full_page: bool,
-    /// Whether the user sees the page for the first time, at its bare address.
-    pub(crate) is_first_visit: bool,
+    /// Whether it is the page at an address that asks for nothing.
+    pub(crate) is_plain_address: bool,
     /// The step of the tour at which the user left it; 1 if there is none.
     pub(crate) tour_step: usize,
     /// A text for each invalid attribute.
@@ -127,7 +127,7 @@ impl Attributes {
             show: text("show"),
             readonly: get("readonly").is_truthy(),
             full_page: get("fullPage").is_truthy(),
-            is_first_visit: get("firstVisit").is_truthy(),
+            is_plain_address: get("plainAddress").is_truthy(),
             tour: text("tour"),
         }
     }
@@ -185,7 +185,7 @@ impl Attributes {
             show,
             readonly: self.readonly,
             full_page: self.full_page,
-            is_first_visit: self.is_first_visit,
+            is_plain_address: self.is_plain_address,
             tour_step: self.tour.and_then(|step| step.parse().ok()).unwrap_or(1),
             problems: problems.into(),
         }

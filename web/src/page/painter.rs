@@ -348,7 +348,11 @@ impl Moving {
             MovingKind::Slider => {
                 if self.replace_value(Value::Milliseconds(now.us / 1_000)) {
                     self.set("aria-valuenow", buffer, format_args!("{}", now.us / 1_000));
-                    let spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(lang);
+                    let mut spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(lang);
+                    let latest = scene.story.iter().find(|line| line.at_us <= now.us);
+                    if let Some(line) = latest.filter(|_| !scene.playing) {
+                        spoken = spoken + lang.comma() + &line.what.text(lang);
+                    }
                     self.set("aria-valuetext", buffer, format_args!("{spoken}"));
                 }
             }

@@ -49,12 +49,12 @@ impl Appearance {
     }
 
     /// Adapts to the size that the playground has now. Returns whether anything has changed.
-    pub(crate) fn measure(&mut self, root: &Element, servers: usize) -> bool {
+    pub(crate) fn measure(&mut self, root: &Element, scene: &Scene) -> bool {
         let before = *self;
         // Escape leaves the full screen without a word.
         self.is_lecture &= !frame::has_left_full_screen(root);
-        self.frame = frame::measure(root, servers, self.is_lecture);
-        self.ring_room = frame::size_ring_text(root, servers);
+        self.frame = frame::measure(root, scene, self.is_lecture);
+        self.ring_room = frame::size_ring_text(root, scene.servers.len());
         before != *self
     }
 
@@ -97,7 +97,11 @@ pub(crate) struct Panels {
 impl Panels {
     pub(crate) fn new(options: &Options) -> Panels {
         Panels {
-            tab: if options.is_first_visit { Tab::Start } else { Tab::Story },
+            tab: if options.is_plain_address {
+                Tab::Start
+            } else {
+                Tab::Story
+            },
             tour_step: options.tour_step,
             ..Panels::default()
         }

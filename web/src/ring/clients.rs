@@ -64,7 +64,7 @@ fn item(client: &Client, props: &Props) -> Html {
             <rect class="body" x="-17" y="-13" width="34" height="26" rx="7" />
             <text class={classes!("name", (id > 9).then_some("long"))} dy="0.36em">{ format!("C{id}") }</text>
             if props.clients.len() <= CLIENTS_WITH_LINE_MAX {
-                <text class={classes!("line", if on_right { "at-end" } else { "at-start" })} x={if on_right { "17" } else { "-17" }} y="32">
+                <text class={classes!("line", if on_right { "at-end" } else { "at-start" })} x={if on_right { "17" } else { "-17" }} y="21" dy="1em">
                     { shortened(&line(client), LINE_EMS_MAX).into_owned() }
                 </text>
             }

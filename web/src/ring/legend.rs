@@ -88,7 +88,7 @@ fn picture(sign: Sign) -> Html {
         Sign::Uncommitted => cell("uncommitted", Html::default()),
         Sign::NotDurable => cell("not-durable", Html::default()),
         Sign::Applied => mark(html! { <rect class="applied-bar" x="8.5" y="2" width="3" height="16" rx="1" /> }),
-        Sign::NoOp => cell("committed", html! { <path class="no-op-mark" d="M6.5 10H13.5" /> }),
+        Sign::NoOp => cell("committed", Html::default()),
         Sign::MatchIndex => mark(html! { <circle class="match-dot" cx="10" cy="10" r="4.5" /> }),
         Sign::NextIndex => mark(html! { <path class="next-mark" d="M10 5L15.5 14.5H4.5Z" /> }),
         Sign::Differs => cell("committed", html! { <path class="differs-mark" d="M9 2.5H18.5V12Z" /> }),

@@ -131,7 +131,7 @@ fn link(link: &Link, ring: &Ring, selected: bool, tab_stop: bool, props: &Props)
     let (Point { x, y }, lower_em) = ring.hint(a, b);
     let (x, y) = (tenths(x).to_string(), tenths(y).to_string());
     html! {
-        <g {class} key={format!("{a} {b}")} role="button" tabindex={if tab_stop { "0" } else { "-1" }}
+        <g {class} key={format!("{a} {b}")} role="button" aria-keyshortcuts="M" tabindex={if tab_stop { "0" } else { "-1" }}
             data-link={format!("{a} {b}")} aria-label={name(link, ui.lang)} onclick={on_click} oncontextmenu={on_menu}>
             { line("link-hit") }
             { line("link-line") }

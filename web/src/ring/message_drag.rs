@@ -131,7 +131,7 @@ impl Pointers {
             "mousedown" if self.took_press => {
                 event.prevent_default();
                 // So that the keys of the playground work.
-                dom::closest(event, ".playground").inspect(dom::focus_without_scrolling);
+                dom::closest(event, ".stage").inspect(dom::focus_without_scrolling);
                 false
             }
             "touchstart" => {

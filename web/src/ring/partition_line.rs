@@ -29,6 +29,8 @@ pub(crate) struct PartitionLine {
 pub(crate) struct Partitioning {
     /// Whether the user has asked to draw a line. Then a finger draws one, too.
     pub(crate) is_asked_for: bool,
+    /// The servers that are chosen for one side, a bit for each number.
+    pub(crate) side: u64,
     pub(crate) line: Option<PartitionLine>,
 }
 

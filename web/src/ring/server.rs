@@ -34,6 +34,14 @@ pub(crate) fn view(props: &Props) -> Html {
     let Point { x, y } = ring.place(server.id);
     let id = server.id;
     let on_focus = ui.on(move |_: FocusEvent| Action::Mark { server: id });
+    // A pointer marks the server without giving it the focus, so that Space goes on to play and pause.
+    let on_press = ui.on(move |event: MouseEvent| {
+        event.prevent_default();
+        if dom::closest(&event, ".shape:focus").is_none() {
+            dom::closest(&event, ".stage").inspect(dom::focus_without_scrolling);
+        }
+        Action::Mark { server: id }
+    });
     let on_menu = ui.on_some(|event: MouseEvent| {
         event.prevent_default();
         // If a key opens the menu, the event has no position.
@@ -58,7 +66,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <g {class} transform={format!("translate({} {})", tenths(x), tenths(y))}>
             <g class="shape" role="button" tabindex={if *tab_stop { "0" } else { "-1" }} data-server={server.id.to_string()}
                 aria-label={name(server, ui.lang)} onclick={ui.click(Action::Toggle { server: id })} onfocus={on_focus}
-                oncontextmenu={on_menu}>
+                onmousedown={on_press} oncontextmenu={on_menu}>
                 <circle class="halo" r={tenths(ring.radius + 12.0).to_string()} />
                 if server.is_isolated {
                     <circle class="moat" r={tenths(ring.radius + 12.0).to_string()} />

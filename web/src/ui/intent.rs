@@ -22,6 +22,8 @@ pub(crate) enum Intent {
     /// Starts or cancels drawing a partition line.
     DrawLine,
     Draw(Draw),
+    /// Puts a server on one side of the next partition, or takes it back.
+    ChooseSide(u64),
     /// The log table was scrolled, or has another size.
     LogsScrolled,
     /// The same for this list of events.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use raft_core::Instant;
 use raft_sim::{Code, Config, Moment, Recording, Timeline};
 
-use super::Session;
+use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
 use crate::explain::story::Narrator;
 use crate::model::example::{Example, OpenExample, Stop, TOUR};
 
@@ -33,12 +33,18 @@ pub(super) struct Open {
     is_free: bool,
     /// In the tour: whether the user has just tried to write while nobody led.
     wrote_early: bool,
+    /// Whether the user has set the speed, so that the tour does not.
+    has_chosen_speed: bool,
 }
 
 impl Open {
     /// The configuration from before the example, and that of the example.
     pub(super) fn into_configs(self) -> (Config, Config) {
         (self.config_before, self.recording.config)
+    }
+
+    fn slowdown_of_tour(&self) -> Option<u64> {
+        tour::slowdown_milli(self.reached).filter(|_| self.is_tour && !self.has_chosen_speed)
     }
 
     fn next(&self) -> Option<Moment> {
@@ -88,6 +94,7 @@ impl Session {
             run: None,
             is_free: false,
             wrote_early: false,
+            has_chosen_speed: self.slowdown_milli != SLOWDOWN_MILLI_DEFAULT,
         });
         // A link may name a step that the example does not have.
         let stop = stop.min(self.last_stop());
@@ -117,7 +124,7 @@ impl Session {
         }
         let us = next.at.0.saturating_sub(now).max(1);
         let real_us = (us * self.slowdown_milli / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
-        open.run = Some(Some((real_us * 1_000 / us).max(1)));
+        open.run = Some(open.slowdown_of_tour().or(Some((real_us * 1_000 / us).max(1))));
         self.remainder_milli = 0;
         self.playing = true;
     }
@@ -265,6 +272,18 @@ impl Session {
         self.example.as_ref()?.run.flatten()
     }
 
+    /// The speed of the user, or that of the step of the tour.
+    pub(super) fn current_slowdown(&self) -> u64 {
+        let of_tour = self.example.as_ref().and_then(Open::slowdown_of_tour);
+        of_tour.unwrap_or(self.slowdown_milli)
+    }
+
+    pub(super) fn note_chosen_speed(&mut self) {
+        if let Some(open) = &mut self.example {
+            open.has_chosen_speed = true;
+        }
+    }
+
     /// Where time will stop.
     pub(super) fn end_of_run(&self) -> Option<Moment> {
         let open = self.example.as_ref()?;
@@ -387,7 +406,9 @@ mod tests {
             for (place, stop) in example.stops.iter().enumerate() {
                 if session.is_playing() {
                     let took = run(&mut session);
-                    assert!(took <= RUN_US_MAX + 2 * FRAME_US, "{id}: {took} us to stop {place}");
+                    let is_slow = id == TOUR && tour::slowdown_milli(place).is_some();
+                    let most_us = if is_slow { 15_000_000 } else { RUN_US_MAX };
+                    assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {place}");
                 }
                 assert_eq!(session.timeline.moment(), moment(stop), "{id}, stop {place}");
                 let open = shown(&mut session);

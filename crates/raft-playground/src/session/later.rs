@@ -18,6 +18,7 @@ use crate::view::on_demand;
 /// file.
 pub(super) struct Later {
     pub(super) update: fn(&mut Session, Action),
+    pub(super) announcements: fn(&mut Session) -> Vec<Text>,
     pub(super) narrator: fn(&Timeline) -> Narrator,
     pub(super) tell: fn(&mut Narrator, &Timeline),
     pub(super) complete_story: fn(&mut Session),
@@ -37,6 +38,7 @@ pub fn install() {
     on_demand::install();
     INSTALLED.get_or_init(|| Later {
         update: Session::carry_out,
+        announcements: Session::take_announcements,
         narrator: Narrator::new,
         tell: Narrator::update,
         complete_story: Session::tell_until_now,

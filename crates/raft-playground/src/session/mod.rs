@@ -3,6 +3,7 @@
 //! All changes go through [`Session::update`] and [`Session::tick`]. What the page shows follows from the recording and
 //! the cursor; all other fields only concern the view.
 
+mod announcements;
 mod branches;
 mod cluster;
 mod commands;
@@ -38,7 +39,7 @@ pub use later::install as install_later;
 pub use notices::Notice;
 pub use options::{OPTIONS, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
-pub use sharing::{Replay, link_problem};
+pub use sharing::{Replay, Replaying, link_problem};
 pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
     speed_in_short, speed_step, speed_text,
@@ -96,6 +97,7 @@ pub struct Session {
     waiting: Vec<Action>,
     /// The last event for which [`Session::notices`] was called.
     last_announced: u64,
+    done: Option<announcements::Done>,
     builder: Builder,
     scene_cache: SceneCache,
 }
@@ -138,6 +140,7 @@ impl Session {
             is_story_due: later::installed().is_none(),
             waiting: Vec::new(),
             last_announced: timeline.world().events(),
+            done: None,
             builder: Builder::default(),
             scene_cache: SceneCache::default(),
             timeline,
@@ -196,8 +199,8 @@ impl Session {
             Action::Pause => self.playing = false,
             Action::TogglePlay if self.playing => self.playing = false,
             Action::TogglePlay => self.play(),
-            Action::Slower => self.set_slowdown(speed::slower(self.slowdown_milli)),
-            Action::Faster => self.set_slowdown(speed::faster(self.slowdown_milli)),
+            Action::Slower => self.set_slowdown(speed::slower(self.current_slowdown())),
+            Action::Faster => self.set_slowdown(speed::faster(self.current_slowdown())),
             Action::SetSlowdown { milli } => self.set_slowdown(milli),
 
             Action::StepForward => self.step_forward(),
@@ -283,6 +286,7 @@ impl Session {
     }
 
     fn set_slowdown(&mut self, milli: u64) {
+        self.note_chosen_speed();
         self.slowdown_milli = milli.clamp(SLOWDOWN_MILLI_MIN, SLOWDOWN_MILLI_MAX);
         self.remainder_milli = 0;
     }

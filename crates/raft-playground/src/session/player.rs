@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use super::{Notice, Session};
+use playground_text::Text;
+
+use super::{Notice, Session, later};
 use crate::model::{Action, Scene};
 
 /// A history with a cursor in it.
@@ -21,6 +23,11 @@ pub trait Player {
 
     /// A scene in which perhaps only the ring is up to date.
     fn ring_scene(&mut self) -> Rc<Scene>;
+
+    /// What the user has done, and what has come of requests, since the last call of [`Player::notices`].
+    fn announcements(&mut self) -> Vec<Text> {
+        Vec::new()
+    }
 
     /// What has happened since the last call.
     fn notices(&mut self) -> Vec<Notice>;
@@ -48,6 +55,11 @@ impl Player for Session {
 
     fn ring_scene(&mut self) -> Rc<Scene> {
         Session::ring_scene(self)
+    }
+
+    fn announcements(&mut self) -> Vec<Text> {
+        let later = later::installed().filter(|_| !self.is_story_due);
+        later.map_or_else(Vec::new, |later| (later.announcements)(self))
     }
 
     fn notices(&mut self) -> Vec<Notice> {

@@ -16,7 +16,7 @@ impl Session {
     pub(super) fn run(&mut self, elapsed_us: u64) {
         self.complete_story();
         self.remainder_milli += elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
-        let slowdown_milli = self.slowdown_of_run().unwrap_or(self.slowdown_milli);
+        let slowdown_milli = self.slowdown_of_run().unwrap_or(self.current_slowdown());
         let us = self.remainder_milli / slowdown_milli;
         self.remainder_milli %= slowdown_milli;
         let before = (self.world().steps(), self.span_us());

@@ -180,7 +180,7 @@ impl Session {
                 .filter(|_| !ring_only)
                 .and_then(|later| (later.shown_example)(self)),
             playing: self.playing,
-            slowdown_milli: self.slowdown_milli,
+            slowdown_milli: self.current_slowdown(),
             span_us: self.span_us(),
             branches: self.timeline.branches().len() as u64,
         };

@@ -3,6 +3,7 @@
 use raft_core::Instant;
 use raft_sim::{Event, EventId, Moment};
 
+use super::announcements::Done;
 use super::{Session, later};
 use crate::explain::story::{Narrator, STORY_US};
 
@@ -13,11 +14,13 @@ const SPAN_US_MIN: u64 = 1_000_000;
 
 impl Session {
     pub(super) fn step_forward(&mut self) {
+        self.done = Some(Done::Stepped);
         self.playing = false;
         self.step_and_check();
     }
 
     pub(super) fn step_back(&mut self) {
+        self.done = Some(Done::Stepped);
         self.playing = false;
         let Moment { step, at } = self.timeline.moment();
         if let Some(step) = step.checked_sub(1) {

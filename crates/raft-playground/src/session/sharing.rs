@@ -1,8 +1,8 @@
 //! Links to a moment of a history: creating and opening them.
 
-use playground_text::{Text, problems};
+use playground_text::{Text, controls, problems};
 use raft_core::Instant;
-use raft_sim::{Code, CodeError, Moment, Place, Problem, Timeline, TraceHash};
+use raft_sim::{Code, CodeError, Conversion, Moment, Place, Problem, Timeline, TraceHash};
 
 use super::Session;
 use crate::explain::story::Narrator;
@@ -34,6 +34,76 @@ impl Replay {
     }
 }
 
+/// A link that is being opened, piece by piece: a long history takes many seconds.
+#[derive(Debug)]
+pub struct Replaying {
+    conversion: Conversion,
+    /// Once the code is converted.
+    replay: Option<(Code, Session)>,
+    until_us: u64,
+}
+
+impl Replaying {
+    /// So many steps are one piece.
+    pub const STEPS: u64 = 200;
+
+    /// # Errors
+    ///
+    /// If the text is not a valid code.
+    pub fn new(code: &str) -> Result<Replaying, CodeError> {
+        let code = Code::decode(code)?;
+        let (step, at) = (STEPS_MAX, Instant(MOMENT_US_MAX));
+        Ok(Replaying {
+            until_us: code.moment.at.min(at).0,
+            conversion: Conversion::new(code, Moment { step, at }),
+            replay: None,
+        })
+    }
+
+    /// Replays the next piece. After the last one, returns the session at the moment of the link, or at the limits.
+    pub fn advance(&mut self) -> Option<(Session, Replay)> {
+        let Some((code, session)) = &mut self.replay else {
+            let code = self.conversion.advance(Replaying::STEPS)?;
+            let mut session = Session::with_config(code.recording.config.clone(), code.recording.seed);
+            session.timeline = Timeline::replay(code.recording.clone());
+            session.narrator = Narrator::new(&session.timeline);
+            self.replay = Some((code, session));
+            return None;
+        };
+        let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
+        let (at, step) = match is_too_late {
+            true => (Instant(MOMENT_US_MAX), u64::MAX),
+            false => (code.moment.at, code.moment.step),
+        };
+        let is_due = |timeline: &Timeline| timeline.next_step_at().is_some_and(|next| next <= at);
+        while session.world().steps() < step.min(STEPS_MAX) && is_due(&session.timeline) {
+            session.step();
+            if session.world().steps().is_multiple_of(Replaying::STEPS) {
+                return None;
+            }
+        }
+        let has_arrived = if session.world().steps() == STEPS_MAX {
+            session.timeline.moment() == code.moment
+        } else {
+            session.timeline.seek(Moment { step, at });
+            !is_too_late
+        };
+        session.finish_jump();
+        let replay = match code.matches(TraceHash(session.trace_hash())) {
+            _ if !has_arrived => Replay::CutShort,
+            true => Replay::Exact,
+            false => Replay::Differs,
+        };
+        Some((self.replay.take()?.1, replay))
+    }
+
+    #[must_use]
+    pub fn progress(&self) -> Text {
+        let now_us = self.replay.as_ref().map_or(0, |(_, session)| session.now_us());
+        controls::replaying(now_us / 1_000_000, self.until_us / 1_000_000)
+    }
+}
+
 impl Session {
     /// Opens the history of a code at its moment, paused.
     ///
@@ -41,25 +111,12 @@ impl Session {
     ///
     /// If the text is not a valid code.
     pub fn with_code(code: &str) -> Result<(Session, Replay), CodeError> {
-        let end = Moment {
-            step: STEPS_MAX,
-            at: Instant(MOMENT_US_MAX),
-        };
-        let code = Code::decode(code)?.for_this_engine(end);
-        let moment = code.moment;
-        let mut session = Session::with_config(code.recording.config.clone(), code.recording.seed);
-        session.timeline = Timeline::replay(code.recording.clone());
-        session.narrator = Narrator::new(&session.timeline);
-        let has_arrived = session.replay_to(moment);
-        session.finish_jump();
-        let replay = if !has_arrived {
-            Replay::CutShort
-        } else if code.matches(TraceHash(session.trace_hash())) {
-            Replay::Exact
-        } else {
-            Replay::Differs
-        };
-        Ok((session, replay))
+        let mut link = Replaying::new(code)?;
+        loop {
+            if let Some(opened) = link.advance() {
+                return Ok(opened);
+            }
+        }
     }
 
     /// The code with which another user sees exactly the same history and moment.
@@ -76,30 +133,17 @@ impl Session {
     /// If the text is not a valid code. The session is unchanged then.
     pub fn open_code(&mut self, code: &str) -> Result<Replay, CodeError> {
         let (session, replay) = Session::with_code(code)?;
+        self.replace_with(session);
+        Ok(replay)
+    }
+
+    /// Shows the history of another session, but keeps the speed.
+    pub fn replace_with(&mut self, session: Session) {
         *self = Session {
             slowdown_milli: self.slowdown_milli,
             first_steps: std::mem::take(&mut self.first_steps).in_another_cluster(),
             ..session
         };
-        Ok(replay)
-    }
-
-    /// Replays from the beginning to a moment, within the limits. Returns whether it reached the moment.
-    fn replay_to(&mut self, moment: Moment) -> bool {
-        let is_too_late = moment.at.0 > MOMENT_US_MAX;
-        let (at, step) = match is_too_late {
-            true => (Instant(MOMENT_US_MAX), u64::MAX),
-            false => (moment.at, moment.step),
-        };
-        let is_due = |timeline: &Timeline| timeline.next_step_at().is_some_and(|next| next <= at);
-        while self.world().steps() < step.min(STEPS_MAX) && is_due(&self.timeline) {
-            self.step();
-        }
-        if self.world().steps() == STEPS_MAX {
-            return self.timeline.moment() == moment;
-        }
-        self.timeline.seek(Moment { step, at });
-        !is_too_late
     }
 }
 

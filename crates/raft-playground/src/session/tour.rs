@@ -77,6 +77,12 @@ const STEPS: &[Step] = &[
     },
 ];
 
+/// The first election and the first write run slowly enough to follow each message. This is no column of [`STEPS`], which
+/// would bring the code of all steps into the first download.
+pub(super) fn slowdown_milli(step: usize) -> Option<u64> {
+    matches!(step, 2 | 3).then_some(100_000)
+}
+
 impl Session {
     pub(super) fn tour_subject(&self) -> Option<Subject> {
         self.step_to_do()?.subject
@@ -307,6 +313,19 @@ mod tests {
         }
         let task = session.tour_task();
         panic!("step {until} is not reached: {task:?}");
+    }
+
+    #[test]
+    fn votes_and_copies_last_long_enough_to_be_seen() {
+        let mut session = begun(&library(Lang::En).find(TOUR).unwrap());
+        for step in [2, 3] {
+            obey(&mut session, step);
+            let (from_us, slowdown) = (session.now_us(), session.scene().slowdown_milli / 1_000);
+            obey(&mut session, step + 1);
+            let real_us = (session.now_us() - from_us) * slowdown;
+            assert!((3_000_000..15_000_000).contains(&real_us), "step {step}: {real_us}");
+        }
+        assert_eq!(session.scene().slowdown_milli, crate::session::SLOWDOWN_MILLI_DEFAULT);
     }
 
     /// A user who does something else first is led back to the step.

@@ -8,6 +8,7 @@ use raft_core::NodeId;
 use raft_sim::{Command, Links, Moment, Operation, Recording, Timeline};
 
 use super::Session;
+use super::announcements::Done;
 use crate::explain::story::Narrator;
 use crate::model::{Selection, label};
 
@@ -92,6 +93,7 @@ impl Session {
         {
             commands.push(command.clone());
             timeline.record(command);
+            self.done = Some(Done::Commands);
             return;
         }
         let (end, at) = (timeline.end(), timeline.moment());
@@ -107,6 +109,7 @@ impl Session {
             at,
         });
         self.changes.continues = true;
+        self.done = Some(Done::Command(timeline.world().steps()));
         if self.changes.all.len() > CHANGES_MAX {
             self.changes.all.remove(0);
         }
@@ -123,6 +126,7 @@ impl Session {
         let Some(last) = self.changes.last(self.timeline.recording()) else {
             return;
         };
+        self.done = Some(Done::Undone(self.changes.all[last].name()));
         match &self.changes.all[last] {
             // It stays in the list: the user can return to its branch.
             Change::Commands {

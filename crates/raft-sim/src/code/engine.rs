@@ -18,61 +18,100 @@ impl Code {
     /// [`Code::matches`] still tells whether the reader sees the same history as the author.
     #[must_use]
     pub fn for_this_engine(self, end: Moment) -> Code {
-        if self.engine == ENGINE {
-            return self;
+        let mut conversion = Conversion::new(self, end);
+        loop {
+            if let Some(code) = conversion.advance(u64::MAX) {
+                return code;
+            }
         }
-        let recording = record_again(&self.recording, end);
-        Code {
-            moment: match self.moment.at > end.at {
-                true => self.moment,
-                false => closest_moment(&recording, self.moment, end),
+    }
+}
+
+/// [`Code::for_this_engine`] in pieces, for a caller that has other work to do in between.
+#[derive(Debug)]
+pub struct Conversion {
+    code: Code,
+    end: Moment,
+    /// The commands so far, with the steps of this engine. Those after `end` are left out.
+    again: Recording,
+    /// Whether that is complete, so that the player looks for the moment to show.
+    is_recorded: bool,
+    player: Player,
+}
+
+impl Conversion {
+    /// Begins to convert a code.
+    #[must_use]
+    pub fn new(code: Code, end: Moment) -> Conversion {
+        let again = Recording {
+            config: code.recording.config.clone(),
+            seed: code.recording.seed,
+            commands: Vec::new(),
+        };
+        Conversion {
+            player: Player::new(&again),
+            code,
+            end,
+            again,
+            is_recorded: false,
+        }
+    }
+
+    /// Goes on for about so many steps. Returns the code once it is converted.
+    pub fn advance(&mut self, steps: u64) -> Option<Code> {
+        let Conversion {
+            code,
+            end,
+            again,
+            player,
+            ..
+        } = self;
+        if code.engine == ENGINE {
+            return Some(code.clone());
+        }
+        let pause = player.world.steps().saturating_add(steps);
+        if !self.is_recorded {
+            let rest = code.recording.commands[again.commands.len()..].iter();
+            for (moment, command) in rest.take_while(|(moment, _)| moment.at <= end.at) {
+                let reached = approach(player, *moment, again, end.step, pause)?;
+                if reached.step >= end.step {
+                    break;
+                }
+                again.commands.push((reached, command.clone()));
+                player.step(again, &mut ());
+            }
+            self.is_recorded = true;
+            *player = Player::new(again);
+            return None;
+        }
+        Some(Code {
+            moment: match code.moment.at > end.at {
+                true => code.moment,
+                false => approach(player, code.moment, again, end.step, pause)?,
             },
-            recording,
+            recording: again.clone(),
             engine: ENGINE,
-            trace: self.trace,
-        }
+            trace: code.trace,
+        })
     }
-}
-
-/// Records the same commands at the same times, with the steps of this engine. Commands after `end` are left out.
-fn record_again(recording: &Recording, end: Moment) -> Recording {
-    let mut again = Recording {
-        config: recording.config.clone(),
-        seed: recording.seed,
-        commands: Vec::new(),
-    };
-    let mut player = Player::new(&again);
-    for (moment, command) in recording.commands.iter().filter(|(moment, _)| moment.at <= end.at) {
-        approach(&mut player, *moment, &again, end.step);
-        if player.world.steps() >= end.step {
-            break;
-        }
-        again.commands.push((player.world.moment(), command.clone()));
-        player.step(&again, &mut ());
-    }
-    again
-}
-
-/// The moment of a recording that is closest to a moment of another history.
-fn closest_moment(recording: &Recording, moment: Moment, end: Moment) -> Moment {
-    let mut player = Player::new(recording);
-    let at = moment.at.min(end.at);
-    approach(&mut player, Moment { at, ..moment }, recording, end.step);
-    player.world.moment()
 }
 
 /// Replays up to a moment of another history: everything before its time, and at its time until the number of steps is
-/// the same.
-fn approach(player: &mut Player, moment: Moment, recording: &Recording, steps_max: u64) {
+/// the same. Returns where it has arrived, or nothing if it has come to the step `pause` first.
+fn approach(player: &mut Player, moment: Moment, recording: &Recording, steps_max: u64, pause: u64) -> Option<Moment> {
     let is_due = |player: &Player| {
         let world = &player.world;
         let comes = player.next_step_at(recording).is_some_and(|next| next <= moment.at);
         comes && (world.steps() < moment.step || world.now() < moment.at)
     };
     while player.world.steps() < steps_max && is_due(player) {
+        if player.world.steps() >= pause {
+            return None;
+        }
         player.step(recording, &mut ());
     }
     if player.next_step_at(recording).is_none_or(|next| next > moment.at) {
         player.world.idle_until(moment.at);
     }
+    Some(player.world.moment())
 }

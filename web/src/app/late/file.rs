@@ -4,13 +4,13 @@
 // `wasm-split-cli` splits the program after it was compiled as a whole, so both sides agree on the types.
 #![allow(unsafe_code)]
 
-use raft_playground::session::{Replay, Session, link_problem};
+use raft_playground::session::Session;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-use super::{Opened, Second, TraceView};
+use super::{Second, TraceView};
 use crate::app::job::Worker;
 use crate::app::snapshot::snapshot;
-use crate::app::{script, traces};
+use crate::app::{links, script, traces};
 use crate::guide::trace;
 use crate::page::{late_parts, style};
 use crate::ring::legend;
@@ -24,7 +24,7 @@ pub(super) fn second() -> Result<Second, SplitLoaderError> {
         part: late_parts::loaded,
         code: Session::code,
         snapshot,
-        open,
+        open: links::open,
         add_signs: legend::add,
         latest_messages: Session::latest_messages,
     })
@@ -54,19 +54,4 @@ pub(super) fn traces() -> Result<Traces, SplitLoaderError> {
 fn install() {
     raft_playground::session::install_later();
     style::add_late();
-}
-
-fn open(session: &mut Session, code: &str) -> Opened {
-    match session.open_code(code) {
-        Ok(replay) => Opened {
-            is_valid: true,
-            is_exact: replay == Replay::Exact,
-            problem: replay.problem(),
-        },
-        Err(error) => Opened {
-            is_valid: false,
-            is_exact: false,
-            problem: Some(link_problem(&error)),
-        },
-    }
 }

@@ -1,0 +1,120 @@
+//! What a screen reader says besides the notices: what the user has just done, and what has come of a request.
+
+use playground_text::{Text, controls};
+use raft_sim::EventKind;
+
+use super::Session;
+use crate::explain::story::Line;
+use crate::model::StoryKind;
+use crate::model::details::{EventDetails, Statement};
+
+/// The last action of the user, until it is announced.
+#[derive(Debug)]
+pub(super) enum Done {
+    Stepped,
+    /// One command, which was this step.
+    Command(u64),
+    /// Several commands. A line for each would be too much.
+    Commands,
+    Undone(Text),
+}
+
+impl Session {
+    /// See [`Player::announcements`](super::Player::announcements).
+    pub(super) fn take_announcements(&mut self) -> Vec<Text> {
+        let done = self.done.take().and_then(|done| self.describe(done));
+        // Automatic clients commit all the time.
+        let is_quiet = self.timeline.recording().config.workload.is_none();
+        let is_result = |line: &&Line| {
+            matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
+        };
+        let lines = self.narrator.lines_between(self.last_announced, self.world().events());
+        let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
+        done.into_iter().chain(results).collect()
+    }
+
+    fn describe(&self, done: Done) -> Option<Text> {
+        let line = |step| Some(self.narrator.line_of_step(step, None)?.story.what.clone());
+        let change = || self.last_change_name().map(controls::done);
+        // A notice says these, in the order in which they happened.
+        let is_notice = |line: &Line| matches!(line.story.kind, StoryKind::Crashed | StoryKind::Restarted);
+        match done {
+            Done::Stepped => line(self.world().steps()).or_else(|| self.first_event_of_step()),
+            Done::Command(step) if self.narrator.line_of_step(step, None).is_some_and(is_notice) => None,
+            Done::Command(step) => line(step).or_else(change),
+            Done::Commands => change(),
+            Done::Undone(change) => Some(controls::undone(change)),
+        }
+    }
+
+    fn first_event_of_step(&self) -> Option<Text> {
+        let step = self.world().steps();
+        let event = self.timeline.events().iter().find(|event| event.step == step)?;
+        match EventDetails::of(&self.timeline, &self.narrator, event.id.0)?.what {
+            Statement::Plain(what) => Some(what),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use playground_text::Lang;
+
+    use super::*;
+    use crate::model::network::Preset;
+    use crate::session::{Action, Command, Player};
+
+    fn heard(session: &mut Session) -> Vec<String> {
+        let texts = session.announcements();
+        session.notices();
+        texts.iter().map(|text| text.text(Lang::En)).collect()
+    }
+
+    fn check(session: &mut Session, action: Action, expected: &[&str]) {
+        session.update(action);
+        let mut all = heard(session);
+        session.update(Action::Play);
+        for _ in 0..10 {
+            session.tick(250_000);
+            all.extend(heard(session));
+        }
+        assert_eq!(all.len(), expected.len(), "{all:?}");
+        assert!(
+            all.iter().zip(expected).all(|(line, part)| line.contains(part)),
+            "{all:?}"
+        );
+    }
+
+    #[test]
+    fn each_action_and_its_result_is_said_once() {
+        let session = &mut Session::new(7);
+        session.update(Action::SeekTo { us: 1_000_000 });
+        check(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
+        check(session, Action::ReadNext, &["read x", "Client 1"]);
+        session.update(Action::NextMessage { back: false });
+        let message = session.world().in_flight().next().unwrap().id;
+        check(session, Action::Do(Command::Drop { message }), &["drop"]);
+        check(session, Action::Partition(Preset::Halves), &["|"]);
+        check(session, Action::Do(Command::HealAll), &["links"]);
+        check(session, Action::Undo, &["Undone: heal"]);
+        check(
+            session,
+            Action::Isolate { server: 1 },
+            &["Done: change the links of S1"],
+        );
+    }
+
+    #[test]
+    fn each_step_names_its_event() {
+        let session = &mut Session::new(7);
+        for step in 0..120 {
+            session.update(if step < 100 {
+                Action::StepForward
+            } else {
+                Action::StepBack
+            });
+            assert_eq!(heard(session).len(), 1, "step {step}");
+        }
+    }
+}

@@ -1,0 +1,112 @@
+// The page by keys, by a screen reader, by fingers, and with the reader's own colours and text size.
+
+import { expect, isolated, Playground, test } from './playground.mjs';
+
+async function led(page) {
+  const playground = await Playground.openPaused(page);
+  await playground.call('seek', 1_000_000);
+  return playground;
+}
+
+async function press(page, ...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+test('a write is announced until its answer, and the slider and the search say little @chromium', async ({ page }) => {
+  const playground = await led(page);
+  const status = playground.host.locator('.unseen[role=status]');
+  await playground.writeButton().press('Enter');
+  await expect(status).toContainText('to write x=1');
+  await expect(playground.slider()).toHaveAttribute('aria-valuetext', /to write x=1/);
+  await press(page, 'k');
+  await expect(status).toContainText(/Client 1 (?!asked).*x=1/);
+  await expect(playground.row(1).getByRole('rowheader')).toHaveAccessibleName(/^S1 \w+$/);
+  await playground.button('Examples').click();
+  await playground.host.getByRole('searchbox').fill('snapshot');
+  await expect(playground.host.locator('.examples [aria-live]')).toHaveText(/^\d+ results?$/);
+});
+
+test('keys drop a message, reach the loss of a link, and choose sides @chromium', async ({ page }) => {
+  const playground = await led(page);
+  const card = playground.host.locator('.details');
+  await playground.writeButton().press('n');
+  await expect(card).toBeFocused();
+  await press(page, 'Tab', 'Tab');
+  await expect(playground.button('Drop')).toBeFocused();
+  await press(page, 'Enter');
+  await expect(playground.writeButton()).toBeFocused();
+
+  const link = playground.host.locator('[data-link="1 2"]');
+  await link.press('m');
+  await expect(card).toBeFocused();
+  await expect(card.getByRole('slider', { name: 'lost' })).toBeVisible();
+  await press(page, 'Escape');
+  await expect(link).toBeFocused();
+
+  await press(page, 'p', 'End', 'ArrowUp', 'Enter', 'ArrowUp', 'ArrowUp', 'Enter', 'End', 'Enter');
+  await expect(playground.story().first()).toContainText('S1 S2 S4 | S3 S5');
+  await expect(playground.button('Partition')).toBeFocused();
+});
+
+test('the focus stays nearby when its button goes @chromium', async ({ page }) => {
+  const playground = await led(page);
+  await playground.call('seek', 500_000);
+  await playground.button('Back to the present').press('Enter');
+  await expect(playground.host.locator('.transport')).toBeFocused();
+  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await playground.host.locator('button.tour').press('Enter');
+  await expect(playground.host.locator('.example')).toBeFocused();
+  await playground.host.locator('.example .close').press('Enter');
+  await expect(playground.host.locator('.story')).toBeFocused();
+});
+
+test('neither a rule nor the diagram moves a button @chromium', async ({ page }) => {
+  const playground = await led(page);
+  const buttons = playground.host.locator('header .opens, .actions > button, .play');
+  const places = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
+  const before = await places();
+  await playground.button('Messages over time').click();
+  await playground.button('Rules').click();
+  await playground.host.getByRole('switch').first().click();
+  await expect(playground.host.locator('.warning')).not.toBeEmpty();
+  expect(await places()).toEqual(before);
+});
+
+test('on the smallest phone the tour keeps the ring, and its instruction is in sight @chromium', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  const ring = await (await led(page)).host.locator('.picture').boundingBox();
+  const { host } = await Playground.open(page, 'index.html#example=tour&step=6');
+  await expect(host.locator('.task')).toBeInViewport({ ratio: 1 });
+  expect(await host.locator('.picture').boundingBox()).toEqual(ring);
+});
+
+isolated('larger text of the browser enlarges the page, which still fits its window @chromium', async ({ page }) => {
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+  const playground = await led(page);
+  await expect.poll(async () => (await playground.writeButton().boundingBox()).height).toBe(48);
+  await expect(playground.slider()).toBeInViewport({ ratio: 1 });
+  await playground.shape(3).click({ button: 'right' });
+  await expect(playground.host.getByRole('menu')).toBeInViewport({ ratio: 1 });
+});
+
+isolated.describe(() => {
+  isolated.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  isolated('two fingers on the ring zoom in and out @chromium', async ({ page }) => {
+    await Playground.openPaused(page);
+    const browser = await page.context().newCDPSession(page);
+    const pinch = async (from, by) => {
+      for (let step = 0; step <= 10; step++) {
+        const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * (from + step * by), y: 240 }));
+        await browser.send('Input.dispatchTouchEvent', { type: step ? 'touchMove' : 'touchStart', touchPoints });
+      }
+      await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    };
+    const scale = () => page.evaluate(() => visualViewport.scale);
+    await pinch(40, 6);
+    await expect.poll(scale).toBeGreaterThan(1.3);
+    await pinch(150, -13);
+    await expect.poll(scale).toBe(1);
+  });
+});

@@ -1,0 +1,15 @@
+//! How far long work is, with a button that cancels it. It takes the place of the guide.
+
+use playground_text::{Text, examples};
+use yew::prelude::*;
+
+use crate::ui::{Intent, Ui};
+
+pub(crate) fn view((progress, ui): &(Text, Ui)) -> Html {
+    html! {
+        <div class="reading">
+            <p role="status">{ progress.text(ui.lang) }</p>
+            <button onclick={ui.click(Intent::Cancel)}>{ examples::cancel().text(ui.lang) }</button>
+        </div>
+    }
+}
