@@ -30,7 +30,13 @@ impl Session {
         };
         let lines = self.narrator.lines_between(self.last_announced, self.world().events());
         let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
-        done.into_iter().chain(results).collect()
+        // Where the absence of a rule has decided, the reason is the news.
+        let decided = lines
+            .iter()
+            .map(|line| &line.story)
+            .filter(|it| it.missing_rule.is_some());
+        let reasons = decided.flat_map(|it| [Some(it.what.clone()), it.why.clone()]).flatten();
+        done.into_iter().chain(reasons).chain(results).collect()
     }
 
     fn describe(&self, done: Done) -> Option<Text> {
@@ -103,6 +109,21 @@ mod tests {
             Action::Isolate { server: 1 },
             &["Done: change the links of S1"],
         );
+    }
+
+    #[test]
+    fn a_missing_rule_is_said_where_it_decides() {
+        let session = &mut Session::new(7);
+        let rule = raft_core::Rule::Majority;
+        session.update(Action::Do(Command::SetRule { rule, on: false }));
+        session.update(Action::Play);
+        let mut all = Vec::new();
+        for _ in 0..100 {
+            session.tick(250_000);
+            all.extend(heard(session));
+        }
+        let expected = "is the leader of term 1 The rule “more than half must agree” is off";
+        assert!(all.join(" ").contains(expected), "{all:?}");
     }
 
     #[test]
