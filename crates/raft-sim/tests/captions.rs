@@ -46,7 +46,7 @@ fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
     for wanted in phrase.split(' ') {
         match *words.next()? {
             word if wanted == "_" && !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit()) => {
-                gap = word
+                gap = word;
             }
             word if word == wanted => (),
             _ => return None,

@@ -67,7 +67,7 @@ impl<C: Command> Node<C> {
                 match self.influence(rule, effect) {
                     // First, because it explains the most.
                     Some(Influence::Decides) if without.has(effect) && !with.has(effect) => {
-                        found.insert(0, (effect.clone(), rule))
+                        found.insert(0, (effect.clone(), rule));
                     }
                     Some(Influence::Accompanies) if *without != with => found.push((effect.clone(), rule)),
                     Some(Influence::Earlier) => found.push((effect.clone(), rule)),
