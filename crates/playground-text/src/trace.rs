@@ -51,6 +51,9 @@ crate::macros::texts! {
     other_quotes = "JSON needs straight double quotes", "JSON 只能用半角双引号";
     not_utf_8 = "Not UTF-8 (save the file as UTF-8)", "不是 UTF-8（请另存为 UTF-8）";
     after_end = "Written after the end of its run", "写在运行结束之后";
+    newest_first(command: &str) =
+        "The newest line comes first (reverse the lines, for example with {command})",
+        "最新的一行排在最前（请把各行的顺序倒过来，例如用 {command}）";
     damaged = "The compressed file is damaged or cut off, and the rest is missing", "压缩文件已损坏或不完整，后面的内容缺失";
     archive(kind: &str) = "This is a {kind} archive: unpack it", "这是 {kind} 压缩包，请先解压";
     not_read_because(name: &str, why: Text) = "{name} cannot be opened. {why}.", "{name} 打不开。{why}。";
@@ -78,6 +81,9 @@ crate::macros::texts! {
     doubt_log_start(line, field: &str) =
         "Cannot tell whether line {line} is a mistake: the trace does not say where a log begins after a snapshot. The index before its first entry, as {field}, would decide it.",
         "无法判断第 {line} 行是否有错：看不出快照之后的日志从哪里开始。用 {field} 写出第一个条目之前的索引即可确定。";
+    doubt_snapshot(line, field: &str) =
+        "Cannot tell whether line {line} is a mistake: the server keeps entries that conflict with committed ones, unless a snapshot replaced them. Writing {field} in that line, with 0 for none, would decide it.",
+        "无法判断第 {line} 行是否有错：该节点留着与已提交条目冲突的条目，除非它们已被快照取代。在这一行写上 {field}（没有快照时写 0）即可确定。";
     doubt_logs(line, field: &str) =
         "Cannot tell whether line {line} is a mistake: the trace does not show which entries the followers accept. A line with {field} whenever a log changes would decide it.",
         "无法判断第 {line} 行是否有错：从记录中看不出 Follower 接受了哪些条目。日志每次变化时写一行 {field} 即可确定。";

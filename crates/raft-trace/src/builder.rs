@@ -5,6 +5,7 @@
 
 mod inference;
 mod logs;
+mod unsaid;
 
 use std::collections::{HashMap, VecDeque};
 
@@ -16,6 +17,7 @@ use crate::history::{
 use crate::order::Order;
 use crate::statement::{Fact, Statements};
 use inference::Inference;
+use unsaid::UnsaidSnapshots;
 
 /// What programs write for no vote. Each is a name only if a server of that name takes part.
 const NOBODY: [&str; 10] = [
@@ -59,6 +61,8 @@ pub(crate) struct Builder {
     /// Whether an entry of term 0 at the start of a log stands before entry 1.
     has_placeholder: bool,
     inference: Inference,
+    /// None if the run writes its snapshots.
+    unsaid: Option<UnsaidSnapshots>,
 }
 
 /// The names of the servers of a run in natural order, and the new number of each server of the file.
@@ -132,6 +136,8 @@ impl Builder {
         };
         let infers_logs = !says(|fact| matches!(fact, Fact::Log(_)));
         let inference = Inference::new(from, &order, names.len());
+        let unsaid = (!says(|fact| matches!(fact, Fact::Snapshot(_))))
+            .then(|| UnsaidSnapshots::new(names.len(), says(|fact| matches!(fact, Fact::Commit(_)))));
         let has_placeholder = first_entry::is_placeholder(from, &order);
         let mut history = History {
             sends_are_queued: from.is_etcd,
@@ -161,6 +167,7 @@ impl Builder {
             open: HashMap::new(),
             has_placeholder: has_placeholder.unwrap_or(true),
             inference,
+            unsaid,
             order,
         }
     }
@@ -198,6 +205,7 @@ impl Builder {
         let before = self.state.server(server);
         let led = before.term.filter(|_| before.role == Role::Leader);
         self.history.begin_event(&mut self.state);
+        self.allow_for_snapshot(server, &stated, line);
         let mut is_inferred = !self.infers_logs;
         for &fact in facts {
             // After the line's arrival and term, and before all that rests on the log.

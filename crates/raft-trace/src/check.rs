@@ -278,6 +278,7 @@ impl Checker {
             .iter()
             .map(|&(doubt, event)| (doubt, history.events()[event as usize].line));
         let doubts = doubts.chain(history.stray_line.map(|line| (Doubt::KilledInstance, line)));
+        let doubts = doubts.chain(history.unsaid_snapshot_line.map(|line| (Doubt::Snapshot, line)));
         Verdict {
             violations,
             doubts: doubts.collect(),

@@ -139,6 +139,7 @@ pub fn skipped(skipped: &Skipped) -> Text {
         Problem::OtherQuotes => words::other_quotes(),
         Problem::NotUtf8 => words::not_utf_8(),
         Problem::AfterEnd => words::after_end(),
+        Problem::NewestFirst => words::newest_first("tac"),
         Problem::Damaged => words::damaged(),
         Problem::Archive(kind) => return words::archive(kind),
     };
@@ -166,6 +167,7 @@ pub fn doubt(&(doubt, line): &(Doubt, u32)) -> Text {
         Doubt::WhichCheck => words::doubt_check(line, r#""receive":{"type":"AppendEntries","index":…}"#),
         Doubt::Restart => words::doubt_restart(line, r#""event":"start""#),
         Doubt::LogStart => words::doubt_log_start(line, r#""after":…"#),
+        Doubt::Snapshot => words::doubt_snapshot(line, r#""snapshot":…"#),
         Doubt::UnknownLogs => words::doubt_logs(line, r#""log":[1,1,2]"#),
     }
 }

@@ -19,4 +19,6 @@ pub enum Doubt {
     Restart,
     /// A log ends before its snapshot, so it does not begin at index 1, and nothing says where.
     LogStart,
+    /// A follower keeps entries that conflict with committed ones, unless its `after` stands for a snapshot.
+    Snapshot,
 }

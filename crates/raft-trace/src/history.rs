@@ -220,6 +220,8 @@ pub struct History {
     pub(crate) restates_votes: bool,
     /// The first line that was left out because a killed instance of its server seems to have written it.
     pub(crate) stray_line: Option<u32>,
+    /// The first line that is correct only if it installs a snapshot, which it does not say.
+    pub(crate) unsaid_snapshot_line: Option<u32>,
     /// Why the logs are too uncertain to accuse a server.
     pub(crate) logs_in_doubt: Option<Doubt>,
 }

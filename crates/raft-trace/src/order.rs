@@ -14,6 +14,39 @@ pub(crate) type Order = Vec<(u32, u64)>;
 /// A line can be written so much later than its time says.
 const LATE_NS: i64 = 100_000_000;
 
+/// So many steps back show that the lines of one server are reversed, whatever those of the others are.
+const BACKWARDS_MIN: u64 = 8;
+
+/// If the newest line comes first, the first line that is older than the one before it. A clock that is set back, or
+/// begins anew in a restart, still goes forward most of the time.
+pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
+    #[derive(Clone, Default)]
+    struct Clock {
+        at_ns: Option<i64>,
+        rises: u64,
+        falls: u64,
+        first_fall: Option<u32>,
+    }
+    let mut clocks = vec![Clock::default(); statements.servers.len()];
+    for (place, record) in statements.records.iter().enumerate() {
+        let clock = &mut clocks[usize::from(record.server.0)];
+        let before = clock.at_ns.replace(record.at_ns).unwrap_or(record.at_ns);
+        clock.rises += u64::from(record.at_ns > before);
+        if record.at_ns < before && !statements.stated(place).starts {
+            clock.falls += 1;
+            clock.first_fall.get_or_insert(record.line);
+        }
+    }
+    // One step back says little, unless it takes the term with it.
+    let term = |place: usize| statements.stated(place).term;
+    let term_falls =
+        || matches!((term(0), term(statements.records.len() - 1)), (Some(first), Some(last)) if last < first);
+    let falls: u64 = clocks.iter().map(|it| it.falls).sum();
+    let is_whole_file = (falls > 1 || falls == 1 && term_falls()) && clocks.iter().all(|it| it.falls >= it.rises);
+    clocks.retain(|it| it.falls > 2 * it.rises && (is_whole_file || it.falls >= BACKWARDS_MIN));
+    clocks.iter().filter_map(|it| it.first_fall).min()
+}
+
 pub(crate) fn order(statements: &Statements, places: &[u32]) -> Order {
     let records: &Vec<Record> = &places.iter().map(|&place| statements.records[place as usize]).collect();
     let servers = statements.servers.len();

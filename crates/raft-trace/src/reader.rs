@@ -42,6 +42,8 @@ pub enum Problem {
     Archive(&'static str),
     /// The compressed file is damaged or cut off here.
     Damaged,
+    /// Time runs backwards from here on, so the file is not judged.
+    NewestFirst,
 }
 
 /// A problem, and where it is.
@@ -134,6 +136,11 @@ impl Reader {
         self.lines.finish(&mut read);
         if let Some(problem) = problem {
             self.objects.skip(problem, self.lines.count.max(1));
+        }
+        if let Some(line) = order::runs_backwards(&self.objects.statements) {
+            // Turning the records around would not do: marks of runs and etcd's lines were read by what came before them.
+            self.objects.skip(Problem::NewestFirst, line);
+            self.objects.statements = Statements::default();
         }
         let Objects {
             statements,

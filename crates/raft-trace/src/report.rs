@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, trace as words};
 
-use crate::{History, Trace, Violation, describe};
+use crate::{History, Problem, Trace, Violation, describe};
 
 /// The result of a check, as a text.
 #[derive(Debug, Default)]
@@ -39,6 +39,9 @@ pub fn report(trace: &Trace) -> Report {
         lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
     }
     lines.push(match (trace.runs.len(), violations) {
+        (0, _) if trace.skipped.iter().any(|it| it.problem == Problem::NewestFirst) => {
+            "Nothing was checked.".to_string()
+        }
         (0, _) => en(&describe::no_events("The file")) + "\n`raft-trace --help` lists the fields.",
         (_, 0) => en(&describe::all_hold(&trace.skipped)) + ".",
         (_, 1) => "1 guarantee is broken.".to_string(),

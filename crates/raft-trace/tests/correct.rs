@@ -56,6 +56,33 @@ fn a_snapshot_replaces_entries_that_conflict_with_it() {
 }
 
 #[test]
+fn after_alone_may_stand_for_a_snapshot() {
+    let start = "a leader 1 a [1,1,1] 1 \n b leader 2 b [1,2,2,2] 4 \n a follower 2 -";
+    let doubt = (Doubt::Snapshot, 3);
+    for rest in ["[] 3 after=3", "[] 4 after=4", "[2] 3 after=2", "[2] 1 after=2"] {
+        check(&format!("{start} {rest}"), &[], &[doubt]);
+    }
+    check(&format!("{start} [2] 2 after=1"), &[], &[]);
+    check(
+        &format!("{start} [2] 1 after=2 snapshot=0"),
+        &[Guarantee::LogMatching],
+        &[],
+    );
+    let early = "a leader 1 a [1,1] 1 \n a follower 2 - [] 2 after=2 \n b leader 2 b [1,2] 2";
+    check(early, &[], &[]);
+    // The rest of the run is still judged.
+    let elected = format!("{start} [] 3 after=3 \n a leader 3 a [] 3 after=3");
+    check(&elected, &[Guarantee::LeaderCompleteness], &[doubt]);
+}
+
+#[test]
+fn who_writes_only_changes_appends_without_a_snapshot() {
+    let start = "a leader 1 a [1,1] 1 \n b leader 2 b [1,2,2] 2 \n b leader 2 b [2] 2 after=3 \n a follower 2 -";
+    check(&format!("{start} [2] 1 after=2"), &[Guarantee::LogMatching], &[]);
+    check(&format!("{start} [] 2 after=2"), &[], &[(Doubt::Snapshot, 4)]);
+}
+
+#[test]
 fn the_next_run_can_have_more_servers_or_other_ones() {
     let run = |servers: &str| {
         let starts = servers.chars().map(|name| format!("{name} follower 0 - [] 0 start\n"));

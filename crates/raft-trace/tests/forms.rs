@@ -204,3 +204,29 @@ fn the_verdict_admits_events_that_were_not_read() {
         assert!(text.ends_with("in what could be read.\n"), "{text}");
     }
 }
+
+#[test]
+fn a_file_with_the_newest_line_first_is_not_judged() {
+    let lines = |server: &str, times: &[u32]| {
+        let line = |t| format!("{{\"t\":{t},\"server\":\"{server}\"}}\n");
+        times.iter().map(line).collect::<Vec<_>>().concat()
+    };
+    let one_of_two = lines("a", &[1, 2, 3]) + &lines("b", &[9, 8, 7, 6, 5, 4, 3, 2, 1]);
+    for (text, line) in [
+        (TWO.replace('4', "5") + "\n" + ONE, 2),
+        (lines("a", &[3, 2, 1]) + r#"{"run":"x"}"#, 2),
+        (one_of_two, 5),
+    ] {
+        let trace = read(text);
+        assert_eq!((trace.runs.len(), &trace.skipped[0].lines[..]), (0, &[line][..]));
+        assert!(report(&trace).text.contains("newest line comes first"));
+    }
+    let restart = lines("a", &[5]) + r#"{"t":0,"server":"a","event":"start"}"#;
+    for text in [
+        restart,
+        lines("a", &[2, 1, 4, 3]),
+        lines("a", &[1, 2]) + &lines("b", &[2, 1]),
+    ] {
+        assert_eq!(read(text).skipped, []);
+    }
+}

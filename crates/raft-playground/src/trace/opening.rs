@@ -141,13 +141,15 @@ impl Opening {
             let no_events = describe::no_events(&self.name);
             // Other output of the program is rarely the reason.
             let reasons = self.skipped.iter().filter(|it| it.problem != Problem::NotJson);
-            return Err(match reasons.max_by_key(|it| it.count) {
-                Some(it) if matches!(it.problem, Problem::Archive(_)) => {
-                    words::not_read_because(&self.name, describe::skipped(it))
-                }
-                Some(it) => words::no_events_because(no_events, describe::skipped(it)),
-                None => no_events,
-            });
+            return Err(
+                match reasons.max_by_key(|it| (it.problem == Problem::NewestFirst, it.count)) {
+                    Some(it) if matches!(it.problem, Problem::Archive(_) | Problem::NewestFirst) => {
+                        words::not_read_because(&self.name, describe::skipped(it))
+                    }
+                    Some(it) => words::no_events_because(no_events, describe::skipped(it)),
+                    None => no_events,
+                },
+            );
         }
         Ok(Viewer::new(self.name, self.runs, self.skipped))
     }
