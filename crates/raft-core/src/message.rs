@@ -177,7 +177,7 @@ impl<C> Message<C> {
     /// Whether a correct server could have sent this message. A node ignores messages for which this is false, because
     /// they are damaged or forged.
     #[must_use]
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_valid(&self) -> bool {
         let is_term = |term: Term| Term(1) <= term && term <= Term::VALID_MAX;
         let fits = |position: &Position| position.is_valid() && position.term <= self.term;
@@ -215,7 +215,7 @@ impl<C> Message<C> {
 
     /// Whether terms and indexes are low enough to count on from. This must hold even if a rule is off.
     #[must_use]
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_in_range(&self) -> bool {
         let is_index = |index: Index| index <= Index::VALID_MAX;
         let is_position = |position: &Position| is_index(position.index);
@@ -257,7 +257,7 @@ impl<C> AppendEntries<C> {
     }
 
     /// The terms of the entries never decrease, and none is higher than the leader's.
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn is_valid(&self, leader_term: Term) -> bool {
         let mut before = self.previous.term;
         for entry in &self.entries {

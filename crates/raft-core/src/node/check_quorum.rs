@@ -34,7 +34,7 @@ impl<C: Command> Node<C> {
 
     /// Records that a follower has answered a message of `round`: it still followed this leader when the round began.
     /// Returns whether this is its first answer to that round; `None` if the answer is from before the follower joined.
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn record_response(
         &mut self,
         now: Instant,

@@ -12,7 +12,7 @@ use crate::{
 
 impl<C: Command> Node<C> {
     /// Figure 2, "AppendEntries RPC, receiver implementation".
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn handle_append_entries(
         &mut self,
         now: Instant,
@@ -95,7 +95,7 @@ impl<C: Command> Node<C> {
     /// Everything acknowledged must be durable (figure 2). If the request brought new entries, the reply waits for
     /// their write. If not, it leaves at once and covers only what is durable: otherwise a slow write, such as that of
     /// a snapshot, would silence a working follower until the leader steps down.
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn acknowledge(&mut self, to: NodeId, matched: Index, round: Round, effects: &mut impl Sink<C>) {
         let has_new_entries = self.pending_write.suffix.is_some() || self.pending_write.snapshot.is_some();
         let written = self.persist_changes(effects);
@@ -130,7 +130,7 @@ impl<C: Command> Node<C> {
     /// Follows the sender of an AppendEntries or InstallSnapshot of this term, which must be the leader: "if
     /// AppendEntries RPC received from new leader: convert to follower" (§5.2). Restarts the election timer. Returns
     /// whether this server follows the sender.
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn follow_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         if self.leader() != Some(leader) && !self.accept_leader(now, leader, effects) {
             return false;
@@ -190,7 +190,7 @@ impl<C: Command> Node<C> {
 
     /// Steps 3 and 4 of AppendEntries. Returns the index up to which the logs now match, or `None` if the request would
     /// remove committed entries; the log is then unchanged.
-    #[inline(always)] // So that a heartbeat, which stores nothing, costs only the first condition.
+    #[cfg_attr(target_pointer_width = "64", inline(always))] // So that a heartbeat, which stores nothing, costs only the first condition.
     pub(super) fn store_entries(
         &mut self,
         from: NodeId,

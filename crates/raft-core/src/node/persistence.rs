@@ -22,7 +22,7 @@ impl<C: Command> Node<C> {
 
     /// Replaces everything after `last` by these entries. If that removes a configuration, the one before it is in
     /// force again (§6).
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replace_log_after(&mut self, last: Index, entries: Entries<C>) {
         assert!(
             self.pending_write.suffix.is_none(),

@@ -51,7 +51,7 @@ impl<C: Command> Replicator<'_, C> {
     ///
     /// The leader may send entries before its own write is durable, because AppendEntries promises nothing. Its own
     /// copy counts for the commit only once it is durable (dissertation, §10.2.1).
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         while peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(to)) {
             self.send_batch(to, peer, effects);
@@ -87,7 +87,7 @@ impl<C: Command> Replicator<'_, C> {
     /// Sends the commit index to a follower if it is new to that follower and the settings ask for it. A follower that
     /// still has to acknowledge entries gets it after its reply, so that a stream of entries does not cause a stream of
     /// commit indexes.
-    #[inline(always)]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn maybe_announce_commit(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         if self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle() {
             // If the message is lost, the next heartbeat carries the commit index.
