@@ -24,6 +24,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Term};
 use raft_sim::{Command, Event, EventKind, Instant, NodeId, Observer, Packet, Server, World};
 
@@ -182,7 +183,7 @@ impl LivenessChecker {
                 },
                 Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
                 Reason::Removed { .. } => Signal::LeaderRemoved,
-                Reason::ToldToStand { .. } => Signal::TimeoutNowReceived(server),
+                TimeoutNowReceived { .. } => Signal::TimeoutNowReceived(server),
                 Reason::TransferBegan { to } => Signal::TransferBegan(to),
                 Reason::TransferAbandoned { to } => Signal::TransferAbandoned(to),
                 _ => return,

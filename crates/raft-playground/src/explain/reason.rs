@@ -1,6 +1,7 @@
 //! Why a server sent a message. Mostly that is the reason of its decision.
 
 use playground_text::{Text, reasons};
+use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{NodeId, Reason};
 use raft_sim::{EventId, EventKind};
 
@@ -25,10 +26,10 @@ pub(crate) fn why(history: &impl History, event: u64, server: u64) -> Option<(Te
         Reason::EntriesAccepted { matched, .. } => (reasons::log_matches(matched.0), Paper("5.3")),
         Reason::FollowerMatched { from, matched } => (reasons::follower_acknowledged(from.0, matched.0), Paper("5.3")),
         Reason::MajorityMatched { index, .. } => (reasons::entry_committed(index.0), Paper("5.3")),
-        Reason::WentBack { to, next_index } => (reasons::resends_from(to.0, next_index.0), Paper("5.3")),
+        NextIndexDecreased { to, next_index } => (reasons::resends_from(to.0, next_index.0), Paper("5.3")),
         Reason::ElectionTimedOut { term, .. }
         | Reason::ElectionDelayEnded { term, .. }
-        | Reason::ToldToStand { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
+        | TimeoutNowReceived { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
         Reason::PreVoteBegan { next_term, .. } => (reasons::asks_before_election(next_term.0), Dissertation("9.6")),
         Reason::VoteGranted { to, .. } => (reasons::vote_free(to.0), Paper("5.4.1")),
         Reason::SnapshotGrew { .. } => (reasons::next_piece(), Paper("7")),

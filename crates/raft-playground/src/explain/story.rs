@@ -12,11 +12,12 @@ mod step;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
-mod truth;
+mod truth_tests;
 
 use std::ops::RangeInclusive;
 
 use playground_text::Text;
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial};
 
@@ -233,7 +234,7 @@ pub(crate) fn starts_election(event: &Event) -> bool {
         EventKind::Because(
             Reason::ElectionTimedOut { .. }
                 | Reason::ElectionDelayEnded { own_vote: true, .. }
-                | Reason::ToldToStand { .. }
+                | TimeoutNowReceived { .. }
         )
     )
 }

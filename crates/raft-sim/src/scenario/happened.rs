@@ -8,6 +8,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{EntriesRejection, Index, Node, NodeId, Payload, Reason, Refusal, Term, VoteDenial};
 
@@ -333,7 +334,7 @@ impl Happened {
                 self.add(&because, (on, Some(to)));
                 (Topic::Denied(None), Some(to))
             }
-            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::ToldToStand { .. } => {
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
                 (Topic::Stood, None)
             }
             Reason::Elected { term, .. } => {

@@ -1,5 +1,6 @@
 //! Milestones: the few events that summarize a history. They are remembered for all of it.
 
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Index, NodeId, Reason, Term};
 
 use crate::{Event, EventId, EventKind, Moment};
@@ -60,7 +61,7 @@ impl Milestone {
                 Reason::PreVoteBegan { next_term, .. } => MilestoneKind::BeganPreVote(next_term),
                 Reason::ElectionTimedOut { term, .. }
                 | Reason::ElectionDelayEnded { term, .. }
-                | Reason::ToldToStand { term, .. } => MilestoneKind::BecameCandidate(term),
+                | TimeoutNowReceived { term, .. } => MilestoneKind::BecameCandidate(term),
                 Reason::HeartbeatTimedOut { term, .. } | Reason::QuorumLost { term } | Reason::Removed { term, .. } => {
                     MilestoneKind::BecameFollower(term)
                 }

@@ -52,7 +52,7 @@ fn modules(text: &str) -> impl Iterator<Item = &str> {
     declared.filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';'))
 }
 
-/// Collects the source files in a folder, without `tests.rs`: tests may import everything.
+/// Collects the source files in a folder, without `*tests.rs`: tests may import everything.
 fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), String> {
     if !folder.is_dir() {
         return Ok(());
@@ -62,7 +62,9 @@ fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), Str
         let path = entry.map_err(|error| error.to_string())?.path();
         if path.is_dir() {
             collect(&path, files)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") && !path.ends_with("tests.rs") {
+        } else if path.extension().is_some_and(|extension| extension == "rs")
+            && !path.to_string_lossy().ends_with("tests.rs")
+        {
             files.push(path);
         }
     }

@@ -1,5 +1,6 @@
 //! What explains the state of a vote.
 
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Body, NodeId, Reason};
 use raft_sim::{Event, EventKind};
 
@@ -27,7 +28,7 @@ pub(crate) fn select_vote(history: &impl History, candidate: NodeId, voter: Node
                 reason,
                 Reason::ElectionTimedOut { .. }
                     | Reason::ElectionDelayEnded { .. }
-                    | Reason::ToldToStand { .. }
+                    | TimeoutNowReceived { .. }
                     | Reason::PreVoteBegan { .. }
             )
         });

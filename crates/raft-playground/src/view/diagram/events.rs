@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use playground_text::{events, story, time};
 use raft_core::Reason;
+use raft_core::aliases::TimeoutNowReceived;
 use raft_sim::{Command, Event, EventKind, World};
 
 use crate::explain::flight;
@@ -71,7 +72,7 @@ pub(super) fn record_event(world: &World, event: &Event, arrows: &mut BTreeMap<u
         EventKind::Because(reason) => match *reason {
             Reason::ElectionTimedOut { term, .. }
             | Reason::ElectionDelayEnded { term, .. }
-            | Reason::ToldToStand { term, .. } => {
+            | TimeoutNowReceived { term, .. } => {
                 point(PointKind::BecameCandidate, time::became_candidate(server, term.0));
             }
             Reason::Elected { term, .. } => point(PointKind::Elected, story::elected(server, term.0)),
