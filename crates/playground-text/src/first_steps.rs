@@ -56,6 +56,6 @@ crate::macros::texts! {
     went_back = "A new branch began; the old one is kept", "开始了新的分支，原来的分支仍然保留";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
-    all_done = "That was Raft: elections, a replicated log, and a majority for both. “What happened” explains each step. Next, switch off one of the rules, and see what breaks.",
+    all_done = "That was Raft: elections, a replicated log, and a majority for both. “What happened” explains each step. Next, open Rules and choose “Show me what breaks”.",
         "这就是 Raft：选举、日志复制，两者都要过半数。每一步的原因都在“发生了什么”里。接下来，关闭一条规则，看看会出什么问题。";
 }

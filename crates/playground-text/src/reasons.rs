@@ -141,7 +141,7 @@ crate::macros::texts! {
     /// Explains applied entries.
     leader_committed(from, index) = "S{from} told it that all entries up to {index} are committed.", "S{from} 通知它：条目 {index} 及之前的条目都已提交。";
     /// Explains an ignored message.
-    second_leader = "This term already has another leader: a term cannot have a second leader.", "这个任期已有 Leader：同一任期不该有第二个。";
+    second_leader = "This term already has another leader: a term must not have a second leader.", "这个任期已有 Leader：同一任期不该有第二个。";
     /// Explains an ignored message.
     deletes_committed(commit_index) = "That would delete committed entries: everything up to entry {commit_index} is committed.",
         "这会删除已提交的条目：条目 {commit_index} 及之前的都已提交。";

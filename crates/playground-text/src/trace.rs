@@ -103,7 +103,7 @@ crate::macros::texts! {
     line(line: &str) = "line {line}", "第 {line} 行";
     also_broken = "Also broken later", "之后还违反了";
     consequences = "Broken as a consequence", "由此还违反了";
-    usually(what: Text) = "Usually {what}.", "通常是因为{what}。";
+    usually(what: Text) = "The usual cause: {what}.", "通常是因为{what}。";
     see_rule = "See what the rule is for:", "看看这条规则防的是什么：";
 
     // The broken guarantee in a few words.
@@ -163,7 +163,7 @@ crate::macros::texts! {
     name(name: &str) = "{name}", "{name}";
     since(us) = "since {us:s} s", "自第 {us:s} 秒";
     voted_for(candidate: &str) = "voted for {candidate}", "投票给 {candidate}";
-    not_heard_of = "not yet", "未出现";
+    not_heard_of = "not seen", "未出现";
 
     // What is usually wrong in a program that breaks a rule.
     blame_one_vote_per_term = "a server grants its vote although it has voted for another candidate", "节点已经投票给别的 Candidate，却又投了一次";

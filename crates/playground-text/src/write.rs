@@ -53,6 +53,8 @@ crate::macros::texts! {
         "已提交，不会丢失。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
     safe = "Committed, and the client has its answer: it survives the crash of any minority.",
         "已提交，客户端也已收到响应：即使少数节点宕机，也不会丢失。";
+    unprotected = "Taken for committed. But with a rule off, even a committed write can be lost.",
+        "已被当作提交。可是少了一条规则，提交过的写入也可能丢。";
     stuck = "No further progress in the next 2 s, unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
     stuck_safe =
         "Committed, and the client has its answer. The other servers are down, paused or unreachable, and will catch up later.",

@@ -49,6 +49,8 @@ pub enum WriteOutcome {
     SafeUnanswered,
     /// Committed, and the client has its answer.
     Safe,
+    /// It is taken for committed, but a rule that protects it is or was off.
+    Unprotected,
 }
 
 impl WriteDetails {
@@ -57,6 +59,7 @@ impl WriteDetails {
     pub fn verdict(&self) -> Text {
         match self.outcome {
             WriteOutcome::Safe if self.is_stuck => write::stuck_safe(),
+            WriteOutcome::Unprotected => write::unprotected(),
             _ if self.is_stuck => write::stuck(),
             WriteOutcome::NothingWritten => write::nothing_written(),
             WriteOutcome::NotRecorded => write::out_of_sight(),

@@ -110,13 +110,22 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     let stored = voters.clone().filter(|server| copy(server, at, term).is_stored());
     let (stored, all) = (stored.count() as u64, voters.count() as u64);
     let needed = configuration.map_or(all / 2 + 1, |it| it.majority() as u64);
-    if nodes().any(is_committed) {
+    // The only server that knew it may have crashed.
+    let was_committed = world
+        .properties()
+        .is_some_and(|it| it.committed().term_at(at) == Some(term));
+    if was_committed || nodes().any(is_committed) {
         return match stored >= needed {
             true => logs::stored_on_majority(stored, all),
             false if crate::view::history::is_sound(world) => logs::committed_before(),
             false => logs::committed_on_too_few(stored, all),
         };
     }
+    let needed = if world.rules().has(Rule::Majority) {
+        needed
+    } else {
+        (all / 2).max(1)
+    };
     match leader {
         None => logs::no_leader(),
         Some(_) if stored < needed => logs::stored_on_too_few(stored, needed),
@@ -198,4 +207,24 @@ fn appended(timeline: &Timeline, at: Index, of: Term) -> Option<Line> {
         at_us: event.at.0,
         what: logs::appended_by(event.server.unwrap_or_default().0).into(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim::{Command, Config};
+
+    use super::*;
+
+    #[test]
+    fn an_entry_stays_committed_when_only_a_crashed_leader_knew_it() {
+        let mut world = Timeline::new(Config::default(), 7).world().clone();
+        while world.properties().unwrap().committed().last_index() == Index(0) {
+            world.step(&mut ());
+        }
+        let term = world.properties().unwrap().committed().last_position().term;
+        let before = verdict(&world, Index(1), term);
+        let server = world.leader().unwrap();
+        world.command(&Command::Crash { server }, &mut ());
+        assert_eq!(verdict(&world, Index(1), term), before);
+    }
 }

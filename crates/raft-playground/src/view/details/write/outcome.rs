@@ -7,6 +7,13 @@ use super::stages::first_applied;
 use crate::model::details::WriteOutcome;
 
 pub(super) fn outcome(world: &World, request: &RequestHistory, place: Option<Place>, events: &[Event]) -> WriteOutcome {
+    let is_committed = request.returned.is_some()
+        || place
+            .as_ref()
+            .is_some_and(|place| first_applied(events, place).is_some());
+    if is_committed && !world.rules().keep_messages_sound() {
+        return WriteOutcome::Unprotected;
+    }
     if request.returned.is_some() {
         return WriteOutcome::Safe;
     }
