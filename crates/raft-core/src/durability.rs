@@ -33,7 +33,7 @@ impl Durability {
     }
 
     /// Issues the next write. `entries` holds the first and the last index of its entries, if it has any.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(crate) fn issue(&mut self, entries: Option<(Index, Index)>) -> Seq {
         self.issued = self.issued.next();
         if let Some((first, last)) = entries {

@@ -74,7 +74,7 @@ impl<C> Log<C> {
     }
 
     /// The entries from `index` to the end of its block; none if `index` is not in the log.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
         let (block, after) = match self.last.index.0.checked_sub(index.0) {
             Some(after) if after < self.tail.len() as u64 => (Some(&self.tail), after),
@@ -183,7 +183,7 @@ impl<C: PartialEq> Log<C> {
 
 impl<C: Clone> Log<C> {
     /// Appends an entry and returns its index.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn append(&mut self, entry: Entry<C>) -> Index {
         if self.last.index.0.is_multiple_of(BLOCK_LEN) {
             self.begin_block();
@@ -283,7 +283,7 @@ fn in_memory(count: u64) -> usize {
 impl<C: Command> Log<C> {
     /// Copies entries from `first` on: as many as fit into `bytes_max`, but at least one if there is one.
     #[must_use]
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn batch(&self, first: Index, bytes_max: u64) -> Entries<C> {
         match self.tail.last() {
             // Most batches hold only the last entry.

@@ -51,7 +51,7 @@ impl Members {
         Members(sorted)
     }
 
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn contains(&self, id: NodeId) -> bool {
         id.find_in(&self.0, |&member| member).is_some()
     }
@@ -162,14 +162,14 @@ impl Configuration {
 
     /// Whether `id` is a voter, new or old.
     #[must_use]
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_voter(&self, id: NodeId) -> bool {
         self.sides.voters.contains(id) || self.sides.outgoing.contains(id)
     }
 
     /// Whether `id` is a member: a voter or a learner.
     #[must_use]
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn contains(&self, id: NodeId) -> bool {
         self.is_voter(id) || self.sides.learners.contains(id)
     }

@@ -106,7 +106,7 @@ impl<C> Stable<C> {
 
 impl<C: Clone> Stable<C> {
     /// Applies one write.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn write(&mut self, write: Write<C>) {
         if let Some(hard_state) = write.hard_state {
             self.hard_state = hard_state;

@@ -170,7 +170,7 @@ impl<C: Command> Node<C> {
 
     /// The consistency check of AppendEntries (§5.3): returns what is wrong with the entry before the new ones, if
     /// anything is.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn check_consistency(&self, previous: Position) -> Option<EntriesRejection> {
         // Compacted entries were committed, so they are the same on every server (Leader Completeness).
         if previous.index < self.log.base().index {
@@ -212,6 +212,7 @@ impl<C: Command> Node<C> {
     }
 
     /// Removes conflicting entries and appends the new ones.
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn merge_entries(
         &mut self,
         from: NodeId,
@@ -252,7 +253,7 @@ impl<C: Command> Node<C> {
             let index_before = self.configuration_entry().0;
             self.replace_log_after(keep, take(entries));
             let after = self.configuration_entry();
-            if before.map_or(index_before != after.0, |before| before != *after) {
+            if effects.wants_reasons() && before.map_or(index_before != after.0, |before| before != *after) {
                 self.report_configuration(effects);
             }
         }

@@ -3,7 +3,7 @@
 
 use super::Node;
 use crate::role::Role;
-use crate::{Command, Entries, HardState, Index, Instant, NodeId, Payload, Rule, Seq, Sink, Suffix};
+use crate::{Command, Entries, HardState, Index, Instant, NodeId, Payload, Rule, Seq, Sink, Suffix, Write};
 
 impl<C: Command> Node<C> {
     pub(super) fn set_hard_state(&mut self, hard_state: HardState) {
@@ -54,16 +54,30 @@ impl<C: Command> Node<C> {
 
     /// Issues a write with all pending changes, if there are any. Returns the latest write issued: a promise made now
     /// depends on it and on all writes before it, even if nothing new had to be written.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn persist_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
-        if self.pending_write.is_empty() {
-            self.durability.issued()
-        } else {
-            self.issue_changes(effects)
+        if self.pending_write.hard_state.is_some() || self.pending_write.snapshot.is_some() {
+            return self.issue_changes(effects);
         }
+        // Most writes hold only entries.
+        let Some(Suffix { first_index, .. }) = self.pending_write.suffix else {
+            return self.durability.issued();
+        };
+        let seq = self.durability.issue(Some((first_index, self.log.last_index())));
+        let suffix = self.pending_write.suffix.take();
+        effects.persist(
+            seq,
+            Write {
+                hard_state: None,
+                snapshot: None,
+                suffix,
+            },
+        );
+        seq
     }
 
     /// Issues the pending changes, and returns the write to wait for.
+    #[cold]
     fn issue_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         // One write holds the term and the entries that came with it. If a crash could separate them, a server might
         // restart with entries of a term that it does not know (figure 2: "updated on stable storage before

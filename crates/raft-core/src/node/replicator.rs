@@ -20,7 +20,8 @@ pub(super) struct Replicator<'a, C> {
     log: &'a Log<C>,
     pub(super) snapshot: &'a Arc<Snapshot>,
     pub(super) settings: &'a Settings,
-    narrow_windows: &'a ByNode<Window>,
+    /// `None` while all windows have their full size, so that a loop over the followers looks nothing up.
+    narrow_windows: Option<&'a ByNode<Window>>,
     pub(super) chunk_rounds: &'a mut ByNode<Round>,
 }
 
@@ -38,7 +39,7 @@ impl<C: Command> Node<C> {
             log: &self.log,
             snapshot: &self.snapshot,
             settings: &self.settings,
-            narrow_windows: &self.narrow_windows,
+            narrow_windows: self.narrow_windows.first().and(Some(&self.narrow_windows)),
             chunk_rounds: &mut self.chunk_rounds,
         };
         (replicator, &mut leader.progress)
@@ -60,20 +61,21 @@ impl<C: Command> Replicator<'_, C> {
 
     /// How many AppendEntries with entries may be in flight to a follower.
     fn window_to(&self, id: NodeId) -> usize {
-        let window = self.narrow_windows.get(id);
+        let window = self.narrow_windows.and_then(|windows| windows.get(id));
         window.map_or(self.settings.in_flight_max, |window| window.size)
     }
 
     /// Sends AppendEntries without entries, which asks only whether the follower still follows this leader.
     ///
     /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let next_index = peer.next_index.max(self.log.first_index());
         self.send_append_entries(to, peer, next_index, Entries::new, self.round, effects);
     }
 
     /// Sends entries from `next_index` on, or the next chunk of a snapshot if they have been compacted.
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let next_index = peer.next_index;
         if next_index < self.log.first_index() {
@@ -108,7 +110,7 @@ impl<C: Command> Replicator<'_, C> {
     }
 
     /// Sends one AppendEntries with these entries, the first of which has the index `next_index`.
-    #[inline]
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn send_append_entries(
         &mut self,
         to: NodeId,

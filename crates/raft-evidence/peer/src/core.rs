@@ -49,15 +49,18 @@ impl<C: Write> Sink<C> for Host<'_, C> {
         );
     }
 
+    #[inline(always)]
     fn persist(&mut self, _: Seq, write: raft_core::Write<C>) {
         self.disk.write(write);
     }
 
     /// The write that the message waits for was earlier, so it is durable.
+    #[inline(always)]
     fn send(&mut self, _: Seq, message: impl FnOnce() -> Message<C>) {
         self.network.extend(std::iter::once_with(message));
     }
 
+    #[inline(always)]
     fn apply(&mut self, _: Index, entry: &Entry<C>) {
         if let Payload::Command(command) = &entry.payload {
             self.applied.apply(command.number());
