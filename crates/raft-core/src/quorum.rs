@@ -215,7 +215,7 @@ impl Configuration {
         }
     }
 
-    /// "Agreement requires separate majorities from both the old and new configurations" (§6).
+    /// "Agreement […] requires separate majorities from both the old and new configurations" (§6).
     fn needs_both_sides(&self, rules: Rules) -> bool {
         self.is_joint() && rules.has(Rule::OverlappingMajorities)
     }

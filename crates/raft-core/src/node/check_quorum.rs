@@ -11,8 +11,8 @@ impl<C: Command> Node<C> {
         self.settings.check_quorum.then(|| Timer::start(heard, timeout_us))
     }
 
-    /// "A leader steps down if an election timeout elapses without a successful round of heartbeats to a majority of
-    /// its cluster" (dissertation, §6.2). Returns whether this server is still the leader.
+    /// "A leader in Raft steps down if an election timeout elapses without a successful round of heartbeats to a majority
+    /// of its cluster" (dissertation, §6.2). Returns whether this server is still the leader.
     pub(super) fn check_quorum(&mut self, now: Instant, effects: &mut impl Sink<C>) -> bool {
         let leader = self.expect_leader();
         let heard = |id| match leader.progress.get(id) {

@@ -117,7 +117,7 @@ impl<C: Command> Node<C> {
         self.log.position_at(agreeing).unwrap_or_default()
     }
 
-    /// Whether a message comes from a deposed leader: "if leader's term < currentTerm, reject" (§5.1).
+    /// Whether a message comes from a deposed leader: "Reply false if term < currentTerm" (§5.1).
     pub(super) fn is_stale_leader(&self, term: Term) -> bool {
         term < self.current_term() && self.rule(Rule::RefuseLowerTerm)
     }

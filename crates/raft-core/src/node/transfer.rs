@@ -14,7 +14,7 @@ impl<C: Command> Node<C> {
         if let Some(why) = refusal.or((!is_other_voter).then_some(Refusal::NotAVoter)) {
             return effects.push(Effect::Refused { why });
         }
-        // "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer."
+        // The leader gives up a transfer that takes longer than an election timeout.
         let timer = Timer::start(now, self.settings.election_timeout_us_max);
         self.expect_leader_mut().transfer = Some(Transfer { to, timer, told: false });
         effects.because(Reason::TransferBegan { to });
