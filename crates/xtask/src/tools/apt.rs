@@ -4,7 +4,7 @@
 
 use std::ffi::OsString;
 use std::io::Read;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Once;
 
 use crate::process::{self, Outcome};
@@ -31,8 +31,8 @@ impl Package {
     pub(super) fn program(&self) -> Option<OsString> {
         let named = self.variable.and_then(std::env::var_os).filter(|name| !name.is_empty());
         let path = process::path();
-        let found = || self.programs.iter().find_map(|program| process::find(program, &path));
-        named.or_else(|| found().map(Into::into))
+        let mut found = self.programs.iter().filter_map(|program| process::find(program, &path));
+        named.or_else(|| found.find(|program| !is_stub(program)).map(Into::into))
     }
 
     /// Whether the program is a snap, as on Ubuntu. Snaps see no files in `/tmp`.
@@ -48,11 +48,16 @@ impl Package {
             return Err("only root can install it".to_owned());
         }
         update();
-        process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.name()]))
+        process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.name()]))?;
+        match self.has_stub() && !self.is_ready() {
+            true => Err("the package has only a script that starts a snap, and the snap is not installed".to_owned()),
+            false => Ok(()),
+        }
     }
 
     pub(super) fn by_hand(&self) -> String {
         let install = match process::find("apt-get", &process::path()) {
+            _ if self.has_stub() => format!("sudo snap install {}", self.name.trim_end_matches("-esr")),
             Some(_) => format!("sudo apt-get update && sudo apt-get install {}", self.name()),
             None => format!("install {}", self.name),
         };
@@ -60,6 +65,14 @@ impl Package {
             Some(variable) => format!("{install}, or set {variable} to the path of the program"),
             None => install,
         }
+    }
+
+    fn has_stub(&self) -> bool {
+        let mut found = self
+            .programs
+            .iter()
+            .filter_map(|program| process::find(program, &process::path()));
+        found.any(|program| is_stub(&program))
     }
 
     fn name(&self) -> &'static str {
@@ -87,9 +100,24 @@ impl Package {
 /// A link to the program `snap`, or Ubuntu's script that starts one.
 fn is_snap(program: &Path) -> bool {
     let is_link = std::fs::canonicalize(program).is_ok_and(|target| target.ends_with("bin/snap"));
+    is_link || snap_started_by(program).is_some()
+}
+
+/// Whether it is Ubuntu's script that starts a snap, and that snap is not installed, as in containers.
+fn is_stub(program: &Path) -> bool {
+    snap_started_by(program).is_some_and(|snap| !snap.exists())
+}
+
+fn snap_started_by(script: &Path) -> Option<PathBuf> {
     let mut beginning = Vec::new();
-    let read = std::fs::File::open(program).and_then(|file| file.take(4_096).read_to_end(&mut beginning));
-    is_link || read.is_ok() && String::from_utf8_lossy(&beginning).contains("/snap/bin/")
+    std::fs::File::open(script)
+        .ok()?
+        .take(4_096)
+        .read_to_end(&mut beginning)
+        .ok()?;
+    let text = String::from_utf8_lossy(&beginning);
+    let mut words = text.split(|letter: char| letter.is_whitespace() || "\"';)".contains(letter));
+    words.find(|word| word.contains("/snap/bin/")).map(PathBuf::from)
 }
 
 fn is_root() -> bool {
@@ -128,6 +156,22 @@ mod tests {
         );
         assert_eq!(package.name_on("NAME=\"Debian GNU/Linux\"\nID=debian\n"), "chromium");
         assert_eq!(package.name_on(""), "chromium");
+    }
+
+    #[test]
+    fn a_script_without_its_snap_is_not_installed() {
+        let folder = process::root().join("target/test-stub");
+        let (script, snap) = (folder.join("chromium"), folder.join("snap/bin/chromium"));
+        let text = format!(
+            "#!/bin/sh\nif ! [ -x {0} ]; then exit 1; fi\nexec {0} \"$@\"\n",
+            snap.display()
+        );
+        let mut files = crate::files::Files::from([("chromium".to_owned(), text.into_bytes())]);
+        crate::files::write(&folder, &files).expect("it can be written");
+        assert!(is_stub(&script));
+        files.insert("snap/bin/chromium".to_owned(), Vec::new());
+        crate::files::write(&folder, &files).expect("it can be written");
+        assert!(!is_stub(&script));
     }
 
     #[test]
