@@ -1,4 +1,4 @@
-// One walk through the page in WebKit, the engine of every iPhone. Playwright cannot drive the one of Linux, so this
+// Walks through the page in WebKit, the engine of every iPhone. Playwright cannot drive the one of Linux, so this
 // speaks WebDriver itself.
 
 import assert from 'node:assert/strict';
@@ -100,10 +100,15 @@ after(async () => {
   server?.close();
 });
 
-test('in WebKit the page starts, plays, writes, and a click crashes the leader', async () => {
-  await ask('POST', `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/index.html?seed=7` });
+/** Shows a page, and waits until its first playground is ready. */
+async function open(address) {
+  await ask('POST', `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
   await run((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
   await wait(() => globalThis.isReady);
+}
+
+test('in WebKit the page starts, plays, writes, and a click crashes the leader', async () => {
+  await open('index.html?seed=7');
   await run((playground) => playground.setAttribute('speed', '1'));
   const leader = await wait((playground) => playground.snapshot().leader);
   await click('.write');
@@ -122,4 +127,49 @@ test('in WebKit the page starts, plays, writes, and a click crashes the leader',
   });
   assert.ok(pixels > 1_000, 'timers and messages are drawn');
   assert.equal(scrolls, false);
+});
+
+test('in WebKit a ring that stands shows its timers, and so does its picture', async () => {
+  await open('example.html');
+  await run((playground) => playground.scrollIntoView());
+  await pause(500);
+  // What is on the screen, beside the same without the canvas.
+  const screen = () => ask('GET', `/session/${session}/screenshot`);
+  const withTimers = await screen();
+  await run(({ shadowRoot }) => (shadowRoot.querySelector('canvas').style.visibility = 'hidden'));
+  assert.notEqual(await screen(), withTimers);
+  await run((playground) => void playground.toSVG().then((svg) => (globalThis.svg = svg)));
+  const svg = await wait(() => globalThis.svg);
+  assert.equal(svg.match(/rotate\(-90\)/g).length, 5);
+  assert.match(svg, />S5</);
+});
+
+test('in WebKit what follows a press happens within it', async () => {
+  await open('index.html?seed=7');
+  // Safari counts a press only until its task ends; this engine is more lenient. So the test notes the event of each call.
+  await run(() => {
+    globalThis.calls = [];
+    const note = (name) => globalThis.calls.push(`${name} during ${globalThis.event?.type}`);
+    const { writeText } = navigator.clipboard;
+    navigator.clipboard.writeText = (text) => (note('copy'), writeText.call(navigator.clipboard, text));
+    HTMLInputElement.prototype.click = () => note('choose');
+  });
+  await click('header [popovertarget=share]');
+  await click('#share li button');
+  assert.equal(await wait(({ shadowRoot }) => shadowRoot.querySelector('#share .shared').textContent), 'Copied.');
+  await click('#share ul:last-of-type li:last-child button');
+  assert.deepEqual(await wait(() => globalThis.calls[1] && globalThis.calls), ['copy during click', 'choose during click']);
+
+  await open('example.html');
+  await run(() => {
+    const { open } = globalThis;
+    globalThis.open = (...args) => ((globalThis.opened = globalThis.event?.type), open(...args));
+  });
+  await run((playground) => playground.scrollIntoView());
+  await click('.full');
+  assert.equal(await wait(() => globalThis.opened), 'click');
+  for (let tries = 0; (await ask('GET', `/session/${session}/window/handles`)).length < 2; tries++) {
+    assert.ok(tries < 50, 'no tab has opened');
+    await pause(100);
+  }
 });

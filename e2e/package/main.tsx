@@ -3,6 +3,7 @@
 import 'raft-playground';
 
 import type { RaftPlaygroundElement } from 'raft-playground';
+import { connect } from 'raft-playground/frame.js';
 import { useRef } from 'react';
 import { createRoot } from 'react-dom/client';
 
@@ -36,3 +37,4 @@ element.theme = 'blue';
 () => element.crash('S1');
 // @ts-expect-error: there is no such theme.
 <raft-playground theme="blue" />;
+() => connect(document.createElement('iframe')).snapshot().then(({ cut }) => cut.length);

@@ -12,6 +12,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 
 import { chromium as settings } from '../playwright.config.mjs';
+import { serve } from '../server.mjs';
 
 const app = fileURLToPath(new URL('.', import.meta.url));
 const made = join(app, '../../target/npm');
@@ -26,7 +27,7 @@ function run(program, args, cwd = app) {
 }
 
 /** Installs the package from where somebody has put it, and leaves the app's manifest alone. */
-const install = (source) => run('npm', ['install', '--no-save', '--silent', source]);
+const install = (source) => run('npm', ['install', '--no-save', '--silent', '--allow-git=all', source]);
 
 let packed;
 let browser;
@@ -46,9 +47,11 @@ after(async () => {
 test('the packed file has what it needs and nothing else', () => {
   const files = readdirSync(installed).sort();
   const texts = files.filter((name) => !name.endsWith('.wasm')).map((name) => readFileSync(join(installed, name), 'utf8'));
-  const [programs, others] = [/\.(js|wasm)$/, /(?<!\.(js|wasm))$/].map((kind) => files.filter((name) => kind.test(name)));
-  assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'index.d.ts', 'index.jsx', 'package.json']);
-  for (const name of programs) assert.ok(texts.some((text) => text.includes(name)), `nothing loads ${name}`);
+  const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
+  assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'frame.d.ts', 'index.d.ts', 'package.json']);
+  for (const name of files.filter((name) => name.endsWith('.wasm'))) {
+    assert.ok(texts.some((text) => text.includes(`import("./packed.${name}.js")`)), `no bundle would have ${name}`);
+  }
   const licences = readFileSync(join(installed, 'LICENSES.txt'), 'utf8');
   for (const part of ['The Raft Playground', 'yew ', 'wasm-bindgen ', 'standard library']) {
     assert.ok(licences.includes(part), `the licence of ${part} is missing`);
@@ -79,6 +82,16 @@ test('its types are strict', () => {
   run(process.execPath, [join(app, '../../node_modules/typescript/bin/tsc'), '--project', app]);
 });
 
+test('its folder is a site', async (context) => {
+  const server = await serve(installed, 0);
+  context.after(() => server.close());
+  const page = await browser.newPage();
+  await page.goto(`http://127.0.0.1:${server.address().port}/embed.html`);
+  await page.goto(await page.locator('raft-playground').evaluate(async (element) => (await element.ready).shareUrl()));
+  await page.getByRole('heading', { name: 'Raft Playground' }).waitFor();
+  await page.close();
+});
+
 /** Opens the app, and waits until its playground runs. */
 async function open(address) {
   const page = await browser.newPage();
@@ -107,5 +120,12 @@ test('Vite builds it', async () => {
   await build(settings);
   const server = await preview({ ...settings, preview: { host: '127.0.0.1', port: 0 } });
   await open(server.resolvedUrls.local[0]);
+
+  // A download that fails can be tried again, although the bundler has renamed the file.
+  const page = await browser.newPage();
+  await page.route('**/web-*.js', (route) => route.abort(), { times: 1 });
+  await page.goto(server.resolvedUrls.local[0]);
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.waitForFunction(() => document.title === '3 servers, term 0');
   await server.close();
 });

@@ -35,6 +35,13 @@ test('it runs below a path', async () => {
   await page.locator('.playground').waitFor();
 });
 
+test('one file opens a trace beside it', async () => {
+  writeFileSync(`${target}site/.run.jsonl`, '{"t":0,"server":"S1","term":1,"role":"leader"}\n{"t":1,"server":"S2","term":1,"role":"leader"}\n');
+  const page = await browser.newPage();
+  await page.goto(`http://127.0.0.1:${server.address().port}/site/raft-playground.html?trace=.run.jsonl`);
+  await page.locator('.playground.trace').waitFor().finally(() => rmSync(`${target}site/.run.jsonl`));
+});
+
 test('each file has its compressed copies', () => {
   const plain = readdirSync(`${target}site`).filter((name) => !/^\.|\.(br|gz)$/.test(name));
   assert.ok(plain.includes('index.html') && plain.includes('LICENSES.txt'));

@@ -150,7 +150,7 @@ isolated('a moment can be shared as a link, a picture and a file @chromium', asy
     const [download] = await Promise.all([page.waitForEvent('download'), share(name)]);
     return readFile(await download.path());
   };
-  expect((await saved('Save as SVG')).toString()).toMatch(/^<svg .*<image [^>]*data:image.*S5.*<\/svg>$/s);
+  expect((await saved('Save as SVG')).toString()).toMatch(/^<svg .*<circle .*S5.*<\/svg>$/s);
   expect((await saved('Save as PNG')).subarray(1, 4).toString()).toBe('PNG');
   const file = await saved('Save to a file');
 

@@ -42,6 +42,21 @@ export function linkedExample() {
 }
 
 /**
+ * Whether the address of an article is a link to a moment of this element, see `link` in `links.js`.
+ * @param {Element} element
+ */
+export function linkedFigure(element) {
+  const figure = /&figure=(\d+)/.exec(location.hash)?.[1];
+  return Boolean(figure) && document.querySelectorAll("raft-playground")[Number(figure) - 1] === element;
+}
+
+// The folder that the page has named for the files of the playground, if any.
+export function namedFolder() {
+  const named = document.querySelector("meta[name=raft-playground]")?.getAttribute("content");
+  return named ? new URL(named.replace(/\/?$/, "/"), document.baseURI).href : undefined;
+}
+
+/**
  * @param {string} id
  * @param {string} link
  */

@@ -4,10 +4,10 @@ import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered }
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
-export const OBSERVED = [...LIVE, "example", "trace", "readonly", "loading"];
+export const OBSERVED = [...LIVE, "example", "trace", "at", "readonly", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
 // Each of them says which history is shown.
-export const HISTORY = ["state", "example", "trace", "seed", "nodes", "writes-per-second"];
+export const HISTORY = ["state", "example", "trace", "at", "seed", "nodes", "writes-per-second"];
 // What the address of the page may ask for: the seed and the options of the cluster, see `session/options.rs`.
 const ASKED = [
   "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
@@ -50,12 +50,22 @@ export function followsPage(element) {
 }
 
 /**
- * The history that the attributes ask for, if it is a certain one.
+ * The history that the attributes or the text inside ask for, if it is a certain one.
  * @param {HTMLElement} element
  */
 export function asked(element) {
-  const [state, example] = ["state", "example"].map((name) => element.getAttribute(name) ?? "");
-  return parseLink(example ? `#example=${example.replace(/^.*#example=/, "")}` : state);
+  const [state, example, trace] = ["state", "example", "trace"].map((name) => element.getAttribute(name) ?? "");
+  const scenario = state ? "" : unindented(element.querySelector("script[type='text/x-raft']")?.textContent ?? "");
+  return { trace, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#example=/, "")}` : state) };
+}
+
+/**
+ * A text without the indentation that it has for the sake of the HTML around it.
+ * @param {string} text
+ */
+function unindented(text) {
+  const [, indentation] = /^\s*\n([ \t]*)/.exec(text) ?? ["", ""];
+  return text.replaceAll(`\n${indentation}`, "\n").trim();
 }
 
 /** @param {HTMLElement} element */
@@ -78,7 +88,7 @@ export function takeOver(element) {
   const known = [...OBSERVED, "autoplay", "full-page"];
   for (const name of element.getAttributeNames()) {
     if (known.includes(name) || name in HTMLElement.prototype || /^(class|role|is|part|slot|data-|aria-|on)/.test(name)) continue;
-    const meant = known.find((other) => distance(name.replace(/[-_]/g, ""), other.replaceAll("-", "")) < 2);
+    const meant = known.find((other) => other !== "at" && distance(name.replace(/[-_]/g, ""), other.replaceAll("-", "")) < 2);
     if (meant) console.warn(`<raft-playground> has no attribute "${name}". Did you mean "${meant}"?`);
   }
 }
@@ -107,7 +117,7 @@ function distance(one, other) {
  * @param {HTMLElement} prototype
  */
 export function defineProperties(prototype) {
-  for (const name of [...LIVE, "example", "trace", "loading"].filter((name) => name !== "lang")) {
+  for (const name of [...LIVE, "example", "trace", "at", "loading"].filter((name) => name !== "lang")) {
     Object.defineProperty(prototype, name.replace(/-./g, ([, letter]) => letter.toUpperCase()), {
       get() { return this.getAttribute(name); },
       set(value) {

@@ -6,12 +6,12 @@ import { Easel } from "./easel.js";
 /**
  * Has a worker draw, as soon as it can.
  * @param {import("./web.js").Playground} playground
- * @param {ShadowRoot} root
+ * @param {Element} root
  */
 export function drawBeside(playground, root) {
   const address = import.meta.url;
-  // If everything is in one file, there is no script that a worker could run.
-  if (!new URL(address).pathname.endsWith(".js")) return;
+  // In a bundle, there is no script that a worker could run.
+  if (!/^http.*\/beside\.js/.test(address)) return;
   // Pages may ask for the name of a policy that starts scripts.
   const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("raft-playground", {
     createScriptURL: (/** @type {string} */ own) => own,

@@ -5,6 +5,7 @@ export const NOT_LOADED = {
   en: ["The playground could not be loaded.", "Try again"],
   zh: ["无法加载演练场。", "重试"],
 };
+export const NOT_COMPLETE = "A part of the playground could not be loaded.";
 
 // What a Content Security Policy has blocked, by the directive that has to allow it.
 /** @type {Set<string>} */

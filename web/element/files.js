@@ -1,14 +1,7 @@
 // Opens files: those that the reader chooses, drops or pastes, and the trace that the address names. Loaded after the first
 // picture.
 
-/**
- * What becomes of a file. The program reads a trace piece by piece; everything else is short.
- * @typedef {object} Opener
- * @property {(file: import("./web.js").ShortFile) => void} file Finds out what it is.
- * @property {(source: import("./web.js").TraceSource) => void} trace
- * @property {(text: string) => unknown} scenario
- * @property {(text: string) => boolean} link Opens the link in a text, if there is one.
- */
+/** @typedef {import("./opener.js").Opener} Opener */
 
 // Only a trace is longer.
 const SHORT_BYTES = 2_000_000;
@@ -38,7 +31,7 @@ function source(name, open) {
  * @param {File} file
  * @param {Opener} opener
  */
-async function openFile(file, opener) {
+export async function openFile(file, opener) {
   const trace = () => opener.trace(source(file.name, async () => ({ stream: file.stream(), size: file.size })));
   // The reader of traces also says why a file cannot be read.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
@@ -46,22 +39,9 @@ async function openFile(file, opener) {
   return opener.file({
     bytes: new Uint8Array(buffer),
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
-    scenario: opener.scenario,
+    scenario: (text) => opener.scenario(text),
     other: (text) => opener.link(text) || trace(),
   });
-}
-
-/**
- * Lets the reader choose a file.
- * @param {Opener} opener
- */
-export function chooseFile(opener) {
-  const input = Object.assign(document.createElement("input"), { type: "file" });
-  input.addEventListener("change", () => {
-    const [file] = input.files ?? [];
-    if (file) openFile(file, opener);
-  });
-  input.click();
 }
 
 /**

@@ -1,20 +1,33 @@
 // On paper, the picture of the moment takes the place of each playground.
 
-import { copied, picture } from "./share.js";
+import { HEIGHT, WIDTH, picture, shape } from "./picture.js";
 
-/** @typedef {import("./share.js").Element} Element */
+/** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-const SVG = "http://www.w3.org/2000/svg";
-/** @type {Set<Element & HTMLElement>} */
-let elements = new Set();
+/** @type {Set<Lifecycle>} */
+let lives = new Set();
 /** @type {HTMLElement[]} */
 const sheets = [];
 
 /**
- * Draws an element in the colours of paper.
- * @param {Element & HTMLElement} element
+ * A copy of the canvas, which is in the centre of the ring and covers only what moves. Its shapes would need the second file
+ * of the program.
+ * @param {HTMLCanvasElement} canvas
  */
-function sheetOf(element) {
+function copied(canvas) {
+  const [area, covered] = [canvas.parentElement ?? canvas, canvas].map((part) => part.getBoundingClientRect());
+  const scale = Math.min(area.width / WIDTH, area.height / HEIGHT) || 1;
+  const [width, height] = [covered.width / scale, covered.height / scale];
+  const copy = Object.assign(document.createElement("canvas"), { width: canvas.width, height: canvas.height });
+  copy.getContext("2d")?.drawImage(canvas, 0, 0);
+  return shape("foreignObject", { x: (WIDTH - width) / 2, y: (HEIGHT - height) / 2, width, height }, copy);
+}
+
+/**
+ * Draws an element in the colours of paper.
+ * @param {Lifecycle} life
+ */
+function sheetOf({ element }) {
   const playground = element.shadowRoot?.querySelector(".playground");
   const place = element.shadowRoot?.querySelector(".place");
   if (!(playground instanceof HTMLElement) || !place) return;
@@ -29,12 +42,7 @@ function sheetOf(element) {
   const { colorScheme } = getComputedStyle(playground);
   const { theme } = playground.dataset;
   playground.dataset.theme = "light";
-  const drawn = picture(element, servers, (canvas, frame) => {
-    const shape = document.createElementNS(SVG, "foreignObject");
-    for (const [name, length] of Object.entries(frame)) shape.setAttribute(name, String(length));
-    shape.append(copied(canvas));
-    return shape;
-  });
+  const drawn = picture(playground, servers, copied);
   playground.dataset.theme = theme;
   const sheet = Object.assign(document.createElement("div"), { className: `sheet ${colorScheme}` });
   sheet.append(drawn);
@@ -49,13 +57,13 @@ function clear() {
 addEventListener("afterprint", clear);
 addEventListener("beforeprint", () => {
   clear();
-  elements.forEach(sheetOf);
+  lives.forEach(sheetOf);
 });
 
 /**
  * Says which elements the page has.
- * @param {Set<Element & HTMLElement>} all
+ * @param {Set<Lifecycle>} all
  */
 export function print(all) {
-  elements = all;
+  lives = all;
 }

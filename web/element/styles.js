@@ -13,10 +13,11 @@ const FRAME = `
   :host([show~="logs"]) { --logs: 1 }
   :host([show~="time"]) { --time: 1 }
   :host([show~="guarantees"]) { --tabs: 1 }
+  ${[6, 7, 8, 9].map((rows) => `:host([nodes="${rows}"]) { --rows: ${rows} }`).join("")}
   .width { container-type: inline-size; height: 100% }
   .place {
     display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); min-height: 100%; max-height: 100%;
-    --rest: var(--logs) * 200px + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
+    --rest: var(--logs) * (50px + clamp(5, var(--rows, 5), 9) * 30px) + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
     height: calc(var(--ring) * min(104cqw, 420px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest));
   }
   @container (min-width: 520px) {
@@ -37,7 +38,7 @@ const FRAME = `
   @media print {
     .sheet { display: block; break-inside: avoid; print-color-adjust: exact }
     .sheet svg { display: block; width: min(100%, 12cm); height: auto; margin: auto; overflow: visible }
-    .sheet svg > rect { fill: none }
+    .sheet > svg > rect { fill: none }
     .sheet canvas { display: block; width: 100%; height: 100% }
     .sheet.dark canvas { filter: invert(1) hue-rotate(180deg) }
     .sheet + .place { display: none }
@@ -54,10 +55,10 @@ const FRAME = `
   }`;
 
 /**
- * All elements that are in a document.
- * @type {Set<import("./element.js").RaftPlayground>}
+ * Of all elements that are in a document.
+ * @type {Set<import("./lifecycle.js").Lifecycle>}
  */
-export const elements = new Set();
+export const lives = new Set();
 /** The style rules of the program. */
 let rules = "";
 /** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
@@ -85,11 +86,11 @@ export function sheetsOf(document) {
 
 /** @param {Document} document */
 function removeFrom(document) {
-  for (const element of [...elements]) if (element.ownerDocument === document) element.remove();
+  for (const { element } of [...lives]) if (element.ownerDocument === document) element.remove();
 }
 
 /** @param {string} added */
 export function addRules(added) {
   rules += added;
-  for (const { ownerDocument } of elements) sheetsOf(ownerDocument);
+  for (const { element } of lives) sheetsOf(element.ownerDocument);
 }

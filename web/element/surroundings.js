@@ -1,24 +1,6 @@
 // What an embedded playground takes from the page around it: whether that is dark, and where the playground's own files are.
 
-/** The folder of the playground's files. */
-export const folder = new URL(".", import.meta.url);
-
-/**
- * The link to what an element shows: to a step of an example, if it is exactly that, or else to this moment.
- * @param {{ getState(): string | undefined }} element
- * @param {string} example
- */
-export function link(element, example) {
-  return `${folder}#${example ? `example=${example}` : element.getState()}`;
-}
-
-/**
- * The link to a trace: the page reads it again.
- * @param {string} address
- */
-export function traceLink(address) {
-  return `${folder}?trace=${encodeURIComponent(new URL(address, document.baseURI).href)}`;
-}
+export { folder, page } from "./folder.js";
 
 const prefersDark = matchMedia("(prefers-color-scheme: dark)");
 const pixel = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });

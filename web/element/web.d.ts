@@ -1,7 +1,7 @@
 // The types of web.js, which wasm-bindgen makes of `web/src/element/mod.rs` when the page is built.
 
-/** Fetches and starts the program. */
-export default function init(): Promise<unknown>;
+/** Starts the program. It loads each of its files with this function. `crates/xtask/src/split.rs` adds it. */
+export function start(fetchProgram: (file: string) => Promise<Response>): Promise<unknown>;
 
 export function styleSheet(): string;
 
@@ -45,6 +45,10 @@ export class Playground {
   getState(): string | undefined;
   setState(code: string): boolean;
   change(name: string, value: string): void;
+  /** Shows what has gone wrong, and sends the notice `error`. Without a kind, it takes that away. */
+  report(kind: "" | "missing" | "command" | "no-leader" | "png", detail: string): void;
+  /** What moves in the ring, as shapes of SVG. */
+  stillMotion(): Element | undefined;
   /** Answers the notice `texts`. */
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */
@@ -102,8 +106,8 @@ export type Notice =
   | ["complete", null]
   | ["texts" | "examples", string]
   | ["share", [kind: string, example: string]]
-  // A trace is open, or a link with a long history.
-  | ["trace" | "replayed", null]
+  // What takes a while to open is open.
+  | ["opened", "example" | "trace" | "recording"]
   // Something takes long, and can be cancelled.
   | ["busy", null]
   | ["chosen", Choice]
@@ -117,6 +121,7 @@ export type Choice = [name: string, value: string];
 export interface Snapshot {
   [field: string]: unknown;
   nowUs: number;
+  lang: string;
   playing: boolean;
   slowdown: number;
   /** The server that would receive a write. */

@@ -10,7 +10,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The parts to show, separated by spaces: any of {@link Part}, or `all`. */
   get show(): string | null;
   set show(parts: Part | "all" | (string & {}) | null | undefined);
-  /** The id of an example to open, such as `split-vote`. */
+  /** The id of an example to open, such as `split-vote`. Setting the same one again shows it again. */
   get example(): string | null;
   set example(id: string | null | undefined);
   /** The code of a recording, `v1.…`, or a link with one. It replaces `seed`, `nodes` and `writesPerSecond`. */
@@ -19,6 +19,9 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The address of a trace on the same site. It replaces everything above. */
   get trace(): string | null;
   set trace(address: string | null | undefined);
+  /** The time at which it begins, such as `520 ms` or `1.5 s`; a number is in microseconds. */
+  get at(): string | null;
+  set at(time: string | number | null | undefined);
   /** From 0 to 18446744073709551615. The same seed gives the same history. */
   get seed(): string | null;
   set seed(seed: string | number | bigint | null | undefined);
@@ -42,6 +45,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** Whether readers can only watch. */
   readOnly: boolean;
 
+  /** Lets time run, also if the element is out of sight now. */
   play(): void;
   pause(): void;
   /** Goes to the next event. */
@@ -67,6 +71,8 @@ export interface RaftPlaygroundElement extends HTMLElement {
    * @returns whether there is a leader
    */
   write(key: string, value: string): boolean;
+  /** Does what a button with this `command` does, as in `--crash-leader` or `--heal --write=x=1`. It waits for `ready`. */
+  command(words: string): Promise<void>;
 
   /** What is shown, as a plain object. */
   snapshot(): Snapshot;
@@ -92,21 +98,36 @@ export type Loading = "lazy" | "eager";
 export interface RaftPlaygroundEvents {
   /** The playground has started. */
   "raft-ready": CustomEvent<{ lang: string; title: string }>;
-  /** Something happened while time ran forward. */
+  /** Something has changed in what `snapshot()` tells, other than the running time and the messages in flight. */
   "raft-change": CustomEvent<{
-    kind: "elected" | "crashed" | "restarted" | "committed" | "violated";
+    kind:
+      | "elected"
+      | "campaigned"
+      | "stepped-down"
+      | "crashed"
+      | "restarted"
+      | "committed"
+      | "violated"
+      | "partitioned"
+      | "healed"
+      | "moved"
+      | "played"
+      | "paused"
+      | "changed";
     /** `null` if it concerns the cluster as a whole. */
     server: number | null;
     atUs: number;
     text: string;
   }>;
-  /** An attribute is invalid, or the program could not be loaded or has stopped. */
+  /** An attribute or a command is invalid, or the program could not be loaded or has stopped. */
   "raft-error": CustomEvent<{ message: string }>;
 }
 
 export interface Snapshot {
   nowUs: number;
   playing: boolean;
+  /** Whether it plays, but time stands because the element is out of sight. */
+  waiting: boolean;
   /** How many times slower than real time. */
   slowdown: number;
   lang: string;
@@ -117,6 +138,10 @@ export interface Snapshot {
   /** The server that would receive a write. */
   leader: number | null;
   servers: Server[];
+  /** The directions of links that are cut. */
+  cut: [from: number, to: number][];
+  /** The open example, until the reader changes its cluster. Steps count from 1. */
+  example: { id: string; step: number; steps: number } | null;
   /** The messages in flight. */
   messages: Message[];
   clients: Client[];
@@ -192,6 +217,7 @@ export interface RaftPlaygroundProps {
   example?: string | undefined;
   state?: string | undefined;
   trace?: string | undefined;
+  at?: string | number | undefined;
   seed?: string | number | bigint | undefined;
   speed?: string | number | undefined;
   nodes?: string | number | undefined;

@@ -1,12 +1,7 @@
 // The playground with everything inside. Opened alone it is the whole page; in a frame it takes its options from the address,
 // as `embed.html` does.
 
-import { texts } from "./share.js";
 import "./raft-playground.js";
-
-const { frame } = texts;
-// There is no script to link to.
-texts.frame = texts.element = (element, example) => frame(element, example).replace("embed.html", "");
 
 if (parent === window) {
   const element = document.createElement("raft-playground");

@@ -1,9 +1,13 @@
-// The playground in a frame: takes its options from the address, and tells the page around how high it is.
+// The playground in a frame: takes its options from the address, tells the page around how high it is, and lets that page
+// steer it. `web/element/frame.js` is the other end.
 
-const element = document.createElement("raft-playground");
+import { METHODS } from "./methods.js";
+
+const element = /** @type {import("./element.js").RaftPlayground} */ (document.createElement("raft-playground"));
 const asked = new URLSearchParams(location.search.replaceAll("&amp;", "&"));
 const known = /** @type {{ observedAttributes: string[] }} */ (/** @type {unknown} */ (customElements.get("raft-playground")));
-for (const name of [...known.observedAttributes, "autoplay"]) {
+const attributes = [...known.observedAttributes, "autoplay"];
+for (const name of attributes) {
   const value = asked.get(name);
   if (value !== null) element.setAttribute(name, value);
 }
@@ -14,7 +18,50 @@ document.body.append(element);
 
 new ResizeObserver(() => {
   // Anybody may know it.
-  parent.postMessage({ raftPlayground: { height: Math.ceil(element.getBoundingClientRect().height) } }, "*");
+  const height = Math.ceil(element.getBoundingClientRect().height);
+  parent.postMessage({ raftPlayground: { height } }, "*");
 }).observe(element);
 
-export {};
+/**
+ * Whether a page may steer: one of the same origin, or of one that the address names.
+ * @param {string} origin
+ */
+function maySteer(origin) {
+  const named = asked.getAll("origin").some((address) => URL.canParse(address) && new URL(address).origin === origin);
+  return origin === "null" ? location.protocol === "file:" : named || origin === location.origin;
+}
+
+/** @param {{ method: string, args: unknown[] }} call */
+async function carryOut({ method, args }) {
+  await element.ready;
+  if (method === "ready") return undefined;
+  const isAllowed = METHODS.includes(method) && (!method.endsWith("Attribute") || attributes.includes(String(args[0])));
+  if (!isAllowed) throw new TypeError(`${method}(${args[0]}) is not possible in a frame.`);
+  return Reflect.get(element, method).apply(element, args);
+}
+
+/** @type {MessagePort | undefined} */
+let port;
+
+addEventListener("message", ({ source, origin, data }) => {
+  if (source !== parent || !data?.raftPlayground?.connect || port) return;
+  const to = origin === "null" ? "*" : origin;
+  if (!maySteer(origin)) {
+    const refused = `${origin} may not steer this playground: add origin=${origin} to the address of the frame.`;
+    console.error(refused);
+    parent.postMessage({ raftPlayground: { refused, height: element.offsetHeight } }, to);
+    return;
+  }
+  const { port1, port2 } = new MessageChannel();
+  port = port1;
+  port1.onmessage = ({ data: { id, ...call } }) =>
+    carryOut(call).then((result) => port1.postMessage({ id, result }), (error) => port1.postMessage({ id, error }));
+  for (const event of ["raft-change", "raft-error"]) {
+    element.addEventListener(event, (happened) => port1.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }));
+  }
+  // It may have been ready before the page asked.
+  element.ready.then(() => port1.postMessage({ event: "raft-ready", detail: { lang: element.snapshot().lang } }), () => {});
+  parent.postMessage({ raftPlayground: { height: element.offsetHeight } }, to, [port2]);
+});
+// Pages take the height from every message.
+parent.postMessage({ raftPlayground: { loaded: true, height: element.offsetHeight } }, "*");

@@ -59,6 +59,7 @@ macros::topics! {
     properties,
     help,
     undo,
+    changes,
     problems,
     trace,
 }

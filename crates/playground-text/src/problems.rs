@@ -29,6 +29,24 @@ crate::macros::texts! {
     bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, guide, guarantees, time, controls or all.",
         "演练场没有“{given}”这个部分：应为 ring、logs、guide、guarantees、time、controls 或 all。";
 
+    // The program itself.
+    language_not_loaded = "The texts of the other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
+    part_not_loaded = "This part of the playground could not be loaded.", "演练场的这一部分无法加载。";
+    try_again = "Try again", "重试";
+    stopped = "The playground has stopped.", "演练场停止运行了。";
+    stopped_help = "This is a bug in the playground, not something you did. Reload the page to continue.", "这是程序的错误，与你的操作无关。请重新加载页面。";
+    reload = "Reload", "重新加载";
+    missing(why: &str) = "A part of the playground could not be loaded. {why}", "演练场有一部分无法加载。{why}";
+
+    // From here on, the first picture needs none.
+    bad_at(given: &str) = "“{given}” is not a time: write it like 520 ms, 1.5 s, or 520000 for microseconds.",
+        "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
+    bad_command(given: &str, valid: &str) = "The command “{given}” does not exist, or its value does not fit. These work: {valid}",
+        "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
+    no_leader = "There is no leader, and none is elected within 3 seconds. Restart servers or heal the network first.",
+        "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
+    no_png = "This page does not allow to make a PNG: its Content Security Policy lacks “img-src data:”. Save as SVG instead.",
+        "这个网页不允许生成 PNG：它的内容安全策略（CSP）缺少“img-src data:”。可以改存为 SVG。";
     bad_file(why: &str) = "This file cannot be opened. As a scenario it has a mistake: {why}.", "这个文件打不开。按场景文件读取时出错：{why}。";
     not_as_it_says(why: &str) = "This example does not do what it says: {why}.", "这个示例的实际过程与描述不符：{why}。";
     script_stopped(line, seconds, why: &str) = "This script takes too much, so it was stopped in line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
@@ -65,12 +83,4 @@ crate::macros::texts! {
     out_of_order = "two moments are out of order", "时刻的先后顺序不对";
     impossible_cluster = "there are invalid values", "有无效的值";
     impossible_settings = "there are invalid settings", "有无效的设置";
-
-    // The program itself.
-    language_not_loaded = "The texts of the other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
-    part_not_loaded = "This part of the playground could not be loaded.", "演练场的这一部分无法加载。";
-    try_again = "Try again", "重试";
-    stopped = "The playground has stopped.", "演练场停止运行了。";
-    stopped_help = "This is a bug in the playground, not something you did. Reload the page to continue.", "这是程序的错误，与你的操作无关。请重新加载页面。";
-    reload = "Reload", "重新加载";
 }

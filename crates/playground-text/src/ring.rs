@@ -62,6 +62,8 @@ crate::macros::texts! {
         "{server}, {role}, term {term}, {entries} {entries|entry|entries}, {committed} committed",
         "{server}，{role}，任期 {term}，{entries} 个条目，{committed} 个已提交";
     ring_with_leader(servers, leader: crate::Text) = "{servers} {servers|server|servers}, {leader} leads", "{servers} 个节点，Leader 是{leader}";
+    ring_with_leaders(servers, leaders: Vec<crate::Text>) = "{servers} servers, {leaders} each believe that they lead",
+        "{servers} 个节点，{leaders} 都自认为是 Leader";
     ring_without_leader(servers) = "{servers} {servers|server|servers}, no leader", "{servers} 个节点，没有 Leader";
 
     // Clients, in the corners.

@@ -13,9 +13,16 @@ static TABLES: Tables = [const { OnceLock::new() }; _];
 /// The same, but those that the first picture does not need are empty.
 static FIRST: Tables = [const { OnceLock::new() }; _];
 
-/// The topics of the first picture, and single texts of others.
+/// The topics of the first picture, some only up to a text, and single texts of others.
 #[cfg(not(target_family = "wasm"))]
-const FIRST_TOPICS: [&str; 6] = ["controls", "first_steps", "ring", "cluster", "share", "problems"];
+const FIRST_TOPICS: [(&str, Option<&str>); 6] = [
+    ("controls", None),
+    ("first_steps", None),
+    ("ring", None),
+    ("cluster", None),
+    ("share", Some("link")),
+    ("problems", Some("bad_at")),
+];
 #[cfg(not(target_family = "wasm"))]
 const FIRST_TEXTS: [(&str, &str); 5] = [
     ("examples", "examples"),
@@ -85,7 +92,13 @@ pub fn table(lang: Lang) -> String {
 #[must_use]
 pub fn first_table(lang: Lang) -> String {
     lines(lang, |topic, name| {
-        FIRST_TOPICS.contains(&topic) || FIRST_TEXTS.contains(&(topic, name))
+        let is_before = |end| {
+            names()
+                .take_while(|text| *text != (topic, end))
+                .any(|text| text == (topic, name))
+        };
+        let is_in_topic = |&(first, end): &(&str, Option<&'static str>)| first == topic && end.is_none_or(is_before);
+        FIRST_TOPICS.iter().any(is_in_topic) || FIRST_TEXTS.contains(&(topic, name))
     })
 }
 

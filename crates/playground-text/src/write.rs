@@ -18,6 +18,7 @@ crate::macros::texts! {
     replicated = "The leader sends the entry to the followers", "Leader 把条目复制给 Follower";
     stored = "The followers write the entry to disk", "Follower 将条目落盘";
     committed = "The entry is stored on a majority: the leader commits it", "条目已在过半节点上落盘：Leader 提交";
+    committed_without_rule = "The leader commits the entry", "Leader 提交该条目";
     applied = "The leader applies the entry", "Leader 把条目应用到状态机";
     answered = "The client receives the answer", "客户端收到响应";
     learned = "The others learn of the commit and apply the entry: no longer dashed",

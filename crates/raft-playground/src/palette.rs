@@ -96,7 +96,9 @@ pub const PANEL: Shade = shade("panel", 0xffffff, 0x1b1e24);
 pub const STAGE: Shade = shade("stage", 0xf4f3ee, 0x171a1f);
 /// The outline of panels and buttons.
 pub const EDGE: Shade = shade("edge", 0xe1e0da, 0x30343c);
-/// Links of the ring, the track of a slider, empty lanes.
+/// The links of the ring: hairlines, with a contrast of 3:1.
+pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
+/// The track of a slider, empty lanes.
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 
 /// Term 0: a server that has not seen an election.
@@ -203,7 +205,7 @@ impl Shade {
 }
 
 fn shades() -> impl Iterator<Item = Shade> {
-    let grounds = [INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, FAINT];
+    let grounds = [INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT];
     let terms = std::iter::once(NO_TERM).chain(TERMS);
     grounds
         .into_iter()
@@ -248,6 +250,11 @@ mod tests {
     fn contrast_is_that_of_the_standard() {
         assert!((contrast(rgb(0), rgb(0x00ff_ffff)) - 21.0).abs() < 0.001);
         assert!((contrast(rgb(0x0077_7777), rgb(0x00ff_ffff)) - 4.478).abs() < 0.001);
+    }
+
+    #[test]
+    fn links_can_be_seen() {
+        check(WIRE, STAGE, 3.0);
     }
 
     #[test]

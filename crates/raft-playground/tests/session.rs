@@ -782,6 +782,16 @@ fn turns_are_announced_once_and_only_while_time_runs_forward() {
 }
 
 #[test]
+fn the_slider_keeps_its_length_when_a_branch_begins() {
+    let mut session = Session::new(7);
+    session.update(Action::SeekTo { us: 8 * SECOND_US });
+    session.update(Action::SeekTo { us: SECOND_US });
+    crash(&mut session, 1);
+    let scene = session.scene();
+    assert_eq!((scene.branches, scene.span_us), (1, 10 * SECOND_US));
+}
+
+#[test]
 fn the_slider_grows_in_round_steps() {
     let mut session = Session::new(7);
     let mut spans = vec![session.scene().span_us];

@@ -1359,3 +1359,21 @@ fn the_answers_of_a_violation_stay_however_often_it_is_shown() {
     }
     assert!(told > 3, "{told}");
 }
+
+#[test]
+fn the_stages_of_a_write_claim_no_majority_that_it_lacks() {
+    let mut session = Session::new(7);
+    session.update(Action::SeekTo { us: SECOND_US });
+    let rule = Rule::Majority;
+    session.update(Action::Do(Command::SetRule { rule, on: false }));
+    session.update(Action::WriteAndFollow);
+    while write_of(&mut session).can_progress {
+        session.update(Action::NextStage);
+    }
+    let commit = &write_of(&mut session).stages[4];
+    let said = format!("{:?} {:?}", commit.what, commit.notes);
+    assert!(
+        said.starts_with("The leader commits") && said.contains("is off"),
+        "{said}"
+    );
+}

@@ -8,8 +8,8 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 
 use crate::process::Outcome;
 use crate::{
-    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, site, size, test,
-    trace, verify,
+    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, site, size,
+    systems, test, trace, verify,
 };
 
 /// The options that were given to a command.
@@ -64,6 +64,12 @@ fn commands() -> Vec<(Command, Run)> {
                         .help("Where the page is, for the links that readers share"),
                 ),
             package::run,
+        ),
+        (
+            Command::new("systems")
+                .about("Build sites that use the npm package with Next.js, Angular, Vite and others, and open them; needs Node 24")
+                .arg(Arg::new("name").value_name("NAME").num_args(0..).help("A folder of e2e/systems [default: all]")),
+            systems::run,
         ),
         (
             Command::new("finish")

@@ -2,6 +2,7 @@
 //! port.
 
 use std::net::{Ipv4Addr, TcpListener};
+use std::process::Command;
 
 use crate::process::{self, Outcome};
 use crate::say;
@@ -9,6 +10,11 @@ use crate::tools;
 
 /// Runs a script of `e2e/package.json`. The page must be built and the tools installed.
 pub(crate) fn script(name: &str, takes: &str) -> Outcome {
+    process::run(command(name, takes)?)
+}
+
+/// Announces such a script, and returns the command that runs it.
+pub(crate) fn command(name: &str, takes: &str) -> Result<Command, String> {
     say::step(&format!("running `{name}` of e2e in browsers: {takes}"));
     let mut command = process::npm("e2e", &format!("run --silent {name}"));
     command.env("PLAYGROUND_PORT", free_port()?.to_string());
@@ -26,7 +32,7 @@ pub(crate) fn script(name: &str, takes: &str) -> Outcome {
         std::fs::create_dir_all(&folder).map_err(|error| format!("cannot make {}: {error}", folder.display()))?;
         command.env("TMPDIR", folder);
     }
-    process::run(&mut command)
+    Ok(command)
 }
 
 /// A free port, so that several clones can run their tests at the same time.

@@ -15,14 +15,27 @@ use crate::split;
 use crate::tools;
 
 const ELEMENT: &str = "raft-playground.js";
+/// The other scripts that a browser loads.
+const MODULES: [&str; 10] = [
+    "article.js",
+    "beside.js",
+    "embed.js",
+    "files.js",
+    "frame.js",
+    "print.js",
+    "scenario.js",
+    "share.js",
+    "steering.js",
+    "surroundings.js",
+];
 
 /// Run in this order.
 const STEPS: &[fn(&Path) -> Outcome] = &[
     split::split_program,
     write_texts,
     write_examples,
-    write_element,
-    minify_scripts,
+    write_scripts,
+    join_program_scripts,
     notices::write,
 ];
 
@@ -44,58 +57,49 @@ fn write_examples(folder: &Path) -> Outcome {
     process::run(process::cargo(write).arg(folder))
 }
 
-/// Joins the script of the element. It gets the version, and warns if a page has two.
-fn write_element(folder: &Path) -> Outcome {
+/// Joins the scripts of the element and makes them short. Each has inside what it imports, so that a failed download concerns
+/// only one file, and can be tried again.
+fn write_scripts(folder: &Path) -> Outcome {
     // esbuild would also join what is loaded on demand, so it sees those imports as calls of a function.
     const HIDDEN_IMPORT: &str = "importOnDemand(";
+    // The element warns if a page has two versions.
     let version = env::var(page::VERSION).unwrap_or_else(|_| env!("CARGO_PKG_VERSION").to_owned());
     let line = |version: &str| format!("const VERSION = {version:?};");
     let mut scripts = files::read(&process::root().join("web/element"))?;
+    scripts.extend(files::read(&process::root().join("web/page"))?);
     for script in scripts.values_mut() {
         let text = String::from_utf8_lossy(script).replace(&line("0.0.0"), &line(&version));
         *script = text.replace("import(", HIDDEN_IMPORT).into_bytes();
     }
     let sources = process::root().join("target/element");
     files::write(&sources, &scripts)?;
-    let mut esbuild = process::script("esbuild");
-    esbuild.env("PATH", tools::path()).current_dir(sources);
-    esbuild.args([ELEMENT, "--bundle", "--format=iife", "--log-level=error"]);
-    let joined = process::read(esbuild)?.replace(HIDDEN_IMPORT, "import(");
-    fs::write(folder.join(ELEMENT), joined).map_err(|error| format!("{ELEMENT}: {error}"))
-}
-
-/// Makes the scripts short. Each has inside what it imports, so that a failed download concerns only one file, and can be
-/// tried again.
-fn minify_scripts(folder: &Path) -> Outcome {
-    let short = [
-        "--minify",
-        "--charset=utf8",
-        "--log-level=error",
-        "--outdir=.",
-        "--allow-overwrite",
-    ];
-    let whole = ["--bundle", "--format=esm", "--external:./sources.js"];
-    // These load others on demand.
-    esbuild(folder, &[ELEMENT, "files.js", "scenario.js"], &[&short])?;
-    esbuild(
-        folder,
-        &["beside.js", "print.js", "share.js", "surroundings.js", split::SCRIPT],
-        &[&short, &whole],
-    )?;
-    for inside in [split::LOADER, "easel.js", "snippets"] {
-        let inside = folder.join(inside);
-        let removed = if inside.is_dir() {
-            fs::remove_dir_all(&inside)
-        } else {
-            fs::remove_file(&inside)
-        };
-        removed.map_err(|error| format!("{}: {error}", inside.display()))?;
+    esbuild(&sources, &[ELEMENT], "iife", folder)?;
+    esbuild(&sources, &MODULES, "esm", folder)?;
+    for name in MODULES.iter().chain([&ELEMENT]) {
+        let path = folder.join(name);
+        let shown = fs::read_to_string(&path).and_then(|text| fs::write(&path, text.replace(HIDDEN_IMPORT, "import(")));
+        shown.map_err(|error| format!("{name}: {error}"))?;
     }
     Ok(())
 }
 
-fn esbuild(folder: &Path, scripts: &[&str], options: &[&[&str]]) -> Outcome {
+/// Joins the scripts that wasm-bindgen and wasm-split-cli have written.
+fn join_program_scripts(folder: &Path) -> Outcome {
+    esbuild(folder, &[split::SCRIPT], "esm", folder)?;
+    let removed =
+        fs::remove_file(folder.join(split::LOADER)).and_then(|()| fs::remove_dir_all(folder.join("snippets")));
+    removed.map_err(|error| format!("cannot remove the parts of {}: {error}", split::SCRIPT))
+}
+
+fn esbuild(sources: &Path, scripts: &[&str], format: &str, to: &Path) -> Outcome {
     let mut esbuild = process::script("esbuild");
-    esbuild.env("PATH", tools::path()).current_dir(folder);
-    process::run(esbuild.args(scripts).args(options.concat()))
+    esbuild.env("PATH", tools::path()).current_dir(sources).args(scripts);
+    esbuild.args([
+        "--bundle",
+        "--minify",
+        "--charset=utf8",
+        "--log-level=error",
+        "--allow-overwrite",
+    ]);
+    process::run(esbuild.args([format!("--format={format}"), format!("--outdir={}", to.display())]))
 }

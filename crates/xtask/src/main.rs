@@ -28,6 +28,7 @@ mod short_names;
 mod site;
 mod size;
 mod split;
+mod systems;
 mod test;
 mod tools;
 mod trace;

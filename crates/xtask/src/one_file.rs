@@ -1,10 +1,10 @@
 //! The whole playground in one file, which needs no web server: programs, texts and examples are inside.
 //!
-//! esbuild joins the scripts. The programs stand in them compressed, and `web/one-file/fetch.js` unpacks them.
+//! esbuild joins the scripts. The programs stand in them compressed, as in any bundle.
 
 use crate::files::{self, Files};
 use crate::notices;
-use crate::package::PAGE;
+use crate::package::{PAGE, packed_programs};
 use crate::process;
 use crate::tools;
 
@@ -21,20 +21,10 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
     parts.retain(|name, _| name.ends_with(".js"));
     for script in parts.values_mut() {
         // Links lead to this file.
-        let text = String::from_utf8_lossy(script).replace(PAGE, "new URL(location.pathname, location.href)");
+        let text = String::from_utf8_lossy(script).replace(PAGE, "location.pathname");
         *script = text.into_bytes();
     }
-    let (mut imports, mut names) = (String::new(), String::new());
-    for (name, program) in page.iter().filter(|(name, _)| name.ends_with(".wasm")) {
-        let variable = name.replace('.', "_");
-        imports += &format!("import {variable} from \"./{name}.gz\";\n");
-        names += &format!("{name:?}: {variable}, ");
-        parts.insert(format!("{name}.gz"), files::gzip(program));
-    }
-    parts.insert(
-        "programs.js".to_owned(),
-        format!("{imports}export default {{ {names}}};\n").into_bytes(),
-    );
+    parts.extend(packed_programs(page));
     parts.extend(files::read(&process::root().join("web/one-file"))?);
     files::write(&folder, &parts)?;
     let mut esbuild = process::script("esbuild");
@@ -44,8 +34,6 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
         "--minify",
         "--charset=utf8",
         "--log-level=error",
-        "--loader:.gz=binary",
-        "--inject:./fetch.js",
         "--define:import.meta.url=location.href",
     ]);
     let script = process::read(esbuild)?;

@@ -1,10 +1,12 @@
 //! `cargo xtask package`: makes the folder of the npm package `raft-playground`.
 //!
-//! It has the scripts and the program of the page, and what is in `web/npm/`: the manifest, the types and a README.
+//! It has the whole page, for sites that serve its folder; the program once more as scripts, for bundlers; and what is in
+//! `web/npm/`: the manifest, the types and a README.
+
+use base64::prelude::{BASE64_STANDARD, Engine};
 
 use crate::args::Flags;
-use crate::files;
-use crate::notices;
+use crate::files::{self, Files};
 use crate::page;
 use crate::process::{self, Outcome};
 use crate::say;
@@ -13,11 +15,11 @@ use crate::tools;
 /// Stands in the manifest for the version of the workspace.
 const VERSION: &str = "0.0.0";
 
-/// The script of `embed.html`, which is a page of its own.
-const FRAME: &str = "embed.js";
+/// Stands in the scripts for the address of the page to which links lead, see `web/element/folder.js`.
+pub(crate) const PAGE: &str = "\"<page>\"";
 
-/// How a script finds the page to which its links lead. Beside a package there is none.
-pub(crate) const PAGE: &str = "new URL(\".\",import.meta.url)";
+/// Tells bundlers to leave an import alone.
+const NOT_BUNDLED: &str = "/* @vite-ignore */ /* webpackIgnore: true */ ";
 
 pub(crate) fn run(flags: &Flags) -> Outcome {
     tools::require(tools::FOR_PAGE)?;
@@ -34,13 +36,12 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
 /// Makes the folder from the built page. Links lead to the page at this address.
 pub(crate) fn make(address: Option<&str>) -> Outcome {
     let mut files = files::read(&page::dist_folder())?;
-    let is_of_element = |name: &str| name.ends_with(".js") && name != FRAME || name.ends_with(".wasm");
-    files.retain(|name, _| is_of_element(name) || name == notices::FILE);
+    files.extend(packed_programs(&files));
     let names: Vec<String> = files.keys().cloned().collect();
     for (_, script) in files.iter_mut().filter(|(name, _)| name.ends_with(".js")) {
-        let mut text = with_fixed_imports(&String::from_utf8_lossy(script), &names);
+        let mut text = with_marked_imports(&with_fixed_imports(&String::from_utf8_lossy(script), &names));
         if let Some(address) = address {
-            text = text.replace(PAGE, &format!("new URL({address:?})"));
+            text = text.replace(PAGE, &format!("{address:?}"));
         }
         *script = text.into_bytes();
     }
@@ -49,6 +50,22 @@ pub(crate) fn make(address: Option<&str>) -> Outcome {
         files.insert(name, text.into_bytes());
     }
     files::write(&process::root().join("target/npm"), &files)
+}
+
+/// Each WebAssembly file as a script, which `fetchProgram` in `web/element/program.js` unpacks.
+pub(crate) fn packed_programs(page: &Files) -> Files {
+    let programs = page.iter().filter(|(name, _)| name.ends_with(".wasm"));
+    let packed = programs.map(|(name, program)| {
+        let script = format!("export default \"{}\";\n", BASE64_STANDARD.encode(files::gzip(program)));
+        (format!("packed.{name}.js"), script.into_bytes())
+    });
+    packed.collect()
+}
+
+/// Marks the imports of addresses that only the browser knows.
+fn with_marked_imports(script: &str) -> String {
+    let marked = script.replace("import(", &format!("import({NOT_BUNDLED}"));
+    marked.replace(&format!("{NOT_BUNDLED}\""), "\"")
 }
 
 /// Replaces each import of a file whose name depends on a variable by imports of all such files: in packages, bundlers
@@ -98,10 +115,14 @@ mod tests {
     }
 
     #[test]
+    fn bundlers_leave_computed_addresses_alone() {
+        let marked = with_marked_imports(r#"import("./web.js"), import(a + b)"#);
+        assert_eq!(marked, format!(r#"import("./web.js"), import({NOT_BUNDLED}a + b)"#));
+    }
+
+    #[test]
     fn the_element_finds_its_page_as_expected() {
-        let scripts = files::read(&process::root().join("web/element")).expect("the repository");
-        // The build removes the spaces.
-        let finds = |script: &Vec<u8>| String::from_utf8_lossy(script).replace(", ", ",").contains(PAGE);
-        assert!(scripts.values().any(finds));
+        let script = std::fs::read_to_string(process::root().join("web/element/folder.js"));
+        assert!(script.expect("the repository").contains(PAGE));
     }
 }

@@ -97,7 +97,14 @@ fn first_transfer(files: &Files, first: &str) -> Vec<String> {
 }
 
 /// Scripts that are loaded after the first frame.
-const LATER_SCRIPTS: [&str; 5] = ["beside.js", "files.js", "print.js", "scenario.js", "share.js"];
+const LATER_SCRIPTS: [&str; 6] = [
+    "beside.js",
+    "files.js",
+    "print.js",
+    "scenario.js",
+    "share.js",
+    "steering.js",
+];
 
 /// Whether a script of the first transfer loads this file after the first frame. Such files do not count.
 fn is_loaded_later(name: &str) -> bool {

@@ -29,6 +29,15 @@ pub(crate) const LOADER: &str = "__wasm_split.js";
 const STREAMING_LOAD: &str = "WebAssembly.instantiateStreaming(src, imports)";
 const PLAIN_LOAD: &str = "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)";
 
+/// Makes the script of the element load each file of the program: only that knows where they are.
+const START: &str = r#"
+export let fetchProgram;
+export function start(fetch) {
+    fetchProgram = fetch;
+    return __wbg_init({ module_or_path: fetch("web_bg.wasm") });
+}
+"#;
+
 /// Writes both files and their scripts into `page`, the folder of the page.
 pub(crate) fn split_program(page: &Path) -> Outcome {
     let parts = folder_with_names();
@@ -54,14 +63,19 @@ pub(crate) fn split_program(page: &Path) -> Outcome {
         &fs::read_to_string(&script).map_err(problem)?,
     )?;
     fs::write(program, shortened).map_err(problem)?;
-    fs::write(script, renamed).map_err(problem)?;
+    let renamed = replaced(SCRIPT, &renamed, "new URL('web_bg.wasm', import.meta.url)", "undefined")?;
+    fs::write(script, renamed + START).map_err(problem)?;
     let loader = fs::read_to_string(parts.join(LOADER)).map_err(problem)?;
-    if !loader.contains(STREAMING_LOAD) {
-        return Err(format!(
-            "{LOADER} does not load as expected: has wasm-split-cli changed?"
-        ));
-    }
-    fs::write(page.join(LOADER), loader.replace(STREAMING_LOAD, PLAIN_LOAD)).map_err(problem)?;
+    let changes = [
+        (STREAMING_LOAD, PLAIN_LOAD),
+        ("import { initSync }", "import { initSync, fetchProgram }"),
+        ("fetch(new URL(\"./", "fetchProgram(\""),
+        (", import.meta.url))", ")"),
+    ];
+    let loader = changes
+        .into_iter()
+        .try_fold(loader, |loader, (old, new)| replaced(LOADER, &loader, old, new))?;
+    fs::write(page.join(LOADER), loader).map_err(problem)?;
     fs::rename(page.join(FIRST_FILE), parts.join(FIRST_FILE)).map_err(problem)?;
     fs::remove_file(parts.join("web.wasm")).map_err(problem)?;
     let finish = |file: String| {
@@ -83,6 +97,14 @@ pub(crate) fn split_program(page: &Path) -> Outcome {
         jobs.into_iter()
             .try_for_each(|job| job.join().expect("a failure is an error, not a panic"))
     })
+}
+
+/// Changes a script that a tool has written.
+fn replaced(name: &str, script: &str, old: &str, new: &str) -> Result<String, String> {
+    match script.contains(old) {
+        true => Ok(script.replace(old, new)),
+        false => Err(format!("{name} has no `{old}`: has the tool that writes it changed?")),
+    }
 }
 
 /// The files of the last build with function names, which `cargo xtask size` needs.

@@ -33,7 +33,7 @@ impl Announcer {
 
     /// Queues sentences, each once. Returns whether there is a new text.
     pub(crate) fn say(&mut self, texts: &[Text], lang: Lang) -> bool {
-        for sentence in texts.iter().map(|text| text.sentence(lang)) {
+        for sentence in texts.iter().map(|text| text.whole_sentence(lang)) {
             if !self.waiting.contains(&sentence) {
                 self.waiting.push(sentence);
             }

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use playground_text::controls;
-use raft_playground::model::{MarkKind, Scene, Server};
+use raft_playground::model::{Scene, Server};
 use raft_playground::view::{DrawScheduler, Turn};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::frames::{self, Frames};
-use super::host::Changed;
+use super::late::Moment;
 use super::{App, Msg, late};
 use crate::page::painter::Painter;
-use crate::ui::Intent;
+
+const ROUNDING_US_MAX: u64 = 100;
 
 /// The scene on the screen, and what brings the next one there.
 pub(super) struct Drawing {
@@ -20,6 +20,8 @@ pub(super) struct Drawing {
     /// The servers as they are rendered: without what moves in them.
     pub(super) servers: Rc<[Server]>,
     pub(super) phase: Phase,
+    /// The time of the last frame or report.
+    pub(super) ran_to_us: u64,
     /// Spreads the work of rendering over several frames; none if the user prefers reduced motion.
     pub(super) scheduler: Option<DrawScheduler>,
     pub(super) painter: Painter,
@@ -53,6 +55,11 @@ impl Drawing {
         matches!(self.phase, Phase::Rendering(_))
     }
 
+    /// Whether somebody has moved the time. A command only rounds it up.
+    pub(super) fn has_jumped_to(&self, us: u64) -> bool {
+        !(self.ran_to_us..=self.ran_to_us + ROUNDING_US_MAX).contains(&us)
+    }
+
     /// The components are going to render, for whatever reason.
     pub(super) fn begin_render(&mut self) {
         self.phase = Phase::Rendering(match self.phase {
@@ -76,8 +83,6 @@ impl Drawing {
 impl App {
     /// Takes over the scene of the session. Returns whether the components have to render it.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
-        let mut spoken = self.player().announcements();
-        let notices = self.player().notices();
         let scene = self.next_scene(pace);
         let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
         if changed && scene.differs_in_motion_only(&self.drawing.scene) {
@@ -89,28 +94,16 @@ impl App {
             }
             self.drawing.servers = Rc::clone(&scene.servers);
         }
-        if changed {
-            let root = self.root.element();
-            self.panels.log_scroll.note_focus(root.as_ref());
-            self.panels.focus.note(root.as_ref(), &self.drawing.scene, &scene);
-        }
-        if scene.branches > self.drawing.scene.branches {
-            spoken.push(controls::new_branch());
-        }
         if scene.diagram.is_some() != self.drawing.scene.diagram.is_some() {
             ctx.link().send_message(Msg::Resized);
         }
-        self.drawing.scene = scene;
-        for notice in notices {
-            ctx.props().host.tell("change", &Changed::of(&notice, self.ui.lang));
-            if notice.kind != MarkKind::Committed {
-                spoken.push(notice.text);
-            }
-        }
-        changed |= self.announcer.say(&spoken, self.ui.lang);
-        let is_running = self.drawing.scene.playing && self.viewport.is_visible();
-        self.drawing.frames.set_running(is_running);
-        changed |= self.is_legend_open() && late::add_signs(&mut self.panels.signs, &self.drawing.scene, &[]);
+        let before = std::mem::replace(&mut self.drawing.scene, scene);
+        changed |= late::report(self, ctx, &before);
+        let is_playing = self.drawing.scene.playing;
+        self.viewport.is_asked_to_play &= is_playing;
+        self.drawing
+            .frames
+            .set_running(is_playing && self.viewport.lets_time_run());
         if changed || self.drawing.is_rendering() {
             self.drawing.phase = Phase::Rendering(pace);
         } else {
@@ -163,23 +156,8 @@ impl App {
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
         } else {
-            self.logs_rendered(&scene);
+            late::arrange(self, Moment::LogsRendered(&scene));
         }
-    }
-
-    pub(super) fn logs_rendered(&mut self, scene: &Scene) {
-        let root = self.root.element();
-        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs)) {
-            self.ui.send(Intent::LogsScrolled);
-        }
-    }
-
-    fn is_legend_open(&self) -> bool {
-        let root = self.root.element().filter(|_| !self.panels.signs.is_empty());
-        root.is_some_and(|root| {
-            root.query_selector("#signs:popover-open")
-                .is_ok_and(|open| open.is_some())
-        })
     }
 
     /// After a seek, renders the next part when the browser has time, so that the ring follows a pointer that is dragged.

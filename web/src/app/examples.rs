@@ -12,8 +12,8 @@ pub(crate) struct Examples {
     /// In the order of the languages that were loaded.
     libraries: Vec<(Lang, Rc<Library>)>,
     pub(crate) state: Loading,
-    /// Whether somebody needs them.
-    pub(crate) is_asked_for: bool,
+    /// What was asked for before the second file, which handles it, was there.
+    pub(crate) waiting: Vec<Msg>,
     /// What is to be opened as soon as the examples are there: its id, and the index of a stop.
     wanted: Option<(String, Place)>,
     /// The last example of the user, and the language in which it was played.

@@ -3,6 +3,7 @@
 use playground_text::{Lang, controls};
 use raft_playground::model::MarkKind;
 use raft_playground::session::Notice;
+use raft_playground::view::Change;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;
@@ -69,6 +70,15 @@ impl Changed {
             server: notice.who.server(),
             at_us: notice.at_us,
             text: notice.text.text(lang),
+        }
+    }
+
+    pub(crate) fn between_scenes(change: &Change, at_us: u64, lang: Lang) -> Changed {
+        Changed {
+            kind: change.kind,
+            server: change.server,
+            at_us,
+            text: change.text.text(lang),
         }
     }
 }

@@ -90,10 +90,7 @@ impl App {
             }
             Intent::DrawLine => self.partitioning.is_asked_for ^= true,
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
-            Intent::LogsScrolled => {
-                let (root, is_rendering) = (self.root.element(), self.drawing.is_rendering());
-                return root.is_some_and(|root| self.panels.log_scroll.measure(&root, is_rendering));
-            }
+            Intent::LogsScrolled => return late::arrange(self, late::Moment::LogsScrolled),
             Intent::StoryScrolled(list) => {
                 let seen = story::Window::of(&list);
                 return std::mem::replace(&mut self.panels.lines, seen) != seen;
@@ -138,7 +135,6 @@ impl App {
             _ => None,
         };
         let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
-        let is_step = matches!(action, Action::StepForward | Action::StepBack);
         self.act(action);
         if self.awaits_play && is_first_try {
             self.session.get_mut().update(Action::Play);
@@ -152,11 +148,7 @@ impl App {
             host.chosen("state", "");
         }
         self.keep_options(host);
-        let changed = self.show(ctx, pace);
-        // A session names the event of a step itself.
-        let scene = &self.drawing.scene;
-        let line = scene.story.first().filter(|_| is_step && scene.trace.is_some());
-        line.is_some_and(|line| self.announcer.say(std::slice::from_ref(&line.what), self.ui.lang)) || changed
+        self.show(ctx, pace)
     }
 
     /// Switches to the next language, or asks for its texts first: until they are there, the old one stays.

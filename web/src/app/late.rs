@@ -22,10 +22,11 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job::Worker;
-use super::{App, Msg, script, traces};
+use super::{App, Msg, examples, script, traces};
 use crate::guide::trace;
 use crate::page::Page;
 use crate::page::late_parts::{self, Late};
+use crate::page::painter::Painter;
 use crate::ui::Part;
 
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -44,10 +45,24 @@ struct Second {
     part: fn(Late, &Page) -> Part,
     /// The code for what a session shows.
     code: fn(&Session) -> String,
-    snapshot: fn(u64, &Session, &Scene, Lang) -> JsValue,
+    snapshot: fn(&App) -> JsValue,
+    still_motion: fn(&Painter) -> Option<Element>,
+    examples: fn(&mut App, &Context<App>, examples::Msg),
+    report: fn(&mut App, &Context<App>, &Scene) -> bool,
+    arrange: fn(&mut App, &Element, Moment) -> bool,
     open: fn(&mut Session, &str, Option<Worker>) -> Opened,
     add_signs: fn(&mut Rc<[Sign]>, &Scene, &[MessageKind]) -> bool,
     latest_messages: fn(&Session) -> Vec<MessageKind>,
+}
+
+/// When the panels keep their focus and their scroll positions.
+#[derive(Clone, Copy)]
+pub(super) enum Moment<'a> {
+    BeforeRender,
+    Rendered,
+    /// The log table shows this scene, and has been laid out.
+    LogsRendered(&'a Scene),
+    LogsScrolled,
 }
 
 /// What has come of a code.
@@ -98,9 +113,30 @@ pub(crate) fn code(session: &Session) -> Option<String> {
     Some((SECOND.get()?.code)(session))
 }
 
-/// What a session shows, as a plain object. `None` until the file is loaded.
-pub(crate) fn snapshot(now_us: u64, session: &Session, scene: &Scene, lang: Lang) -> Option<JsValue> {
-    Some((SECOND.get()?.snapshot)(now_us, session, scene, lang))
+/// What is shown, as a plain object. `None` until the file is loaded.
+pub(crate) fn snapshot(app: &App) -> Option<JsValue> {
+    Some((SECOND.get()?.snapshot)(app))
+}
+
+/// What moves in the ring, as shapes of SVG.
+pub(crate) fn still_motion(app: &App) -> Option<Element> {
+    (SECOND.get()?.still_motion)(&app.drawing.painter)
+}
+
+/// What handles the messages about examples.
+pub(super) fn examples() -> Option<fn(&mut App, &Context<App>, examples::Msg)> {
+    Some(SECOND.get()?.examples)
+}
+
+/// Tells the page and screen readers what has changed since a scene. Returns whether the components have to render.
+pub(super) fn report(app: &mut App, ctx: &Context<App>, before: &Scene) -> bool {
+    SECOND.get().is_some_and(|second| (second.report)(app, ctx, before))
+}
+
+/// Keeps the focus and the scroll positions of the panels. Returns whether the components have to render.
+pub(super) fn arrange(app: &mut App, moment: Moment) -> bool {
+    let loaded = SECOND.get().zip(app.root.element());
+    loaded.is_some_and(|(second, root)| (second.arrange)(app, &root, moment))
 }
 
 /// Shows what a code describes.

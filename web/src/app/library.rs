@@ -9,13 +9,25 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Loading};
-use super::{App, late, script};
+use super::{App, Msg, late, script};
 use crate::ui::Intent;
 
 impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
+        if matches!(msg, examples::Msg::Open(..)) {
+            // Nobody asked for what would happen until the example is there.
+            self.session.get_mut().update(Action::Pause);
+        }
+        match late::examples() {
+            Some(handle) => handle(self, ctx, msg),
+            None => self.examples.waiting.push(msg),
+        }
+        late::load();
+    }
+
+    /// This code is in the second file.
+    pub(super) fn handle_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let host = &ctx.props().host;
-        self.examples.is_asked_for = true;
         match msg {
             examples::Msg::Load => {}
             examples::Msg::Arrived(lang, file) => self.examples.arrived(lang, file.as_deref()),
@@ -37,15 +49,9 @@ impl App {
                     None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
                 }
             }
-            examples::Msg::Open(id, place) => {
-                // Nobody asked for what would happen until the example is there.
-                self.session.get_mut().update(Action::Pause);
-                self.examples.want(id, place);
-            }
+            examples::Msg::Open(id, place) => self.examples.want(id, place),
         }
-        // The second file reads them.
-        late::load();
-        if late::is_loaded() && self.examples.state != Loading::Failed && self.examples.needs_file(self.ui.lang) {
+        if self.examples.state != Loading::Failed && self.examples.needs_file(self.ui.lang) {
             host.ask_for_examples(self.ui.lang);
         }
         match self.examples.take_wanted(self.ui.lang) {
@@ -95,6 +101,7 @@ fn open_example(ctx: &Context<App>, example: Rc<Example>, place: examples::Place
     };
     let between = place.us.map(|us| [Action::Pause, Action::SeekTo { us }]);
     let actions = std::iter::once(open).chain(between.into_iter().flatten());
+    let messages = actions.map(|action| Intent::Act(action).into());
     ctx.link()
-        .send_message_batch(actions.map(|action| Intent::Act(action).into()).collect());
+        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
 }

@@ -14,6 +14,7 @@ pub(crate) mod late;
 mod library;
 mod links;
 pub(crate) mod place;
+mod reporting;
 mod root;
 mod script;
 mod snapshot;
@@ -39,7 +40,7 @@ use crate::app::examples::{Examples, Loading};
 use crate::app::frames::Frames;
 use crate::app::host::{Host, Spoken};
 use crate::app::job::Job;
-use crate::app::late::LoadState;
+use crate::app::late::{LoadState, Moment};
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
 use crate::menus::share::Shared;
@@ -54,13 +55,20 @@ use crate::ring::ring_canvas::RingCanvas;
 use crate::ui::{Intent, Tab, Ui, dom};
 
 /// What a playground starts with.
-#[derive(Properties, Clone, PartialEq)]
+#[derive(Properties, Clone)]
 pub(crate) struct Settings {
     pub(crate) options: Options,
     /// The width and the height of the place that it gets.
     pub(crate) size: (f64, f64),
     pub(crate) host: Host,
     pub(crate) link: place::Link,
+}
+
+/// A playground has the same ones all its life.
+impl PartialEq for Settings {
+    fn eq(&self, other: &Settings) -> bool {
+        self.link == other.link
+    }
 }
 
 /// What can happen to a playground.
@@ -70,6 +78,8 @@ pub(crate) enum Msg {
     User(Intent),
     /// The script has changed the session, or the document was hidden or shown.
     Refresh,
+    /// The script has let time run.
+    Play,
     /// The script has gone to another time.
     Sought,
     /// After a seek, there is time to render the next part.
@@ -93,6 +103,7 @@ pub(crate) enum Msg {
     /// The second file was loaded, or could not be.
     Late,
     Examples(examples::Msg),
+    ExampleOpened,
     /// Finds out what a file of `files.js` is.
     OpenFile(JsValue),
     /// Reads a trace from an object of `files.js`.
@@ -184,7 +195,7 @@ impl Component for App {
         if session.is_playing() {
             late::load_engine();
         }
-        let scene = session.scene();
+        let (scene, ran_to_us) = (session.scene(), session.now_us());
         let canvas = RingCanvas::new(Rc::clone(&scene));
         let ui = Ui::new(options.lang, link.callback(Msg::User));
         App {
@@ -205,6 +216,7 @@ impl Component for App {
             drawing: Drawing {
                 servers: Rc::clone(&scene.servers),
                 phase: Phase::Rendering(Pace::Whole),
+                ran_to_us,
                 scheduler: (!reduced_motion).then(DrawScheduler::default),
                 painter: Painter::new(Rc::clone(&scene), Rc::clone(&canvas), reduced_motion),
                 frames: Frames::new(link.callback(Msg::Frame)),
@@ -221,7 +233,7 @@ impl Component for App {
         let renders = self.handle(ctx, msg);
         if renders {
             self.drawing.begin_render();
-            self.panels.focus.before_render(self.root.element().as_ref());
+            late::arrange(self, Moment::BeforeRender);
         }
         renders
     }
@@ -263,8 +275,7 @@ impl Component for App {
         self.end_render(ctx, &root);
         // Not before: an element that waits for an example shows itself when it hears of it.
         self.keep_example(&ctx.props().host);
-        self.panels.show_what_is_new(&root, &self.drawing.scene);
-        self.panels.focus.rendered(&root, &self.drawing.scene);
+        late::arrange(self, Moment::Rendered);
         late::run_pending();
         if first {
             frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
@@ -292,7 +303,11 @@ impl App {
         match msg {
             Msg::User(intent) => return self.on_intent(ctx, intent),
             Msg::Frame(elapsed_us) => {
+                let has_jumped = self.drawing.has_jumped_to(self.now().us);
                 self.player().tick(elapsed_us);
+                if !has_jumped {
+                    self.drawing.ran_to_us = self.now().us;
+                }
                 self.drawing.painter.begin_frame(elapsed_us);
                 // One render at a time: with a new one in each frame none would ever come to its end.
                 return !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
@@ -304,8 +319,13 @@ impl App {
                 return false;
             }
             Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
-            Msg::LogsRendered(scene) => {
-                self.logs_rendered(&scene);
+            Msg::LogsRendered(scene) => return late::arrange(self, Moment::LogsRendered(&scene)),
+            Msg::Play => {
+                self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
+                return self.show(ctx, Pace::Whole);
+            }
+            Msg::ExampleOpened => {
+                host.tell("opened", &"example");
                 return false;
             }
             Msg::PauseOver => return self.announcer.resume(),
@@ -315,6 +335,7 @@ impl App {
             }
             Msg::OnScreen(is_on_screen) => {
                 self.viewport.is_on_screen = is_on_screen;
+                self.viewport.is_asked_to_play &= !is_on_screen;
                 return self.show(ctx, Pace::Whole);
             }
             Msg::Connected(is_connected) => {
@@ -348,9 +369,9 @@ impl App {
                 self.session.get_mut().refresh();
                 if late::is_loaded() {
                     host.tell("complete", &());
-                }
-                if self.examples.is_asked_for {
-                    self.update_examples(ctx, examples::Msg::Load);
+                    for msg in std::mem::take(&mut self.examples.waiting) {
+                        self.update_examples(ctx, msg);
+                    }
                 }
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
@@ -363,7 +384,7 @@ impl App {
                 self.trace.replace(Some(player));
                 self.session.get_mut().update(Action::Pause);
                 (self.problems, self.panels.tab, self.awaits_play) = (Rc::new([]), Tab::Example, false);
-                host.tell("trace", &());
+                host.tell("opened", &"trace");
             }
             Msg::Progress { is_first } => {
                 if is_first {
@@ -375,7 +396,7 @@ impl App {
             Msg::Replayed(session, problem) => {
                 self.session.get_mut().replace_with(*session);
                 self.complain(ctx, problem.into_iter().collect());
-                host.tell("replayed", &());
+                host.tell("opened", &"recording");
             }
             Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
             Msg::Shared(shared) => self.panels.shared = shared,

@@ -3,11 +3,14 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::model::{Client, LogEntry, LogRow, Message, MessageKind, Property, Scene, Server, VoteState};
+use raft_playground::model::{
+    Client, Link, LogEntry, LogRow, Message, MessageKind, Property, Scene, Server, VoteState,
+};
 use raft_playground::session::Session;
 use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 
+use super::App;
 use super::host::plain;
 use crate::ring::server::role_class;
 
@@ -16,6 +19,8 @@ use crate::ring::server::role_class;
 struct Snapshot {
     now_us: u64,
     playing: bool,
+    /// Whether it plays, but time stands because nobody sees it.
+    waiting: bool,
     slowdown: f64,
     lang: &'static str,
     seed: String,
@@ -24,6 +29,9 @@ struct Snapshot {
     /// The server that would receive a write.
     leader: Option<u64>,
     servers: Vec<ServerSnapshot>,
+    /// The directions of links that are cut: from, to.
+    cut: Vec<[u64; 2]>,
+    example: Option<ExampleSnapshot>,
     messages: Vec<MessageSnapshot>,
     clients: Vec<ClientSnapshot>,
     properties: Vec<PropertySnapshot>,
@@ -48,6 +56,13 @@ struct ServerSnapshot {
     state: Rc<[(Rc<str>, Rc<str>)]>,
     next_index: Option<u64>,
     match_index: Option<u64>,
+}
+
+#[derive(Serialize)]
+struct ExampleSnapshot {
+    id: String,
+    step: usize,
+    steps: usize,
 }
 
 #[derive(Serialize)]
@@ -91,17 +106,33 @@ struct PropertySnapshot {
     holds: bool,
 }
 
-/// What a session shows, for the page around it.
-pub(crate) fn snapshot(now_us: u64, session: &Session, scene: &Scene, lang: Lang) -> JsValue {
+/// What a playground shows, for the page around it.
+pub(crate) fn snapshot(app: &App) -> JsValue {
+    let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
+    let snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
     // Every field can be serialized.
-    plain(&Snapshot::of(now_us, session, scene, lang)).unwrap_or(JsValue::NULL)
+    plain(&snapshot).unwrap_or(JsValue::NULL)
 }
 
 impl Snapshot {
-    fn of(now_us: u64, session: &Session, scene: &Scene, lang: Lang) -> Snapshot {
+    fn of(now_us: u64, is_stopped: bool, session: &Session, scene: &Scene, lang: Lang) -> Snapshot {
+        let directions = |link: &Link| {
+            [
+                link.cut_a_to_b.then_some([link.a, link.b]),
+                link.cut_b_to_a.then_some([link.b, link.a]),
+            ]
+        };
+        let example = scene.example.as_ref().filter(|open| !open.has_left);
         Snapshot {
             now_us,
             playing: scene.playing,
+            waiting: scene.playing && is_stopped,
+            cut: scene.links.iter().flat_map(directions).flatten().collect(),
+            example: example.map(|open| ExampleSnapshot {
+                id: open.example.id.to_string(),
+                step: open.reached,
+                steps: open.steps(),
+            }),
             slowdown: scene.slowdown_milli as f64 / 1_000.0,
             lang: lang.tag(),
             seed: session.seed().to_string(),

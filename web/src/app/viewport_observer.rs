@@ -15,6 +15,8 @@ use crate::ui::Intent;
 /// The browser's observers for one playground, from its first render until it is destroyed.
 pub(crate) struct ViewportObserver {
     pub(super) is_on_screen: bool,
+    /// Whether a script has let time run while the playground was out of sight, and it has stayed there.
+    pub(super) is_asked_to_play: bool,
     /// Whether the element is in a document.
     pub(super) is_connected: bool,
     intersection: Option<IntersectionObserver>,
@@ -38,6 +40,7 @@ impl ViewportObserver {
         let on_frame = link.callback(|()| Msg::Resized);
         ViewportObserver {
             is_on_screen: false,
+            is_asked_to_play: false,
             is_connected: true,
             intersection: None,
             on_intersection: Closure::new(move |entries: Vec<IntersectionObserverEntry>| {
@@ -68,10 +71,10 @@ impl ViewportObserver {
         }
     }
 
-    pub(super) fn is_visible(&self) -> bool {
+    pub(super) fn lets_time_run(&self) -> bool {
         let document = web_sys::window().and_then(|window| window.document());
         let is_shown = document.is_none_or(|document| document.visibility_state() == VisibilityState::Visible);
-        is_shown && self.is_on_screen && self.is_connected
+        is_shown && (self.is_on_screen || self.is_asked_to_play) && self.is_connected
     }
 
     /// Also when the playground has been moved, perhaps to another document.

@@ -15,6 +15,8 @@ use crate::menus::share::Shared;
 use crate::page::options::{self, Attributes, Show, random_seed};
 use crate::page::style;
 
+const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
+
 thread_local! {
     /// Called at the first panic.
     static ON_PANIC: Cell<Option<js_sys::Function>> = const { Cell::new(None) };
@@ -140,7 +142,8 @@ impl Playground {
 
     /// Starts the clock of the cluster.
     pub fn play(&self) {
-        self.act(Action::Play);
+        self.ask(|app| app.act(Action::Play));
+        self.send(Msg::Play);
     }
 
     /// Stops the clock of the cluster.
@@ -202,11 +205,25 @@ impl Playground {
     /// The current state as a plain object.
     #[must_use]
     pub fn snapshot(&self) -> JsValue {
-        let snapshot = self.ask(|app| {
-            let now_us = app.now().us;
-            app.read(|session, scene, lang| late::snapshot(now_us, session, scene, lang))
-        });
-        snapshot.flatten().unwrap_or(JsValue::NULL)
+        self.ask(late::snapshot).flatten().unwrap_or(JsValue::NULL)
+    }
+
+    /// What moves in the ring, as shapes of SVG.
+    #[wasm_bindgen(js_name = stillMotion)]
+    #[must_use]
+    pub fn still_motion(&self) -> Option<Element> {
+        self.ask(late::still_motion).flatten()
+    }
+
+    /// Shows what has gone wrong in the script. Without a kind, it takes that away.
+    pub fn report(&self, kind: &str, detail: &str) {
+        self.send(Msg::Change(match kind {
+            "missing" => Change::Problem(problems::missing(detail)),
+            "command" => Change::Problem(problems::bad_command(detail, SOME_COMMANDS)),
+            "no-leader" => Change::Problem(problems::no_leader()),
+            "png" => Change::Problem(problems::no_png()),
+            _ => Change::Done,
+        }));
     }
 
     /// A code for the current state: a playground that opens it shows exactly the same.
@@ -261,6 +278,7 @@ impl Playground {
                 servers: Config::default().servers,
             })),
             "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
+            "at" => options::parse_time(value).map(|us| done(Action::SeekTo { us })),
             "show" => Show::parse(value).map(Change::Show),
             "readonly" => Ok(Change::Readonly(value == "true")),
             "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),

@@ -48,7 +48,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 }
                 <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
             </div>
-            <div class={classes!("said", open.stop().map(|_| "told"))}>
+            <div class={classes!("said", open.stop().map(|_| "told"), is_compared(open).then_some("compared"))}>
                 <h2>{ example.title.to_string() }</h2>
                 if open.has_left {
                     <p>{ words::has_left().text(ui.lang) }</p>
@@ -63,24 +63,27 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+/// Whether it shows how it ends without and with a rule. That includes the logs, and needs the room.
+fn is_compared(open: &OpenExample) -> bool {
+    open.reached == open.example.stops.len() && !open.example.outcomes.is_empty()
+}
+
 /// What is said at the stop. At the last one, also the answers to the questions that the example is about.
 fn caption(props: &Props) -> Html {
     let Props { open, ui, logs, .. } = props;
     let is_last = open.reached == open.example.stops.len();
-    // How it ends without and with a rule includes the logs.
-    let is_compared = is_last && !open.example.outcomes.is_empty();
+    let is_compared = is_compared(open);
     let Some(stop) = open.stop() else {
         let question = open.example.questions.first();
         return html! { if let Some((question, _)) = question { <p class="question">{ question.to_string() }</p> } };
     };
-    let has_place = logs.is_none() || !is_compared;
-    let entries: &[u64] = if has_place { &stop.entries } else { &[] };
+    let entries: &[u64] = if is_compared { &[] } else { &stop.entries };
     let is_about_entries = open.is_tour() || !entries.is_empty();
     html! {
         <>
             { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
             if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
-            if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour()) { <p class="look">{ look_at.text(ui.lang) }</p> }
+            if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour() && !is_compared) { <p class="look">{ look_at.text(ui.lang) }</p> }
             if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.lang) } }
             if stop.is_question && !open.is_running { <p class="think">{ words::think_first().text(ui.lang) }</p> }
             if is_last { { outcomes(&open.example, ui.lang) } }
@@ -248,7 +251,7 @@ pub(crate) struct SightsProps {
     pub(crate) at: Option<(Vec<u64>, Vec<u64>)>,
 }
 
-/// Circles in the ring around what the caption points at.
+/// Marks in the ring around what the caption points at.
 pub(crate) fn sights(props: &SightsProps) -> Html {
     let Some((servers, clients)) = &props.at else {
         return Html::default();
@@ -261,7 +264,7 @@ pub(crate) fn sights(props: &SightsProps) -> Html {
     html! {
         <svg class="sights" viewBox={view_box()} aria-hidden="true">
             { for places.map(|at| html! {
-                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 16.0).to_string()} />
+                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 17.0).to_string()} pathLength="360" />
             }) }
             // A circle would cross the line below a client.
             { for clients.map(|at| html! {

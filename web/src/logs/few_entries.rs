@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, logs as words, story};
-use raft_playground::model::LogRow;
+use raft_playground::model::{LogEntry, LogRow};
 use raft_playground::palette::term_class;
 use yew::prelude::*;
 
@@ -18,23 +18,39 @@ pub(crate) fn view(logs: &Rc<[LogRow]>, meant: &[u64], lang: Lang) -> Option<Htm
         <table class="few-entries">
             <thead><tr><td></td>{ for logs.iter().map(|row| html! { <th scope="col">{ story::server(row.server).text(lang) }</th> }) }</tr></thead>
             <tbody>
-                { for indices.iter().map(|&index| html! {
-                    <tr class={(!meant.is_empty()).then_some("lit")} data-index={index.to_string()}><th scope="row">{ index }</th>{ for logs.iter().map(|row| html! { <td>{ entry(row, index, lang) }</td> }) }</tr>
-                }) }
+                { for indices.iter().map(|&index| line(logs, index, !meant.is_empty(), lang)) }
             </tbody>
         </table>
     };
     (last > 0).then_some(table)
 }
 
-fn entry(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
-    let entry = row.entries.get(index.checked_sub(row.first_index)? as usize)?;
+/// The entries at one index. There is little room, so a term that all of them have stands once, beside the index.
+fn line(logs: &[LogRow], index: u64, is_lit: bool, lang: Lang) -> Html {
+    let mut terms = logs.iter().filter_map(|row| Some(entry_at(row, index)?.term));
+    let common = terms.next().filter(|&first| terms.all(|term| term == first));
+    html! {
+        <tr class={is_lit.then_some("lit")} data-index={index.to_string()}>
+            <th scope="row">{ index }if let Some(term) = common { { " " }<small class="of-term">{ term }</small> }</th>
+            { for logs.iter().map(|row| html! { <td>{ entry(row, index, common.is_none(), lang) }</td> }) }
+        </tr>
+    }
+}
+
+fn entry_at(row: &LogRow, index: u64) -> Option<LogEntry> {
+    row.entries.get(index.checked_sub(row.first_index)? as usize)
+}
+
+fn entry(row: &LogRow, index: u64, has_term: bool, lang: Lang) -> Option<Html> {
+    let entry = entry_at(row, index)?;
     let (state, class) = match entry.committed {
         true => (words::committed(), "committed"),
         false => (words::uncommitted(), "uncommitted"),
     };
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(lang);
     Some(html! {
-        <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>{ super::label(&entry.label, lang) }</span>
+        <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>
+            { super::label(&entry.label, lang) }if has_term { <small class="of-term">{ entry.term }</small> }
+        </span>
     })
 }

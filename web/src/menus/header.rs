@@ -52,12 +52,10 @@ pub(crate) fn view(props: &Props) -> Html {
             // Before the menus, where it moves none of them.
             <span class="warning" aria-hidden="true">{ warning }</span>
 
-            if *full_page {
-                <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>
-                    { popover::view("examples", examples::examples().text(ui.lang), None, None, examples) }
-                </span>
-                { popover::view("share", words::share().text(ui.lang), None, None, share) }
-            }
+            <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>
+                { popover::view("examples", examples::examples().text(ui.lang), None, None, examples) }
+            </span>
+            { popover::view("share", words::share().text(ui.lang), None, None, share) }
             { popover::view("settings", cluster::settings().text(ui.lang), Some(cluster::settings_hint().text(ui.lang)), None, settings) }
             { popover::with_class("rules", rules_class, rules_name, Some(rules::hint().text(ui.lang)), None, rules) }
             // Lecture mode is for projectors, so phones do not show it.

@@ -38,8 +38,8 @@ pub(crate) fn menu(props: &Props) -> Html {
     html! {
         <>
             <ul>{ item("link", words::link(), words::link_hint()) }</ul>
-            <h2>{ words::for_your_page().text(ui.lang) }</h2>
-            <ul>
+            <h2 class="for-your-page">{ words::for_your_page().text(ui.lang) }</h2>
+            <ul class="for-your-page">
                 { item("element", words::element(), words::element_hint()) }
                 { item("frame", words::frame(), words::frame_hint()) }
             </ul>

@@ -30,6 +30,10 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
         .max(1.0);
     set(root, "--zoom", zoom);
     set(root, "--lanes", servers as f64);
+    // The element makes room for the logs, see `styles.js`.
+    if let Ok(Some(place)) = root.closest(".place") {
+        set(&place, "--rows", servers as f64);
+    }
     if is_lecture {
         Frame::for_audience(width, height, servers, zoom)
     } else {

@@ -204,6 +204,14 @@ pub(crate) fn parse_speed(text: &str) -> Result<u64, Text> {
     milli.ok_or_else(|| problems::bad_speed(text))
 }
 
+/// Parses a time such as `520 ms` or `1.5 s`, and returns it in microseconds. Without a unit it is in microseconds.
+pub(crate) fn parse_time(text: &str) -> Result<u64, Text> {
+    let mut units = [("ms", 1_000), ("us", 1), ("s", 1_000_000), ("", 1)].into_iter();
+    let found = units.find_map(|(unit, us)| Some((text.trim().strip_suffix(unit)?, us)));
+    let us = found.and_then(|(number, us)| parse_thousandths(number.trim())?.checked_mul(us));
+    us.map(|milli| milli / 1_000).ok_or_else(|| problems::bad_at(text))
+}
+
 /// Parses a decimal number such as `2.5` in thousandths, and ignores further digits.
 fn parse_thousandths(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));

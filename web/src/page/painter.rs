@@ -180,6 +180,11 @@ impl Painter {
         }
     }
 
+    /// What is on the canvas, as shapes of SVG.
+    pub(crate) fn still(&self) -> Option<Element> {
+        self.canvas.borrow().still()
+    }
+
     /// Has a worker draw on the canvas.
     pub(crate) fn draw_beside(&mut self, worker: Easel) {
         self.canvas.borrow_mut().move_to(worker);

@@ -42,14 +42,13 @@ pub(crate) fn view(props: &Props) -> Html {
         _ => None,
     };
     let tab_stop = props.marked.unwrap_or(1);
-    let leader = servers
-        .iter()
-        .filter(|server| server.role == Role::Leader)
-        .max_by_key(|server| server.term);
+    let leaders = servers.iter().filter(|server| server.role == Role::Leader);
+    let leaders: Vec<_> = leaders.map(|leader| leader.name.clone()).collect();
     let count = servers.len() as u64;
-    let label = match leader {
-        Some(leader) => words::ring_with_leader(count, leader.name.clone()),
-        None => words::ring_without_leader(count),
+    let label = match &*leaders {
+        [] => words::ring_without_leader(count),
+        [leader] => words::ring_with_leader(count, leader.clone()),
+        _ => words::ring_with_leaders(count, leaders),
     };
     let drawing = |draw: fn(&PointerEvent) -> Option<Draw>| ui.on_some(move |event| draw(&event).map(Intent::Draw));
     html! {

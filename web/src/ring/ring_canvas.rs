@@ -5,6 +5,8 @@
 //! it differs from the last one, see [`crate::ring::easel`]. The shapes of messages are drawn once, see [`crate::ring::sprites`], and
 //! then copied.
 
+mod still;
+
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
@@ -348,17 +350,22 @@ impl Shown {
         // Whole steps of a pixel, so that a timer that has hardly moved is not drawn again.
         let length = std::f64::consts::TAU * radius;
         let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
-        let width = look.unit * if server.role == Role::Leader { 2.5 } else { 4.0 };
-        let colour = if timer.kind == TimerKind::ElectionDelay {
-            Colour::Link
-        } else if server.paused {
-            Colour::Muted
-        } else {
-            Colour::Ink
-        };
+        let (width, colour) = timer_stroke(server, timer.kind);
         let at = look.place(self.ring.place(server.id), STEPS_PER_PIXEL);
-        draft.marks.arc(at, [radius, left, width], colour);
+        draft.marks.arc(at, [radius, left, width * look.unit], colour);
     }
+}
+
+/// The width of the arc of a timer, in units of the ring, and its colour.
+fn timer_stroke(server: &Server, kind: TimerKind) -> (f64, Colour) {
+    let colour = if kind == TimerKind::ElectionDelay {
+        Colour::Link
+    } else if server.paused {
+        Colour::Muted
+    } else {
+        Colour::Ink
+    };
+    (if server.role == Role::Leader { 2.5 } else { 4.0 }, colour)
 }
 
 impl Draft<'_> {

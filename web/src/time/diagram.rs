@@ -100,6 +100,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 if diagram.hidden > 0 { <span>{ time::hidden(diagram.hidden).text(lang) }</span> }
                 <span>{ controls::seconds(diagram.to_us).text(lang) }</span>
             </div>
+            { Part::new(legend, lang).html() }
             <details ontoggle={Callback::from(|event| scroll_to_opened(&event))}>
                 <summary>{ time::list(items.len() as u64).text(lang) }</summary>
                 <ol role="list" onclick={on_event_click(ui)}>
@@ -111,12 +112,11 @@ pub(crate) fn view(props: &Props) -> Html {
                     if diagram.hidden > 0 { <li class="hint">{ time::hidden(diagram.hidden).text(lang) }</li> }
                 </ol>
             </details>
-            { Part::new(legend, lang).html() }
         </section>
     }
 }
 
-/// Scrolls to the list or the legend below the picture when the user opens it.
+/// Scrolls to the list below the picture when the user opens it.
 fn scroll_to_opened(toggled: &Event) {
     let opened = dom::target(toggled);
     let opened = opened.filter(|opened| opened.has_attribute("open"));
@@ -388,14 +388,16 @@ fn legend(&lang: &Lang) -> Html {
     });
     let arrows = arrows.map(|(head, words)| (html! { <g class="arrow order">{ head }</g> }, words));
     html! {
-        <details ontoggle={Callback::from(|event| scroll_to_opened(&event))}>
-            <summary>{ controls::signs().text(lang) }</summary>
-            <ul class="legend signs">
-                { for arrows.into_iter().chain(points).map(|(picture, words)| html! {
-                    <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(lang) }</li>
-                }) }
-            </ul>
-        </details>
+        <>
+            <button class="ask" popovertarget="diagram-signs">{ controls::signs().text(lang) }</button>
+            <div class="popover" id="diagram-signs" popover="auto">
+                <ul class="legend signs">
+                    { for arrows.into_iter().chain(points).map(|(picture, words)| html! {
+                        <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(lang) }</li>
+                    }) }
+                </ul>
+            </div>
+        </>
     }
 }
 

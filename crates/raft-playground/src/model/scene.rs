@@ -91,6 +91,10 @@ impl PartialEq for Scene {
         fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
             Rc::ptr_eq(some, others) || some == others
         }
+        /// What is open is shared for as long as it is equal, and the first transfer needs no code that compares it.
+        fn is_same<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
+            one.as_ref().map(Rc::as_ptr) == other.as_ref().map(Rc::as_ptr)
+        }
         let Scene {
             servers,
             links,
@@ -135,8 +139,8 @@ impl PartialEq for Scene {
             && *selection == other.selection
             && *can_go_back == other.can_go_back
             && *marked == other.marked
-            && *menu == other.menu
-            && *details == other.details
+            && is_same(menu, &other.menu)
+            && is_same(details, &other.details)
             && *undo == other.undo
             && *first_steps == other.first_steps
             && *example == other.example
@@ -146,8 +150,8 @@ impl PartialEq for Scene {
             && *span_us == other.span_us
             && *future_us == other.future_us
             && *branches == other.branches
-            && *branch_list == other.branch_list
-            && *diagram == other.diagram
+            && is_same(branch_list, &other.branch_list)
+            && is_same(diagram, &other.diagram)
             && are_equal(servers, &other.servers)
             && are_equal(links, &other.links)
             && are_equal(settings, &other.settings)

@@ -83,7 +83,10 @@ impl Session {
         self.panel = old.panel;
         self.first_steps = old.first_steps.in_another_cluster();
         self.changes = old.changes;
-        self.changes.replace_cluster(old.timeline);
+        // Nobody misses a cluster in which nothing has happened, such as the one that the link of an example replaces.
+        if old.timeline.end().step > 0 {
+            self.changes.replace_cluster(old.timeline);
+        }
         let first = example.stops.first().map_or(0, |stop| stop.us);
         self.example = Some(Open {
             is_tour: &*example.id == TOUR,
@@ -377,6 +380,16 @@ mod tests {
         let example = library.find(id).unwrap();
         session.update(Action::OpenExample { example, stop });
         session
+    }
+
+    #[test]
+    fn only_a_cluster_with_a_history_comes_back_by_undo() {
+        let library = library(Lang::En);
+        let mut session = open(&library, "split-vote", 1);
+        assert_eq!(session.scene().undo, None);
+        let example = library.find("partition").unwrap();
+        session.update(Action::OpenExample { example, stop: 1 });
+        assert!(session.scene().undo.is_some());
     }
 
     /// Lets frames pass until time stops. Returns how long that took, in real time.

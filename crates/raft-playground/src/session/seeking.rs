@@ -11,6 +11,8 @@ use crate::explain::story::{Narrator, STORY_US};
 const SEEK_AHEAD_US_MAX: u64 = 60_000_000;
 /// The minimum length of the time slider, in cluster time.
 const SPAN_US_MIN: u64 = 1_000_000;
+/// Another branch gets at most so many times the room of the current one.
+const BRANCH_ROOM_MAX: u64 = 20;
 
 impl Session {
     pub(super) fn step_forward(&mut self) {
@@ -142,12 +144,17 @@ impl Session {
         self.tell();
     }
 
-    /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes.
+    /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It keeps room
+    /// for the branch that was left last, so that the lanes stay as they are when the user changes the past.
     pub(super) fn span_us(&self) -> u64 {
+        let left_us = self.timeline.branches().last().map_or(0, |branch| branch.end.at.0);
+        let end_us = self
+            .end_us()
+            .max(left_us.min(self.end_us().saturating_mul(BRANCH_ROOM_MAX)));
         let mut decade = SPAN_US_MIN;
         loop {
             let spans = [decade, 2 * decade, 5 * decade];
-            if let Some(span) = spans.into_iter().find(|&span| span > self.end_us()) {
+            if let Some(span) = spans.into_iter().find(|&span| span > end_us) {
                 return span;
             }
             decade *= 10;

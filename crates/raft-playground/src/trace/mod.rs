@@ -45,6 +45,8 @@ pub struct Viewer {
     state: State,
     now_us: u64,
     playing: bool,
+    /// Whether the user has gone one event further or back, and that is not announced yet.
+    has_stepped: bool,
     slowdown_milli: u64,
     /// The real time that did not fill a whole microsecond of the trace yet, in thousandths of a microsecond.
     remainder_milli: u64,
@@ -109,6 +111,7 @@ impl Viewer {
             state: State::default(),
             now_us: 0,
             playing: false,
+            has_stepped: false,
             slowdown_milli: 0,
             remainder_milli: 0,
             marked: None,
@@ -312,11 +315,11 @@ impl Player for Viewer {
             Action::Faster => self.set_slowdown(speed::faster(self.slowdown_milli)),
             Action::SetSlowdown { milli } => self.set_slowdown(milli),
             Action::StepForward | Action::Forward => {
-                self.playing = false;
+                (self.playing, self.has_stepped) = (false, true);
                 self.go_to((position + 1).min(self.shown().history.events().len()));
             }
             Action::StepBack | Action::Backward => {
-                self.playing = false;
+                (self.playing, self.has_stepped) = (false, true);
                 self.go_to(position.saturating_sub(1));
             }
             Action::SeekTo { us } => self.seek_to(us),
@@ -371,6 +374,11 @@ impl Player for Viewer {
 
     fn ring_scene(&mut self) -> Rc<Scene> {
         self.build(true)
+    }
+
+    fn announcements(&mut self) -> Vec<Text> {
+        let scene = std::mem::take(&mut self.has_stepped).then(|| self.scene());
+        Vec::from_iter(scene.and_then(|scene| Some(scene.story.first()?.what.clone())))
     }
 
     fn notices(&mut self) -> Vec<Notice> {

@@ -2,6 +2,7 @@
 
 mod branches;
 mod builder;
+mod changes;
 mod clients;
 mod cluster;
 mod details;
@@ -28,6 +29,7 @@ pub(crate) mod shared;
 mod votes;
 
 pub(crate) use builder::{Builder, View};
+pub use changes::{Change, changes};
 pub(crate) use cluster::refusal as switch_refusal;
 pub(crate) use details::followed;
 pub(crate) use diagram::DiagramView;

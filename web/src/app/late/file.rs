@@ -10,8 +10,9 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use super::{Second, TraceView};
 use crate::app::job::Worker;
 use crate::app::snapshot::snapshot;
-use crate::app::{links, script, traces};
+use crate::app::{App, links, script, traces};
 use crate::guide::trace;
+use crate::page::painter::Painter;
 use crate::page::{late_parts, style};
 use crate::ring::legend;
 
@@ -24,6 +25,10 @@ pub(super) fn second() -> Result<Second, SplitLoaderError> {
         part: late_parts::loaded,
         code: Session::code,
         snapshot,
+        still_motion: Painter::still,
+        examples: App::handle_examples,
+        report: App::report,
+        arrange: App::arrange,
         open: links::open,
         add_signs: legend::add,
         latest_messages: Session::latest_messages,

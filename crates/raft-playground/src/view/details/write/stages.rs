@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use playground_text::{Text, write as words};
-use raft_core::{NodeId, Reason, Seq};
+use raft_core::{NodeId, Reason, Rules, Seq};
 use raft_sim::{Event, EventId, EventKind, World};
 
 use super::Write;
 use super::outcome::outcome;
 use super::request_history::{Mark, Place, RequestHistory, mark, place, request_history};
+use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
 
@@ -29,7 +30,13 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> W
         applied,
         learned,
         is_known_everywhere,
+        lacked_rule,
     } = entry;
+    // Without some rules, a leader commits what no majority has.
+    let commits = match lacked_rule || world.rules() != Rules::ALL {
+        true => words::committed_without_rule(),
+        false => words::committed(),
+    };
     let answered = Reached {
         done: request.returned,
         notes: Vec::new(),
@@ -39,7 +46,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> W
         stage(words::appended(), appended),
         stage(words::replicated(), replicated),
         stage(words::stored(), stored),
-        stage(words::committed(), committed),
+        stage(commits, committed),
         stage(words::applied(), applied),
         stage(words::answered(), answered),
         stage(words::learned(), learned),
@@ -116,6 +123,8 @@ struct Entry {
     learned: Reached,
     /// Whether all servers have applied it.
     is_known_everywhere: bool,
+    /// Whether it was committed only because a rule was off.
+    lacked_rule: bool,
 }
 
 fn entry(world: &World, events: &[Event], at: Mark, place: &Place, copies: usize) -> Entry {
@@ -143,6 +152,12 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &Place, copies: usize
             .into_iter()
             .collect(),
     };
+    let mut of_commit = later
+        .iter()
+        .filter(|event| Some(event.step) == first.map(|first| first.step));
+    let missing_rule = of_commit.find_map(|event| event.missing_rule);
+    let mut committed = by_server(committed);
+    committed.notes.extend(missing_rule.map(rule_is_off));
     let committed_by = first.and_then(|event| event.server).unwrap_or(leader);
     let learned = learned(later, place, committed_by);
     let count = |servers: &[(NodeId, Mark)], but: NodeId| {
@@ -167,7 +182,8 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &Place, copies: usize
             done: stored.first().map(|&(_, at)| at),
             notes: vec![words::followers(followers, all_followers)],
         },
-        committed: by_server(committed),
+        committed,
+        lacked_rule: missing_rule.is_some(),
         applied: by_server(first),
         learned: Reached {
             done: learned.first().map(|&(_, at)| at),

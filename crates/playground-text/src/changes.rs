@@ -1,0 +1,14 @@
+//! What an element tells the page around it, besides the lines of the story.
+
+crate::macros::texts! {
+    changes;
+
+    campaigned(server: crate::Text, term) = "{server} is a candidate in term {term}", "{server} 成为任期 {term} 的 Candidate";
+    stepped_down(server: crate::Text) = "{server} stepped down", "{server} 退位";
+    partitioned = "Links were cut", "有链路断开";
+    healed = "Links were healed", "有链路恢复";
+    moved(time: crate::Text) = "The time is now {time}", "时间跳到 {time}";
+    played = "Time runs", "开始播放";
+    paused = "Time stands", "已暂停";
+    changed = "The cluster has changed", "集群状态有变化";
+}

@@ -1,0 +1,97 @@
+//! What has changed from one scene to the next, for the page around an element. Its words about the cluster stay true only if
+//! it hears of every change, whatever has caused it.
+
+use std::rc::Rc;
+
+use playground_text::{Text, changes as words, controls};
+
+use crate::model::{Link, Role, Scene, Server};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// As in the event `raft-change`.
+    pub kind: &'static str,
+    /// `None` if it concerns the cluster as a whole.
+    pub server: Option<u64>,
+    pub text: Text,
+}
+
+impl Change {
+    /// The kind of a change that has no name of its own.
+    pub const OTHER: &str = "changed";
+
+    fn of_cluster(kind: &'static str, text: Text) -> Change {
+        Change {
+            kind,
+            server: None,
+            text,
+        }
+    }
+}
+
+/// `jumped_to_us` is the new time, if it has not run there: then what differs has not happened, and is not named.
+#[must_use]
+pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<Change> {
+    let mut changes = Vec::new();
+    if let Some(us) = jumped_to_us {
+        changes.push(Change::of_cluster("moved", words::moved(controls::seconds(us))));
+    } else {
+        let servers = before.servers.iter().zip(after.servers.iter());
+        changes.extend(servers.filter_map(|(before, after)| new_role(before, after)));
+        if has_new_cut(&before.links, &after.links) {
+            changes.push(Change::of_cluster("partitioned", words::partitioned()));
+        }
+        if has_new_cut(&after.links, &before.links) {
+            changes.push(Change::of_cluster("healed", words::healed()));
+        }
+    }
+    match (before.playing, after.playing) {
+        (false, true) => changes.push(Change::of_cluster("played", words::played())),
+        (true, false) => changes.push(Change::of_cluster("paused", words::paused())),
+        _ => {}
+    }
+    if changes.is_empty() && differ(before, after) {
+        changes.push(Change::of_cluster(Change::OTHER, words::changed()));
+    }
+    changes
+}
+
+fn new_role(before: &Server, after: &Server) -> Option<Change> {
+    let (kind, text) = match (before.role, after.role) {
+        (role, Role::Candidate) if role != Role::Candidate || before.term != after.term => {
+            ("campaigned", words::campaigned(after.name.clone(), after.term))
+        }
+        (Role::Leader, Role::Follower) => ("stepped-down", words::stepped_down(after.name.clone())),
+        _ => return None,
+    };
+    let server = Some(after.id);
+    Some(Change { kind, server, text })
+}
+
+fn has_new_cut(before: &[Link], after: &[Link]) -> bool {
+    after.iter().filter(|link| link.is_cut()).any(|link| {
+        let old = before.iter().find(|old| (old.a, old.b) == (link.a, link.b));
+        old.is_none_or(|old| link.cut_a_to_b && !old.cut_a_to_b || link.cut_b_to_a && !old.cut_b_to_a)
+    })
+}
+
+/// Whether they differ in something that `snapshot()` tells, other than the time and the messages.
+fn differ(before: &Scene, after: &Scene) -> bool {
+    fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
+        Rc::ptr_eq(some, others) || some == others
+    }
+    let step = |scene: &Scene| {
+        scene
+            .example
+            .as_ref()
+            .map(|open| (Rc::clone(&open.example.id), open.reached))
+    };
+    let mut servers = before.servers.iter().zip(after.servers.iter());
+    before.servers.len() != after.servers.len()
+        || servers.any(|(before, after)| !before.differs_in_motion_only(after))
+        || !are_equal(&before.logs, &after.logs)
+        || !are_equal(&before.clients, &after.clients)
+        || !are_equal(&before.properties, &after.properties)
+        || !are_equal(&before.story, &after.story)
+        || (before.marked, before.slowdown_milli, step(before)) != (after.marked, after.slowdown_milli, step(after))
+}

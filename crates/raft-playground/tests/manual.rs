@@ -1,0 +1,51 @@
+//! The manual lists the examples as they are. `UPDATE_GOLDENFILES=1` writes the list again.
+
+use std::fmt::Write as _;
+
+use playground_text::Lang;
+use raft_playground::view::library;
+
+const PAGE: &str = "../../docs/examples.md";
+const HEAD: &str = "\
+# Examples and their steps
+
+Open one with `<raft-playground example=\"split-vote&step=2\">`, or on the page with `#example=split-vote&step=2`. An example
+about a rule also exists with that rule on: put `with-` before its name.
+
+`UPDATE_GOLDENFILES=1 cargo test -p raft-playground --test manual` writes this page from the [scenarios](scenarios.md).
+";
+
+#[test]
+fn the_manual_lists_each_example_with_its_steps() {
+    let mut page = HEAD.to_owned();
+    for chapter in library(Lang::En).chapters.iter().filter(|it| !it.examples.is_empty()) {
+        write!(
+            page,
+            "\n## {}\n\n| name | title | steps |\n| --- | --- | --- |\n",
+            chapter.title
+        )
+        .unwrap();
+        for example in &chapter.examples {
+            let steps = (1..)
+                .zip(&example.stops)
+                .map(|(step, stop)| format!("**{step}** {}", beginning(&stop.text)));
+            let steps = steps.collect::<Vec<_>>().join("<br>").replace('|', "\\|");
+            writeln!(page, "| `{}` | {} | {steps} |", example.id, example.title).unwrap();
+        }
+    }
+    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        std::fs::write(PAGE, &page).unwrap();
+    }
+    let is_current = std::fs::read_to_string(PAGE).unwrap().lines().eq(page.lines());
+    assert!(
+        is_current,
+        "an example has changed: run this test with UPDATE_GOLDENFILES=1"
+    );
+}
+
+/// The first sentences of a caption, enough to recognise it.
+fn beginning(caption: &str) -> String {
+    let caption = caption.replace('\n', " ");
+    let mut ends = caption.match_indices(". ").map(|(place, _)| place + 1);
+    caption[..ends.find(|&end| end > 30).unwrap_or(caption.len())].to_owned()
+}

@@ -1,0 +1,23 @@
+//! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production, and uses the
+//! result in Chromium.
+
+use crate::args::Flags;
+use crate::process::{self, Outcome};
+use crate::{browser, package, page, tools};
+
+pub(crate) fn run(flags: &Flags) -> Outcome {
+    let chosen: Vec<&str> = flags
+        .get_many::<String>("name")
+        .unwrap_or_default()
+        .map(String::as_str)
+        .collect();
+    let folder = process::root().join("e2e/systems");
+    if let Some(name) = chosen.iter().find(|name| !folder.join(name).is_dir()) {
+        return Err(format!("there is no system `{name}`: each is a folder in e2e/systems"));
+    }
+    tools::require(tools::FOR_PAGE)?;
+    tools::require(&[&tools::BROWSER_TESTS, &tools::CHROMIUM])?;
+    page::build()?;
+    package::make(None)?;
+    process::run(browser::command("systems", "about 4 minutes for all")?.env("PLAYGROUND_SYSTEMS", chosen.join(" ")))
+}

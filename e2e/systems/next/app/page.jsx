@@ -1,0 +1,12 @@
+"use client";
+
+import "raft-playground";
+
+export default function Page() {
+  return (
+    <>
+      <p><button commandfor="one" command="--crash-leader">Crash the leader</button></p>
+      <raft-playground id="one" example="split-vote">Two candidates share the votes.</raft-playground>
+    </>
+  );
+}

@@ -1,0 +1,8 @@
+<script setup>
+import "raft-playground";
+</script>
+
+<template>
+<p><button commandfor="one" command="--crash-leader">Crash the leader</button></p>
+<raft-playground id="one" example="split-vote">Two candidates share the votes.</raft-playground>
+</template>

@@ -1,0 +1,177 @@
+// The text of an article acts on its playgrounds, and follows them.
+
+import { expect, Playground, test } from './playground.mjs';
+
+/** The model article, with one of its playgrounds running. */
+async function open(page, id = 'one', folder = '') {
+  await page.goto(`${folder}article.html`);
+  const playground = new Playground(page.locator(`#${id}`));
+  await playground.ready();
+  return playground;
+}
+
+/** A page of an author's own, beside the files of the playground. */
+async function write(page, html, headers = {}) {
+  const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">${html}`;
+  await page.route('**/own.html', (route) => route.fulfill({ contentType: 'text/html', body, headers }));
+  await page.goto('own.html');
+  return new Playground(page.locator('raft-playground').first());
+}
+
+const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
+const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
+
+test('buttons and links act without a script, and a sentence stays true', async ({ page }) => {
+  const one = await open(page, 'one', 'strict/');
+  const { leader, nowUs } = await one.snapshot();
+  expect(nowUs).toBe(400_000);
+  const sentence = page.locator('#now');
+  await expect(sentence).toHaveText(`Right now S${leader} leads, and 5 of 5 servers are up.`);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(sentence).toContainText('4 of 5');
+  expect((await roles(one))[leader - 1]).toBe('crashed');
+  await page.getByRole('link', { name: 'Restart it' }).click();
+  await expect(sentence).toContainText('5 of 5');
+  expect(new URL(page.url()).hash).toBe('');
+  await one.call('command', '--seek=2s --pause');
+  await expect(sentence).toContainText(/S\d leads/);
+  const start = await one.onSlider(0.01);
+  await page.mouse.click(start.x, start.y);
+  await expect(sentence).toContainText('nobody leads');
+});
+
+test('the text inside an element is its scenario @chromium', async ({ page }) => {
+  const three = await open(page, 'three');
+  await page.getByRole('link', { name: 'Begin again' }).click();
+  await expect(three.host.locator('.example')).toContainText('S1 is cut off, and only it has x=1');
+  expect((await three.snapshot()).cut).toHaveLength(8);
+  await three.hurry();
+  await page.getByRole('link', { name: 'Heal the network' }).click();
+  await expect.poll(async () => (await roles(three))[0]).toBe('follower');
+});
+
+test('a command that cannot be done says why @chromium', async ({ page }) => {
+  const one = await open(page);
+  for (const [words, problem] of [
+    ['--explode', '“--explode” does not exist'],
+    ['--crash=9', '“--crash=9”'],
+    ['--crash', '“--crash”'],
+    ['--crash=1,2,3,4,5 --crash-leader', 'There is no leader'],
+  ]) {
+    await expect(one.call('command', words)).rejects.toThrow();
+    await expect(one.host.getByRole('alert')).toContainText(problem);
+  }
+  await one.call('command', '--restart-all --isolate-leader --pause');
+  await expect(one.host.getByRole('alert')).toHaveCount(0);
+  expect((await one.snapshot()).cut).toHaveLength(8);
+});
+
+test('events tell every change @chromium', async ({ page }) => {
+  const one = await open(page);
+  await one.host.evaluate((element) => element.addEventListener('raft-change', ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)));
+  const hears = async (kind, ...call) => {
+    await page.evaluate(() => (globalThis.kinds = []));
+    await one.call(...call);
+    await expect.poll(() => page.evaluate(() => globalThis.kinds)).toContain(kind);
+  };
+  await one.hurry();
+  await hears('partitioned', 'command', '--isolate-leader --pause');
+  await hears('campaigned', 'play');
+  await hears('healed', 'heal');
+  await hears('paused', 'pause');
+  await hears('moved', 'seek', 0);
+});
+
+test('the same example is shown again, and play() works out of sight @chromium', async ({ page }) => {
+  const two = await write(page, `${SCRIPT}<div style="height: 5000px"></div><raft-playground example="split-vote&step=2" speed="1"></raft-playground>`);
+  await two.ready();
+  const step = async () => (await two.snapshot()).example.step;
+  await two.call('play');
+  await expect.poll(step).toBe(3);
+  await two.set('example', 'split-vote&step=2');
+  await expect.poll(step).toBe(2);
+});
+
+test('the page scrolls on at the end of a list', async ({ page }) => {
+  const one = await open(page);
+  await one.host.locator('.story').hover();
+  await expect.poll(async () => {
+    await page.mouse.wheel(0, 400);
+    return page.evaluate(() => scrollY);
+  }).toBeGreaterThan(300);
+});
+
+test('a page steers a frame, if that allows its origin @chromium', async ({ page, watch, baseURL }) => {
+  watch.expects(/left the origin|may not steer/);
+  const { origin, port } = new URL(baseURL);
+  // A page that the test itself answers for may not frame another origin of this machine.
+  await page.goto('embed.html');
+  await page.addScriptTag({ url: 'frame.js', type: 'module' });
+  await page.locator('body').evaluate((body, html) => (body.innerHTML = html), `
+    <button commandfor="near" command="--crash=2">Crash</button>
+    <iframe id="near" src="embed.html?seed=7"></iframe>
+    <iframe id="allowed" src="http://localhost:${port}/embed.html?seed=7&origin=${origin}"></iframe>
+    <iframe id="other" src="http://localhost:${port}/embed.html?seed=7"></iframe>`);
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await page.frameLocator('#near').getByRole('button', { name: /S2, crashed/ }).waitFor();
+  const results = await page.evaluate(async () => {
+    const { connect } = await import('./frame.js');
+    const [allowed, other] = ['#allowed', '#other'].map((id) => connect(document.querySelector(id)));
+    const heard = new Promise((done) => allowed.addEventListener('raft-change', ({ detail }) => done(detail.kind)));
+    await allowed.crash(3);
+    const failures = [allowed.crash(12), allowed.setAttribute('onclick', ''), other.ready].map((call) => call.catch(String));
+    return [await heard, (await allowed.snapshot()).servers[2].role, ...(await Promise.all(failures))];
+  });
+  expect(results).toEqual([
+    'crashed',
+    'crashed',
+    expect.stringContaining('RangeError'),
+    expect.stringContaining('not possible in a frame'),
+    expect.stringContaining(`add origin=${origin}`),
+  ]);
+});
+
+test('one setting says where the files are, and a missing one is named @chromium', async ({ page, watch }) => {
+  watch.expects(/404|net::ERR_ABORTED/);
+  const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
+  await expect(lost.host.getByRole('alert')).toContainText(/\.js could not be loaded.*nowhere.*copy all files/);
+  await page.unrouteAll();
+  const found = await write(page, `<meta name="raft-playground" content="/strict">${SCRIPT}<raft-playground></raft-playground>`);
+  await found.ready();
+  expect(await found.call('shareUrl')).toMatch(/\/strict\/#v1\./);
+  expect(watch.requests.filter((address) => /(?<!strict)\/\w+\.wasm$/.test(address))).toEqual([]);
+});
+
+test('the whole page in an article has examples, and shares its language @chromium', async ({ page }) => {
+  const all = await write(page, `${SCRIPT}<div dir="rtl" lang="zh"><raft-playground show="all"></raft-playground></div>`);
+  await all.ready();
+  await expect(all.clock()).toHaveCSS('direction', 'ltr');
+  await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
+  await all.button('分享').click();
+  for (const [item, code] of [[/复制元素/, 'lang="zh-CN"'], [/复制 iframe/, 'embed.html?lang=zh-CN#v1.']]) {
+    await all.host.getByRole('button', { name: item }).click();
+    await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain(code);
+  }
+  await all.button('示例').click();
+  await all.host.locator('#examples [popovertargetaction=hide]:visible').first().click();
+  await expect(all.host.locator('.example')).toBeVisible();
+});
+
+test('a picture is made of shapes and cuts no word; a policy against PNG is named @chromium', async ({ page, watch }) => {
+  watch.expects(/img-src|failed: (blob|data):/);
+  const headers = { 'content-security-policy': "img-src 'self'" };
+  const all = await write(page, `${SCRIPT}<raft-playground show="all" seed="7" at="520 ms" style="width: 800px"></raft-playground>`, headers);
+  await all.ready();
+  const outside = await all.host.evaluate(async (element) => {
+    const holder = document.body.appendChild(document.createElement('div'));
+    holder.innerHTML = await element.toSVG();
+    const area = holder.firstChild.getBoundingClientRect();
+    const isOutside = ({ left, right, top, width }) => width && (left < area.left || right > area.right || top < area.top);
+    const words = [...holder.querySelectorAll('text')].filter((text) => isOutside(text.getBoundingClientRect()));
+    return [words.length, holder.querySelectorAll('image').length, holder.querySelectorAll('circle[transform*="rotate(-90)"]').length];
+  });
+  expect(outside).toEqual([0, 0, 5]);
+  await all.button('Share').click();
+  await all.host.getByRole('button', { name: /Save as PNG/ }).click();
+  await expect(all.host.getByRole('alert')).toContainText('img-src data:');
+});

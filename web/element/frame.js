@@ -1,0 +1,79 @@
+// Steers a playground in a frame from the page around it. `web/page/embed.js` is the other end.
+
+import { attendInvokers } from "./invokers.js";
+import { METHODS } from "./methods.js";
+
+/** @typedef {{ resolve(result: unknown): void, reject(error: Error): void }} Call */
+
+/** @type {WeakMap<HTMLIFrameElement, EventTarget & { command(words: string): Promise<unknown> }>} */
+const connected = new WeakMap();
+
+/**
+ * The playground in a frame: it has the events of the element, `ready`, and its methods, each of which gives a promise.
+ * @param {HTMLIFrameElement} frame
+ */
+export function connect(frame) {
+  const known = connected.get(frame);
+  if (known) return known;
+  const events = new EventTarget();
+  /** @type {Map<number, Call>} */
+  const calls = new Map();
+  let lastId = 0;
+  let port = handshake(frame, onMessage, (next) => {
+    for (const { reject } of calls.values()) reject(new Error("The frame was loaded again."));
+    calls.clear();
+    port = next;
+  });
+
+  /** @param {MessageEvent} message */
+  function onMessage({ data: { id, result, error, event, detail } }) {
+    if (event) events.dispatchEvent(new CustomEvent(event, { detail }));
+    else if (error) calls.get(id)?.reject(error);
+    else calls.get(id)?.resolve(result);
+    calls.delete(id);
+  }
+
+  /** @param {string} method */
+  const call = (method) => async (/** @type {unknown[]} */ ...args) => {
+    const open = await port;
+    return new Promise((resolve, reject) => {
+      open.postMessage({ id: ++lastId, method, args });
+      calls.set(lastId, { resolve, reject });
+    });
+  };
+  const playground = Object.assign(events, Object.fromEntries(METHODS.map((method) => [method, call(method)])), { command: call("command") });
+  Object.defineProperty(playground, "ready", { get: () => call("ready")().then(() => playground) });
+  connected.set(frame, playground);
+  return playground;
+}
+
+/**
+ * Waits until the frame hands over a port. It does so when it is asked; when it has been loaded, it says that it can be asked.
+ * @param {HTMLIFrameElement} frame
+ * @param {(message: MessageEvent) => void} onMessage
+ * @param {(port: Promise<MessagePort>) => void} onNext called for each later document in the frame
+ * @returns {Promise<MessagePort>}
+ */
+function handshake(frame, onMessage, onNext) {
+  // The question tells nothing, and a frame in a sandbox has no origin to address.
+  const ask = () => frame.contentWindow?.postMessage({ raftPlayground: { connect: true } }, "*");
+  let isFirst = true;
+  return new Promise((resolve, reject) => {
+    addEventListener("message", ({ source, origin, data, ports: [port] }) => {
+      if (source !== frame.contentWindow || !data?.raftPlayground) return;
+      const isOpaque = frame.sandbox.length > 0 || frame.src.startsWith("file:");
+      if (origin !== new URL(frame.src).origin && !(isOpaque && origin === "null")) return;
+      const { loaded, refused } = data.raftPlayground;
+      if (loaded) ask();
+      if (refused) reject(new Error(refused));
+      if (!port) return;
+      port.onmessage = onMessage;
+      if (isFirst) resolve(port);
+      else onNext(Promise.resolve(port));
+      isFirst = false;
+    });
+    ask();
+  });
+}
+
+attendInvokers((target) => (target instanceof HTMLIFrameElement ? connect(target) : undefined));

@@ -1,0 +1,30 @@
+// Buttons and links of the page that name a playground and a command: `<button commandfor="one" command="--heal">`, and
+// `<a href="#one--heal">`.
+
+/**
+ * Hears the presses on all of them.
+ * @param {(target: Element) => { command(words: string): Promise<unknown> } | undefined} playgroundOf
+ */
+export function attendInvokers(playgroundOf) {
+  // Not the event `command`, which older browsers lack; and before the routers of sites, which take all links.
+  globalThis.addEventListener?.("click", (event) => {
+    const invoker = event.composedPath().find((node) => node instanceof Element && node.matches("button[commandfor], a[href]"));
+    if (!(invoker instanceof Element)) return;
+    const [id, words] = invoker instanceof HTMLAnchorElement ? inLink(invoker) : ["commandfor", "command"].map((name) => invoker.getAttribute(name));
+    const target = id && (/** @type {Document} */ (invoker.getRootNode()).getElementById(id) ?? document.getElementById(id));
+    const playground = target && words && playgroundOf(target);
+    if (!playground) return;
+    event.preventDefault();
+    target.scrollIntoView({ block: "nearest" });
+    // The playground shows what went wrong.
+    playground.command(words).catch(() => {});
+  }, true);
+}
+
+/** @param {HTMLAnchorElement} link */
+function inLink({ hash, host, pathname }) {
+  const isHere = host === location.host && pathname === location.pathname;
+  // Without a name before it, the text is a value, and its percent signs are decoded.
+  const text = new URLSearchParams(`=${hash.replace(/[&+]/g, encodeURIComponent)}`).get("");
+  return (isHere && /^#(.+?)(--.+)/.exec(text ?? "")?.slice(1)) || [];
+}

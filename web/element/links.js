@@ -1,0 +1,55 @@
+// The link to what an element shows, and the HTML that shows the same in another page.
+
+import { isOneFile, page } from "./folder.js";
+
+/** @typedef {import("./element.js").RaftPlayground} Element */
+
+/**
+ * The link to a trace, to a step of an example if the element shows exactly that, or else to this moment. Without a page it
+ * leads to the element itself.
+ * @param {Element} element
+ * @param {string} example
+ * @param {string} [trace] its address
+ */
+export function link(element, example, trace) {
+  const here = location.href.split("#")[0];
+  if (trace) return page ? `${page}?trace=${encodeURIComponent(new URL(trace, document.baseURI).href)}` : here;
+  return page ? page + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
+}
+
+/**
+ * @param {Element} element
+ * @param {string} example
+ */
+const moment = (element, example) => `#${example ? `example=${example}` : element.getState()}`;
+
+/** @param {Element} element */
+const figure = (element) => [...document.querySelectorAll("raft-playground")].indexOf(element) + 1;
+
+/** @param {string} text */
+const escaped = (text) => text.replaceAll("&", "&amp;");
+
+/**
+ * @param {Element} element
+ * @param {string} example
+ */
+function frame(element, example) {
+  const address = `${isOneFile ? page : new URL("embed.html", page)}?lang=${element.snapshot().lang}${moment(element, example)}`;
+  return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="424" loading="lazy"></iframe>`;
+}
+
+/**
+ * @param {Element} element
+ * @param {string} example
+ */
+function tag(element, example) {
+  const history = example ? `example="${escaped(example)}"` : `state="${element.getState()}"`;
+  return `<script type="module" src="${new URL("raft-playground.js", page)}"></script>\n` +
+    `<raft-playground ${history} lang="${element.snapshot().lang}"></raft-playground>`;
+}
+
+/**
+ * What the menu "Share" copies.
+ * @type {Record<string, (element: Element, example: string) => string>}
+ */
+export const texts = { link, frame, element: isOneFile ? frame : tag };

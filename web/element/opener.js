@@ -1,0 +1,141 @@
+// Opens what an element is to show: an example, a scenario, a recording or a trace.
+
+import { linkedExample, parseLink, query } from "./address.js";
+import { asked } from "./attributes.js";
+import { fetchFiles, fetchScenario, missing } from "./program.js";
+
+export class Opener {
+  // The open example and its step, as in `split-vote&step=2`.
+  example = "";
+  hasTrace = false;
+  // Is fulfilled when what `reset` has asked for is open, or cannot be opened.
+  done = Promise.resolve();
+  /** @type {(() => void) | undefined} */
+  #onDone;
+  #life;
+
+  /** @param {import("./lifecycle.js").Lifecycle} life */
+  constructor(life) {
+    this.#life = life;
+  }
+
+  /** Opens what a playground that has just started cannot open by itself. Returns whether there is such a thing. */
+  begin() {
+    const { element, kept, isPage } = this.#life;
+    if (kept) return this.#open({ trace: kept.trace, ...parseLink(`#example=${kept.example}`) });
+    const example = isPage && linkedExample();
+    return this.#open({ ...asked(element), ...(example && { example }) }) || Boolean(isPage && query().get("trace"));
+  }
+
+  /**
+   * Begins again, as the attributes say.
+   * @param {import("./web.js").Playground} playground
+   */
+  reset(playground) {
+    const { element } = this.#life;
+    if (!element.hasAttribute("autoplay")) playground.pause();
+    this.#onDone?.();
+    this.done = new Promise((done) => (this.#onDone = done));
+    const wanted = asked(element);
+    if (this.#open(wanted)) return;
+    const code = wanted.code ?? element.getAttribute("state");
+    playground.change(code ? "state" : "seed", code || (element.getAttribute("seed") ?? ""));
+    this.opened();
+  }
+
+  /** @param {Partial<ReturnType<typeof asked>>} wanted */
+  #open({ trace, example, scenario }) {
+    if (trace) this.after(fetchFiles(), ({ openAddress }) => openAddress(trace, this));
+    else if (example) this.goTo(example);
+    else if (scenario) this.scenario(scenario);
+    return Boolean(trace || example || scenario);
+  }
+
+  /**
+   * Something is open now; without a kind, it may also have failed.
+   * @param {"example" | "trace" | "recording"} [kind]
+   */
+  opened(kind) {
+    const { element, playground, kept } = this.#life;
+    if (kind === "trace") {
+      this.hasTrace = true;
+      const speed = element.getAttribute("speed");
+      if (speed) playground?.change("speed", speed);
+      if (element.hasAttribute("autoplay") && this.traceAddress() && !kept) {
+        playground?.seek(0);
+        playground?.play();
+      }
+    }
+    const onDone = this.#onDone;
+    this.#onDone = undefined;
+    if (onDone) this.goToStart();
+    onDone?.();
+  }
+
+  /** Goes to the time of the attribute `at`. */
+  goToStart() {
+    const at = this.#life.element.getAttribute("at");
+    if (at) this.#life.playground?.change("at", at);
+  }
+
+  /** The address of the trace, while that is open. */
+  traceAddress() {
+    return (this.hasTrace && this.#life.element.getAttribute("trace")) || "";
+  }
+
+  /**
+   * Opens an example: one of ours, or a scenario that is its own name.
+   * @param {{ id: string, step: number, at?: number }} example
+   */
+  goTo({ id, step, at }) {
+    if (!id.includes(".")) this.#life.playground?.openExample(id, step, at);
+    else this.after(fetchScenario(), async ({ unpack }) => this.#life.playground?.playScenario(await unpack(id), id, step, at));
+  }
+
+  /**
+   * Opens the link in a text. Returns whether there is one.
+   * @param {string} text
+   */
+  link(text) {
+    const { example, code } = parseLink(text);
+    if (example) this.goTo(example);
+    else if (code) this.code(code);
+    return Boolean(example ?? code);
+  }
+
+  /** @param {string} code */
+  code(code) {
+    this.#life.whenReady(() => this.#life.playground?.change("state", code));
+  }
+
+  /** @param {string} file */
+  scenario(file) {
+    this.after(fetchScenario(), async ({ opened, pack }) => {
+      const { text, step } = opened(file);
+      this.#life.playground?.playScenario(text, await pack(text).catch(() => ""), step);
+    });
+  }
+
+  /**
+   * Finds out what a file is.
+   * @param {import("./web.js").ShortFile} file
+   */
+  file(file) {
+    this.#life.playground?.openFile(file);
+  }
+
+  /** @param {import("./web.js").TraceSource} source */
+  trace(source) {
+    this.#life.playground?.readTrace(source);
+  }
+
+  /**
+   * Does something with a script, or tells that it did not come.
+   * @template Module
+   * @param {Promise<Module>} script
+   * @param {(module: Module) => unknown} act
+   */
+  after(script, act) {
+    script.then(act, () => this.#life.playground?.report("missing", missing));
+  }
+}

@@ -1,0 +1,46 @@
+// What scripts, commands and the menu "Share" need. It comes with the second file of the program, and not when somebody
+// presses: Safari allows to copy, to open a tab and to choose a file only during the press.
+
+import { link, texts } from "./links.js";
+
+export { checkGroups, checkServer, checkText } from "./arguments.js";
+export { openFigure, run } from "./commands.js";
+export { link };
+
+/**
+ * Does what the reader has chosen to share.
+ * @param {import("./lifecycle.js").Lifecycle} life
+ * @param {string} kind
+ * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace
+ * @param {Window | null} tab one that is open already
+ * @param {{ files(): Promise<typeof import("./files.js")>, share(): Promise<typeof import("./share.js")> }} scripts load them
+ */
+export async function share(life, kind, example, tab, scripts) {
+  const { element, playground, mount, opener } = life;
+  if (kind in texts) {
+    const text = texts[kind](element, example);
+    try {
+      await navigator.clipboard.writeText(text);
+      playground?.shared(undefined, kind === "link" ? text.length : 0);
+    } catch {
+      playground?.shared(text, text.length);
+    }
+    return;
+  }
+  // Only what is copied is confirmed in the menu.
+  mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
+  if (kind === "full") {
+    const address = link(element, example, opener.traceAddress());
+    if (tab) Object.assign(tab, { opener: null, location: address });
+    else open(address, "_blank", "noopener");
+  } else if (kind === "open") {
+    const input = Object.assign(document.createElement("input"), { type: "file" });
+    input.addEventListener("change", () => {
+      const [file] = input.files ?? [];
+      if (file) opener.after(scripts.files(), ({ openFile }) => openFile(file, opener));
+    });
+    input.click();
+  } else {
+    opener.after(scripts.share(), ({ save }) => save(life, kind, kind === "save" ? link(element, example) : "", example));
+  }
+}

@@ -1,0 +1,15 @@
+// Keeps a sentence of article.html true, whatever happens to its cluster.
+
+const playground = /** @type {import("./element.js").RaftPlayground} */ (document.querySelector("#one"));
+const sentence = /** @type {HTMLOutputElement} */ (document.querySelector("#now"));
+
+function describe() {
+  const { leader, servers } = playground.snapshot();
+  const up = servers.filter(({ role }) => role !== "crashed").length;
+  const text = `Right now ${leader ? `S${leader}` : "nobody"} leads, and ${up} of ${servers.length} servers are up.`;
+  // A screen reader would read it again.
+  if (sentence.value !== text) sentence.value = text;
+}
+
+playground.addEventListener("raft-ready", describe);
+playground.addEventListener("raft-change", describe);

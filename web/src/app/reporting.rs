@@ -1,0 +1,67 @@
+//! Tells what has changed: to the page around the element, to screen readers, and to the panels, which keep their focus and
+//! their scroll positions. This code is in the second file.
+
+use playground_text::controls;
+use raft_playground::model::{MarkKind, Scene};
+use raft_playground::view::{Change, changes};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::App;
+use super::host::Changed;
+use super::late::{self, Moment};
+use crate::ui::Intent;
+
+impl App {
+    /// See [`late::report`].
+    pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
+        let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
+        let mut spoken = self.player().announcements();
+        let notices = self.player().notices();
+        let now_us = self.now().us;
+        let has_jumped = self.drawing.has_jumped_to(now_us);
+        self.drawing.ran_to_us = now_us;
+        let scene = &*self.drawing.scene;
+        if !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before) {
+            self.panels.log_scroll.note_focus(root.as_ref());
+            self.panels.focus.note(root.as_ref(), before, scene);
+        }
+        if scene.branches > before.branches {
+            spoken.push(controls::new_branch());
+        }
+        for notice in &notices {
+            host.tell("change", &Changed::of(notice, lang));
+        }
+        // One event is enough to make a page look again.
+        let is_news = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
+        for change in changes(before, scene, has_jumped.then_some(now_us))
+            .into_iter()
+            .filter(is_news)
+        {
+            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
+        }
+        let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
+        spoken.extend(said.map(|notice| notice.text));
+        let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
+        let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
+        self.announcer.say(&spoken, lang) | (has_legend && late::add_signs(&mut self.panels.signs, scene, &[]))
+    }
+
+    /// See [`late::arrange`].
+    pub(super) fn arrange(&mut self, root: &Element, moment: Moment) -> bool {
+        let (panels, scene) = (&mut self.panels, &self.drawing.scene);
+        match moment {
+            Moment::BeforeRender => panels.focus.before_render(Some(root)),
+            Moment::Rendered => {
+                panels.show_what_is_new(root, scene);
+                panels.focus.rendered(root, scene);
+            }
+            Moment::LogsRendered(scene) if panels.log_scroll.rendered(root, &scene.logs) => {
+                self.ui.send(Intent::LogsScrolled);
+            }
+            Moment::LogsRendered(_) => {}
+            Moment::LogsScrolled => return panels.log_scroll.measure(root, self.drawing.is_rendering()),
+        }
+        false
+    }
+}

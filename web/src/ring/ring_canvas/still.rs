@@ -1,0 +1,115 @@
+//! What is on the canvas, as shapes of SVG: a saved picture is sharp at any size. The shapes of messages have the classes of a
+//! legend, so the style sheet gives them their colours.
+
+use std::f64::consts::TAU;
+
+use raft_playground::layout::{Point, Ring, tenths, timer_left};
+use raft_playground::model::{Message, MessageKind, Server};
+use web_sys::Element;
+
+use super::{RingCanvas, Shown, timer_stroke};
+use crate::ring::glyph::{self, POINTER, SIGN_Y};
+use crate::ring::look::{Colour, Look};
+use crate::ring::server;
+use crate::ui::numbers::digits;
+
+impl RingCanvas {
+    pub(crate) fn still(&self) -> Option<Element> {
+        let (
+            Shown {
+                scene, ring, now_us, ..
+            },
+            look,
+        ) = (&self.shown, self.look.as_ref()?);
+        let all = web_sys::window()?.document()?.create_element_ns(Some(SVG), "g").ok()?;
+        for server in scene.servers.iter() {
+            timer(&all, server, &self.shown, look);
+        }
+        for message in scene.in_flight() {
+            self::message(&all, message, ring, *now_us, look);
+        }
+        for server in scene
+            .servers
+            .iter()
+            .filter(|it| it.writing && server::shows_disk_writes(it))
+        {
+            let badge = add(
+                &all,
+                "g",
+                &[("transform", &moved(server::disk_badge(server.id, ring), look.shapes))],
+            )?;
+            add(&badge, "circle", &[("r", "9"), ("fill", look.colour(Colour::Stage))]);
+            let stroke = ("stroke", look.colour(Colour::Muted));
+            add(
+                &badge,
+                "path",
+                &[("d", server::DISK), ("fill", "none"), stroke, ("stroke-width", "1.5")],
+            );
+        }
+        Some(all)
+    }
+}
+
+const SVG: &str = "http://www.w3.org/2000/svg";
+
+fn timer(to: &Element, server: &Server, shown: &Shown, look: &Look) -> Option<Element> {
+    let timer = server.timer.as_ref()?;
+    let (width, colour) = timer_stroke(server, timer.kind);
+    let radius = server::timer_radius(server, &shown.ring);
+    let dashes = format!("{} 1000", tenths(timer_left(timer, shown.now_us) * TAU * radius));
+    // A circle begins at the right, a timer at the top.
+    let transform = moved(shown.ring.place(server.id), 1.0) + " rotate(-90)";
+    add(
+        to,
+        "circle",
+        &[
+            ("transform", &transform),
+            ("r", &digits(radius)),
+            ("fill", "none"),
+            ("stroke", look.colour(colour)),
+            ("stroke-width", &digits(width)),
+            ("stroke-dasharray", &dashes),
+        ],
+    )
+}
+
+fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, look: &Look) -> Option<()> {
+    let (placed, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
+    let (transform, opacity) = (moved(placed.at, look.shapes), digits(placed.opacity));
+    let shape = add(
+        to,
+        "g",
+        &[("class", glyph.class), ("transform", &transform), ("opacity", &opacity)],
+    )?;
+    if let Some(corners) = glyph.pointer {
+        let heading = 180.0 * ring.bearing(message.from, message.to) as f64 / ring.places.len() as f64;
+        add(
+            &shape,
+            "path",
+            &[("class", POINTER), ("d", &glyph::rotated(corners, heading))],
+        );
+    }
+    for &(class, outline) in glyph.strokes {
+        add(&shape, "path", &[("class", class), ("d", outline)]);
+    }
+    let (class, text) = glyph.sign?;
+    let sign = add(&shape, "text", &[("class", class), ("y", &digits(SIGN_Y))])?;
+    match message.kind {
+        MessageKind::Entries(entries) => sign.set_text_content(Some(&entries.to_string())),
+        _ => sign.set_text_content(Some(text)),
+    }
+    Some(())
+}
+
+fn moved(to: Point, scale: f64) -> String {
+    format!("translate({} {}) scale({})", tenths(to.x), tenths(to.y), digits(scale))
+}
+
+fn add(to: &Element, name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
+    let shape = to.owner_document()?.create_element_ns(Some(SVG), name).ok()?;
+    for (name, value) in attributes {
+        shape.set_attribute(name, value).ok()?;
+    }
+    to.append_child(&shape).ok()?;
+    Some(shape)
+}
