@@ -16,6 +16,13 @@ jobs:
       - uses: actions/checkout@v6
       - run: cargo xtask fuzz --seeds 50000 --from $((GITHUB_RUN_NUMBER * 50000))
 
+  puzzles:
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v6
+      - run: PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-sim --test puzzles
+
   libraries:
     runs-on: ubuntu-latest
     container: rust:1.95-bookworm

@@ -169,6 +169,14 @@ pub fn example_name(scenario: &str) -> String {
     format!("s1.{}", base64url::encode(&deflate::deflate(scenario.as_bytes())))
 }
 
+/// The text of a scenario in such a name; none: it is damaged, or longer than anybody writes by hand.
+#[must_use]
+pub fn example_text(name: &str) -> Option<String> {
+    const BYTES_MAX: usize = 256 * 1024;
+    let packed = base64url::decode(name.strip_prefix("s1.")?, 0).ok()?;
+    String::from_utf8(deflate::inflate(&packed, BYTES_MAX).ok()?).ok()
+}
+
 /// The part of the trace hash that a code contains.
 fn first_bits(hash: TraceHash) -> u16 {
     (hash.0 >> 48) as u16
@@ -257,5 +265,6 @@ mod tests {
         let packed = base64url::decode(name.strip_prefix("s1.").unwrap(), 0).unwrap();
         let text = miniz_oxide::inflate::decompress_to_vec(&packed).unwrap();
         assert_eq!(String::from_utf8(text).unwrap(), scenario);
+        assert_eq!(example_text(&name).as_deref(), Some(scenario));
     }
 }

@@ -49,6 +49,12 @@
 //! question that the next caption answers, and `look at S1, entry 3 and c1`. Deeper lines below continue their text. Each
 //! is a stop of the [`Play`], and the page shows it there.
 //!
+//! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
+//! exactly one of their conditions must be true.
+//!
+//! **Goals** are a [`Task`] for the reader. Below a caption they make it a step of a tour. In the head they make the
+//! scenario a [`Puzzle`]: its first caption is the task, and the script goes on after `solution:`.
+//!
 //! **Questions** that a scenario answers stand in its head, each with its answer: `question: …` and `answer: …`, or `问题: …`
 //! and `回答: …`. There can be several.
 //!
@@ -70,6 +76,7 @@
 //!
 //! `docs/scenarios.md` lists all instructions, messages and conditions.
 
+mod allowed;
 mod caption;
 mod chinese;
 mod condition;
@@ -80,20 +87,27 @@ mod file;
 mod happened;
 mod head;
 mod instruction;
+mod judge;
 mod limits;
 mod line;
 mod message_filter;
 mod parse;
 mod play;
+mod progress;
+mod puzzle;
 mod refusal;
+#[cfg(not(target_family = "wasm"))]
+mod search;
 mod setting;
 mod situation;
 mod spelling;
+mod task;
 mod times;
 mod who;
 
 use raft_core::{Instant, Rules};
 
+pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use caption::{Caption, Sight, Stop};
 pub use chinese::in_chinese;
 pub use condition::{Belief, ClientState, Condition, DenialReason, Members, Membership, ServerEvent, ServerState};
@@ -101,9 +115,14 @@ pub use error::{ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
 pub use file::{Decoder, Saved, decode};
 pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, Request, ServerAction, Which};
+pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use play::{Play, Playing, Progress};
+pub use puzzle::Puzzle;
+#[cfg(not(target_family = "wasm"))]
+pub use search::{Findings, Found};
 pub use setting::Setting;
+pub use task::{Choice, Goal, Task};
 pub use times::Times;
 pub use who::Who;
 
@@ -128,6 +147,8 @@ pub struct Scenario {
     pub wait_us_max: u64,
     /// What is done and expected, in order.
     pub script: Vec<Step>,
+    /// What else it has if it is a puzzle.
+    pub puzzle: Option<Puzzle>,
 }
 
 /// A question that people ask, with its answer in a sentence or two.
@@ -148,6 +169,18 @@ pub struct LocalizedText {
     pub zh: String,
 }
 
+impl LocalizedText {
+    /// A text in only one language is used for both.
+    fn of(en: &str, zh: &str) -> LocalizedText {
+        let (en, zh) = (en.trim(), zh.trim());
+        let or = |text: &str, other: &str| if text.is_empty() { other } else { text }.to_string();
+        LocalizedText {
+            en: or(en, zh),
+            zh: or(zh, en),
+        }
+    }
+}
+
 /// One step of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
@@ -159,6 +192,16 @@ pub struct Step {
     pub when: When,
     /// What is done and expected then, each with its line and what that says.
     pub actions: Vec<(usize, String, Action)>,
+}
+
+impl Step {
+    /// Its captions, each with its line.
+    fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
+        self.actions.iter().filter_map(|(line, _, action)| match action {
+            Action::Say(caption) => Some((*line, caption)),
+            Action::Do(_) | Action::Expect(_) => None,
+        })
+    }
 }
 
 /// When a step has its turn.
@@ -184,7 +227,7 @@ pub enum Action {
 }
 
 impl Scenario {
-    /// The properties that the script expects to be violated, in the order in which it says so.
+    /// The properties that the script expects to be violated, or has as its goal, in the order in which it says so.
     #[must_use]
     pub fn violates(&self) -> Vec<Property> {
         fn violated(condition: &Condition) -> Vec<Property> {
@@ -196,8 +239,9 @@ impl Scenario {
         }
         let actions = self.script.iter().flat_map(|step| &step.actions);
         let conditions = actions.flat_map(|(_, _, action)| match action {
-            Action::Expect(conditions) => &conditions[..],
-            Action::Do(_) | Action::Say(_) => &[],
+            Action::Expect(conditions) => conditions.iter().collect(),
+            Action::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
+            Action::Do(_) => Vec::new(),
         });
         conditions.flat_map(violated).collect()
     }

@@ -46,7 +46,8 @@ fn scenarios_are_as_they_say_with_any_seed() {
         |_| true,
         |included| {
             let mut scenario = included.scenario();
-            let seeds = scenario.seed..scenario.seed + SEEDS;
+            // The random numbers are part of a puzzle.
+            let seeds = scenario.seed..scenario.seed + if scenario.puzzle.is_some() { 1 } else { SEEDS };
             let failures = seeds.enumerate().flat_map(|(nth, seed)| {
                 scenario.seed = seed;
                 let play = scenario.play();

@@ -118,6 +118,7 @@ fn commands() -> Vec<(Command, Run)> {
                 )
                 .arg(switch("all-rules", "Switch on all rules, whatever the scenario says"))
                 .arg(number("seed", "Use this random seed instead of the scenario's").value_parser(value_parser!(u64)))
+                .arg(number("search", "Make so many attempts at a puzzle, to find shorter or unintended solutions").value_parser(value_parser!(u64)))
                 .arg(port("Port of `cargo xtask serve`, for the link [default: 8080]")),
             play::run,
         ),

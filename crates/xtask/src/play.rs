@@ -34,8 +34,10 @@ fn command(file: &Path, flags: &Flags) -> Command {
             command.arg(format!("--{name}"));
         }
     }
-    if let Some(seed) = flags.get_one::<u64>("seed") {
-        command.arg(format!("--seed={seed}"));
+    for name in ["seed", "search"] {
+        if let Some(number) = flags.get_one::<u64>(name) {
+            command.arg(format!("--{name}={number}"));
+        }
     }
     if let Some(file) = flags.get_one::<PathBuf>("trace") {
         command.arg(format!("--trace={}", file.display()));
@@ -69,5 +71,6 @@ mod tests {
             ["my.raft", "--code", "--seed=7", "--page=http://127.0.0.1:9000/"]
         );
         assert_eq!(words("play my.raft --trace my.jsonl")[1], "--trace=my.jsonl");
+        assert_eq!(words("play my.raft --search 500")[1], "--search=500");
     }
 }

@@ -2,12 +2,13 @@
 //!
 //! ```text
 //! cargo run -p raft-sim --example play -- FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL]
-//!     [--trace=OUT]
+//!     [--trace=OUT] [--search=N]
 //! ```
 //!
 //! `--all-rules` switches all rules on, `--events` prints all events, and `--seed` changes the random numbers, which a
 //! good script tolerates. `--code` prints only the code of the recording, and `--page` sets the address of the page in
-//! the link. `--trace` writes the history to a file as a trace. The exit code is 1 if the script has failures, and 2 if
+//! the link. `--trace` writes the history to a file as a trace. `--search` makes so many attempts at a
+//! puzzle, to find shorter solutions and ways around its idea. The exit code is 1 if the script has failures, and 2 if
 //! the file cannot be played.
 
 mod report;
@@ -20,7 +21,8 @@ use std::process::ExitCode;
 
 use raft_sim::scenario::Scenario;
 
-const USAGE: &str = "usage: play FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL] [--trace=OUT]";
+const USAGE: &str =
+    "usage: play FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL] [--trace=OUT] [--search=N]";
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
@@ -32,6 +34,7 @@ struct Options {
     events: bool,
     code: bool,
     seed: Option<u64>,
+    search: Option<u64>,
     page: Option<String>,
     trace: Option<String>,
 }
@@ -61,6 +64,12 @@ fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
                     .parse()
                     .map_err(|_| format!("the seed must be a number, not \"{seed}\"\n{USAGE}"));
                 options.seed = Some(seed?);
+            }
+            Some(("--search", attempts)) => {
+                let attempts = attempts
+                    .parse()
+                    .map_err(|_| format!("the attempts must be a number, not \"{attempts}\"\n{USAGE}"));
+                options.search = Some(attempts?);
             }
             Some(("--page", page)) => options.page = Some(page.to_string()),
             Some(("--trace", file)) => options.trace = Some(file.to_string()),
@@ -98,6 +107,12 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         play.recording.write_trace(play.end, |_, lines| trace += lines);
         std::fs::write(file, trace).map_err(|error| format!("cannot write {file}: {error}"))?;
     }
+    if options.search.is_some() && scenario.puzzle.is_none() {
+        return Err(format!(
+            "{file} has no \"goal:\" in its head, so there is nothing to search for"
+        ));
+    }
+    let findings = options.search.and_then(|attempts| scenario.search(attempts));
     let mut out = String::new();
     if options.events {
         play.events.iter().for_each(|event| report::event(event, &mut out));
@@ -116,13 +131,18 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         match link {
             Ok(link) => {
                 let page = options.page.as_deref().unwrap_or(PAGE);
+                if let Some(findings) = &findings {
+                    let name = raft_sim::example_name(&saved.text);
+                    report::findings(findings, &format!("{page}#puzzle={name}"), &mut out);
+                }
                 out += &format!("\nTo see it while `cargo xtask serve` is running: {page}#{link}\n");
             }
             Err(reason) => out += &format!("\n{reason}\n"),
         }
     }
     let _ = std::io::stdout().write_all(plain(&out).as_bytes());
-    Ok(ExitCode::from(u8::from(!play.failures.is_empty())))
+    let has_found = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
+    Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
 }
 
 /// A title must not control the terminal, nor turn the words after it.

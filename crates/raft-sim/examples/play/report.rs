@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use raft_sim::scenario::{Play, Scenario};
+use raft_sim::scenario::{Findings, Play, Scenario};
 use raft_sim::{Code, Event, EventKind, Index, Server};
 
 pub(crate) fn event(event: &Event, out: &mut String) {
@@ -63,6 +63,20 @@ pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
     };
     for failure in &play.failures {
         let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation);
+    }
+}
+
+/// Adds what a search has found, with links that begin with that of the puzzle.
+pub(crate) fn findings(findings: &Findings, puzzle: &str, out: &mut String) {
+    let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
+    for (found, what) in [
+        (&findings.shorter, "with fewer moves"),
+        (&findings.around, "without its idea"),
+    ] {
+        let _ = match found {
+            Some(found) => writeln!(out, "One did so {what}, in {}: {puzzle}&{}", found.moves, found.code()),
+            None => writeln!(out, "None did so {what}."),
+        };
     }
 }
 

@@ -14,6 +14,7 @@ use super::LocalizedText;
 use super::error::ParseError;
 use super::failure::FailureKind;
 use super::line::Line;
+use super::task::{Choice, Task};
 use super::who::Who;
 use crate::{Moment, World};
 
@@ -26,6 +27,10 @@ pub struct Caption {
     pub is_question: bool,
     /// Where to look.
     pub look_at: Vec<Sight>,
+    /// The possible answers to the question.
+    pub choices: Vec<Choice>,
+    /// What the reader is to bring about from here; it has no goals if there is nothing.
+    pub task: Task,
 }
 
 /// Something to look at.
@@ -54,6 +59,12 @@ pub struct Stop {
     pub entries: Vec<Index>,
     /// The clients to look at.
     pub clients: Vec<ClientId>,
+    /// The possible answers to the question.
+    pub choices: Vec<LocalizedText>,
+    /// The place of the one that came true; none: not exactly one did.
+    pub right_choice: Option<usize>,
+    /// What the reader is to bring about from here.
+    pub task: Task,
 }
 
 /// What a line adds to the captions of a step.
@@ -62,6 +73,10 @@ pub(super) enum CaptionLine {
     Words { is_chinese: bool, is_question: bool },
     /// Where to look.
     Look(Vec<Sight>),
+    /// A possible answer, which the rest of the line contains.
+    Choice,
+    /// A goal, likewise.
+    Goal,
 }
 
 const WORDS: &[(&[&str], bool, bool)] = &[
@@ -87,6 +102,12 @@ impl CaptionLine {
                     is_chinese,
                     is_question,
                 }));
+            }
+        }
+        let start = *line;
+        for (name, kind) in [("choice", CaptionLine::Choice), ("goal", CaptionLine::Goal)] {
+            if line.accept(name) {
+                return line.expect_colon(&start).map(|()| Some(kind));
             }
         }
         if !line.accept("look at") {
@@ -133,20 +154,16 @@ impl Caption {
     ///
     /// There is nothing to look at.
     pub(super) fn at(&self, world: &World) -> Result<Stop, FailureKind> {
-        // A text in only one language is used for both.
-        let [en, zh] = [&self.text.en, &self.text.zh].map(|text| text.trim().to_string());
-        let (en, zh) = match (en.is_empty(), zh.is_empty()) {
-            (true, _) => (zh.clone(), zh),
-            (_, true) => (en.clone(), en),
-            _ => (en, zh),
-        };
         let mut stop = Stop {
             moment: world.moment(),
-            text: LocalizedText { en, zh },
+            text: LocalizedText::of(&self.text.en, &self.text.zh),
             is_question: self.is_question,
             servers: Vec::new(),
             entries: Vec::new(),
             clients: Vec::new(),
+            choices: self.choices.iter().map(|choice| choice.words.clone()).collect(),
+            right_choice: None,
+            task: self.task.clone(),
         };
         for sight in &self.look_at {
             match sight {

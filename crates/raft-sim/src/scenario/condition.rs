@@ -39,6 +39,12 @@ pub enum Condition {
     InFlight(MessageFilter),
     /// There is no leader.
     NobodyLeads,
+    /// At least two servers believe that they lead.
+    TwoLead,
+    /// All voters have voted in the same term, and no candidate has a majority of these votes.
+    SplitVote,
+    /// An entry with a write was in a log, and is in none now.
+    WriteVanished,
     /// These properties have been violated.
     Violated(Vec<Property>),
     /// No property has been violated.
@@ -142,6 +148,10 @@ pub enum ServerState {
     SameLog(Who),
     /// Its log has an entry that puts this value.
     Logged(Arc<str>, Arc<str>),
+    /// Its log has an entry with a write.
+    LoggedAnyValue,
+    /// Its state machine has a value for some key.
+    AnyValue,
     /// Its commit index is this or higher.
     Committed(Index),
     /// Its state machine has this value for the key; none: no value.
@@ -257,6 +267,8 @@ pub enum ClientState {
         /// Whether the answer was outdated; none: it does not matter.
         stale: Option<bool>,
     },
+    /// It got an answer about any key; whether that was outdated, if it matters.
+    ToldAnyValue(Option<bool>),
     /// Its compare-and-set failed.
     NotAsExpected,
     /// It is waiting for an answer.

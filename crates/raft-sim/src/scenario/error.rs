@@ -73,11 +73,25 @@ pub enum ParseErrorKind {
     SameForAll,
     /// There is a heartbeat timeout, but the standard election has none.
     Contradiction,
+    /// A question has only one choice, or too many.
+    NumberOfChoices,
+    /// A puzzle has no caption before its solution, or several.
+    NumberOfTasks,
     /// The cluster cannot be simulated. The position is the first setting after which it could not.
     Config(ConfigError),
 }
 
 impl ParseError {
+    /// An error of a whole line.
+    pub(super) fn in_line(line: usize, kind: ParseErrorKind) -> ParseError {
+        ParseError {
+            line,
+            column: 1,
+            kind,
+            hint: None,
+        }
+    }
+
     /// Adds a hint how to fix the error.
     #[must_use]
     pub(super) fn with_hint(self, hint: impl Into<String>) -> ParseError {
@@ -119,6 +133,8 @@ impl fmt::Display for ParseErrorKind {
             Self::OneAtATime => f.write_str("a leader adds and removes one server at a time"),
             Self::SameForAll => f.write_str("this is the same for all servers"),
             Self::Contradiction => f.write_str("the standard election has no heartbeat timeout"),
+            Self::NumberOfChoices => f.write_str("a question has two to four choices"),
+            Self::NumberOfTasks => f.write_str("exactly one caption stands before the solution: the task"),
             Self::Config(error) => error.fmt(f),
         }
     }

@@ -1,6 +1,6 @@
 //! Evaluates conditions: are they true in a cluster and its history?
 
-use raft_core::{Configuration, Index, Log, Node, NodeId, Role, Snapshot, Term};
+use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
 use super::condition::{Belief, ClientState, Condition, Members, Membership, ServerState};
 use super::happened::{Happened, Part};
@@ -60,6 +60,12 @@ impl Condition {
                 in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
             }
             Condition::NobodyLeads => world.leader().is_none(),
+            Condition::TwoLead => {
+                let nodes = world.servers().iter().filter_map(Server::node);
+                nodes.filter(|node| node.leader_state().is_some()).count() >= 2
+            }
+            Condition::SplitVote => is_vote_split(world),
+            Condition::WriteVanished => happened.has_write_vanished(world),
             Condition::Violated(violated) => violated.iter().all(|&property| is_violated(world, property)),
             Condition::NothingViolated => {
                 let properties = world.properties();
@@ -94,6 +100,21 @@ fn names(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
         (Some(who), Some(id)) => who.ids(world).contains(&id),
         (Some(_), None) => false,
     }
+}
+
+fn is_vote_split(world: &World) -> bool {
+    let configuration = configuration(world);
+    let vote = |id: &NodeId| {
+        let node = world.server(*id)?.node()?;
+        Some((node.current_term(), node.voted_for()?))
+    };
+    let votes: Option<Vec<(Term, NodeId)>> = configuration.voters().iter().map(vote).collect();
+    votes.is_some_and(|votes| {
+        let count = |vote| votes.iter().filter(|&other| other == vote).count();
+        votes
+            .iter()
+            .all(|vote| vote.0 == votes[0].0 && count(vote) < configuration.majority())
+    })
 }
 
 fn is_violated(world: &World, property: Property) -> bool {
@@ -218,6 +239,11 @@ impl ServerState {
                 !ids.is_empty() && ids.iter().all(same)
             }
             ServerState::Logged(key, value) => happened.has_logged(node, key, value),
+            ServerState::LoggedAnyValue => {
+                let mut entries = node.log().iter_from(Index(1));
+                entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
+            }
+            ServerState::AnyValue => server.state().is_some_and(|state| state.iter().next().is_some()),
             ServerState::Committed(index) => node.commit_index() >= *index,
             ServerState::Value(key, value) => server.state().and_then(|state| state.get(key)) == value.as_ref(),
             ServerState::AllMatched => node.leader_state().is_some_and(|leader| {

@@ -4,6 +4,7 @@ use std::fmt;
 
 use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 
+use super::allowed::Objection;
 use crate::Property;
 
 /// Something that was not as a script says.
@@ -62,6 +63,16 @@ pub enum FailureKind {
     Violated(Property),
     /// The script took too many steps, or too much of something else that the situation names, and was stopped.
     TooManySteps,
+    /// So many choices of a question are true at the next caption, and not exactly one.
+    TrueChoices(usize),
+    /// The solution of a puzzle does not meet its goals.
+    NotSolved,
+    /// A move of the solution is not allowed.
+    NotAllowed(Objection),
+    /// The solution has so many moves, and the puzzle says something else.
+    OtherMoves(u64),
+    /// The goals of a puzzle are met without any move.
+    SolvesItself,
 }
 
 impl fmt::Display for Failure {
@@ -124,6 +135,20 @@ impl fmt::Display for Failure {
                     "{id} was violated; if that is intended, add \"expect violated {id}\""
                 )
             }
+            FailureKind::TrueChoices(count) => {
+                write!(
+                    f,
+                    "exactly one choice must be true at the next caption, but {count} are: {text}"
+                )
+            }
+            FailureKind::NotSolved => f.write_str("the solution does not reach the goal"),
+            FailureKind::NotAllowed(Objection { nth, tool, .. }) => {
+                write!(f, "\"may\" does not allow move {nth} of the solution: {}", tool.name())
+            }
+            FailureKind::OtherMoves(moves) => {
+                write!(f, "the solution has another number of moves; write \"moves: {moves}\"")
+            }
+            FailureKind::SolvesItself => f.write_str("the goal is reached without any move"),
             FailureKind::TooManySteps => write!(f, "the script was stopped here, because it takes too much: {text}"),
         }
     }

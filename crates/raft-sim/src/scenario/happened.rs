@@ -58,6 +58,8 @@ enum Topic {
         /// Whether the answer was outdated; none: either.
         stale: Option<bool>,
     },
+    /// With whether the answer was outdated; none: either.
+    ToldAnyValue(ClientId, Option<bool>),
     NotAsExpected(ClientId),
     TurnedAway(ClientId),
     AskedAgain(ClientId),
@@ -136,6 +138,8 @@ pub(super) struct Latest {
     answers: BTreeMap<ClientId, (Option<Told>, bool)>,
     /// The messages in flight, if there is a condition about messages.
     in_flight: BTreeMap<MessageId, InFlight>,
+    /// All entries with a write that have been in a log, if the script asks whether one has vanished.
+    writes: Option<BTreeSet<(Index, Term)>>,
 }
 
 /// A key and its value; none: it has none.
@@ -145,7 +149,7 @@ pub(super) type Told = (Arc<str>, Option<Arc<str>>);
 type Put = (Arc<str>, Arc<str>);
 
 /// What has happened so far, as far as a script asks about it.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Happened {
     part: Part,
     counts: BTreeMap<Topic, BTreeMap<Servers, Count>>,
@@ -176,6 +180,7 @@ impl Happened {
                 Condition::Server(_, ServerState::Logged(key, value)) => {
                     happened.written.entry((key.clone(), value.clone())).or_default();
                 }
+                Condition::WriteVanished => happened.latest.writes = Some(BTreeSet::new()),
                 _ => {}
             }
         }
@@ -207,6 +212,14 @@ impl Happened {
     /// Whether a condition asks for the content of messages.
     pub(super) fn needs_messages(&self) -> bool {
         !self.messages.is_empty()
+    }
+
+    /// The messages in flight that were sent after the first `seen`, in the order of sending.
+    pub(super) fn sent_after(&self, seen: u64, world: &World) -> Vec<InFlight> {
+        let all = world.in_flight().inspect(|_| self.add_work(1));
+        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
+        sent.sort_unstable_by_key(|in_flight| in_flight.id);
+        sent
     }
 
     /// Begins another part of the history, and returns it.
@@ -385,6 +398,7 @@ impl Happened {
                     stale,
                 };
                 self.add(&topic, (None, None));
+                self.add(&Topic::ToldAnyValue(client, stale), (None, None));
             }
         }
         if *answer == kv::Answer::NotAsExpected {
@@ -432,11 +446,14 @@ impl Happened {
         let Some((server, node)) = server.and_then(|server| Some((server, server.node()?))) else {
             return;
         };
-        if self.written.is_empty() {
+        if self.written.is_empty() && self.latest.writes.is_none() {
             return;
         }
         for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
             self.work.set(self.work.get() + 1);
+            if let (Some(writes), Payload::Command(_)) = (&mut self.latest.writes, &entry.payload) {
+                writes.insert((index, entry.term));
+            }
             if let Some((key, value)) = key_and_value(&entry.payload)
                 && let Some(places) = self.written.get_mut(&(key.clone(), value.clone()))
             {
@@ -508,6 +525,15 @@ impl Happened {
         let all = (node.id(), Index(0))..=(node.id(), Index(u64::MAX));
         let mut places = places.into_iter().flat_map(|places| places.range(all.clone()).rev());
         places.any(|(_, index)| puts(*index))
+    }
+
+    /// Whether an entry with a write was in a log, and is in none now. One that a snapshot covers counts as kept.
+    pub(super) fn has_write_vanished(&self, world: &World) -> bool {
+        self.latest.writes.iter().flatten().any(|&(index, term)| {
+            self.add_work(1);
+            let mut logs = world.servers().iter().map(Server::log);
+            !logs.any(|log| index < log.first_index() || log.term_at(index) == Some(term))
+        })
     }
 
     /// Whether two servers have the same entries in their logs.
@@ -584,6 +610,7 @@ impl Topic {
                 value: value.clone(),
                 stale: *stale,
             },
+            ClientState::ToldAnyValue(stale) => Topic::ToldAnyValue(client, *stale),
             ClientState::NotAsExpected => Topic::NotAsExpected(client),
             ClientState::TurnedAway { .. } => Topic::TurnedAway(client),
             ClientState::AskedAgain => Topic::AskedAgain(client),

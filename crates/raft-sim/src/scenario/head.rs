@@ -6,7 +6,8 @@ use super::error::{ParseError, ParseErrorKind};
 use super::instruction::Instruction;
 use super::line::Line;
 use super::setting::Setting;
-use super::{Action, LocalizedText, Question, Scenario, Step, When};
+use super::task::Task;
+use super::{Action, Caption, LocalizedText, Puzzle, Question, Scenario, Step, When};
 use crate::Config;
 
 /// How long a step waits, in microseconds, unless the scenario says otherwise.
@@ -27,6 +28,19 @@ pub(super) struct Head {
     of_servers: Vec<(usize, String, Action)>,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
+    puzzle: PuzzleLines,
+}
+
+/// What only a puzzle has.
+#[derive(Default)]
+struct PuzzleLines {
+    task: Task,
+    idea: Task,
+    moves: Option<u64>,
+    hint: Translated,
+    learned: Translated,
+    /// The line that says `solution:`.
+    solution: Option<usize>,
 }
 
 #[derive(Default)]
@@ -48,6 +62,10 @@ pub(super) const HEADINGS: &[(&[&str], &str, Part)] = &[
     (&["关键词", "關鍵詞"], "the Chinese keywords", |head| {
         &mut head.keywords.zh
     }),
+    (&["hint"], "the hint", |head| &mut head.puzzle.hint.en),
+    (&["提示"], "the Chinese hint", |head| &mut head.puzzle.hint.zh),
+    (&["learned"], "\"learned\"", |head| &mut head.puzzle.learned.en),
+    (&["收获", "收穫"], "\"收获\"", |head| &mut head.puzzle.learned.zh),
 ];
 
 /// The same for what can appear several times.
@@ -114,7 +132,21 @@ impl Head {
                 return Ok(Continues::Text(of));
             }
         }
-        if line.accept("seed") {
+        // Without a colon, "My crash" is rather a title than a misspelt "may".
+        let is_prose = !line.rest_as_written().contains([':', '：']);
+        if !is_prose && self.puzzle.task.parse_line(line)? {
+            return Ok(Continues::Nothing);
+        }
+        if line.accept("idea") {
+            line.expect_colon(&start)?;
+            return self.puzzle.idea.parse_goal(line).map(|()| Continues::Nothing);
+        }
+        if line.accept("moves") {
+            line.expect_colon(&start)?;
+            if self.puzzle.moves.replace(line.integer("a number")?).is_some() {
+                return Err(repeated(start, "\"moves\""));
+            }
+        } else if line.accept("seed") {
             line.expect_colon(&start)?;
             let seed = line.integer_up_to(u64::MAX, "a number")?;
             if self.seed.replace(seed).is_some() {
@@ -135,7 +167,6 @@ impl Head {
                 let what = "a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\"";
                 let error = hint_at_time(start, start.expected(what));
                 let written = start.rest_as_written();
-                let is_prose = !written.contains([':', '：']);
                 let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
                 match continues {
                     Continues::Nothing if is_prose && is_first && error.hint.is_none() => {
@@ -169,13 +200,22 @@ impl Head {
         Ok(Continues::Nothing)
     }
 
+    /// Skips the word that begins the solution of a puzzle, if it follows. `script` is what stands above it.
+    pub(super) fn begins_solution(&mut self, line: &mut Line<'_>, script: &[Step]) -> Result<bool, ParseError> {
+        let start = *line;
+        if !line.accept("solution") {
+            return Ok(false);
+        }
+        if self.puzzle.solution.replace(start.number()).is_some() {
+            return Err(repeated(start, "the solution"));
+        }
+        match script.iter().flat_map(Step::captions).count() {
+            1 => Ok(true),
+            _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
+        }
+    }
+
     pub(super) fn finish(self, mut script: Vec<Step>, last_line: usize) -> Result<Scenario, ParseError> {
-        let missing = |line, what, hint: &str| ParseError {
-            line,
-            column: 1,
-            kind: ParseErrorKind::Missing(what),
-            hint: Some(hint.to_string()),
-        };
         let config = self.config()?;
         let title = self.title.words().ok_or_else(|| {
             let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
@@ -200,6 +240,7 @@ impl Head {
             script.insert(0, first);
         }
         Ok(Scenario {
+            puzzle: self.puzzle.finish(&mut script, last_line)?,
             title,
             text: self.text.words().unwrap_or_default(),
             questions,
@@ -223,13 +264,49 @@ impl Head {
         let in_the_end = config.check();
         match errors.into_iter().find(|(_, error)| in_the_end == Err(*error)) {
             None => Ok(config),
-            Some((line, error)) => Err(ParseError {
-                line,
-                column: 1,
-                kind: ParseErrorKind::Config(error),
-                hint: None,
-            }),
+            Some((line, error)) => Err(ParseError::in_line(line, ParseErrorKind::Config(error))),
         }
+    }
+}
+
+fn missing(line: usize, what: &'static str, hint: &str) -> ParseError {
+    ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
+}
+
+impl PuzzleLines {
+    /// Gives the task to the first caption. None: the scenario is no puzzle.
+    fn finish(self, script: &mut [Step], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
+        let (hint, learned) = (self.hint.words(), self.learned.words());
+        let has_lines = self.task != Task::default() || self.idea != Task::default() || self.moves.is_some();
+        if !has_lines && hint.is_none() && learned.is_none() && self.solution.is_none() {
+            return Ok(None);
+        }
+        let lacks =
+            |line, what, example: &str| missing(line, what, &format!("a puzzle needs a line like \"{example}\""));
+        if self.task.goals.is_empty() {
+            return Err(lacks(1, "the goal", "goal: S3 leads"));
+        }
+        if self.task.allowed.is_none() {
+            return Err(lacks(1, "\"may\"", "may: crash, restart"));
+        }
+        let puzzle = Puzzle {
+            moves: self.moves.ok_or_else(|| lacks(1, "\"moves\"", "moves: 2"))?,
+            line: self
+                .solution
+                .ok_or_else(|| lacks(last_line, "the solution", "solution:"))?,
+            hint: hint.unwrap_or_default(),
+            learned: learned.unwrap_or_default(),
+            idea: self.idea,
+        };
+        let has_goals = |(line, caption): (usize, &Caption)| caption.task.goals.first().map(|_| line);
+        if let Some(line) = script.iter().flat_map(Step::captions).find_map(has_goals) {
+            return Err(ParseError::in_line(line, ParseErrorKind::Repeated("the goal")).with_hint("move it up"));
+        }
+        let mut actions = script.iter_mut().flat_map(|step| &mut step.actions);
+        if let Some((_, _, Action::Say(caption))) = actions.find(|(_, _, action)| matches!(action, Action::Say(_))) {
+            caption.task = self.task;
+        }
+        Ok(Some(puzzle))
     }
 }
 

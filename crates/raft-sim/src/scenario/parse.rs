@@ -9,6 +9,7 @@ use super::head::{Continues, Head, heading_names, hint_at_time};
 use super::instruction::Instruction;
 use super::line::{Line, Source};
 use super::setting::Setting;
+use super::task::Choice;
 use super::{Action, Scenario, Step, When};
 
 impl Scenario {
@@ -81,7 +82,13 @@ impl Scenario {
                 }
                 continue;
             }
-            if let Some(when) = When::parse(&mut line)? {
+            let is_solution = head.begins_solution(&mut line, &script)?;
+            let when = if is_solution {
+                Some(When::After(0))
+            } else {
+                When::parse(&mut line)?
+            };
+            if let Some(when) = when {
                 let mut step = Step {
                     line: place + 1,
                     text: written.trim().to_string(),
@@ -104,6 +111,7 @@ impl Scenario {
                 continues = head.parse(&mut line, continues)?;
             }
         }
+        check_choices(&script)?;
         head.finish(script, last_line)
     }
 
@@ -118,6 +126,20 @@ impl Scenario {
             is_title || is_step && step.optional(action).is_some()
         })
     }
+}
+
+/// A question with choices has two to four, and a later caption that answers it.
+fn check_choices(script: &[Step]) -> Result<(), ParseError> {
+    let mut captions = script.iter().flat_map(Step::captions).peekable();
+    while let Some((line, caption)) = captions.next() {
+        let kind = match caption.choices.len() {
+            1 | 5.. => ParseErrorKind::NumberOfChoices,
+            2.. if captions.peek().is_none() => ParseErrorKind::Missing("a caption that answers this question"),
+            _ => continue,
+        };
+        return Err(ParseError::in_line(line, kind));
+    }
+    Ok(())
 }
 
 /// The mark of a comment in other languages, if the line begins with one.
@@ -223,7 +245,7 @@ fn actions(line: &mut Line<'_>, step: &mut Step) -> Result<Option<bool>, ParseEr
 /// the last one has words in this language.
 fn add_to_caption(
     said: CaptionLine,
-    line: Line<'_>,
+    mut line: Line<'_>,
     start: Line<'_>,
     step: &mut Step,
 ) -> Result<Option<bool>, ParseError> {
@@ -232,14 +254,19 @@ fn add_to_caption(
         Some((_, _, Action::Say(caption))) => Some(caption),
         _ => None,
     };
+    let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
     match said {
-        CaptionLine::Look(sights) => match last {
-            Some(caption) => caption.look_at.extend(sights),
-            None => {
-                let error = start.expected("a caption before it");
-                return Err(error.with_hint("begin with \"say: …\""));
-            }
-        },
+        CaptionLine::Look(sights) => last.ok_or_else(no_caption)?.look_at.extend(sights),
+        CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
+        CaptionLine::Choice => {
+            let no_question = || {
+                start
+                    .expected("a question before it")
+                    .with_hint("begin with \"ask: …\"")
+            };
+            let question = last.filter(|caption| caption.is_question).ok_or_else(no_question)?;
+            question.choices.push(Choice::parse(&mut line)?);
+        }
         CaptionLine::Words {
             is_chinese,
             is_question,
@@ -290,7 +317,7 @@ fn late_error(start: Line<'_>) -> Option<ParseError> {
         }
         Ok(Some(_)) => late("move it up"),
         Ok(None) | Err(_) => {
-            let mut names = heading_names().chain(["seed", "patience"]);
+            let mut names = heading_names().chain(["seed", "patience", "may", "moves", "idea"]);
             let is_heading = names.any(|name| {
                 let mut line = start;
                 line.accept(name) && line.accept_sign(":")

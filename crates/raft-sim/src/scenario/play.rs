@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 
 use raft_core::{ElectionStyle, Instant, NodeId, Role};
 
-use super::caption::Stop;
+use super::caption::{Caption, Stop};
 use super::condition::Condition;
 use super::evaluate::View;
 use super::failure::{Failure, FailureKind};
@@ -18,8 +18,9 @@ use super::limits::Limits;
 use super::message_filter::MessageFilter;
 use super::refusal::{expected_of, refusal};
 use super::situation::situation;
+use super::task::Choice;
 use super::who::Who;
-use super::{Action, Scenario, Step, When};
+use super::{Action, Puzzle, Scenario, Step, When};
 use crate::{Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World};
 
 /// The result of playing a script.
@@ -59,6 +60,7 @@ pub struct Playing {
     is_stopped: bool,
     /// The properties that the script expects to be violated.
     violates: Vec<Property>,
+    puzzle: Option<Puzzle>,
 }
 
 /// How far a script has been played.
@@ -117,6 +119,17 @@ struct FaultRule {
     once: bool,
 }
 
+/// A question with choices, until the next caption answers it.
+#[derive(Debug)]
+struct OpenQuestion {
+    line: usize,
+    text: String,
+    /// Its place among the stops.
+    stop: usize,
+    choices: Vec<Choice>,
+    since: Part,
+}
+
 #[derive(Debug)]
 struct Player {
     world: World,
@@ -143,6 +156,7 @@ struct Player {
     /// Servers whose links were changed before they were added, each with the line of the instruction and its text.
     to_come: Vec<(usize, String, NodeId)>,
     stops: Vec<Stop>,
+    question: Option<OpenQuestion>,
     failures: Vec<Failure>,
 }
 
@@ -181,6 +195,7 @@ impl Playing {
             wait: None,
             acted: None,
             violates: scenario.violates(),
+            puzzle: scenario.puzzle.clone(),
         }
     }
 
@@ -261,6 +276,9 @@ impl Playing {
         let mut player = self.player;
         if self.script.is_empty() {
             player.check_servers();
+            if let Some(puzzle) = &self.puzzle {
+                player.finish_puzzle(puzzle, self.wait_us_max);
+            }
         }
         player.check_violations(&self.violates);
         Play {
@@ -282,11 +300,15 @@ fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
             When::Until(conditions) => &conditions[..],
             When::At(_) | When::After(_) => &[],
         };
+        let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
         let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
             Action::Expect(conditions) => &conditions[..],
             Action::Do(_) | Action::Say(_) => &[],
         });
-        awaited.iter().chain(expected)
+        awaited
+            .iter()
+            .chain(expected)
+            .chain(choices.flat_map(|choice| &choice.conditions))
     })
 }
 
@@ -312,6 +334,7 @@ impl Player {
             may_refuse: expected_of(conditions(scenario)),
             to_come: Vec::new(),
             stops: Vec::new(),
+            question: None,
             failures: Vec::new(),
         };
         player.look_at_messages(0);
@@ -428,7 +451,7 @@ impl Player {
                 }
                 Ok(())
             }
-            Action::Say(caption) => caption.at(&self.world).map(|stop| self.stops.push(stop)),
+            Action::Say(caption) => self.say(line, text, caption),
             Action::Do(instruction) => {
                 if let Some(id) = instruction.server_to_come(&self.world) {
                     self.to_come.push((line, text.to_string(), id));
@@ -439,6 +462,55 @@ impl Player {
         if let Err(kind) = done {
             self.fail(line, text, kind, &[]);
         }
+    }
+
+    /// Adds a stop. It answers the question before it.
+    fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
+        if let Some(question) = self.question.take() {
+            let is_true = |place: &usize| self.holds(&question.choices[*place].conditions, question.since);
+            match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
+                [right] => self.stops[question.stop].right_choice = Some(right),
+                ref all => {
+                    let asked: Vec<_> = question.choices.into_iter().flat_map(|it| it.conditions).collect();
+                    self.fail(
+                        question.line,
+                        &question.text,
+                        FailureKind::TrueChoices(all.len()),
+                        &asked,
+                    );
+                }
+            }
+        }
+        self.stops.push(caption.at(&self.world)?);
+        self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
+            line,
+            text: text.to_string(),
+            stop: self.stops.len() - 1,
+            choices: caption.choices.clone(),
+            since: self.happened.begin_part(),
+        });
+        Ok(())
+    }
+
+    /// Checks the solution, goes on until it meets the goals, and says there what was learned.
+    fn finish_puzzle(&mut self, puzzle: &Puzzle, wait_us: u64) {
+        let Some(first) = self.stops.first() else { return };
+        let span = [first.moment, self.world.moment()];
+        let (solved, failure) = puzzle.check(&first.task, &self.recording, span, wait_us);
+        if let Some(kind) = failure {
+            self.fail(puzzle.line, "", kind, &[]);
+        }
+        if let Some(solved) = solved.filter(|solved| *solved > self.world.moment()) {
+            while self.world.steps() < solved.step && self.world.step(&mut self.events) {}
+            if solved.at > self.world.now() {
+                self.world.idle_until(solved.at);
+            }
+        }
+        let learned = Caption {
+            text: puzzle.learned.clone(),
+            ..Caption::default()
+        };
+        self.stops.extend(learned.at(&self.world));
     }
 
     /// Whether all conditions are true, counting the events from `since` on.
@@ -607,10 +679,7 @@ impl Player {
         if seen == self.messages_seen || self.fault_rules.is_empty() && !self.happened.needs_messages() {
             return Vec::new();
         }
-        let all = self.world.in_flight().inspect(|_| self.happened.add_work(1));
-        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
-        sent.sort_unstable_by_key(|in_flight| in_flight.id);
-        sent
+        self.happened.sent_after(seen, &self.world)
     }
 
     /// Checks that all servers whose links were changed have been added in the end.

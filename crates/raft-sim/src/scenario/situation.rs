@@ -9,7 +9,7 @@ use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 use super::condition::{Belief, Condition, ServerState};
 use super::evaluate::{View, configuration};
 use super::who::Who;
-use crate::{Server, World, kv};
+use crate::{Config, Server, World, kv};
 
 /// What a condition asks about.
 #[derive(Clone, PartialEq, Eq)]
@@ -42,6 +42,12 @@ pub(super) fn situation(view: View<'_>, conditions: &[Condition]) -> String {
     conditions
         .iter()
         .for_each(|condition| Topic::collect(condition, &mut asked));
+    // "a client" asks about all that there can be.
+    let clients = asked.iter().filter(|topic| matches!(topic, Topic::Client(_))).count();
+    if clients as u64 == Config::CLIENTS_MAX {
+        let exists = |id: &ClientId| view.world.clients().iter().any(|client| client.id() == *id);
+        asked.retain(|topic| !matches!(topic, Topic::Client(id) if !exists(id)));
+    }
     if asked.is_empty() {
         asked.push(Topic::Roles);
     }

@@ -1,13 +1,13 @@
 //! Parses conditions. What they say about a server is parsed in `server`.
 
 use super::{ClientState, Condition, Members, Membership, ServerEvent, ServerState};
-use crate::Property;
 use crate::scenario::error::{ParseError, ParseErrorKind};
 use crate::scenario::instruction::{Instruction, drift_ppm};
 use crate::scenario::line::Line;
 use crate::scenario::message_filter::MessageFilter;
 use crate::scenario::times::Times;
 use crate::scenario::who::Who;
+use crate::{ClientId, Config, Property};
 
 impl Condition {
     /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited`: a step waits
@@ -109,6 +109,15 @@ impl Condition {
         if line.accept_any(&["there is no leader", "no leader"]) {
             return Ok(Condition::NobodyLeads);
         }
+        if line.accept("two servers lead") {
+            return Ok(Condition::TwoLead);
+        }
+        if line.accept("the vote is split") {
+            return Ok(Condition::SplitVote);
+        }
+        if line.accept("a write vanished") {
+            return Ok(Condition::WriteVanished);
+        }
         if line.accept("nobody") {
             return Ok(
                 match Condition::parse_of_servers(line, vec![Who::Anybody], is_awaited)? {
@@ -117,15 +126,13 @@ impl Condition {
                 },
             );
         }
+        if line.accept_any(&["a client", "any client"]) {
+            let of = Condition::parse_of_client(line, is_awaited)?;
+            let each = (1..=Config::CLIENTS_MAX).map(|client| vec![of(ClientId(client))]);
+            return Ok(Condition::Either(each.collect()));
+        }
         if let Some(client) = line.optional(Line::client) {
-            let heard = ClientState::parse(line)?;
-            if matches!(heard, ClientState::Waits | ClientState::Believes(_)) {
-                return Ok(Condition::Client(client, heard));
-            }
-            return Ok(match Times::parse(line, is_awaited)? {
-                Some(times) => Condition::ClientTimes(client, heard, times),
-                None => Condition::Client(client, heard),
-            });
+            return Ok(Condition::parse_of_client(line, is_awaited)?(client));
         }
         if let Some(subjects) = line.optional(Condition::one_of) {
             return Condition::parse_of_servers(line, subjects, is_awaited);
@@ -161,6 +168,22 @@ impl Condition {
             subjects.push(Who::parse(line)?);
         }
         Condition::parse_of_servers(line, subjects, is_awaited)
+    }
+
+    /// What follows the name of a client, as a condition for any client.
+    fn parse_of_client(
+        line: &mut Line<'_>,
+        is_awaited: bool,
+    ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
+        let heard = ClientState::parse(line)?;
+        let times = match heard {
+            ClientState::Waits | ClientState::Believes(_) => None,
+            _ => Times::parse(line, is_awaited)?,
+        };
+        Ok(move |client| match times {
+            Some(times) => Condition::ClientTimes(client, heard.clone(), times),
+            None => Condition::Client(client, heard.clone()),
+        })
     }
 
     /// "S1, S2 or S3": the commas also mean "or".
@@ -247,6 +270,15 @@ impl ClientState {
             .ok_or_else(|| line.expected("a condition of a client, like \"waits\" or \"was told x=1\""))?;
         if line.accept("not as expected") {
             return Ok(ClientState::NotAsExpected);
+        }
+        for (words, stale) in [
+            ("a value", None),
+            ("a stale value", Some(true)),
+            ("a fresh value", Some(false)),
+        ] {
+            if line.accept(words) {
+                return Ok(ClientState::ToldAnyValue(stale));
+            }
         }
         let stale = if line.accept("stale") {
             Some(true)

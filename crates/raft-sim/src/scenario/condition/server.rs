@@ -44,6 +44,8 @@ const STATES: &[(&[&str], ServerState)] = &[
     (&["is isolated", "is cut off"], ServerState::IsIsolated),
     (&["has all matched"], ServerState::AllMatched),
     (&["has committed an entry of its term"], ServerState::HasCommittedInTerm),
+    (&["has a value"], ServerState::AnyValue),
+    (&["logged a value"], ServerState::LoggedAnyValue),
     (&["has a lease"], ServerState::HasLease),
     (
         &["has its vote on disk", "has its term and vote on disk"],
