@@ -111,7 +111,7 @@ test('the tour sees what the visitor does, and can be left @chromium', async ({ 
   await expect(guide(playground)).toContainText('click the leader');
   await guide(playground).getByRole('button', { name: 'Close the example' }).click();
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
-  await playground.host.getByRole('button', { name: 'step 4 of 8' }).click();
+  await playground.host.getByRole('button', { name: 'tour: 4 of 8' }).click();
   await expect(guide(playground)).toContainText('click the leader');
 });
 

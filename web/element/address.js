@@ -14,7 +14,7 @@ function restored(text) {
     .replace(/(%[\da-f]{2})+/gi, (bytes) => new URLSearchParams(`=${bytes}`).get("") ?? "")
     .replace(/%([2-7][\da-f])/gi, (_, code) => String.fromCharCode(parseInt(code, 16)))
     .replace(/&(amp;)+/gi, "&")
-    .replace(/#[\s#/]*(example=[\w-]*|v\d)/gi, (_, start) => `#${start.toLowerCase()}`);
+    .replace(/#[\s#/]*((?:example|puzzle)=[\w-]*|v\d)/gi, (_, start) => `#${start.toLowerCase()}`);
 }
 
 // What stands behind the hash, without the punctuation of the sentence around the link.
@@ -32,12 +32,13 @@ export function query() {
 // link counts too, so that the page says why it cannot be opened.
 export function linked() {
   const code = fragment();
-  return /^v\d|^example|&step=|\.[\w-]{8}/.test(code) && !linkedExample() ? code.split(/[?&]/)[0] : null;
+  return /^v\d|^example|^puzzle|&step=|\.[\w-]{8}/.test(code) && !linkedExample() ? code.split(/[?&]/)[0] : null;
 }
 
 // An example in the address, as in `#example=split-vote&step=2`, perhaps with a time after that step in microseconds: `&at=652417`.
+// Or a puzzle, perhaps with the code of a solution: `#puzzle=a-tie&v1.…`.
 export function linkedExample() {
-  const id = /(?:^|&)example=([^&?]+)/.exec(fragment())?.[1];
+  const id = /(?:^|&)(?:example|puzzle)=([^&?]+)/.exec(fragment())?.[1];
   return id ? placeIn(id, fragment()) : null;
 }
 
@@ -62,8 +63,14 @@ export function namedFolder() {
  */
 function placeIn(id, link) {
   const [step, at] = [/\bstep=(\d+)/i, /\bat=(\d+)/i].map((field) => Number(field.exec(link)?.[1]));
-  return { id, step: step || 1, at: at || undefined };
+  return { id, step: step || 1, at: at || undefined, proof: /&(v\d[\w.-]*[\w-])/.exec(link)?.[1] };
 }
+
+/**
+ * What a link calls the place that the program names: only an example has steps.
+ * @param {string} place
+ */
+export const kindOf = (place) => (place.includes("&step=") ? "example" : "puzzle");
 
 /** @param {import("./web.js").Choice} choice */
 export function keep([name, value]) {
@@ -76,7 +83,7 @@ export function keep([name, value]) {
       const address = new URL(location.href);
       if (name !== "state" && name !== "example") address.search = String(query());
       if (name === "state") address.hash = value;
-      else if (name === "example") address.hash = value && `example=${value}`;
+      else if (name === "example") address.hash = value && `${kindOf(value)}=${value}`;
       else if (value) address.searchParams.set(name, value);
       else address.searchParams.delete(name);
       history.replaceState(history.state, "", address);
@@ -98,10 +105,10 @@ export function remembered(name) {
 /**
  * What a text asks for: a link, a code, or the content of a file with one of them.
  * @param {string} text
- * @returns {{ example?: { id: string, step: number, at?: number }, code?: string }}
+ * @returns {{ example?: { id: string, step: number, at?: number, proof?: string }, code?: string }}
  */
 export function parseLink(text) {
   const plain = restored(text);
-  const [link, id] = /#example=((?:s\d+\.)?[\w-]+)\S*/.exec(plain) ?? [];
+  const [link, id] = /#(?:example|puzzle)=((?:s\d+\.)?[\w-]+)\S*/.exec(plain) ?? [];
   return link ? { example: placeIn(id, link) } : { code: /\bv\d+\.[\w-]{8,}/.exec(plain)?.[0] };
 }

@@ -4,10 +4,10 @@ import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered }
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
-export const OBSERVED = [...LIVE, "example", "trace", "at", "readonly", "loading"];
+export const OBSERVED = [...LIVE, "example", "puzzle", "trace", "at", "readonly", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
 // Each of them says which history is shown.
-export const HISTORY = ["state", "example", "trace", "at", "seed", "nodes", "writes-per-second"];
+export const HISTORY = ["state", "example", "puzzle", "trace", "at", "seed", "nodes", "writes-per-second"];
 // What the address of the page may ask for: the seed and the options of the cluster, see `session/options.rs`.
 const ASKED = [
   "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
@@ -54,9 +54,10 @@ export function followsPage(element) {
  * @param {HTMLElement} element
  */
 export function asked(element) {
-  const [state, example, trace] = ["state", "example", "trace"].map((name) => element.getAttribute(name) ?? "");
+  const [state, puzzle, other, trace] = ["state", "puzzle", "example", "trace"].map((name) => element.getAttribute(name) ?? "");
+  const example = puzzle || other;
   const scenario = state ? "" : unindented(element.querySelector("script[type='text/x-raft']")?.textContent ?? "");
-  return { trace, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#example=/, "")}` : state) };
+  return { trace, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#\w+=/, "")}` : state) };
 }
 
 /**
@@ -117,7 +118,7 @@ function distance(one, other) {
  * @param {HTMLElement} prototype
  */
 export function defineProperties(prototype) {
-  for (const name of [...LIVE, "example", "trace", "at", "loading"].filter((name) => name !== "lang")) {
+  for (const name of [...LIVE, "example", "puzzle", "trace", "at", "loading"].filter((name) => name !== "lang")) {
     Object.defineProperty(prototype, name.replace(/-./g, ([, letter]) => letter.toUpperCase()), {
       get() { return this.getAttribute(name); },
       set(value) {

@@ -45,11 +45,14 @@ export async function openFile(file, opener) {
 }
 
 /**
- * Opens what is dropped on the page or pasted there, and the trace in its address.
+ * Opens what is dropped on the page or pasted there, and the trace in its address, or the page for a class.
  * @param {Opener} opener
  * @param {string | null} asked
  */
 export function attend(opener, asked) {
+  const openClass = () => location.hash === "#class" && opener.goTo({ id: "#class", step: 1 });
+  addEventListener("hashchange", openClass);
+  openClass();
   addEventListener("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
   });

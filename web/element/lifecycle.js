@@ -157,8 +157,8 @@ export class Lifecycle {
    * @param {string | null} value
    */
   changed(name, before, value) {
-    // Setting the same example again shows it again.
-    if (before === value && name !== "example") return;
+    // Setting the same example or puzzle again shows it again.
+    if (before === value && name !== "example" && name !== "puzzle") return;
     if (!this.playground) {
       if (HISTORY.includes(name)) this.kept = undefined;
       if (name === "loading" && this.element.isConnected && this.#isEager()) this.start();
@@ -168,7 +168,7 @@ export class Lifecycle {
     if (name === "theme") this.#updateTheme();
     else if (name === "lang") this.playground.change(name, value ?? languages(this.element)[0]);
     else if (name === "at") this.whenReady(() => this.opener.goToStart());
-    else if (["example", "state", "trace"].includes(name)) this.whenReady(() => this.element.reset());
+    else if (["example", "puzzle", "state", "trace"].includes(name)) this.whenReady(() => this.element.reset());
     // What is removed has its default again.
     else this.playground.change(name, name === "readonly" ? String(value !== null) : (value ?? ""));
   }
@@ -346,7 +346,7 @@ export class Lifecycle {
       if (this.#isIncomplete) this.ready = this.#promise();
       this.#isIncomplete = false;
       if (!this.#waits) this.becomeReady();
-    } else if (event === "change") {
+    } else if (event === "change" || event === "solved") {
       // A listener may ask for more.
       this.whenReady(() => this.#dispatch(event, detail));
     } else {

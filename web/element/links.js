@@ -1,5 +1,6 @@
 // The link to what an element shows, and the HTML that shows the same in another page.
 
+import { kindOf } from "./address.js";
 import { isOneFile, page } from "./folder.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -21,7 +22,7 @@ export function link(element, example, trace) {
  * @param {Element} element
  * @param {string} example
  */
-const moment = (element, example) => `#${example ? `example=${example}` : element.getState()}`;
+const moment = (element, example) => `#${example ? `${kindOf(example)}=${example}` : element.getState()}`;
 
 /** @param {Element} element */
 const figure = (element) => [...document.querySelectorAll("raft-playground")].indexOf(element) + 1;
@@ -43,7 +44,7 @@ function frame(element, example) {
  * @param {string} example
  */
 function tag(element, example) {
-  const history = example ? `example="${escaped(example)}"` : `state="${element.getState()}"`;
+  const history = example ? `${kindOf(example)}="${escaped(example)}"` : `state="${element.getState()}"`;
   return `<script type="module" src="${new URL("raft-playground.js", page)}"></script>\n` +
     `<raft-playground ${history} lang="${element.snapshot().lang}"></raft-playground>`;
 }

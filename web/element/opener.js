@@ -85,11 +85,11 @@ export class Opener {
 
   /**
    * Opens an example: one of ours, or a scenario that is its own name.
-   * @param {{ id: string, step: number, at?: number }} example
+   * @param {{ id: string, step: number, at?: number, proof?: string }} example
    */
-  goTo({ id, step, at }) {
-    if (!id.includes(".")) this.#life.playground?.openExample(id, step, at);
-    else this.after(fetchScenario(), async ({ unpack }) => this.#life.playground?.playScenario(await unpack(id), id, step, at));
+  goTo({ id, step, at, proof }) {
+    if (!id.includes(".")) this.#life.playground?.openExample(id, step, at, proof);
+    else this.after(fetchScenario(), async ({ unpack }) => this.#life.playground?.playScenario(await unpack(id), id, step, at, proof));
   }
 
   /**

@@ -78,7 +78,7 @@ export async function save(life, kind, link, example) {
     download(example, "application/jsonl", "raft-playground.jsonl");
   } else {
     // An example with its captions, or this moment.
-    const [id, step] = example.split(/&step=|&at=/);
+    const [id, step = "1"] = example.split(/&step=|&at=/);
     const scenario = example && (await saved(id, step).catch(() => undefined));
     if (scenario) download(scenario, "text/plain", id.includes(".") ? "example.raft" : `${id}.raft`);
     else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");

@@ -53,9 +53,9 @@ export class Playground {
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */
   examplesArrived(lang: string, file: string | undefined): void;
-  openExample(id: string, step: number, at?: number): void;
+  openExample(id: string, step: number, at?: number, proof?: string): void;
   /** Plays the text of a scenario as an example with this name, at a step; nothing if it was damaged on its way. */
-  playScenario(text: string | undefined, id: string, step: number, at?: number): void;
+  playScenario(text: string | undefined, id: string, step: number, at?: number, proof?: string): void;
   openFile(file: ShortFile): void;
   readTrace(source: TraceSource): void;
   /** Answers the notice `share`, with what could not be copied, and how long the link is. */
@@ -112,6 +112,7 @@ export type Notice =
   | ["busy", null]
   | ["chosen", Choice]
   | ["change", { kind: string; server: number | null; atUs: number; text: string }]
+  | ["solved", { puzzle: string; moves: number; code: string }]
   | ["error", { message: string }];
 
 /** An attribute that the reader has set on the page, and its value. */

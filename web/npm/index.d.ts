@@ -13,6 +13,9 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The id of an example to open, such as `split-vote`. Setting the same one again shows it again. */
   get example(): string | null;
   set example(id: string | null | undefined);
+  /** The id of a puzzle to open, such as `next-in-line`. It replaces `example`. Setting the same one again begins anew. */
+  get puzzle(): string | null;
+  set puzzle(id: string | null | undefined);
   /** The code of a recording, `v1.…`, or a link with one. It replaces `seed`, `nodes` and `writesPerSecond`. */
   get state(): string | null;
   set state(code: string | null | undefined);
@@ -120,6 +123,8 @@ export interface RaftPlaygroundEvents {
     text: string;
   }>;
   /** An attribute or a command is invalid, or the program could not be loaded or has stopped. */
+  /** The reader has solved the open puzzle. `#puzzle=…&` and the code are the link that proves it. */
+  "raft-solved": CustomEvent<{ puzzle: string; moves: number; code: string }>;
   "raft-error": CustomEvent<{ message: string }>;
 }
 
@@ -215,6 +220,7 @@ export interface Client {
 export interface RaftPlaygroundProps {
   show?: Part | "all" | (string & {}) | undefined;
   example?: string | undefined;
+  puzzle?: string | undefined;
   state?: string | undefined;
   trace?: string | undefined;
   at?: string | number | undefined;
@@ -228,6 +234,7 @@ export interface RaftPlaygroundProps {
   readOnly?: boolean | undefined;
   "onraft-ready"?: ((event: RaftPlaygroundEvents["raft-ready"]) => void) | undefined;
   "onraft-change"?: ((event: RaftPlaygroundEvents["raft-change"]) => void) | undefined;
+  "onraft-solved"?: ((event: RaftPlaygroundEvents["raft-solved"]) => void) | undefined;
   "onraft-error"?: ((event: RaftPlaygroundEvents["raft-error"]) => void) | undefined;
 }
 

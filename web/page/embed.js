@@ -56,7 +56,7 @@ addEventListener("message", ({ source, origin, data }) => {
   port = port1;
   port1.onmessage = ({ data: { id, ...call } }) =>
     carryOut(call).then((result) => port1.postMessage({ id, result }), (error) => port1.postMessage({ id, error }));
-  for (const event of ["raft-change", "raft-error"]) {
+  for (const event of ["raft-change", "raft-solved", "raft-error"]) {
     element.addEventListener(event, (happened) => port1.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }));
   }
   // It may have been ready before the page asked.

@@ -39,8 +39,8 @@ crate::macros::texts! {
     to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
     to_heal = "Now press Heal.", "现在点“恢复网络”。";
     empty_entry = "“no-op” is the leader’s first entry; it is empty.", "每个新 Leader 上任，都先写一个空条目。";
-    take_the_tour = "Take the tour: Raft in eight steps", "入门导览：八步看懂 Raft";
-    go_on_with_tour(step) = "Go on with the tour: step {step} of 8", "继续导览：第 {step} 步，共 8 步";
+    take_the_tour = "Take the tour", "入门导览";
+    go_on_with_tour(step) = "Go on with the tour: {step} of 8", "继续导览：{step}/8";
     back = "Back", "上一步";
     show_answer = "What happens?", "看看结果";
     step_of(step, of) = "{step} of {of}", "{step}/{of}";

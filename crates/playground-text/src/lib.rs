@@ -42,6 +42,7 @@ macros::topics! {
     controls,
     first_steps,
     examples,
+    practice,
     share,
     ring,
     messages,

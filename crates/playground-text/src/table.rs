@@ -24,10 +24,13 @@ const FIRST_TOPICS: [(&str, Option<&str>); 6] = [
     ("problems", Some("bad_at")),
 ];
 #[cfg(not(target_family = "wasm"))]
-const FIRST_TEXTS: [(&str, &str); 5] = [
+const FIRST_TEXTS: [(&str, &str); 8] = [
     ("examples", "examples"),
     ("examples", "take_the_tour"),
     ("examples", "go_on_with_tour"),
+    ("practice", "then"),
+    ("practice", "solve_a_puzzle"),
+    ("practice", "puzzle"),
     ("rules", "rules"),
     ("story", "server"),
 ];

@@ -1,7 +1,9 @@
 //! The address of the page: it has the seed and the options of the cluster, or the open example.
 
-use super::App;
+use raft_playground::model::example::TOUR;
+
 use super::host::Host;
+use super::{App, late};
 
 /// What the address has now.
 pub(super) struct Address {
@@ -40,6 +42,9 @@ impl App {
         let session = self.session.borrow();
         match &*self.address.example {
             "" => String::new(),
+            place if let Some(proof) = late::proof(&session) => {
+                [place.split('&').next().unwrap_or(place), "&", &proof].concat()
+            }
             step if is_at_stop => step.to_owned(),
             step if session.shows_example() => format!("{step}&at={}", session.now_us()),
             _ => String::new(),
@@ -50,16 +55,16 @@ impl App {
     pub(super) fn keep_example(&mut self, host: &Host) {
         let open = self.drawing.scene.example.as_ref();
         let open = open.filter(|open| !open.has_left && !open.example.id.is_empty());
-        let address = open.map_or_else(String::new, |open| {
-            [&*open.example.id, "&step=", &open.reached.max(1).to_string()].concat()
-        });
-        if let Some(tour) = open.filter(|open| open.is_tour() && open.reached.max(1) != self.panels.tour_step) {
+        let address = open.map_or("", |open| &open.address);
+        if let Some(tour) =
+            open.filter(|open| &*open.example.id == TOUR && open.reached.max(1) != self.panels.tour_step)
+        {
             self.panels.tour_step = tour.reached.max(1);
             host.chosen("tour", &self.panels.tour_step.to_string());
         }
         if address != self.address.example {
-            host.chosen("example", &address);
-            self.address.example = address;
+            host.chosen("example", address);
+            self.address.example = address.to_owned();
         }
     }
 }

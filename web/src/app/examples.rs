@@ -4,7 +4,10 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::model::example::{Example, Library};
+use raft_playground::session::Action;
 use raft_playground::view::{Played, read_library};
+
+use super::practice;
 
 /// What is known of the examples.
 #[derive(Default)]
@@ -47,23 +50,28 @@ pub(crate) enum Msg {
     /// What has come of it. Without a place, it was played again in another language.
     Played(Box<Played>, Option<Place>),
     Open(String, Place),
+    ForgetSolved,
+    /// These actions open an example, once the code for them is there.
+    Ready(Vec<Action>),
 }
 
 /// Where to open an example.
-#[derive(Clone, Copy)]
 pub(crate) struct Place {
     /// The index of the stop.
     pub(crate) stop: usize,
     /// A time between the stops.
     pub(crate) us: Option<u64>,
+    /// The code of an attempt at a puzzle.
+    pub(crate) proof: Option<String>,
 }
 
 impl Place {
     /// As in a link: the step counts from 1 on.
-    pub(crate) fn new(step: usize, at: Option<f64>) -> Place {
+    pub(crate) fn new(step: usize, at: Option<f64>, proof: Option<String>) -> Place {
         Place {
             stop: step.saturating_sub(1),
             us: at.map(|us| us as u64),
+            proof,
         }
     }
 }
@@ -113,6 +121,6 @@ impl Examples {
     pub(crate) fn take_wanted(&mut self, lang: Lang) -> Option<Result<(Rc<Example>, Place), String>> {
         let library = self.library(lang)?.clone();
         let (id, place) = self.wanted.take()?;
-        Some(library.find(&id).map(|example| (example, place)).ok_or(id))
+        Some(practice::find(&library, &id).map(|example| (example, place)).ok_or(id))
     }
 }

@@ -99,8 +99,10 @@ impl App {
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
             Intent::OpenExample(id, step) => {
-                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Place::new(step, None)));
+                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Place::new(step, None, None)));
             }
+            Intent::CloseClass => self.panels.class = None,
+            Intent::ForgetSolved => self.update_examples(ctx, examples::Msg::ForgetSolved),
             Intent::Cancel => {
                 self.job.cancel();
                 // The address leads to what is open, and a script need not wait for `ready` any longer.
@@ -123,6 +125,12 @@ impl App {
         if self.appearance.is_readonly && changes_cluster {
             return false;
         }
+        if late::lacks_referee(&action) {
+            self.update_examples(ctx, examples::Msg::Ready(vec![action]));
+            return true;
+        }
+        // "Copied" was about what has been shown so far.
+        self.panels.shared = Shared::Nothing;
         let pace = match action {
             Action::SeekTo { .. } => Pace::Seeking,
             _ => Pace::Whole,
@@ -135,6 +143,8 @@ impl App {
             _ => None,
         };
         let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
+        // In a puzzle, time stands until the user lets it run.
+        self.awaits_play &= !matches!(action, Action::OpenExample { .. });
         self.act(action);
         if self.awaits_play && is_first_try {
             self.session.get_mut().update(Action::Play);

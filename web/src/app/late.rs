@@ -13,7 +13,7 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 use playground_text::{Lang, Text, problems};
 use raft_playground::model::{MessageKind, Scene, Sign};
-use raft_playground::session::Session;
+use raft_playground::session::{Action, Session};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Node};
@@ -53,6 +53,8 @@ struct Second {
     open: fn(&mut Session, &str, Option<Worker>) -> Opened,
     add_signs: fn(&mut Rc<[Sign]>, &Scene, &[MessageKind]) -> bool,
     latest_messages: fn(&Session) -> Vec<MessageKind>,
+    lacks_referee: fn(&Action) -> bool,
+    proof: fn(&Session) -> Option<String>,
 }
 
 /// When the panels keep their focus and their scroll positions.
@@ -164,6 +166,16 @@ pub(crate) fn latest_messages(session: &Session) -> Vec<MessageKind> {
     SECOND
         .get()
         .map_or_else(Vec::new, |second| (second.latest_messages)(session))
+}
+
+/// Whether an action has to wait for the code that judges goals, see [`script::Task::Open`].
+pub(super) fn lacks_referee(action: &Action) -> bool {
+    SECOND.get().is_some_and(|second| (second.lacks_referee)(action))
+}
+
+/// The code of the user's attempt at the open puzzle.
+pub(super) fn proof(session: &Session) -> Option<String> {
+    (SECOND.get()?.proof)(session)
 }
 
 /// Calls a playground when the state changes, for as long as the playground keeps this callback.

@@ -3,14 +3,15 @@
 use std::rc::Rc;
 
 use playground_text::problems;
-use raft_playground::model::example::Example;
+use raft_playground::model::example::{CLASS, Example};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Loading};
-use super::{App, Msg, late, script};
+use super::{App, Msg, late, practice, script};
 use crate::ui::Intent;
+use crate::ui::solved::Solved;
 
 impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
@@ -49,6 +50,19 @@ impl App {
                     None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
                 }
             }
+            examples::Msg::Ready(actions) if actions.first().is_some_and(practice::lacks_referee) => {
+                self.session.get_mut().update(Action::Pause);
+                late::play(script::Task::Open(actions), self.job.begin(ctx.link()));
+            }
+            examples::Msg::Ready(actions) => {
+                let messages = actions.into_iter().map(|action| Intent::Act(action).into());
+                ctx.link()
+                    .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
+            }
+            examples::Msg::Open(id, _) if id == CLASS => {
+                late::play(script::Task::ShowClass, self.job.begin(ctx.link()))
+            }
+            examples::Msg::ForgetSolved => Solved::forget(),
             examples::Msg::Open(id, place) => self.examples.want(id, place),
         }
         if self.examples.state != Loading::Failed && self.examples.needs_file(self.ui.lang) {
@@ -82,7 +96,7 @@ impl App {
         let (Some(open), Some(library)) = (&self.drawing.scene.example, self.examples.library(self.ui.lang)) else {
             return;
         };
-        let found = library.find(&open.example.id);
+        let found = practice::find(library, &open.example.id);
         let versions = found
             .iter()
             .chain(found.iter().filter_map(|example| example.with_rule.as_ref()));
@@ -101,7 +115,8 @@ fn open_example(ctx: &Context<App>, example: Rc<Example>, place: examples::Place
     };
     let between = place.us.map(|us| [Action::Pause, Action::SeekTo { us }]);
     let actions = std::iter::once(open).chain(between.into_iter().flatten());
-    let messages = actions.map(|action| Intent::Act(action).into());
-    ctx.link()
-        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
+    let actions = actions
+        .chain(place.proof.map(|code| Action::OpenProof(code.into())))
+        .collect();
+    ctx.link().send_message(Msg::Examples(examples::Msg::Ready(actions)));
 }

@@ -14,6 +14,7 @@ pub(crate) mod late;
 mod library;
 mod links;
 pub(crate) mod place;
+mod practice;
 mod reporting;
 mod root;
 mod script;
@@ -43,6 +44,7 @@ use crate::app::job::Job;
 use crate::app::late::{LoadState, Moment};
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
+use crate::guide::class;
 use crate::menus::share::Shared;
 use crate::page::options::{Options, Show, Theme};
 use crate::page::painter::{Now, Painter};
@@ -118,6 +120,8 @@ pub(crate) enum Msg {
     /// Why the job has no result.
     Failed(Text),
     Shared(Shared),
+    /// The view of the page for a class has been loaded.
+    Class(Callback<class::Props, Html>),
 }
 
 impl From<Intent> for Msg {
@@ -400,6 +404,7 @@ impl App {
             }
             Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
             Msg::Shared(shared) => self.panels.shared = shared,
+            Msg::Class(view) => self.panels.class = Some(view),
         }
         self.refresh(ctx, Pace::Whole);
         true

@@ -7,15 +7,16 @@ use raft_playground::view::{Change, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::App;
 use super::host::Changed;
 use super::late::{self, Moment};
+use super::{App, practice};
 use crate::ui::Intent;
 
 impl App {
     /// See [`late::report`].
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
+        practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
         let mut spoken = self.player().announcements();
         let notices = self.player().notices();
         let now_us = self.now().us;

@@ -1,8 +1,9 @@
 //! Recognises and plays the script of an example that somebody has written. This code is loaded for the first such example
-//! or file.
+//! or file, and for the first example with goals.
 
 use js_sys::{Function, Reflect, Uint8Array};
 use playground_text::{Lang, Text};
+use raft_playground::session::Action;
 use raft_playground::view::{File, Played, Script};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::platform::spawn_local;
@@ -10,12 +11,16 @@ use yew::platform::spawn_local;
 use super::Msg;
 use super::examples::{self, Own, Place};
 use super::job::Worker;
+use crate::guide::class;
 
 pub(super) enum Task {
     /// Plays a script, and opens it at a place; none: it is open, and is to speak another language.
     Play(Own, Lang, Option<Place>),
     /// Finds out what a `ShortFile` of `files.js` is.
     Identify(JsValue, Lang),
+    /// Opens an example with goals, now that they can be judged.
+    Open(Vec<Action>),
+    ShowClass,
 }
 
 pub(super) fn run(task: Task, mut worker: Worker) {
@@ -28,6 +33,8 @@ pub(super) fn run(task: Task, mut worker: Worker) {
             }
         }),
         Task::Identify(file, lang) => identify(&file, lang, worker),
+        Task::Open(actions) => worker.finish(Msg::Examples(examples::Msg::Ready(actions))),
+        Task::ShowClass => worker.finish(Msg::Class((|props| class::view(&props)).into())),
     }
 }
 

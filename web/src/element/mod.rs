@@ -330,16 +330,16 @@ impl Playground {
     }
 
     /// Plays the text of a scenario as an example with this name, at a step from 1 on, or at a time in
-    /// microseconds. Without a text, it was damaged.
+    /// microseconds, or with the code of an attempt at it. Without a text, it was damaged.
     #[wasm_bindgen(js_name = playScenario)]
-    pub fn play_scenario(&self, text: Option<String>, id: String, step: f64, at: Option<f64>) {
+    pub fn play_scenario(&self, text: Option<String>, id: String, step: f64, at: Option<f64>, proof: Option<String>) {
         let own = text.map(|text| examples::Own {
             text: text.into(),
             id: id.into(),
         });
         self.send(Msg::Examples(examples::Msg::Play(
             own,
-            examples::Place::new(step as usize, at),
+            examples::Place::new(step as usize, at, proof),
         )));
     }
 
@@ -349,12 +349,12 @@ impl Playground {
         self.send(Msg::Shared(shared));
     }
 
-    /// Opens an example at a step from 1 on, or at a time in microseconds.
+    /// Opens an example at a step from 1 on, or at a time in microseconds, or a puzzle with the code of an attempt.
     #[wasm_bindgen(js_name = openExample)]
-    pub fn open_example(&self, id: String, step: f64, at: Option<f64>) {
+    pub fn open_example(&self, id: String, step: f64, at: Option<f64>, proof: Option<String>) {
         self.send(Msg::Examples(examples::Msg::Open(
             id,
-            examples::Place::new(step as usize, at),
+            examples::Place::new(step as usize, at, proof),
         )));
     }
 

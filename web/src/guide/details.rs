@@ -11,10 +11,12 @@ mod write;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use playground_text::controls;
+use playground_text::{Text, controls};
 use raft_playground::model::details::{Details, Line};
+use raft_playground::model::opaque::Opaque;
+use raft_playground::model::practice::Practice;
 use raft_playground::model::{LogRow, Selection};
-use raft_playground::session::Action;
+use raft_playground::session::{Action, Command};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -28,7 +30,15 @@ pub(crate) struct Props {
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether something else was open before.
     pub(crate) can_go_back: bool,
+    pub(crate) practice: Option<Opaque<Practice>>,
     pub(crate) ui: Ui,
+}
+
+impl Props {
+    /// Why the open puzzle does not allow a command.
+    fn why_not(&self, command: Command) -> Option<&Text> {
+        self.practice.as_ref()?.why_not(&Action::Do(command))
+    }
 }
 
 pub(crate) fn view(props: &Props) -> Html {

@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples as words, story};
+use playground_text::{Lang, Text, examples as words, practice, story};
 use raft_playground::layout::{Ring, client_place, tenths};
 use raft_playground::model::LogRow;
-use raft_playground::model::example::{Example, Library, OpenExample, Stop, TOUR};
-use raft_playground::model::tour::{Subject, Task};
+use raft_playground::model::example::{Example, Kind, Library, OpenExample, Stop, TOUR};
+use raft_playground::model::practice::{Reply, Subject};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ring::view_box;
 use crate::ui::Ui;
@@ -17,6 +18,10 @@ use crate::ui::Ui;
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
+    /// In the tour: how much of each goal is met.
+    pub(crate) percents: Vec<u8>,
+    /// What the user chose at the last question.
+    pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
     /// The logs, if they cannot be seen beside the caption.
@@ -43,13 +48,15 @@ pub(crate) fn view(props: &Props) -> Html {
                     let class = (place < open.reached).then_some("reached");
                     html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(place))} /> }
                 }) }
-                if !open.is_tour() && !open.has_left {
+                if open.kind == Kind::Puzzle {
+                    <button class="plain" onclick={ui.click(Action::GoToStop(0))}>{ practice::solve_yourself().text(ui.lang) }</button>
+                } else if !open.is_tour() && !open.has_left {
                     <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
                 }
                 <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
             </div>
             <div class={classes!("said", open.stop().map(|_| "told"), is_compared(open).then_some("compared"))}>
-                <h2>{ example.title.to_string() }</h2>
+                <h2>{ example.title.to_string() }if open.kind == Kind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>
                 if open.has_left {
                     <p>{ words::has_left().text(ui.lang) }</p>
                 } else {
@@ -57,7 +64,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 }
             </div>
             // Outside of what scrolls, so that it is always in sight.
-            if let Some(task) = open.task { <p class="task" aria-live="polite">{ instruction(task).text(ui.lang) }</p> }
+            if let Some(hint) = open.hint { <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.lang) }</p> }
             { buttons(props) }
         </section>
     }
@@ -81,11 +88,14 @@ fn caption(props: &Props) -> Html {
     let is_about_entries = open.is_tour() || !entries.is_empty();
     html! {
         <>
+            { verdict(props) }
             { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
+            if let Some((all, _)) = stop.choices() { { prediction::choices(all, props.guess.filter(|_| open.is_running), Reply::Choose, ui) } }
+            { goals::list(stop.goals(), &props.percents, ui.lang) }
             if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
             if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour() && !is_compared) { <p class="look">{ look_at.text(ui.lang) }</p> }
             if let Some(logs) = logs.as_ref().filter(|_| is_about_entries) { { few_entries::view(logs, entries, ui.lang) } }
-            if stop.is_question && !open.is_running { <p class="think">{ words::think_first().text(ui.lang) }</p> }
+            if stop.is_question && stop.choices().is_none() && !open.is_running { <p class="think">{ words::think_first().text(ui.lang) }</p> }
             if is_last { { outcomes(&open.example, ui.lang) } }
             if is_last {
                 { for open.example.questions.iter().map(|(question, answer)| html! {
@@ -97,20 +107,12 @@ fn caption(props: &Props) -> Html {
     }
 }
 
-/// What to do now, in the tour.
-fn instruction(task: Task) -> Text {
-    match task {
-        Task::Play => words::to_play(),
-        Task::PlayBeforeWriting => words::to_play_before_writing(),
-        Task::Watch => words::to_watch(),
-        Task::Write => words::to_write(),
-        Task::WriteTo(server) => words::to_write_to(server),
-        Task::CrashLeader(server) => words::to_crash_leader(server),
-        Task::CrashAnother => words::to_crash_another(),
-        Task::Restart(server) => words::to_restart(server),
-        Task::CutLeaderOff => words::to_cut_leader_off(),
-        Task::Heal => words::to_heal(),
-    }
+/// Whether the user has guessed what this caption says.
+fn verdict(props: &Props) -> Option<Html> {
+    let Props { open, ui, .. } = props;
+    let guess = props.guess.filter(|_| !open.is_running)?;
+    let (all, right) = open.example.stops.get(open.reached.checked_sub(2)?)?.choices()?;
+    Some(prediction::verdict(all, guess, right, ui.lang))
 }
 
 /// After the last example of a course: all that it has answered, each with a way back.

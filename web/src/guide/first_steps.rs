@@ -1,15 +1,17 @@
 //! The first steps, for new visitors: one sentence, and four things to try. Each says what comes next in it, and is
-//! ticked off once it has been done, by whichever way; a click on it does it.
+//! ticked off once it has been done, by whichever way; a click on it does it. The tour and the puzzles come after them.
 
 use std::rc::Rc;
 
-use playground_text::{Text, examples as example_words, first_steps as words};
+use playground_text::{Text, examples as example_words, first_steps as words, practice};
 use raft_playground::model::Scene;
-use raft_playground::model::example::TOUR;
+use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::first_steps::{Change, FirstStep, Stage};
+use raft_playground::model::practice::Hint;
 use raft_playground::session::{Action, TOUR_STEPS};
 use yew::prelude::*;
 
+use super::goals;
 use crate::menus::controls::{PARTITION, TOGGLE_SERVER, WRITE};
 use crate::ui::{Intent, Ui};
 
@@ -53,9 +55,11 @@ pub(crate) fn view(props: &Props) -> Html {
             <ol role="list">
                 { for (0..shown).map(|place| step(props, place)) }
             </ol>
-            <button class="tour" onclick={props.ui.click(Intent::OpenExample(TOUR, tour_step))}>
-                { tour.text(ui.lang) }
-            </button>
+            <div class="then">
+                { practice::then().text(ui.lang) }
+                <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
+                <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
+            </div>
             if props.steps.iter().all(|step| step.is_done) { <p>{ words::all_done().text(ui.lang) }</p> }
         </section>
     }
@@ -99,10 +103,7 @@ fn step(props: &Props, place: usize) -> Html {
     html! {
         <li>
             <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(place))}>
-                <svg viewBox="0 0 18 18" role="img" aria-label={if is_done { words::done() } else { words::to_do() }.text(lang)}>
-                    <circle cx="9" cy="9" r="8" />
-                    if is_done { <path d="M5.5 9.2L8 11.7L12.7 6.5" /> }
-                </svg>
+                { goals::tick(is_done, lang) }
                 <span>{ what.text(lang) }</span>
                 if let Some(how) = how.filter(|_| place != 1 || props.is_leader_marked) { <small>{ how }</small> }
             </button>
@@ -143,18 +144,11 @@ fn words_of(props: &Props, place: usize) -> (Text, Option<String>) {
     (next, None)
 }
 
-/// The class of the playground by which the style points at what the steps ask for.
-pub(crate) fn points_at(scene: &Scene) -> Option<&'static str> {
-    let newest = scene.leaders.first();
+/// What the steps ask for next.
+pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
+    let newest = scene.leaders.first().copied();
     if newest.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {
-        return Some("to-play");
+        return Some(Hint::Play);
     }
-    scene.first_steps.iter().find_map(|step| match step.stage {
-        Stage::Heal | Stage::NoMajority(Change::Heal) => Some("to-heal"),
-        _ if step.is_done => None,
-        Stage::WriteToBoth(_) => Some("to-write to-write-to-old-leader"),
-        Stage::WriteTo(server) if newest == Some(&server) => Some("to-write"),
-        Stage::WriteTo(_) => Some("to-write-to-old-leader"),
-        _ => None,
-    })
+    scene.first_steps.iter().find_map(|step| step.hint(newest))
 }

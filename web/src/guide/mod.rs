@@ -1,11 +1,15 @@
 //! The panel beside the ring that explains: its tabs, and the details that open over them.
 
+pub(crate) mod class;
 pub(crate) mod details;
 pub(crate) mod example;
 pub(crate) mod first_steps;
+pub(crate) mod goals;
 pub(crate) mod guarantees;
 pub(crate) mod panel_focus;
+pub(crate) mod prediction;
 pub(crate) mod progress;
+pub(crate) mod puzzle;
 mod role_diagram;
 pub(crate) mod story;
 pub(crate) mod tabs;

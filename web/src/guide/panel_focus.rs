@@ -27,12 +27,17 @@ pub(crate) struct PanelFocus {
 
 /// Whether something lies over the guide.
 pub(crate) fn has_panel(scene: &Scene) -> bool {
+    has_details(scene) || scene.prediction().is_some()
+}
+
+/// Whether the user has opened something there.
+pub(crate) fn has_details(scene: &Scene) -> bool {
     scene.details.is_some() || scene.selection == Selection::Guarantees || scene.branch_list.is_some()
 }
 
-/// Messages and links are opened to do something to them, and their buttons are far from the ring.
+/// Messages and links are opened to do something to them, and their buttons are far from the ring. So are those of a question.
 fn takes_focus(scene: &Scene) -> bool {
-    matches!(scene.details.as_deref(), Some(Details::Message(_) | Details::Link(_)))
+    matches!(scene.details.as_deref(), Some(Details::Message(_) | Details::Link(_))) || scene.prediction().is_some()
 }
 
 impl PanelFocus {

@@ -1,13 +1,15 @@
 //! The row below the ring: what can be done to the cluster. Its buttons are declared in `controls.rs`.
 
-use playground_text::{Text, cluster, controls as words, details, share, story};
+use playground_text::{Text, cluster, controls as words, details, practice, share, story};
 use raft_playground::model::network::Preset;
+use raft_playground::model::practice::{Reply, RowButton};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::menus::controls::{ALL, Button, Control, Does, FOLLOW_WRITE, NEXT_MESSAGE, Now, READ, UNDO};
+use crate::ui::limited::limited;
 use crate::ui::{Intent, Part, dom, popover};
 
 /// The row, with what is in its two menus.
@@ -20,7 +22,7 @@ pub(crate) fn view((now, [presets, more]): &(Now, [Part; 2])) -> Html {
     let to_old_leader = now.leaders.get(1).map(|&server| {
         let on_click = ui.click(Action::WriteNextTo { server });
         let hint = words::write_to_old_leader(server).text(ui.lang);
-        html! { <button class="to-old-leader" title={hint} onclick={on_click}>{ words::write_to(server).text(ui.lang) }</button> }
+        html! { <button class={classes!("to-old-leader", now.why_not(RowButton::Write).map(|_| "off"))} title={hint} onclick={on_click}>{ words::write_to(server).text(ui.lang) }</button> }
     });
     let undo_hint = now.undo.clone().map_or_else(words::nothing_to_undo, words::undo);
     html! {
@@ -37,21 +39,30 @@ pub(crate) fn view((now, [presets, more]): &(Now, [Part; 2])) -> Html {
 }
 
 fn button(control: &Control, button: Button, now: &Now, presets: &Part) -> Html {
-    let [name, hint] = [button.name, button.hint].map(|words| words(now).text(now.ui.lang));
+    let why_not = now.why_not(button.kind);
+    let hint = why_not.cloned().unwrap_or_else(|| (button.hint)(now));
+    let [name, hint] = [(button.name)(now), hint].map(|words| words.text(now.ui.lang));
     // The only menu in the row.
     if let Does::Open(id) = control.does {
-        return popover::view(id, name, Some(hint), control.shortcut(), presets.html());
+        return popover::with_class(
+            id,
+            why_not.map(|_| "off"),
+            name.into(),
+            Some(hint),
+            control.shortcut(),
+            presets.html(),
+        );
     }
     html! {
         <button class={button.class} title={hint} aria-keyshortcuts={control.shortcut()}
-            aria-disabled={(button.is_off)(now).then_some("true")} onclick={control.on_click(&now.ui)}>
+            aria-disabled={(why_not.is_some() || (button.is_off)(now)).then_some("true")} onclick={control.on_click(&now.ui)}>
             { name }
         </button>
     }
 }
 
 /// What is needed less often.
-pub(crate) fn more(now: &Now) -> Html {
+pub(crate) fn more((now, asks_questions): &(Now, bool)) -> Html {
     let ui = &now.ui;
     let item = |class: Option<&'static str>, name: Text, about: Text, on_click: Option<Callback<MouseEvent>>| {
         html! {
@@ -63,6 +74,12 @@ pub(crate) fn more(now: &Now) -> Html {
         }
     };
     let read_hint = now.leader().map_or_else(words::no_leader, words::read_from_leader);
+    let read_hint = now.why_not(RowButton::Read).cloned().unwrap_or(read_hint);
+    let ask = if *asks_questions {
+        practice::stop_asking()
+    } else {
+        practice::ask_me()
+    };
     let on_signs = ui.on(|event: MouseEvent| {
         close_menu(&event);
         Intent::OpenLegend
@@ -73,6 +90,7 @@ pub(crate) fn more(now: &Now) -> Html {
             { item(Some("to-read"), words::read(&now.next_read), read_hint, READ.on_click(ui)) }
             { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
             { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
+            { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(Reply::ToggleQuestions)))) }
             { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
             <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.lang) }</button></li>
             // Where the header has no room for it.
@@ -104,7 +122,7 @@ pub(crate) fn presets((now, side): &(Now, u64)) -> Html {
             </li>
         }
     });
-    html! {
+    let all = html! {
         <ul>
             { for items }
             <li>
@@ -114,7 +132,8 @@ pub(crate) fn presets((now, side): &(Now, u64)) -> Html {
             </li>
             <li>{ sides(now, *side) }</li>
         </ul>
-    }
+    };
+    limited(now.why_not(RowButton::Partition), now.ui.lang, all)
 }
 
 /// Any partition without drawing. `side` has a bit for each server that is chosen.

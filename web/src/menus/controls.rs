@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, help};
+use raft_playground::model::practice::RowButton;
 use raft_playground::model::{Link, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
@@ -25,6 +26,8 @@ pub(crate) struct Now {
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would take back.
     pub(crate) undo: Option<Text>,
+    /// Why the open puzzle does not allow each [`RowButton`].
+    pub(crate) forbidden: [Option<Text>; 4],
     /// Whether the next line across the ring splits the cluster.
     pub(crate) draws_line: bool,
     pub(crate) ui: Ui,
@@ -33,6 +36,7 @@ pub(crate) struct Now {
 /// A button below the ring. The buttons stand there in the order of [`ALL`].
 #[derive(Clone, Copy)]
 pub(crate) struct Button {
+    pub(crate) kind: RowButton,
     pub(crate) class: &'static str,
     pub(crate) name: fn(&Now) -> Text,
     pub(crate) hint: fn(&Now) -> Text,
@@ -116,6 +120,7 @@ const TIME_OUT: Control = control(
 pub(crate) const WRITE: Control = with_button(
     control(&["w"], help::write, Does::Act(|| Action::WriteNext)),
     Button {
+        kind: RowButton::Write,
         class: "primary write",
         name: |now| controls::write(&now.next_write.0, &now.next_write.1),
         hint: |now| now.leader().map_or_else(controls::no_leader, controls::write_to_leader),
@@ -130,6 +135,7 @@ pub(crate) const FOLLOW_WRITE: Control = control(
 pub(crate) const READ: Control = with_button(
     control(&["r"], help::read, Does::Act(|| Action::ReadNext)),
     Button {
+        kind: RowButton::Read,
         class: "read",
         name: |now| controls::read(&now.next_read),
         hint: |now| {
@@ -152,6 +158,7 @@ const PREVIOUS_MESSAGE: Control = control(
 pub(crate) const PARTITION: Control = with_button(
     control(&["p"], help::partition, Does::Open("partition")),
     Button {
+        kind: RowButton::Partition,
         class: "",
         name: |_| cluster::partition(),
         hint: |_| cluster::partition_hint(),
@@ -161,6 +168,7 @@ pub(crate) const PARTITION: Control = with_button(
 const HEAL: Control = with_button(
     control(&["h"], help::heal, Does::Act(|| Action::Do(Command::HealAll))),
     Button {
+        kind: RowButton::Heal,
         class: "heal",
         name: |_| cluster::heal(),
         hint: |now| match now.is_cut {
@@ -220,9 +228,14 @@ impl Now {
             servers: scene.servers.len() as u64,
             is_cut: scene.links.iter().any(Link::is_cut),
             undo: scene.undo.clone(),
+            forbidden: scene.forbidden.clone(),
             draws_line,
             ui: ui.clone(),
         }
+    }
+
+    pub(crate) fn why_not(&self, button: RowButton) -> Option<&Text> {
+        self.forbidden[button as usize].as_ref()
     }
 
     pub(crate) fn leader(&self) -> Option<u64> {

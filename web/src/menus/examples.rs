@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use playground_text::{controls, examples as words, problems};
-use raft_playground::model::example::{Example, Library};
+use playground_text::{controls, examples as words, practice, problems};
+use raft_playground::model::example::{CLASS, Chapter, Example, Library};
 use raft_playground::model::example_search::Found;
 use raft_playground::session::Action;
 use raft_playground::view::search;
@@ -11,6 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::ui::solved::Solved;
 use crate::ui::{Intent, Ui, dom};
 
 #[derive(PartialEq)]
@@ -20,6 +21,7 @@ pub(crate) struct Props {
     pub(crate) query: Rc<str>,
     /// The example that is open.
     pub(crate) open: Option<Rc<str>>,
+    pub(crate) solved: Solved,
     pub(crate) ui: Ui,
 }
 
@@ -84,14 +86,32 @@ fn content(props: &Props, library: &Library) -> Html {
             <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.lang)) }</span>
             if is_search { { results(props, &found) } }
             if found.is_empty() {
-                { for library.chapters.iter().map(|chapter| html! {
-                    <details name="chapter">
-                        <summary>{ chapter.title.to_string() }<small>{ chapter.examples.len().to_string() }</small></summary>
-                        { for chapter.examples.iter().map(|example| item(props, example, None)) }
-                    </details>
-                }) }
+                { for library.chapters.iter().map(|it| chapter(props, it)) }
             }
         </>
+    }
+}
+
+/// That of the puzzles counts what is solved, and ends with what else can be done about solutions.
+fn chapter(props: &Props, chapter: &Chapter) -> Html {
+    let (ui, all) = (&props.ui, &chapter.examples);
+    let has_puzzles = all.iter().all(|example| example.puzzle().is_some());
+    let solved = all.iter().filter(|example| props.solved.moves(&example.id).is_some());
+    let (solved, count) = (solved.count() as u64, all.len() as u64);
+    let count = if has_puzzles {
+        practice::solved_of(solved, count).text(ui.lang)
+    } else {
+        count.to_string()
+    };
+    html! {
+        <details name="chapter">
+            <summary>{ chapter.title.to_string() }<small>{ count }</small></summary>
+            <>{ for all.iter().map(|example| item(props, example, None)) }</>
+            if has_puzzles {
+                <button class="plain" popovertarget="examples" popovertargetaction="hide" onclick={ui.click(Intent::OpenExample(CLASS, 1))}>{ practice::class().text(ui.lang) }</button>
+                <button class="plain" aria-disabled={(solved == 0).then_some("true")} onclick={ui.click(Intent::ForgetSolved)}>{ practice::forget().text(ui.lang) }</button>
+            }
+        </details>
     }
 }
 
@@ -116,6 +136,9 @@ fn item(props: &Props, example: &Rc<Example>, question: Option<&(Rc<str>, Rc<str
             <span>
                 if let Some((question, answer)) = question { { question.to_string() }<small>{ answer.to_string() }</small> } else { { example.title.to_string() } }
             </span>
+            if let Some(moves) = props.solved.moves(&example.id) {
+                <small class="solved"><span aria-hidden="true">{ "✓ " }</span>{ practice::solved_in(moves).text(props.ui.lang) }</small>
+            }
         </button>
     }
 }

@@ -5,12 +5,13 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use playground_text::server;
+use playground_text::{practice, server};
 use raft_playground::model::menu::{Item, Row, ServerMenu};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
+use crate::ui::limited::note;
 use crate::ui::numbers::px;
 use crate::ui::{Ui, dom, popover};
 
@@ -28,9 +29,15 @@ pub(crate) fn view(props: &Props) -> Html {
     let Some(ServerMenu { server: id, rows }) = props.menu.as_deref() else {
         return Html::default();
     };
+    let is_limited = rows
+        .iter()
+        .flat_map(|row| &row.items)
+        .any(|item| item.forbidden.is_some());
     html! {
         <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(props.ui.lang)}
             onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
+            // Once, or the menu would be twice as long.
+            if is_limited { <div role="none">{ note(&practice::not_in_puzzle(), props.ui.lang) }</div> }
             { for rows.iter().map(|row| self::row(row, props)) }
         </div>
     }
@@ -38,7 +45,10 @@ pub(crate) fn view(props: &Props) -> Html {
 
 fn row(row: &Row, props: &Props) -> Html {
     // Touch screens have no tooltips.
-    let why_not = row.items.iter().filter_map(|item| item.why_not.as_ref());
+    let why_not = row
+        .items
+        .iter()
+        .filter_map(|item| item.why_not.as_ref().filter(|_| item.forbidden.is_none()));
     let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(props.ui.lang) }</small> });
     let items = row.items.iter().map(|item| self::item(item, props)).chain(why_not);
     let class = classes!("row", row.begins_group.then_some("begins"));
@@ -59,7 +69,8 @@ fn row(row: &Row, props: &Props) -> Html {
 fn item(item: &Item, props: &Props) -> Html {
     let lang = props.ui.lang;
     let (action, ui) = (item.action.clone(), props.ui.clone());
-    let is_off = item.why_not.is_some();
+    let why_not = item.forbidden.as_ref().or(item.why_not.as_ref());
+    let is_off = why_not.is_some();
     let on_click = move |event: MouseEvent| {
         if !is_off {
             ui.send(action.clone());
@@ -72,11 +83,7 @@ fn item(item: &Item, props: &Props) -> Html {
             }
         }
     };
-    let hint = item
-        .why_not
-        .as_ref()
-        .or(item.hint.as_ref())
-        .map(|words| words.text(lang));
+    let hint = why_not.or(item.hint.as_ref()).map(|words| words.text(lang));
     html! {
         <button role={if item.chosen.is_some() { "menuitemradio" } else { "menuitem" }} tabindex="-1"
             aria-checked={item.chosen.map(|chosen| chosen.to_string())} aria-disabled={is_off.then_some("true")}

@@ -6,11 +6,14 @@ use playground_text::{Lang, Text, cluster as words, examples as example_words, r
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::cluster::{Cluster, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::Setting;
+use raft_playground::model::opaque::Opaque;
+use raft_playground::model::practice::Practice;
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::session::{Action, Command, Rule};
 use yew::prelude::*;
 
 use crate::menus::network_sliders;
+use crate::ui::limited::limited;
 use crate::ui::{Intent, Ui};
 
 #[derive(Clone, PartialEq)]
@@ -18,6 +21,7 @@ pub(crate) struct Props {
     pub(crate) cluster: Rc<Cluster>,
     /// How all links and disks are set.
     pub(crate) settings: Rc<[Setting]>,
+    pub(crate) practice: Option<Opaque<Practice>>,
     pub(crate) ui: Ui,
 }
 
@@ -39,8 +43,9 @@ pub(crate) fn settings(props: &Props) -> Html {
         }
     };
     let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
-    html! {
-        <div class="settings">
+    let practice = props.practice.as_deref();
+    let options = html! {
+        <>
             <h2>{ words::starts_new_cluster().text(lang) }</h2>
             { choice(words::servers(), &servers, cluster.servers, |_| None, |servers| Action::SetServers { servers }) }
             { choice(words::writes_per_second(), &WRITES, cluster.writes_per_second, |_| None, |writes| Action::SetWritesPerSecond { writes }) }
@@ -55,7 +60,12 @@ pub(crate) fn settings(props: &Props) -> Html {
                 },
                 _ => self::switch(switch.about().text(lang), switch.without().map(|risk| risk.text(lang)).as_deref(), on, refused.map(|why| why.text(lang)), ui.click(Action::ToggleSwitch(switch))),
             }) }
-            { network_sliders::all(&props.settings, ui) }
+        </>
+    };
+    html! {
+        <div class="settings">
+            { limited(practice.and_then(|it| it.no_switches.as_ref()), lang, options) }
+            { limited(practice.and_then(|it| it.no_dials.as_ref()), lang, network_sliders::all(&props.settings, ui)) }
         </div>
     }
 }
@@ -113,7 +123,7 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
         }
     };
     let all_on = ui.click(Action::SwitchAllRulesOn);
-    html! {
+    let rules = html! {
         <div class="rules">
             <div class="head">
                 <p>{ rules::intro().text(ui.lang) }</p>
@@ -126,5 +136,10 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
                 </div>
             }) }
         </div>
-    }
+    };
+    limited(
+        props.practice.as_ref().and_then(|it| it.no_switches.as_ref()),
+        ui.lang,
+        rules,
+    )
 }

@@ -54,24 +54,27 @@ pub(crate) fn menu(props: &Props) -> Html {
                 { item("trace", words::trace(), words::trace_hint()) }
                 { item("open", words::open(), words::open_hint()) }
             </ul>
-            <div class="shared" role="status">
-                { match &props.shared {
-                    Shared::Nothing => Html::default(),
-                    Shared::Copied { length } if *length > LINK_LEN_MAX => html! {
-                        <>
-                            <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
-                            <button onclick={ui.click(Intent::Share("save"))}>{ words::save().text(ui.lang) }</button>
-                        </>
-                    },
-                    Shared::Copied { .. } => html! { words::copied().text(ui.lang) },
-                    Shared::NotCopied(text) => html! {
-                        <>
-                            { words::cannot_copy().text(ui.lang) }
-                            <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.lang)} />
-                        </>
-                    },
-                } }
-            </div>
+            <div class="shared" role="status">{ result(&props.shared, ui) }</div>
         </>
+    }
+}
+
+/// What came of the last choice.
+pub(crate) fn result(shared: &Shared, ui: &Ui) -> Html {
+    match shared {
+        Shared::Nothing => Html::default(),
+        Shared::Copied { length } if *length > LINK_LEN_MAX => html! {
+            <>
+                <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
+                <button onclick={ui.click(Intent::Share("save"))}>{ words::save().text(ui.lang) }</button>
+            </>
+        },
+        Shared::Copied { .. } => html! { words::copied().text(ui.lang) },
+        Shared::NotCopied(text) => html! {
+            <>
+                { words::cannot_copy().text(ui.lang) }
+                <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.lang)} />
+            </>
+        },
     }
 }

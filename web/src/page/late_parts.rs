@@ -4,16 +4,20 @@ use std::rc::Rc;
 
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
-use raft_playground::model::tour::{Subject, Task};
+use raft_playground::model::practice::{Hint, Outcome, Practice, Subject};
 use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 
+use yew::{Callback, Html};
+
 use super::Page;
-use crate::guide::{details, example, guarantees, progress, story};
+use crate::guide::panel_focus::has_details;
+use crate::guide::{class, details, example, guarantees, prediction, progress, puzzle, story};
 use crate::logs;
 use crate::menus::{actions, examples, help, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line};
 use crate::time::{branches, diagram, lanes};
 use crate::ui::recycled_keys::RecycledKeys;
+use crate::ui::solved::Solved;
 use crate::ui::{Part, Ui};
 
 /// Makes [`Late`] and [`loaded`] from rows `Name => view, properties;`. With `?` in its properties, a part can be absent.
@@ -36,25 +40,23 @@ macro_rules! late_parts {
 
 late_parts! { |page, scene, ui|
     Branches => branches::view, branches::Props { branches: scene.branch_list.clone()?, ui };
+    Class => class_page, (page.panels.class.clone()?, class::Props { library: page.library.cloned(), ui });
     Clients => clients::view, clients::Props { clients: scene.clients.clone(), selection: scene.selection, ui };
     Details => details::view, details::Props {
         details: scene.details.clone(),
         logs: hidden_logs(page).filter(|_| matches!(scene.details.as_deref(), Some(Details::Write(_)))),
         can_go_back: scene.can_go_back,
+        practice: scene.practice.clone(),
         ui,
     };
     Diagram => diagram::view, diagram::Props { diagram: scene.diagram.clone()?, selection: scene.selection, ui };
-    Example => example::view, example::Props {
-        open: scene.example.clone()?,
-        library: page.library.cloned(),
-        logs: hidden_logs(page),
-        ui,
-    };
+    Example => Part::html, example_or_puzzle(page)?;
     Examples => examples::list, examples::Props {
         library: page.library.cloned(),
         has_failed: page.has_library_failed,
         query: page.panels.query.clone(),
         open: scene.example.as_ref().map(|open| open.example.id.clone()),
+        solved: solved(page),
         ui,
     };
     Guarantees => guarantees::view, (scene.selection == Selection::Guarantees).then(|| guarantees::Props {
@@ -80,12 +82,13 @@ late_parts! { |page, scene, ui|
     };
     Marks => lanes::marks, page.lanes();
     Menu => menu::view, menu::Props { menu: scene.menu.clone(), ui };
-    MoreActions => actions::more, page.now();
+    MoreActions => actions::more, (page.now(), scene.practice.as_ref().is_some_and(|it| it.asks_questions));
     PartitionLine => partition_line::view, partition_line::Props {
         servers: scene.servers.len(),
         line: page.partitioning.line,
         lang: ui.lang,
     };
+    Prediction => prediction::view, (scene.prediction().filter(|_| !has_details(scene))?.clone(), ui);
     Presets => actions::presets, (page.now(), page.partitioning.side);
     Progress => progress::view, (page.progress.clone()?, ui);
     Rules => settings_panel::rule_switches, settings(scene, ui);
@@ -111,6 +114,53 @@ pub(crate) fn placeholder(part: Late, page: &Page) -> Part {
     }
 }
 
+fn example_or_puzzle(page: &Page) -> Option<Part> {
+    let (open, library, ui) = (page.scene.example.clone()?, page.library.cloned(), page.ui.clone());
+    let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
+    let Practice {
+        goals: percents,
+        attempt,
+        guess,
+        ..
+    } = practice;
+    let Some(attempt) = attempt else {
+        let logs = hidden_logs(page);
+        return Some(Part::new(
+            example::view,
+            example::Props {
+                open,
+                percents,
+                guess,
+                library,
+                logs,
+                ui,
+            },
+        ));
+    };
+    let (solved, shared) = (solved(page), page.panels.shared.clone());
+    Some(Part::new(
+        puzzle::view,
+        puzzle::Props {
+            open,
+            attempt,
+            percents,
+            library,
+            solved,
+            shared,
+            ui,
+        },
+    ))
+}
+
+/// Nothing is read from the browser before there is a list of puzzles to show it in.
+fn solved(page: &Page) -> Solved {
+    page.library.map_or_else(Solved::default, |_| Solved::read())
+}
+
+fn class_page((view, props): &(Callback<class::Props, Html>, class::Props)) -> Html {
+    view.emit(props.clone())
+}
+
 /// Whether the cluster stands at its start.
 fn is_new(scene: &Scene) -> bool {
     let waits = |server: &Server| server.term == 0 && server.role == Role::Follower;
@@ -119,7 +169,13 @@ fn is_new(scene: &Scene) -> bool {
 
 fn settings(scene: &Scene, ui: Ui) -> settings_panel::Props {
     let (cluster, settings) = (scene.cluster.clone(), scene.settings.clone());
-    settings_panel::Props { cluster, settings, ui }
+    let practice = scene.practice.clone();
+    settings_panel::Props {
+        cluster,
+        settings,
+        practice,
+        ui,
+    }
 }
 
 /// The logs, if they cannot be seen beside the guide.
@@ -130,9 +186,9 @@ fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
 /// The servers and clients to look at. In the tour they follow from what the user has done.
 fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
     let (open, stop) = (scene.example.as_ref()?, current_stop(scene)?);
-    let servers = match open.task {
+    let servers = match open.hint {
         _ if !open.is_tour() => return Some((stop.servers.clone(), stop.clients.clone())),
-        Some(Task::CrashLeader(server) | Task::Restart(server) | Task::WriteTo(server)) => vec![server],
+        Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) => vec![server],
         _ if open.subject == Some(Subject::Candidate) => stop.servers.clone(),
         _ => Vec::new(),
     };
@@ -142,5 +198,8 @@ fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
 /// The stop of the open example, while its caption is about what is shown.
 fn current_stop(scene: &Scene) -> Option<&Stop> {
     let open = scene.example.as_ref();
-    open.filter(|open| !open.has_left && !open.is_running)?.stop()
+    let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
+    let has_moved = attempt.is_some_and(|attempt| attempt.outcome != Outcome::Open { moves: 0 });
+    open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
+        .stop()
 }

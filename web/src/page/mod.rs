@@ -11,15 +11,14 @@ pub(crate) mod style;
 
 use std::rc::Rc;
 
-use playground_text::{Text, cluster, controls, examples as words, trace as trace_words};
+use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
-use raft_playground::model::example::Library;
-use raft_playground::model::tour::Task;
+use raft_playground::model::example::{Kind, Library};
 use raft_playground::model::{Scene, Server};
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
 
-use crate::guide::{first_steps, tabs, trace};
+use crate::guide::{first_steps, goals, tabs, trace};
 use crate::menus::controls::Now;
 use crate::menus::{actions, header};
 use crate::page::late_parts::Late;
@@ -68,7 +67,7 @@ impl Page<'_> {
             arrangement,
             self.appearance.is_full_page.then_some("full-page"),
             self.appearance.is_lecture.then_some("lecture"),
-            tour_class(self),
+            pointing_class(self),
             self.scene.trace.as_ref().map(|_| "trace"),
         )
     }
@@ -87,6 +86,7 @@ impl Page<'_> {
                 { self.late(Late::Menu).html() }
                 <div class="popover" id="signs" popover="auto">{ self.late(Late::Legend).html() }</div>
                 { self.late(Late::Help).html() }
+                { self.late(Late::Class).html() }
             </>
         }
     }
@@ -116,7 +116,10 @@ impl Page<'_> {
             has_first_steps: self.appearance.is_full_page,
             example: match &scene.trace {
                 Some(_) => Some(trace_words::guarantees()),
-                None => scene.example.as_ref().map(|_| words::example()),
+                None => scene.example.as_ref().map(|open| match open.kind {
+                    Kind::Puzzle => practice::puzzle(),
+                    _ => words::example(),
+                }),
             },
             properties: scene.properties.clone(),
             ui: self.ui.clone(),
@@ -216,7 +219,14 @@ impl Page<'_> {
     fn opened(&self, tab: Tab) -> Html {
         let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
         let diagram = has_diagram.then(|| self.late(Late::Diagram));
-        let panels = [Late::Details, Late::Guarantees, Late::Branches, Late::Progress].map(|panel| self.late(panel));
+        let panels = [
+            Late::Details,
+            Late::Guarantees,
+            Late::Branches,
+            Late::Prediction,
+            Late::Progress,
+        ]
+        .map(|panel| self.late(panel));
         html! { <>{ for panels.iter().map(Part::html) }{ diagram.unwrap_or_default().html() }</> }
     }
 
@@ -248,18 +258,10 @@ impl Page<'_> {
     }
 }
 
-/// The style points at what the user is to press in the tour or in the first steps.
-fn tour_class(page: &Page) -> Option<&'static str> {
-    let scene = page.scene;
-    if scene.example.is_none() && page.panels.tab == Tab::Start {
-        return first_steps::points_at(scene);
-    }
-    Some(match scene.example.as_ref()?.task? {
-        Task::Play | Task::PlayBeforeWriting => "to-play",
-        Task::Write => "to-write",
-        Task::WriteTo(_) => "to-write-to-old-leader",
-        Task::CutLeaderOff => "to-partition",
-        Task::Heal => "to-heal",
-        Task::Watch | Task::CrashLeader(_) | Task::CrashAnother | Task::Restart(_) => return None,
+/// The style points at what the user is to press in the tour, in a puzzle, or in the first steps.
+fn pointing_class(page: &Page) -> Option<&'static str> {
+    goals::points_at(match &page.scene.example {
+        Some(open) => open.hint?,
+        None => first_steps::hint(page.scene).filter(|_| page.panels.tab == Tab::Start)?,
     })
 }

@@ -8,11 +8,12 @@ use raft_playground::layout::{Frame, RingRoom};
 use raft_playground::model::details::Details;
 use raft_playground::model::{Scene, Sign};
 use web_sys::Element;
+use yew::{Callback, Html};
 
 use super::frame;
 use super::options::{Options, Show, Theme};
 use crate::guide::panel_focus::PanelFocus;
-use crate::guide::{details, story};
+use crate::guide::{class, details, story};
 use crate::logs::log_scroll::LogScroll;
 use crate::menus::share::Shared;
 use crate::time::branches;
@@ -83,6 +84,8 @@ pub(crate) struct Panels {
     /// What is typed into the search for examples.
     pub(crate) query: Rc<str>,
     pub(crate) shared: Shared,
+    /// The view of the page for a class, while that is open.
+    pub(crate) class: Option<Callback<class::Props, Html>>,
     pub(crate) log_scroll: LogScroll,
     /// The index of the logs under the pointer or the focus.
     pub(crate) pointed: Option<u64>,

@@ -34,6 +34,9 @@ pub(crate) enum Intent {
     Search(Rc<str>),
     /// Opens the example with this name, at a step from 1 on.
     OpenExample(&'static str, usize),
+    /// Closes the page that checks the solutions of a class.
+    CloseClass,
+    ForgetSolved,
     /// Ends the long work whose progress is shown.
     Cancel,
     CloseTrace,

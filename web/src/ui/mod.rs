@@ -2,11 +2,13 @@
 
 pub(crate) mod dom;
 mod intent;
+pub(crate) mod limited;
 pub(crate) mod long_press;
 pub(crate) mod numbers;
 mod part;
 pub(crate) mod popover;
 pub(crate) mod recycled_keys;
+pub(crate) mod solved;
 
 use playground_text::Lang;
 use yew::{Callback, MouseEvent};

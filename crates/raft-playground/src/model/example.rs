@@ -5,11 +5,18 @@
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use super::example_search::Index;
-use super::tour::{Subject, Task};
+use raft_sim::{Instant, Moment};
 
-/// The example in which the user acts.
+use super::example_search::Index;
+use super::opaque::Opaque;
+use super::practice::{Exercise, Hint, Puzzle, Subject};
+
+/// The tour through Raft that comes with the page.
 pub const TOUR: &str = "tour";
+/// Stands for the first puzzle that the user has not solved.
+pub const NEXT_PUZZLE: &str = "next-puzzle";
+/// Stands for the page that checks the solutions of a class. No link to an example can have this name.
+pub const CLASS: &str = "#class";
 /// Precedes the name of a rule's example in the name of its version with the rule on.
 const WITH: &str = "with-";
 
@@ -56,6 +63,21 @@ pub struct Example {
 }
 
 impl Example {
+    /// What it has as a puzzle, if it is one.
+    #[must_use]
+    pub fn puzzle(&self) -> Option<&Puzzle> {
+        match self.stops.first()?.exercise.as_deref()? {
+            Exercise::Goals { puzzle, .. } => puzzle.as_ref(),
+            Exercise::Choices { .. } => None,
+        }
+    }
+
+    /// Whether the reader is to bring something about: it is a puzzle, or a tour.
+    #[must_use]
+    pub fn has_goals(&self) -> bool {
+        self.stops.iter().any(|stop| !stop.goals().is_empty())
+    }
+
     /// The name of its version with the rule on.
     #[must_use]
     pub fn id_with_rule(&self) -> Rc<str> {
@@ -82,6 +104,35 @@ pub struct Stop {
     pub servers: Vec<u64>,
     pub entries: Vec<u64>,
     pub clients: Vec<u64>,
+    pub exercise: Option<Opaque<Exercise>>,
+}
+
+impl Stop {
+    #[must_use]
+    pub fn moment(&self) -> Moment {
+        Moment {
+            step: self.step,
+            at: Instant(self.us),
+        }
+    }
+
+    /// The words of its goals.
+    #[must_use]
+    pub fn goals(&self) -> &[Rc<str>] {
+        match self.exercise.as_deref() {
+            Some(Exercise::Goals { words, .. }) => words,
+            _ => &[],
+        }
+    }
+
+    /// The possible answers to its question, and the place of the right one.
+    #[must_use]
+    pub fn choices(&self) -> Option<(&[Rc<str>], usize)> {
+        match self.exercise.as_deref()? {
+            Exercise::Choices { words, right } => Some((words, *right)),
+            Exercise::Goals { .. } => None,
+        }
+    }
 }
 
 impl Library {
@@ -125,6 +176,11 @@ impl Library {
     pub fn course_that_ends_with(&self, id: &str) -> Option<&Chapter> {
         let mut courses = self.chapters.iter().filter(|chapter| chapter.is_course);
         courses.find(|course| course.examples.last().is_some_and(|last| &*last.id == id))
+    }
+
+    /// All puzzles, the easiest first.
+    pub fn puzzles(&self) -> impl Iterator<Item = &Rc<Example>> {
+        self.examples().filter(|example| example.puzzle().is_some())
     }
 
     fn examples(&self) -> impl Iterator<Item = &Rc<Example>> {
@@ -202,7 +258,21 @@ impl Library {
                         servers,
                         entries,
                         clients,
+                        exercise: None,
                     });
+                }
+                "choices" | "goals" => {
+                    let (first, words) = (text()?, text()?.lines().map(Rc::from).collect());
+                    let exercise = if kind == "choices" {
+                        let right = first.parse().ok()?;
+                        Exercise::Choices { words, right }
+                    } else {
+                        let (task, puzzle) = (first, text().zip(text()));
+                        let puzzle =
+                            puzzle.and_then(|(moves, hint)| moves.parse().ok().map(|moves| Puzzle { moves, hint }));
+                        Exercise::Goals { task, words, puzzle }
+                    };
+                    example.stops.last_mut()?.exercise = Some(Opaque::new(exercise));
                 }
                 _ => return None,
             }
@@ -255,6 +325,18 @@ impl Library {
                             &list(&stop.clients),
                             &stop.text,
                         ]);
+                        match stop.exercise.as_deref() {
+                            Some(Exercise::Choices { words, right }) => {
+                                record(&["choices", &right.to_string(), &words.join("\n")]);
+                            }
+                            Some(Exercise::Goals { task, words, puzzle }) => match puzzle {
+                                Some(it) => {
+                                    record(&["goals", task, &words.join("\n"), &it.moves.to_string(), &it.hint])
+                                }
+                                None => record(&["goals", task, &words.join("\n")]),
+                            },
+                            None => {}
+                        }
                     }
                 }
             }
@@ -263,10 +345,23 @@ impl Library {
     }
 }
 
+/// What the user does in an example.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Watches it.
+    Plain,
+    /// Has to do something at each stop.
+    Tour,
+    /// Has to reach the goals of its first stop, or watches the others.
+    Puzzle,
+}
+
 /// An open example, as the guide shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenExample {
     pub example: Rc<Example>,
+    /// As in a link: its name and the step; of a puzzle its name, and the attempt if that came with a link.
+    pub address: Rc<str>,
     /// How many stops have been reached.
     pub reached: usize,
     /// Whether time runs to the next one.
@@ -275,8 +370,9 @@ pub struct OpenExample {
     pub has_left: bool,
     /// Whether what is shown is exactly the moment of the last stop.
     pub is_at_stop: bool,
-    /// In the tour: what the user is to do next.
-    pub task: Option<Task>,
+    pub kind: Kind,
+    /// What the user is to do next.
+    pub hint: Option<Hint>,
     pub subject: Option<Subject>,
 }
 
@@ -284,7 +380,7 @@ impl OpenExample {
     /// Whether the user has to do something at each stop.
     #[must_use]
     pub fn is_tour(&self) -> bool {
-        &*self.example.id == TOUR
+        self.kind == Kind::Tour
     }
 
     /// How many steps there are. The last caption of the tour only looks back.

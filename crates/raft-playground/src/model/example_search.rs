@@ -162,10 +162,12 @@ impl Contents {
 impl Entry {
     fn new(example: &Rc<Example>, lexicon: &mut Lexicon) -> Entry {
         let mut phrases = Vec::new();
-        let mut add = |text: &str, worth, question| {
+        // A puzzle answers no question, so an example about the same comes first.
+        let share = if example.puzzle().is_some() { 0.6 } else { 1.0 };
+        let mut add = |text: &str, worth: f32, question| {
             phrases.push(Phrase {
                 terms: lexicon.terms(text).into_iter().collect(),
-                worth,
+                worth: worth * share,
                 question,
             });
         };

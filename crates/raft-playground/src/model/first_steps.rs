@@ -1,5 +1,7 @@
 //! The first steps: four things that a new user should try. Each leads through its parts.
 
+use super::practice::Hint;
+
 /// One of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FirstStep {
@@ -7,6 +9,21 @@ pub struct FirstStep {
     pub is_done: bool,
     /// What comes next.
     pub stage: Stage,
+}
+
+impl FirstStep {
+    /// The button that it needs next, if the reader may not find it. `leader` is the newest one.
+    #[must_use]
+    pub fn hint(&self, leader: Option<u64>) -> Option<Hint> {
+        match self.stage {
+            Stage::Heal | Stage::NoMajority(Change::Heal) => Some(Hint::Heal),
+            _ if self.is_done => None,
+            Stage::WriteToBoth(_) => Some(Hint::WriteToBoth),
+            Stage::WriteTo(server) if leader == Some(server) => Some(Hint::Write),
+            Stage::WriteTo(server) => Some(Hint::WriteTo(server)),
+            _ => None,
+        }
+    }
 }
 
 /// What comes next in a step. Servers are given by their numbers.

@@ -30,4 +30,6 @@ pub struct Item {
     pub action: Action,
     /// Why the action is impossible now.
     pub why_not: Option<Text>,
+    /// Why the open puzzle does not allow it.
+    pub forbidden: Option<Text>,
 }

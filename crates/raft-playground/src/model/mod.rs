@@ -21,13 +21,14 @@ mod log;
 pub mod menu;
 mod message;
 pub mod network;
+pub mod opaque;
+pub mod practice;
 pub mod property;
 pub mod rules;
 mod scene;
 mod server;
 mod signs;
 mod story;
-pub mod tour;
 pub mod trace;
 
 pub use action::Action;

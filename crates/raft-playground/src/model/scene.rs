@@ -12,6 +12,8 @@ use super::example::OpenExample;
 use super::first_steps::FirstStep;
 use super::menu::ServerMenu;
 use super::network::Setting;
+use super::opaque::Opaque;
+use super::practice::{Practice, Prediction};
 use super::trace::TraceHandle;
 use super::{Client, Lane, Link, LogRow, Mark, Message, Property, Seen, Server, Story, StoryKind};
 
@@ -68,6 +70,10 @@ pub struct Scene {
     pub first_steps: [FirstStep; 4],
     /// The open example.
     pub example: Option<OpenExample>,
+    /// How far the reader is with what is asked, if anything is.
+    pub practice: Option<Opaque<Practice>>,
+    /// Why the open puzzle does not allow each [`RowButton`](super::practice::RowButton).
+    pub forbidden: [Option<Text>; 4],
     /// The open trace: then everything else is from it, and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,
@@ -122,6 +128,8 @@ impl PartialEq for Scene {
             undo,
             first_steps,
             example,
+            practice,
+            forbidden,
             trace,
             playing,
             slowdown_milli,
@@ -144,6 +152,8 @@ impl PartialEq for Scene {
             && *undo == other.undo
             && *first_steps == other.first_steps
             && *example == other.example
+            && *practice == other.practice
+            && *forbidden == other.forbidden
             && *trace == other.trace
             && *playing == other.playing
             && *slowdown_milli == other.slowdown_milli
@@ -169,6 +179,12 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
+    /// The open question about the running cluster.
+    #[must_use]
+    pub fn prediction(&self) -> Option<&Prediction> {
+        self.practice.as_ref()?.prediction.as_ref()
+    }
+
     /// The selected server.
     #[must_use]
     pub fn selected(&self) -> Option<u64> {

@@ -101,6 +101,7 @@ impl Session {
         self.panel = old.panel;
         self.marked = old.marked.filter(|&server| self.exists(server));
         self.first_steps = old.first_steps.in_another_cluster();
+        self.asks_questions = old.asks_questions;
         self.example = old.example;
         self.changes = old.changes;
         self.changes.replace_cluster(old.timeline);

@@ -92,8 +92,9 @@ impl Session {
     }
 
     pub(super) fn commands(&mut self, commands: Vec<Command>) {
-        for command in commands {
-            self.command(command);
+        // All of them, or none.
+        if self.permits(&commands) {
+            commands.into_iter().for_each(|command| self.command(command));
         }
     }
 
@@ -111,16 +112,21 @@ impl Session {
         };
         if makes_sense {
             let is_timeout = matches!(command, Command::TimeOut { .. });
-            self.record(command);
-            // The timer is due at this very moment. Who looks at it while time stands wants to see what follows.
-            if is_timeout && !self.playing && self.timeline.next_step_at() == Some(self.world().now()) {
+            // The timer is due at this very moment. Who looks at it while time stands wants to see what follows, and so
+            // does who is to be asked about it.
+            let shows_result = is_timeout && (!self.playing || self.asks_questions);
+            if self.record(command) && shows_result && self.timeline.next_step_at() == Some(self.world().now()) {
                 self.step_and_check();
             }
         }
     }
 
-    /// Records a command at the cursor. In the past, this begins a new branch.
-    fn record(&mut self, command: Command) {
+    /// Records a command at the cursor, and returns whether the open puzzle allows it. In the past, this begins a new
+    /// branch.
+    fn record(&mut self, command: Command) -> bool {
+        if !self.permits(std::slice::from_ref(&command)) {
+            return false;
+        }
         // The list of branches may change.
         self.compared = None;
         self.diagram.invalidate();
@@ -130,11 +136,12 @@ impl Session {
         self.before_command(&command);
         self.record_change(command);
         self.narrator.update(&self.timeline);
+        true
     }
 
     /// The user's client for the next request: the first one that does not wait for an answer. The user can so write to
     /// both sides of a partition. If all wait, the request waits, too.
-    fn own_client(&self) -> ClientId {
+    pub(super) fn own_client(&self) -> ClientId {
         let workload = &self.timeline.recording().config.workload;
         let busy = workload.as_ref().map_or(0, |workload| workload.clients);
         let first = (busy + 1).min(Config::CLIENTS_MAX);

@@ -5,11 +5,13 @@
 use std::rc::Rc;
 
 use raft_core::Instant;
+use raft_sim::scenario::Verdict;
 use raft_sim::{Code, Config, Moment, Recording, Timeline};
 
+use super::goals::Work;
 use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
 use crate::explain::story::Narrator;
-use crate::model::example::{Example, OpenExample, Stop, TOUR};
+use crate::model::example::{Example, Kind, OpenExample, Stop};
 
 /// So much cluster time is shown before the first stop.
 const LEAD_IN_US: u64 = 150_000;
@@ -19,21 +21,26 @@ const RUN_US_MAX: u64 = 2_500_000;
 
 #[derive(Debug)]
 pub(super) struct Open {
-    example: Rc<Example>,
-    recording: Recording,
+    pub(super) example: Rc<Example>,
+    pub(super) recording: Recording,
     /// The configuration of a new cluster if the example had not been opened.
     config_before: Config,
     /// How many stops have been reached.
     reached: usize,
-    /// Whether the user has to do something at each stop, see [`super::tour`].
-    is_tour: bool,
+    kind: Kind,
+    /// While the user works on the goals of a caption.
+    pub(super) work: Option<Box<Work>>,
+    /// The last question that the user has answered: how many stops were reached there, and the choice.
+    guess: Option<(usize, usize)>,
     /// While time runs to the next stop: the speed, if it is not the user's. See [`Session::set_slowdown`].
     run: Option<Option<u64>>,
     /// Whether the user goes on without the captions.
     is_free: bool,
     /// In the tour: whether the user has just tried to write while nobody led.
     wrote_early: bool,
-    /// Whether the user has set the speed, so that the tour does not.
+    /// The speed that suits the step of the tour, or the puzzle.
+    slowdown_milli: Option<u64>,
+    /// Whether the user has set the speed, so that the example does not.
     has_chosen_speed: bool,
 }
 
@@ -43,19 +50,26 @@ impl Open {
         (self.config_before, self.recording.config)
     }
 
-    fn slowdown_of_tour(&self) -> Option<u64> {
-        tour::slowdown_milli(self.reached).filter(|_| self.is_tour && !self.has_chosen_speed)
+    pub(super) fn suggest_slowdown(&mut self, milli: Option<u64>) {
+        self.slowdown_milli = milli.filter(|_| !self.has_chosen_speed);
+    }
+
+    /// The user begins an attempt at the puzzle.
+    pub(super) fn begin_work(&mut self, work: Box<Work>) {
+        self.reach(1);
+        (self.work, self.is_free) = (Some(work), false);
+    }
+
+    /// Time stands, and so many stops are behind.
+    fn reach(&mut self, reached: usize) {
+        (self.reached, self.run, self.work) = (reached, None, None);
+        if self.kind == Kind::Tour {
+            self.suggest_slowdown(tour::slowdown_milli(&self.example, reached));
+        }
     }
 
     fn next(&self) -> Option<Moment> {
-        self.example.stops.get(self.reached).map(moment)
-    }
-}
-
-fn moment(stop: &Stop) -> Moment {
-    Moment {
-        step: stop.step,
-        at: Instant(stop.us),
+        self.example.stops.get(self.reached).map(Stop::moment)
     }
 }
 
@@ -81,6 +95,7 @@ impl Session {
         self.builder.mark_history_changed();
         self.slowdown_milli = old.slowdown_milli;
         self.panel = old.panel;
+        self.asks_questions = old.asks_questions;
         self.first_steps = old.first_steps.in_another_cluster();
         self.changes = old.changes;
         // Nobody misses a cluster in which nothing has happened, such as the one that the link of an example replaces.
@@ -89,7 +104,14 @@ impl Session {
         }
         let first = example.stops.first().map_or(0, |stop| stop.us);
         self.example = Some(Open {
-            is_tour: &*example.id == TOUR,
+            kind: match example.puzzle() {
+                Some(_) => Kind::Puzzle,
+                None if example.has_goals() => Kind::Tour,
+                None => Kind::Plain,
+            },
+            work: None,
+            guess: None,
+            slowdown_milli: None,
             example,
             recording,
             config_before,
@@ -101,7 +123,7 @@ impl Session {
         });
         // A link may name a step that the example does not have.
         let stop = stop.min(self.last_stop());
-        if stop == 0 {
+        if stop == 0 && !self.is_puzzle() {
             let begin = first.saturating_sub(LEAD_IN_US);
             if begin < self.end_us() {
                 self.timeline.seek_to(Instant(begin));
@@ -117,6 +139,10 @@ impl Session {
 
     /// Runs to the next stop. If it is running already, goes there at once.
     pub(super) fn next_stop(&mut self) {
+        if self.attempt().is_some() {
+            // The solution begins where the puzzle does.
+            self.show_stop(0);
+        }
         let now = self.now_us();
         let has_left = self.has_left_example();
         let Some(open) = &mut self.example else { return };
@@ -127,7 +153,9 @@ impl Session {
         }
         let us = next.at.0.saturating_sub(now).max(1);
         let real_us = (us * self.slowdown_milli / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
-        open.run = Some(open.slowdown_of_tour().or(Some((real_us * 1_000 / us).max(1))));
+        open.work = None;
+        let of_tour = open.slowdown_milli.filter(|_| open.kind == Kind::Tour);
+        open.run = Some(of_tour.or(Some((real_us * 1_000 / us).max(1))));
         self.remainder_milli = 0;
         self.playing = true;
     }
@@ -140,7 +168,7 @@ impl Session {
             self.timeline.forget_commands_to_come();
         }
         let has_left = self.has_left_example();
-        let stops = |open: &&mut Open| !has_left && !open.is_tour && open.next().is_some();
+        let stops = |open: &&mut Open| !has_left && open.kind != Kind::Tour && open.next().is_some();
         if let Some(open) = self.example.as_mut().filter(stops) {
             open.run = Some(None);
         }
@@ -151,8 +179,44 @@ impl Session {
         stops.saturating_sub(1)
     }
 
-    /// Goes to a stop at once, and back to the history of the example if the user has left it.
+    /// Goes to a stop at once, and back to the history of the example if the user has left it. At the first stop of a
+    /// puzzle, a new attempt begins.
     pub(super) fn go_to_stop(&mut self, stop: usize) {
+        if stop == 0 && self.is_puzzle() {
+            self.begin_attempt();
+        } else {
+            self.show_stop(stop);
+        }
+    }
+
+    fn is_puzzle(&self) -> bool {
+        self.example.as_ref().is_some_and(|open| open.kind == Kind::Puzzle)
+    }
+
+    /// Notes the user's answer to the question of the current caption, and runs on.
+    pub(super) fn choose(&mut self, choice: usize) {
+        let has_left = self.has_left_example();
+        let Some(open) = self.example.as_mut().filter(|open| !has_left && open.run.is_none()) else {
+            return;
+        };
+        let stop = open.reached.checked_sub(1).map(|last| &open.example.stops[last]);
+        if stop
+            .and_then(Stop::choices)
+            .is_some_and(|(words, _)| choice < words.len())
+        {
+            open.guess = Some((open.reached, choice));
+            self.next_stop();
+        }
+    }
+
+    /// What the user chose at the question that time runs from, or that the current caption answers.
+    pub(super) fn guess(&self) -> Option<usize> {
+        let open = self.example.as_ref()?;
+        let (asked, choice) = open.guess?;
+        (asked + 1 == open.reached || asked == open.reached && open.run.is_some()).then_some(choice)
+    }
+
+    fn show_stop(&mut self, stop: usize) {
         if self.is_another_history() {
             self.return_to_example();
         }
@@ -160,9 +224,9 @@ impl Session {
         let Some(target) = open.example.stops.get(stop) else {
             return;
         };
-        let target = moment(target);
-        open.reached = stop + 1;
-        open.run = None;
+        let target = target.moment();
+        open.reach(stop + 1);
+        open.guess.take_if(|(asked, _)| *asked > stop);
         open.is_free = false;
         self.playing = false;
         self.jump_to(target);
@@ -171,7 +235,8 @@ impl Session {
     /// Whether the cluster is that of an example, and not the user's own.
     #[must_use]
     pub fn shows_example(&self) -> bool {
-        self.example.as_ref().is_some_and(|open| !open.is_tour) && !self.has_left_example()
+        let open = self.example.as_ref();
+        open.is_some_and(|open| open.kind != Kind::Tour && (open.work.is_some() || !self.has_left_example()))
     }
 
     fn return_to_example(&mut self) {
@@ -204,7 +269,7 @@ impl Session {
 
     /// Goes on from here without the captions.
     pub(super) fn leave_example(&mut self) {
-        if let Some(open) = &mut self.example {
+        if let Some(open) = self.example.as_mut().filter(|open| open.work.is_none()) {
             open.is_free = true;
             open.run = None;
             self.playing = true;
@@ -233,7 +298,10 @@ impl Session {
     }
 
     fn has_left_example(&self) -> bool {
-        self.example.as_ref().is_some_and(|open| open.is_free) || self.is_another_history()
+        self.example
+            .as_ref()
+            .is_some_and(|open| open.is_free || open.kind == Kind::Puzzle && open.work.is_some())
+            || self.is_another_history()
     }
 
     /// Whether the cluster is no longer that of the open example.
@@ -256,12 +324,12 @@ impl Session {
         let is_shown = open
             .reached
             .checked_sub(1)
-            .map(|last| moment(&open.example.stops[last]));
-        let is_behind = |stop: &&Stop| moment(stop) <= now;
+            .map(|last| open.example.stops[last].moment());
+        let is_behind = |stop: &&Stop| stop.moment() <= now;
         let behind = open.example.stops.iter().take_while(is_behind).count();
         // Several stops can be at the same moment: then the one that was shown remains.
         let is_same = is_shown
-            .is_some_and(|shown| behind.checked_sub(1).map(|last| moment(&open.example.stops[last])) == Some(shown));
+            .is_some_and(|shown| behind.checked_sub(1).map(|last| open.example.stops[last].moment()) == Some(shown));
         if !is_same {
             open.reached = behind;
         }
@@ -275,15 +343,15 @@ impl Session {
         self.example.as_ref()?.run.flatten()
     }
 
-    /// The speed of the user, or that of the step of the tour.
+    /// The speed of the user, or that of the example.
     pub(super) fn current_slowdown(&self) -> u64 {
-        let of_tour = self.example.as_ref().and_then(Open::slowdown_of_tour);
-        of_tour.unwrap_or(self.slowdown_milli)
+        let of_example = self.example.as_ref().and_then(|open| open.slowdown_milli);
+        of_example.unwrap_or(self.slowdown_milli)
     }
 
     pub(super) fn note_chosen_speed(&mut self) {
         if let Some(open) = &mut self.example {
-            open.has_chosen_speed = true;
+            (open.has_chosen_speed, open.slowdown_milli) = (true, None);
         }
     }
 
@@ -293,17 +361,11 @@ impl Session {
         open.run.and_then(|_| open.next())
     }
 
-    /// Time has come to the next stop.
-    pub(super) fn arrive_at_stop(&mut self, stop: Moment) {
-        self.advance_to_step(stop.step);
-        self.timeline.seek(stop);
-        self.narrator.update(&self.timeline);
-        self.playing = false;
+    /// Time has come to the next stop, or the user has done a step of the tour.
+    pub(super) fn arrive_at_stop(&mut self) {
         if let Some(open) = &mut self.example {
-            open.reached += 1;
-            open.run = None;
+            open.reach(open.reached + 1);
         }
-        self.scene_cache.invalidate_all();
     }
 
     /// The step of the tour that the user is to do, from 1 on.
@@ -311,7 +373,7 @@ impl Session {
         let open = self
             .example
             .as_ref()
-            .filter(|open| open.is_tour && open.run.is_none())?;
+            .filter(|open| open.kind == Kind::Tour && open.run.is_none())?;
         Some(open.reached)
     }
 
@@ -325,13 +387,22 @@ impl Session {
         self.example.as_ref().is_some_and(|open| open.wrote_early)
     }
 
-    /// The user has done a step of the tour. Time stops, so that the next caption can be read.
-    pub(super) fn end_tour_step(&mut self) {
-        self.playing = false;
-        if let Some(open) = &mut self.example {
-            open.reached += 1;
+    /// In the tour, the goals of a step count from the cursor on: when the step begins, and again if the user goes back
+    /// before that, or to another cluster.
+    pub(super) fn begin_tour_step(&mut self) {
+        let (recording, now) = (self.timeline.recording(), self.timeline.moment());
+        let (Some(step), Some(open)) = (self.tour_step(), &mut self.example) else {
+            return;
+        };
+        let is_valid =
+            |work: &mut Work| work.begin <= now && work.referee.verdict(recording, now) != Verdict::OtherStart;
+        if !open.work.as_deref_mut().is_some_and(is_valid) {
+            let exercise = step
+                .checked_sub(1)
+                .and_then(|place| open.example.stops[place].exercise.as_ref());
+            let exercise = exercise.filter(|_| open.next().is_some());
+            open.work = exercise.and_then(|exercise| Work::begin(exercise, recording, now));
         }
-        self.scene_cache.invalidate_all();
     }
 
     /// The same example in another language.
@@ -345,17 +416,23 @@ impl Session {
         let open = self.example.as_ref()?;
         Some(OpenExample {
             example: open.example.clone(),
+            address: match self.attempt().map(|work| &work.link) {
+                None => format!("{}&step={}", open.example.id, open.reached.max(1)).into(),
+                Some(None) => open.example.id.clone(),
+                Some(Some(code)) => format!("{}&{code}", open.example.id).into(),
+            },
             reached: open.reached,
             is_running: open.run.is_some(),
-            has_left: !open.is_tour && self.has_left_example(),
+            has_left: open.kind != Kind::Tour && open.work.is_none() && self.has_left_example(),
+            kind: open.kind,
             is_at_stop: {
                 let stop = open
                     .reached
                     .checked_sub(1)
-                    .map(|last| moment(&open.example.stops[last]));
-                stop == Some(self.timeline.moment()) && !self.is_another_history()
+                    .map(|last| open.example.stops[last].moment());
+                stop == Some(self.timeline.moment()) && !self.is_another_history() || self.attempt().is_some()
             },
-            task: self.tour_task(),
+            hint: self.hint(),
             subject: self.tour_subject(),
         })
     }
@@ -419,11 +496,11 @@ mod tests {
             for (place, stop) in example.stops.iter().enumerate() {
                 if session.is_playing() {
                     let took = run(&mut session);
-                    let is_slow = id == TOUR && tour::slowdown_milli(place).is_some();
+                    let is_slow = tour::slowdown_milli(example, place).is_some();
                     let most_us = if is_slow { 15_000_000 } else { RUN_US_MAX };
                     assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {place}");
                 }
-                assert_eq!(session.timeline.moment(), moment(stop), "{id}, stop {place}");
+                assert_eq!(session.timeline.moment(), stop.moment(), "{id}, stop {place}");
                 let open = shown(&mut session);
                 assert_eq!((open.reached, open.has_left), (place + 1, false), "{id}, stop {place}");
                 session.update(Action::NextStop);
@@ -431,7 +508,7 @@ mod tests {
             // The same moment by a link.
             let last = example.stops.len() - 1;
             let linked = open(&library, id, last);
-            assert_eq!(linked.timeline.moment(), moment(&example.stops[last]));
+            assert_eq!(linked.timeline.moment(), example.stops[last].moment());
             let hash = linked.trace_hash();
             session.update(Action::GoToStop(last));
             assert_eq!(session.trace_hash(), hash, "{id}");

@@ -126,7 +126,7 @@ impl Session {
 
     /// Notices how far the user is while time runs.
     pub(super) fn check_steps(&mut self) {
-        self.check_tour();
+        self.check_goals();
         self.begin_awaited_step();
     }
 

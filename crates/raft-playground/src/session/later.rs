@@ -6,13 +6,11 @@
 use std::sync::OnceLock;
 
 use playground_text::Text;
-use raft_sim::{Moment, Timeline};
+use raft_sim::Timeline;
 
 use super::{Action, Session};
 use crate::explain::story::Narrator;
-use crate::model::example::OpenExample;
-use crate::model::first_steps::FirstStep;
-use crate::view::on_demand;
+use crate::view::{View, on_demand};
 
 /// The entry points of that code. Nothing else may call these functions, or the linker would put them into the first
 /// file.
@@ -23,10 +21,10 @@ pub(super) struct Later {
     pub(super) tell: fn(&mut Narrator, &Timeline),
     pub(super) complete_story: fn(&mut Session),
     pub(super) undoable: fn(&Session) -> Option<Text>,
-    pub(super) shown_example: fn(&Session) -> Option<OpenExample>,
-    pub(super) arrive_at_stop: fn(&mut Session, Moment),
+    pub(super) add_guidance: fn(&mut Session, &mut View),
+    pub(super) slowdown_of_run: fn(&Session) -> Option<u64>,
+    pub(super) stop_before: fn(&mut Session, u64) -> bool,
     pub(super) check_steps: fn(&mut Session),
-    pub(super) first_steps: fn(&mut Session) -> [FirstStep; 4],
     pub(super) next_cluster: fn(&Session) -> Timeline,
 }
 
@@ -43,10 +41,15 @@ pub fn install() {
         tell: Narrator::update,
         complete_story: Session::tell_until_now,
         undoable: Session::last_change_name,
-        shown_example: Session::shown_example,
-        arrive_at_stop: Session::arrive_at_stop,
+        add_guidance: |session, view| {
+            view.first_steps = session.show_first_steps();
+            view.example = session.shown_example();
+            view.practice = session.shown_practice();
+            view.forbidden = session.forbidden_buttons();
+        },
+        slowdown_of_run: |session| session.slowdown_of_run().or(session.slowdown_of_prediction()),
+        stop_before: Session::stop_before,
         check_steps: Session::check_steps,
-        first_steps: Session::show_first_steps,
         next_cluster: |session| Timeline::new(session.config(), session.seed()),
     });
 }

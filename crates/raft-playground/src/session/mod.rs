@@ -5,17 +5,22 @@
 
 mod announcements;
 mod branches;
+mod class;
 mod cluster;
 mod commands;
 mod engine;
 mod examples;
 mod first_steps;
+mod goals;
 mod later;
 mod links;
 mod notices;
 mod options;
 mod player;
 mod playing;
+mod predictions;
+mod puzzles;
+mod referee;
 mod scene_cache;
 mod seeking;
 mod selecting;
@@ -33,12 +38,15 @@ use raft_sim::{Timeline, World};
 pub use raft_core::{Change, Configuration, NodeId, ReadMode, Rule, Settings};
 pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording};
 
+pub use class::{CheckedLink, ClassList};
 pub use cluster::WRITES_PER_SECOND_MAX;
 pub use engine::install as install_engine;
 pub use later::install as install_later;
 pub use notices::Notice;
 pub use options::{OPTIONS, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
+pub use puzzles::{Solution, check_solution};
+pub use referee::{install as install_referee, is_installed as has_referee};
 pub use sharing::{Replay, Replaying, link_problem};
 pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
@@ -51,6 +59,7 @@ pub use crate::model::Action;
 use crate::explain::event::select_vote;
 use crate::explain::story::Narrator;
 use crate::model::branches::Comparison;
+use crate::model::opaque::Opaque;
 use crate::model::{MessageKind, Selection, TimePanel};
 use crate::view::{Builder, DiagramView, latest_kinds, menu};
 use first_steps::FirstSteps;
@@ -87,6 +96,9 @@ pub struct Session {
     changes: Changes,
     first_steps: FirstSteps,
     example: Option<examples::Open>,
+    /// Whether the page asks what the running cluster does next.
+    asks_questions: bool,
+    question: Option<Opaque<predictions::Asked>>,
     closed_example: Option<cluster::ClosedExample>,
     /// The history of the next example, if it is a long one.
     replayed: Option<Box<Timeline>>,
@@ -134,6 +146,8 @@ impl Session {
             changes: Changes::default(),
             first_steps: FirstSteps::default(),
             example: None,
+            asks_questions: false,
+            question: None,
             closed_example: None,
             replayed: None,
             narrator: later::installed().map_or_else(Narrator::default, |later| (later.narrator)(&timeline)),
@@ -191,7 +205,10 @@ impl Session {
         }
         let is_early = self.is_too_early(&action);
         self.note_early_write(is_early);
-        let was_at = self.selection;
+        let (was_at, leader) = (self.selection, self.world().leader());
+        if action.changes_cluster() || action.moves_time() {
+            self.work_mut().into_iter().for_each(|work| work.refusal = None);
+        }
         self.is_held_by_write &= !action.moves_time();
         match action {
             _ if is_early => {}
@@ -255,6 +272,8 @@ impl Session {
             Action::Forward => self.forward(),
             Action::Backward => self.backward(),
             Action::CloseExample => self.close_example(),
+            Action::Reply(reply) => self.reply(reply),
+            Action::OpenProof(code) => self.open_proof(code),
             Action::OpenRun(_) => {}
             Action::TranslateExample(example) => self.translate_example(example),
             Action::Reset { seed } => self.restart_with_seed(seed),
@@ -281,7 +300,8 @@ impl Session {
         }
         self.go_on_after_write(was_at);
         self.settle_example();
-        self.check_tour();
+        self.check_goals();
+        self.settle_question(leader);
         self.scene_cache.invalidate_all();
     }
 

@@ -16,16 +16,17 @@ impl Session {
     pub(super) fn run(&mut self, elapsed_us: u64) {
         self.complete_story();
         self.remainder_milli += elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
-        let slowdown_milli = self.slowdown_of_run().unwrap_or(self.current_slowdown());
+        let later = later::installed();
+        let of_run = later.and_then(|later| (later.slowdown_of_run)(self));
+        let slowdown_milli = of_run.unwrap_or(self.current_slowdown());
         let us = self.remainder_milli / slowdown_milli;
         self.remainder_milli %= slowdown_milli;
         let before = (self.world().steps(), self.span_us());
         let to = self.now_us() + us;
-        match self.end_of_run().zip(later::installed()) {
-            Some((stop, later)) if stop.at.0 <= to => (later.arrive_at_stop)(self, stop),
-            _ => self.play_to(to),
+        if !later.is_some_and(|later| (later.stop_before)(self, to)) {
+            self.play_to(to);
         }
-        if let Some(later) = later::installed() {
+        if let Some(later) = later {
             (later.check_steps)(self);
         }
         self.scene_cache.frame_took(elapsed_us);

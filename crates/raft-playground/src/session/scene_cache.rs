@@ -158,7 +158,7 @@ impl Session {
         let later = later::installed();
         let shows_branches = self.panel == TimePanel::Branches && !ring_only;
         let branch_list = on_demand::installed().filter(|_| shows_branches);
-        let view = View {
+        let mut view = View {
             ring_only,
             branch_list: branch_list.map(|it| (it.branches)(&self.timeline, self.comparison.clone())),
             held: self.held,
@@ -173,17 +173,18 @@ impl Session {
             can_go_back: self.can_go_back(),
             marked: self.marked,
             undo: later.and_then(|later| (later.undoable)(self)),
-            first_steps: later
-                .filter(|_| !ring_only)
-                .map_or_else(Default::default, |later| (later.first_steps)(self)),
-            example: later
-                .filter(|_| !ring_only)
-                .and_then(|later| (later.shown_example)(self)),
+            first_steps: Default::default(),
+            example: None,
+            practice: None,
+            forbidden: Default::default(),
             playing: self.playing,
             slowdown_milli: self.current_slowdown(),
             span_us: self.span_us(),
             branches: self.timeline.branches().len() as u64,
         };
+        if let Some(later) = later.filter(|_| !ring_only) {
+            (later.add_guidance)(self, &mut view);
+        }
         let diagram = (self.panel == TimePanel::Diagram && !ring_only).then_some(&mut self.diagram);
         self.builder.build(&self.timeline, &self.narrator, &view, diagram)
     }

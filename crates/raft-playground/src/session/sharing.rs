@@ -141,6 +141,7 @@ impl Session {
     pub fn replace_with(&mut self, session: Session) {
         *self = Session {
             slowdown_milli: self.slowdown_milli,
+            asks_questions: self.asks_questions,
             first_steps: std::mem::take(&mut self.first_steps).in_another_cluster(),
             ..session
         };

@@ -1,5 +1,5 @@
-//! The tour: an example in which the user acts. Each step is done when the cluster shows it, by whichever way. A user who does
-//! something else is told at each moment what is missing.
+//! What the tour tells a user to do next. Its captions and goals are in `tour.raft`, and a step is done when the cluster
+//! meets them, by whichever way. A user who does something else is told at each moment what is missing.
 
 use raft_core::{Index, NodeId, Payload};
 use raft_sim::{Command, Server, ServerSummary, World};
@@ -7,19 +7,15 @@ use raft_sim::{Command, Server, ServerSummary, World};
 use super::Session;
 use super::first_steps::has_leader_in_minority;
 use crate::model::Action;
-use crate::model::tour::{Subject, Task};
+use crate::model::example::{Example, TOUR};
+use crate::model::practice::{Hint, Subject};
 
-/// So long the user sees that a write without a majority waits.
-const WAIT_US: u64 = 200_000;
 /// A client that has lost its server asks the next one only after 20 s. Nobody waits for that.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
-/// A step. Its caption is in `tour.raft`.
 struct Step {
-    /// Whether the cluster shows what the step is about.
-    is_done: fn(&Situation) -> bool,
     /// What the user has to do before time runs on, if anything.
-    task: fn(&Situation) -> Option<Task>,
+    hint: fn(&Situation) -> Option<Hint>,
     subject: Option<Subject>,
 }
 
@@ -29,58 +25,49 @@ pub const TOUR_STEPS: usize = STEPS.len();
 const STEPS: &[Step] = &[
     // A timer runs out.
     Step {
-        is_done: |now| now.servers.iter().any(|server| ServerSummary::of(server).term.0 > 0),
-        task: |now| now.repair(),
+        hint: |now| now.repair(),
         subject: None,
     },
     // A leader is elected.
     Step {
-        is_done: |now| now.is_led(),
-        task: |now| now.repair(),
+        hint: |now| now.repair(),
         subject: Some(Subject::Candidate),
     },
     // A write reaches every state machine.
     Step {
-        is_done: |now| now.servers.iter().all(|server| keys(server) > 0),
-        task: |now| now.repair().or(now.restart()).or(now.write_once()),
+        hint: |now| now.repair().or(now.restart()).or(now.write_once()),
         subject: Some(Subject::NoOp),
     },
     // The leader crashes.
     Step {
-        is_done: |now| now.has_replaced_leader() && now.is_led(),
-        task: |now| now.repair().or(now.crash_leader()),
+        hint: |now| now.repair().or(now.crash_leader()),
         subject: None,
     },
     // It restarts and catches up.
     Step {
-        is_done: |now| now.all_agree(),
-        task: |now| now.repair().or(now.restart()),
+        hint: |now| now.repair().or(now.restart()),
         subject: None,
     },
     // A leader in a minority cannot commit.
     Step {
-        is_done: |now| now.old_leader().is_some_and(|old| now.has_pending_write(old)),
-        task: |now| now.restart().or(now.write_to_minority()),
+        hint: |now| now.restart().or(now.write_to_minority()),
         subject: None,
     },
     // The partition heals.
     Step {
-        is_done: |now| !now.is_cut() && now.all_agree() && (!now.is_waiting() || now.quiet_us >= ANSWER_WAIT_US_MAX),
-        task: |now| now.restart().or(now.write_and_heal()),
+        hint: |now| now.restart().or(now.write_and_heal()),
         subject: None,
     },
     // Too many are down, and a write waits.
     Step {
-        is_done: |now| !now.has_majority() && now.is_waiting() && now.quiet_us >= WAIT_US,
-        task: |now| now.crash_and_write(),
+        hint: |now| now.crash_and_write(),
         subject: None,
     },
 ];
 
-/// The first election and the first write run slowly enough to follow each message. This is no column of [`STEPS`], which
-/// would bring the code of all steps into the first download.
-pub(super) fn slowdown_milli(step: usize) -> Option<u64> {
-    matches!(step, 2 | 3).then_some(100_000)
+/// The first election and the first write run slowly enough to follow each message.
+pub(super) fn slowdown_milli(example: &Example, step: usize) -> Option<u64> {
+    (&*example.id == TOUR && matches!(step, 2 | 3)).then_some(100_000)
 }
 
 impl Session {
@@ -88,21 +75,14 @@ impl Session {
         self.step_to_do()?.subject
     }
 
-    /// Goes on to the next step of the tour if the user has done this one.
-    pub(super) fn check_tour(&mut self) {
-        if self.step_to_do().is_some_and(|step| (step.is_done)(&self.situation())) {
-            self.end_tour_step();
-        }
-    }
-
     /// What the user is to do next.
-    pub(super) fn tour_task(&self) -> Option<Task> {
+    pub(super) fn tour_hint(&self) -> Option<Hint> {
         let step = self.step_to_do()?;
-        Some(match (step.task)(&self.situation()) {
-            Some(task) => task,
-            None if self.playing => Task::Watch,
-            None if self.wrote_too_early() => Task::PlayBeforeWriting,
-            None => Task::Play,
+        Some(match (step.hint)(&self.situation()) {
+            Some(hint) => hint,
+            None if self.playing => Hint::Watch,
+            None if self.wrote_too_early() => Hint::PlayBeforeWriting,
+            None => Hint::Play,
         })
     }
 
@@ -113,6 +93,7 @@ impl Session {
     }
 
     fn step_to_do(&self) -> Option<&'static Step> {
+        self.example.as_ref().filter(|open| &*open.example.id == TOUR)?;
         STEPS.get(self.tour_step()?.checked_sub(1)?)
     }
 
@@ -146,45 +127,45 @@ struct Situation<'a> {
 
 impl Situation<'_> {
     /// Brings back a majority, and then the network.
-    fn repair(&self) -> Option<Task> {
+    fn repair(&self) -> Option<Hint> {
         let restart = self.restart().filter(|_| !self.has_majority());
-        restart.or(self.is_cut().then_some(Task::Heal))
+        restart.or(self.is_cut().then_some(Hint::Heal))
     }
 
-    fn restart(&self) -> Option<Task> {
-        self.down.first().map(|server| Task::Restart(server.0))
+    fn restart(&self) -> Option<Hint> {
+        self.down.first().map(|server| Hint::Restart(server.0))
     }
 
-    fn write_once(&self) -> Option<Task> {
-        (!self.asks(self.leader?) && !self.has_write(self.leader?)).then_some(Task::Write)
+    fn write_once(&self) -> Option<Hint> {
+        (!self.asks(self.leader?) && !self.has_write(self.leader?)).then_some(Hint::Write)
     }
 
-    fn crash_leader(&self) -> Option<Task> {
-        (!self.has_replaced_leader()).then_some(Task::CrashLeader(self.leader?.0))
+    fn crash_leader(&self) -> Option<Hint> {
+        (!self.has_replaced_leader()).then_some(Hint::CrashLeader(self.leader?.0))
     }
 
-    fn write_to_minority(&self) -> Option<Task> {
+    fn write_to_minority(&self) -> Option<Hint> {
         match (self.old_leader(), self.leader) {
-            (Some(old), _) => (!self.asks(old)).then_some(Task::WriteTo(old.0)),
-            (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Task::CutLeaderOff),
-            (None, Some(leader)) => (!self.asks(leader) && !self.has_pending_write(leader)).then_some(Task::Write),
+            (Some(old), _) => (!self.asks(old)).then_some(Hint::WriteTo(old.0)),
+            (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Hint::CutLeaderOff),
+            (None, Some(leader)) => (!self.asks(leader) && !self.has_pending_write(leader)).then_some(Hint::Write),
             (None, None) => None,
         }
     }
 
-    fn write_and_heal(&self) -> Option<Task> {
+    fn write_and_heal(&self) -> Option<Hint> {
         let has_write = |leader| self.asks(leader) || self.has_write_of_its_term(leader);
         let wrote = self.leader.is_none_or(has_write);
-        self.is_cut().then_some(if wrote { Task::Heal } else { Task::Write })
+        self.is_cut().then_some(if wrote { Hint::Heal } else { Hint::Write })
     }
 
-    fn crash_and_write(&self) -> Option<Task> {
+    fn crash_and_write(&self) -> Option<Hint> {
         match self.leader {
-            _ if !self.has_majority() => (!self.is_waiting()).then_some(Task::Write),
-            _ if self.is_cut() => Some(Task::Heal),
+            _ if !self.has_majority() => (!self.is_waiting()).then_some(Hint::Write),
+            _ if self.is_cut() => Some(Hint::Heal),
             leader if self.asks(leader?) => None,
-            _ if self.has_just_crashed => Some(Task::Write),
-            _ => Some(Task::CrashAnother),
+            _ if self.has_just_crashed => Some(Hint::Write),
+            _ => Some(Hint::CrashAnother),
         }
     }
 
@@ -204,18 +185,6 @@ impl Situation<'_> {
     fn asks(&self, server: NodeId) -> bool {
         let mut calls = self.world.clients().iter().filter_map(|client| client.call());
         self.quiet_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
-    }
-
-    /// Whether all servers that are up follow the same leader.
-    fn is_led(&self) -> bool {
-        let mut nodes = self.servers.iter().filter_map(Server::node);
-        self.leader.is_some() && nodes.all(|node| node.leader() == self.leader)
-    }
-
-    /// Whether all servers are up, follow one leader, and have applied the same.
-    fn all_agree(&self) -> bool {
-        let is_equal = self.servers.iter().all(|server| keys(server) == keys(&self.servers[0]));
-        self.down.is_empty() && self.is_led() && is_equal
     }
 
     /// Whether somebody leads in a later term than that of a server that is down.
@@ -256,10 +225,6 @@ impl Situation<'_> {
     }
 }
 
-fn keys(server: &Server) -> usize {
-    server.state().map_or(0, |state| state.iter().count())
-}
-
 #[cfg(test)]
 mod tests {
     use std::rc::Rc;
@@ -267,7 +232,6 @@ mod tests {
     use playground_text::Lang;
 
     use super::*;
-    use crate::model::example::{Example, TOUR};
     use crate::model::network::Preset;
     use crate::view::library;
 
@@ -291,28 +255,28 @@ mod tests {
             if open.reached >= until {
                 return;
             }
-            let action = match open.task.unwrap() {
-                Task::Play | Task::PlayBeforeWriting => Action::Play,
-                Task::Watch => {
+            let action = match open.hint.unwrap() {
+                Hint::Play | Hint::PlayBeforeWriting => Action::Play,
+                Hint::Watch => {
                     session.tick(FRAME_US);
                     continue;
                 }
-                Task::Write => Action::WriteNext,
-                Task::WriteTo(server) => Action::WriteNextTo { server },
-                Task::CrashLeader(server) | Task::Restart(server) => Action::Toggle { server },
-                Task::CrashAnother => {
+                Hint::Write | Hint::WriteToBoth => Action::WriteNext,
+                Hint::WriteTo(server) => Action::WriteNextTo { server },
+                Hint::CrashLeader(server) | Hint::Restart(server) => Action::Toggle { server },
+                Hint::CrashAnother => {
                     let up = session.world().servers().iter().find(|server| server.node().is_some());
                     Action::Crash {
                         server: up.unwrap().id().0,
                     }
                 }
-                Task::CutLeaderOff => Action::Partition(Preset::LeaderInMinority),
-                Task::Heal => Action::Do(Command::HealAll),
+                Hint::CutLeaderOff => Action::Partition(Preset::LeaderInMinority),
+                Hint::Heal => Action::Do(Command::HealAll),
             };
             session.update(action);
         }
-        let task = session.tour_task();
-        panic!("step {until} is not reached: {task:?}");
+        let hint = session.tour_hint();
+        panic!("step {until} is not reached: {hint:?}");
     }
 
     #[test]

@@ -67,6 +67,14 @@ impl Changes {
         self.continues = false;
     }
 
+    /// The commands of the current action, if it has any.
+    pub(super) fn just_recorded(&self) -> Option<&[Command]> {
+        match self.all.last()? {
+            Change::Commands { commands, .. } if self.continues => Some(commands),
+            _ => None,
+        }
+    }
+
     /// Remembers a cluster that a new one replaces.
     pub(super) fn replace_cluster(&mut self, timeline: Timeline) {
         self.all.push(Change::Cluster(Box::new(timeline)));

@@ -25,6 +25,8 @@ use crate::model::cluster::Cluster;
 use crate::model::details::Details;
 use crate::model::example::OpenExample;
 use crate::model::first_steps::FirstStep;
+use crate::model::opaque::Opaque;
+use crate::model::practice::Practice;
 use crate::model::{Lane, Scene, Selection};
 
 /// What the session adds to a scene.
@@ -44,6 +46,8 @@ pub(crate) struct View {
     pub(crate) undo: Option<Text>,
     pub(crate) first_steps: [FirstStep; 4],
     pub(crate) example: Option<OpenExample>,
+    pub(crate) practice: Option<Opaque<Practice>>,
+    pub(crate) forbidden: [Option<Text>; 4],
     pub(crate) playing: bool,
     pub(crate) slowdown_milli: u64,
     pub(crate) span_us: u64,
@@ -157,7 +161,10 @@ impl Builder {
             .map(|(diagram, on_demand)| (on_demand.diagram)(diagram, timeline, &lanes, selected));
         let first_parts = self.first_parts(animated_parts, lanes, view);
         let menu = view.marked.zip(on_demand::installed());
-        let menu = menu.and_then(|(marked, on_demand)| (on_demand.menu)(world, marked));
+        let mut menu = menu.and_then(|(marked, on_demand)| (on_demand.menu)(world, marked));
+        if let Some((menu, practice)) = menu.as_mut().zip(view.practice.as_ref()) {
+            menu.limit(practice);
+        }
         Scene {
             settings: shared(&last.settings, links::settings(world)),
             cluster: cluster(world, &last.cluster),
@@ -177,6 +184,8 @@ impl Builder {
             undo: view.undo.clone(),
             first_steps: view.first_steps,
             example: view.example.clone(),
+            practice: view.practice.clone(),
+            forbidden: view.forbidden.clone(),
             menu: shared_rc(last.menu.as_ref(), menu),
             details: details(timeline, narrator, view, last.details.as_ref(), !self.history_changed),
             future_us: Some(timeline.end().at.0).filter(|&end| end > world.now().0),

@@ -148,6 +148,7 @@ fn with(scene: &Scene, other: &Scene, part: Part) -> Scene {
             properties: other.properties,
             seen: other.seen,
             example: other.example,
+            practice: other.practice,
             next_write: other.next_write,
             next_read: other.next_read,
             details: other.details,

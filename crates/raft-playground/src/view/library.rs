@@ -7,6 +7,8 @@ use raft_sim::Moment;
 use raft_sim::scenario::{LocalizedText, Scenario};
 
 use crate::model::example::{Example, Stop};
+use crate::model::opaque::Opaque;
+use crate::model::practice::{Exercise, Puzzle};
 
 #[cfg(not(target_family = "wasm"))]
 pub use included::library;
@@ -81,6 +83,20 @@ mod included {
         }
         for (number, stop) in (1..).zip(&mut example.stops) {
             replace(&format!("caption.{number}"), &mut stop.text);
+            let Some(mut exercise) = stop.exercise.as_deref().cloned() else {
+                continue;
+            };
+            let (name, all) = match &mut exercise {
+                Exercise::Choices { words, .. } => ("choice", words),
+                Exercise::Goals { words, puzzle, .. } => {
+                    puzzle.iter_mut().for_each(|puzzle| replace("hint", &mut puzzle.hint));
+                    ("goal", words)
+                }
+            };
+            for (nth, words) in (1..).zip(all) {
+                replace(&format!("{name}.{number}.{nth}"), words);
+            }
+            stop.exercise = Some(Opaque::new(exercise));
         }
         for (number, (question, answer)) in (1..).zip(&mut example.questions) {
             replace(&format!("question.{number}"), question);
@@ -97,7 +113,8 @@ mod included {
         }
         let rules = scenario.config.raft.rules;
         let rule = Rule::ALL.iter().find(|rule| !rules.has(**rule));
-        let with_rule = rule.map(|rule| WithRule::of(*rule, &scenario, &history));
+        let with_rule = rule.filter(|_| scenario.puzzle.is_none());
+        let with_rule = with_rule.map(|rule| WithRule::of(*rule, &scenario, &history));
         Lang::ALL.map(|lang| {
             let mut example = history.told(&scenario, lang);
             example.id = included.name.into();
@@ -202,7 +219,22 @@ pub(super) fn told(
         .into()
     };
     let local = |text: &LocalizedText| in_lang(text, lang);
+    let exercise = |stop: &raft_sim::scenario::Stop| match stop.right_choice {
+        _ if !stop.task.goals.is_empty() => Some(Exercise::Goals {
+            task: stop.task.source.as_str().into(),
+            words: stop.task.goals.iter().map(|goal| local(&goal.words)).collect(),
+            puzzle: scenario.puzzle.as_ref().map(|puzzle| Puzzle {
+                moves: puzzle.moves,
+                hint: local(&puzzle.hint),
+            }),
+        }),
+        right => right.map(|right| Exercise::Choices {
+            words: stop.choices.iter().map(local).collect(),
+            right,
+        }),
+    };
     let stop = |stop: &raft_sim::scenario::Stop| Stop {
+        exercise: exercise(stop).map(Opaque::new),
         text: local(&stop.text),
         is_question: stop.is_question,
         servers: stop.servers.iter().map(|server| server.0).collect(),

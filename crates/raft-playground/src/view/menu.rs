@@ -6,6 +6,7 @@ use raft_sim::{Command, Config, DiskConfig, World};
 
 use crate::model::Action;
 use crate::model::menu::{Item, Row, ServerMenu};
+use crate::model::practice::Practice;
 
 /// The drift of a slow clock: half speed.
 const SLOW_PPM: i64 = -500_000;
@@ -25,6 +26,7 @@ impl Item {
             chosen: None,
             action,
             why_not: None,
+            forbidden: None,
         }
     }
 
@@ -44,6 +46,13 @@ impl ServerMenu {
     pub(super) fn of(world: &World, server: u64) -> Option<ServerMenu> {
         let rows = rows(world, world.server(NodeId(server))?);
         Some(ServerMenu { server, rows })
+    }
+
+    /// Adds what a puzzle forbids.
+    pub(super) fn limit(&mut self, practice: &Practice) {
+        for item in self.rows.iter_mut().flat_map(|row| &mut row.items) {
+            item.forbidden = practice.why_not(&item.action).cloned();
+        }
     }
 }
 

@@ -14,14 +14,17 @@ mod history;
 mod in_flight;
 pub(crate) mod lanes;
 mod library;
+pub(crate) mod link_list;
 pub(crate) mod links;
 mod logs;
 mod marks;
 pub(crate) mod menu;
+pub(crate) mod objections;
 pub(crate) mod on_demand;
 #[cfg(not(target_family = "wasm"))]
 mod outcomes;
 mod properties;
+pub(crate) mod questions;
 pub mod report;
 mod script;
 mod servers;

@@ -10,7 +10,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use super::{Second, TraceView};
 use crate::app::job::Worker;
 use crate::app::snapshot::snapshot;
-use crate::app::{App, links, script, traces};
+use crate::app::{App, links, practice, script, traces};
 use crate::guide::trace;
 use crate::page::painter::Painter;
 use crate::page::{late_parts, style};
@@ -32,6 +32,8 @@ pub(super) fn second() -> Result<Second, SplitLoaderError> {
         open: links::open,
         add_signs: legend::add,
         latest_messages: Session::latest_messages,
+        lacks_referee: practice::lacks_referee,
+        proof: Session::proof,
     })
 }
 
@@ -41,9 +43,10 @@ pub(super) fn engine() -> Result<fn(), SplitLoaderError> {
     Ok(raft_playground::session::install_engine)
 }
 
-/// Loads the code that reads and plays scenarios. The examples of the page are recordings and do not need it.
+/// Loads the code that reads and plays scenarios, and judges goals. Examples without goals are recordings and do not need it.
 #[wasm_split(scenario, fallible)]
 pub(super) fn scripts() -> Result<fn(script::Task, Worker), SplitLoaderError> {
+    raft_playground::session::install_referee();
     Ok(script::run)
 }
 

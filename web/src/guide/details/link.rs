@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::menus::network_sliders;
+use crate::ui::limited::limited;
 
 pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
     let ui = &props.ui;
@@ -26,6 +27,7 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
             ),
         };
         let on_click = ui.click(Action::Do(command.clone()));
+        let why_not = props.why_not(command).map(|why| why.text(ui.lang));
         let state = if is_cut {
             cluster::link_cut()
         } else {
@@ -35,10 +37,11 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
             <li>
                 <b>{ words::direction(from, to).text(ui.lang) }</b>
                 <span class={if is_cut { "is-cut" } else { "" }}>{ state.text(ui.lang) }</span>
-                <button aria-label={name.text(ui.lang)} onclick={on_click}>{ label.text(ui.lang) }</button>
+                <button aria-label={name.text(ui.lang)} aria-disabled={why_not.is_some().then_some("true")} title={why_not} onclick={on_click}>{ label.text(ui.lang) }</button>
             </li>
         }
     };
+    let no_dials = props.practice.as_ref().and_then(|practice| practice.no_dials.as_ref());
     let title = cluster::link(link.a, link.b).text(ui.lang);
     html! {
         <section class="panel details link-details" aria-label={title.clone()}>
@@ -48,7 +51,7 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
                 { direction(link.b, link.a, link.cut_b_to_a) }
             </ul>
             <h3>{ words::both_directions().text(ui.lang) }</h3>
-            { network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui) }
+            { limited(no_dials, ui.lang, network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui)) }
         </section>
     }
 }

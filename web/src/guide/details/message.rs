@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::ring::glyph;
+use crate::ui::limited::limited;
 
 const DELAYS_MS: [u64; 2] = [5, 50];
 
@@ -54,11 +55,11 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
                 },
                 html! { <svg class="legend" viewBox="-12 -12 24 24" aria-hidden="true">{ glyph::message(message.kind) }</svg> }) }
             // Above the text, so that the buttons can be reached without scrolling.
-            <div class="deeds">
+            { limited(props.why_not(Command::Drop { message: id }), lang, html! { <div class="deeds">
                 { button("", words::drop().text(lang), Action::Do(Command::Drop { message: id })) }
                 { button("", words::duplicate().text(lang), Action::Do(Command::Duplicate { message: id })) }
                 { for DELAYS_MS.into_iter().map(|ms| button("", words::delay(ms).text(lang), Action::Do(Command::Delay { message: id, by_us: ms * 1_000 }))) }
-            </div>
+            </div> }) }
             if !details.copies.is_empty() {
                 <p class="copies">{ for details.copies.iter().map(copy) }</p>
             }

@@ -1,0 +1,114 @@
+//! What is asked of the reader: puzzles, predictions, and the page that checks the solutions of a class.
+
+use crate::Text;
+
+crate::macros::texts! {
+    practice;
+
+    /// The name of its tab.
+    puzzle = "Puzzle", "谜题";
+    /// In "Start here", before the tour and the puzzles.
+    then = "Then:", "然后：";
+    solve_a_puzzle = "Solve a puzzle", "解一道谜题";
+    puzzle_of(nth, of) = "Puzzle {nth} of {of}", "谜题 {nth}/{of}";
+    goals = "Goals", "目标";
+    percent(percent) = "{percent} %", "{percent}%";
+    you_may(what: Vec<Text>) = "You may {what}.", "你可以{what}。";
+    moves(moves, fewest) = "Moves: {moves} · fewest known: {fewest}", "已走 {moves} 步 · 已知最少 {fewest} 步";
+    hint = "Hint", "提示";
+    show_solution = "Show a solution", "看一种解法";
+    start_again = "Start again", "重新开始";
+    a_solution = "A solution", "一种解法";
+    solve_yourself = "Solve it yourself", "自己来解";
+    solved_in(moves) = "Solved in {moves} {moves|move|moves}", "解开了，用了 {moves} 步";
+    can_be_shorter(fewest) = "It can be done in {fewest}.", "其实 {fewest} 步就够。";
+    fewest_known = "No shorter way is known.", "已知的解法没有比这更短的。";
+    shorter_than_known(fewest) = "That beats the best known way, which takes {fewest}.", "比已知最短的 {fewest} 步还要少。";
+    link_checked = "This link was checked: the same start, only allowed moves, and the goal reached.", "链接已验证：起点相同，每一步都合规，目标已达成。";
+    link_unsolved = "These moves came with a link. They do not solve the puzzle.", "这几步来自链接，还没有解开谜题。";
+    link_does_not_count(why: Text) = "This link is no solution. {why}", "这个链接不算解法。{why}";
+    does_not_count(why: Text) = "This does not count. {why}", "这样不算。{why}";
+    copy_solution = "Copy a link to your solution", "复制解法链接";
+    next_puzzle = "Next", "下一题";
+    all_solved = "You have solved all puzzles.", "所有谜题都解开了。";
+    // In the list of examples.
+    solved_of(solved, of) = "{solved} of {of} solved", "已解 {solved}/{of}";
+    forget = "Forget what I have solved", "清除解题记录";
+    // Why something does not count.
+    other_start = "The cluster does not start as the puzzle does.", "集群的起点与谜题不同。";
+    forged = "A move has a time at which nobody can make it.", "有一步的时刻不可能出现。";
+    too_long = "The history is too long to check.", "历史太长，无法验证。";
+    no_puzzle = "There is no such puzzle.", "没有这道谜题。";
+    before_start = "The puzzle begins later. Go forward in time, or start again.", "这时谜题还没开始。请把时间往后拖，或者重新开始。";
+    in_move(nth, why: Text) = "Move {nth}: {why}", "第 {nth} 步：{why}";
+    not_allowed(what: Text) = "In this puzzle you may not {what}.", "这道题不能{what}。";
+    used_up(what: Text, times: Text) = "In this puzzle you may {what} only {times}.", "这道题只能{what}{times}。";
+    leave_alone(what: Text, server) = "In this puzzle you may {what}, but must leave S{server} alone.", "这道题可以{what}，但不能涉及 S{server}。";
+    // What a puzzle allows.
+    limited(what: Text, times: Text) = "{what} {times}", "{what}{times}";
+    except(what: Text, servers: Vec<Text>) = "{what} (not {servers})", "{what}（{servers} 除外）";
+    once = "once", "一次";
+    twice = "twice", "两次";
+    times(times) = "{times} times", " {times} 次";
+    everything = "do anything but change Raft or erase disks", "随意操作，只是不能改规则、选项或清空磁盘";
+    crash = "crash a server", "让节点宕机";
+    restart = "restart a server", "重启节点";
+    pause = "pause a server", "暂停节点";
+    time_out = "make a server time out", "让节点超时";
+    write = "write", "写入";
+    read = "read", "读取";
+    cut_links = "cut a link", "切断链路";
+    heal_links = "heal a link", "恢复链路";
+    partition = "split or heal the whole network", "分区或恢复整个网络";
+    messages = "drop, delay or copy messages", "丢弃、延迟或复制消息";
+    network = "change latency and loss", "调整延迟和丢包";
+    clocks = "change clocks", "调整时钟";
+    disks = "change disks", "调整磁盘";
+    snapshots = "take snapshots", "生成快照";
+    members = "change the members", "变更成员";
+    transfer = "transfer leadership", "转移领导权";
+    erase_disks = "erase disks", "清空磁盘";
+    rules = "change rules or options", "改规则或选项";
+    options = "change options", "改选项";
+    // Predictions.
+    your_guess = "Your guess", "你的猜测";
+    right(guess: &str) = "Right: “{guess}”", "猜对了：“{guess}”";
+    wrong(guess: &str, right: &str) = "You said “{guess}”. The answer: “{right}”", "你选了“{guess}”，答案是“{right}”";
+    ask_me = "Ask me what happens next", "让我猜猜接下来会怎样";
+    ask_me_hint = "After a crash, a timeout, a write into a broken cluster, or a repair", "在宕机、超时、带故障写入或修复之后提问";
+    not_in_puzzle = "The puzzle does not allow what is grey.", "灰色的操作在这道题里不能用。";
+    stop_asking = "Stop asking", "不再提问";
+    go_on = "Go on", "继续";
+    what_next = "What happens next?", "接下来会怎样？";
+    who_asks_first(leader) = "The heartbeats of S{leader} no longer arrive. Who will ask for votes first?", "S{leader} 的心跳收不到了。谁会最先请求投票？";
+    asked_first(server) = "The timer of S{server} ran out first. Each heartbeat sets the timers anew, at random.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
+    who_leads(term) = "Who will lead term {term}?", "谁会成为任期 {term} 的 Leader？";
+    nobody = "Nobody", "谁也不会";
+    won(server) = "S{server} got the votes of a majority.", "S{server} 得到了过半选票。";
+    nobody_won = "No candidate got the votes of a majority before the next term began.", "直到下一个任期开始，也没有 Candidate 得到过半选票。";
+    is_answered(client, write: &str, us) = "C{client} writes {write}. Will it get an answer within {us:ms} ms?", "C{client} 写入 {write}。{us:ms} ms 之内能得到响应吗？";
+    yes = "Yes", "能";
+    no = "No", "不能";
+    was_answered(server) = "S{server} committed the entry, and answered.", "S{server} 提交了条目，并响应了客户端。";
+    still_waits(client) = "C{client} still waits: no leader that it has reached could commit the write.", "C{client} 还在等：它没能找到一个提交得了这次写入的 Leader。";
+    what_becomes_of(write: &str, server) = "What becomes of the entry {write} on S{server}?", "S{server} 上的条目 {write} 会怎样？";
+    stays = "It stays", "保留";
+    is_deleted = "It is deleted", "被删掉";
+    has_stayed = "The leader has it, too, and has committed it.", "Leader 也有这个条目，并且提交了它。";
+    was_deleted = "It was never committed, and the leader has another entry in its place.", "它从未提交，而 Leader 在这个位置上是别的条目。";
+    // For a class.
+    class = "Check the solutions of a class", "批量检查解法";
+    class_intro = "Paste the links to the solutions, each with a name beside it. They are checked in this browser: nothing is sent anywhere.",
+        "把解法链接粘贴进来，每个链接旁边写上姓名。检查在本浏览器里完成，不会上传任何内容。";
+    class_list = "Names and links", "姓名和链接";
+    checking(done, of) = "Checking: {done} of {of}", "正在检查：{done}/{of}";
+    class_total(solved, of) = "Solved: {solved} of {of}", "有效解法：{solved}/{of}";
+    name = "Name", "姓名";
+    result = "Result", "结果";
+    line(line) = "line {line}", "第 {line} 行";
+    no_link = "This line has no link to a solution.", "这一行没有解法链接。";
+    no_moves = "The link leads to the puzzle, without a solution.", "链接里只有谜题，没有解法。";
+    not_solved(moves) = "Not solved after {moves} {moves|move|moves}.", "走了 {moves} 步，没有解开。";
+    /// A puzzle whose text is in the link can have any title: the same marks mean the same text.
+    own_puzzle(title: &str, mark: &str) = "{title} (custom, {mark})", "{title}（自编，{mark}）";
+}

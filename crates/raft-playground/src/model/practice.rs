@@ -1,0 +1,151 @@
+//! What is asked of the reader, and how far the reader is: goals, hints, puzzles and predictions.
+
+use std::rc::Rc;
+
+use playground_text::Text;
+
+use super::Action;
+
+/// What a caption asks of the reader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Exercise {
+    /// To predict what the next caption says.
+    Choices {
+        words: Vec<Rc<str>>,
+        /// The place of the one that comes true.
+        right: usize,
+    },
+    /// To bring something about: a step of the tour, or a puzzle.
+    Goals {
+        /// For [`raft_sim::scenario::Task::parse`].
+        task: Rc<str>,
+        words: Vec<Rc<str>>,
+        puzzle: Option<Puzzle>,
+    },
+}
+
+/// What a puzzle has besides its goals. The captions after its first one show a solution, and the last says why it works.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Puzzle {
+    /// The fewest that are known.
+    pub moves: u64,
+    pub hint: Rc<str>,
+}
+
+/// What the reader does about an exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reply {
+    /// Chooses an answer to the question of the open example, and runs on.
+    Choose(usize),
+    /// The same for the question about the running cluster.
+    Predict(usize),
+    /// Closes that question.
+    Dismiss,
+    /// Switches such questions on or off.
+    ToggleQuestions,
+    ShowHint,
+}
+
+/// How far the reader is, at the cursor.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Practice {
+    /// For each goal of the current caption, how much of it is met, in percent.
+    pub goals: Vec<u8>,
+    /// While the reader works on a puzzle, and does not watch its solution.
+    pub attempt: Option<Attempt>,
+    /// What the reader chose at the question that the current caption answers.
+    pub guess: Option<usize>,
+    /// Whether the page asks about the running cluster.
+    pub asks_questions: bool,
+    pub prediction: Option<Prediction>,
+    /// Those of the offered actions that the puzzle does not allow now, each with the reason.
+    pub forbidden: Vec<(Action, Text)>,
+    /// The same for the sliders of the network.
+    pub no_dials: Option<Text>,
+    /// The same for all rules and options.
+    pub no_switches: Option<Text>,
+}
+
+impl Practice {
+    /// Why the puzzle does not allow an action that the page offers.
+    #[must_use]
+    pub fn why_not(&self, action: &Action) -> Option<&Text> {
+        self.forbidden
+            .iter()
+            .find_map(|(other, why)| (other == action).then_some(why))
+    }
+}
+
+/// The buttons below the ring that a puzzle can forbid, as places in [`Scene::forbidden`](super::Scene::forbidden).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RowButton {
+    Write,
+    Read,
+    Partition,
+    Heal,
+}
+
+/// An attempt at a puzzle.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attempt {
+    pub outcome: Outcome,
+    /// What the reader may do.
+    pub allowed: Vec<Text>,
+    pub shows_hint: bool,
+    /// Whether the moves came with a link.
+    pub is_from_link: bool,
+    /// Why the last action was not carried out.
+    pub refusal: Option<Text>,
+}
+
+/// What an attempt has come to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Open {
+        moves: u64,
+    },
+    Solved {
+        moves: u64,
+    },
+    /// It does not count, for this reason.
+    Void(Text),
+}
+
+/// A question about the running cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prediction {
+    pub question: Text,
+    pub choices: Vec<Text>,
+    pub guess: Option<usize>,
+    /// Once it has happened: the place of the right choice, and why.
+    pub answer: Option<(usize, Text)>,
+}
+
+/// What the reader is to do next, in the tour, the first steps or a puzzle: no more than one click.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hint {
+    Play,
+    /// The reader wanted to write while nobody led.
+    PlayBeforeWriting,
+    /// Time runs, and nothing is to be done.
+    Watch,
+    Write,
+    /// To a leader that has been replaced and does not know it yet.
+    WriteTo(u64),
+    /// To that one, and to the new leader.
+    WriteToBoth,
+    CrashLeader(u64),
+    CrashAnother,
+    Restart(u64),
+    CutLeaderOff,
+    Heal,
+}
+
+/// What the page points out in a step of the tour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The first candidate, which may lead meanwhile.
+    Candidate,
+    /// The empty entry with which the first leader begins its term.
+    NoOp,
+}

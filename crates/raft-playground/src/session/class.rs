@@ -1,0 +1,92 @@
+//! Checks the links to solutions that a class has handed in, one by one, so that a page can answer in between.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::rc::Rc;
+
+use playground_text::{Lang, practice as words};
+
+use super::check_solution;
+use crate::model::example::{Example, Library};
+use crate::model::practice::Outcome;
+use crate::view::Script;
+use crate::view::link_list::{Handed, read_links};
+
+/// A pasted list, and what has been found out about it so far.
+#[derive(Debug, Default)]
+pub struct ClassList {
+    pub rows: Vec<CheckedLink>,
+    waiting: VecDeque<Handed>,
+    /// The puzzles whose texts are in the links, by their names. A class has the same one many times.
+    custom: BTreeMap<String, Option<Rc<Example>>>,
+}
+
+/// A link of the list, or a line without one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CheckedLink {
+    pub name: String,
+    /// The title; empty if there is no such puzzle.
+    pub puzzle: String,
+    /// What follows the `#` in a link that shows the attempt.
+    pub link: Option<String>,
+    pub outcome: Outcome,
+}
+
+impl ClassList {
+    #[must_use]
+    pub fn new(list: &str) -> ClassList {
+        ClassList {
+            waiting: read_links(list).into(),
+            ..ClassList::default()
+        }
+    }
+
+    /// How many rows are still to be checked.
+    #[must_use]
+    pub fn waiting(&self) -> usize {
+        self.waiting.len()
+    }
+
+    /// Checks the next link, if there is one.
+    pub fn check_next(&mut self, library: &Library, lang: Lang) {
+        let Some(Handed { line, name, link }) = self.waiting.pop_front() else {
+            return;
+        };
+        let puzzle = link
+            .as_ref()
+            .and_then(|(id, _)| library.find(id).or_else(|| self.custom(id, lang)));
+        let outcome = match (&link, &puzzle) {
+            (None, _) => Outcome::Void(words::no_link()),
+            (_, None) => Outcome::Void(words::no_puzzle()),
+            (Some((_, code)), _) if code.is_empty() => Outcome::Void(words::no_moves()),
+            (Some((_, code)), Some(puzzle)) => check_solution(puzzle, code),
+        };
+        self.rows.push(CheckedLink {
+            name: if name.is_empty() {
+                words::line(line).text(lang)
+            } else {
+                name
+            },
+            link: puzzle
+                .as_ref()
+                .and(link)
+                .map(|(id, code)| format!("puzzle={id}&{code}")),
+            puzzle: puzzle.map(|puzzle| puzzle.title.to_string()).unwrap_or_default(),
+            outcome,
+        });
+    }
+
+    /// Its title gets a mark, because an easier puzzle can have the same one.
+    fn custom(&mut self, id: &str, lang: Lang) -> Option<Rc<Example>> {
+        let play = || {
+            let text = raft_sim::example_text(id)?;
+            let mut example = Script::new(&text, lang).ok()?.finish(lang).ok()?.example;
+            let mut hasher = DefaultHasher::new();
+            text.hash(&mut hasher);
+            let mark = format!("{:08x}", hasher.finish() as u32);
+            example.title = words::own_puzzle(&example.title, &mark).text(lang).into();
+            Some(Rc::new(example))
+        };
+        self.custom.entry(id.to_owned()).or_insert_with(play).clone()
+    }
+}

@@ -1,0 +1,147 @@
+//! The goals of the current caption, in the tour and in puzzles: time stops at the moment at which they are met.
+//!
+//! Whether they are met follows from the recording and the cursor, so undoing, seeking and branches need no care here.
+
+use std::rc::Rc;
+
+use playground_text::Text;
+use raft_core::Instant;
+use raft_sim::scenario::Verdict;
+use raft_sim::{Moment, Recording};
+
+use super::Session;
+use super::referee::{self, Referee};
+use crate::model::Selection;
+use crate::model::opaque::Opaque;
+use crate::model::practice::{Exercise, Hint, Practice, Reply};
+
+/// The reader's work on the goals of a caption.
+#[derive(Debug)]
+pub(super) struct Work {
+    pub(super) referee: Box<dyn Referee>,
+    pub(super) begin: Moment,
+    /// At the cursor.
+    pub(super) verdict: Verdict,
+    /// See [`Attempt`](crate::model::practice::Attempt).
+    pub(super) shows_hint: bool,
+    pub(super) refusal: Option<Text>,
+    /// The code of the link that the moves came with, until the reader adds one.
+    pub(super) link: Option<Rc<str>>,
+    /// The last solution that the page has been told of.
+    pub(super) told: Option<Verdict>,
+}
+
+impl Work {
+    /// None: the caption has no goals.
+    pub(super) fn begin(exercise: &Exercise, recording: &Recording, begin: Moment) -> Option<Box<Work>> {
+        let Exercise::Goals { task, .. } = exercise else {
+            return None;
+        };
+        Some(Box::new(Work {
+            referee: referee::new(task, recording, begin)?,
+            begin,
+            verdict: Verdict::Open { moves: 0 },
+            shows_hint: false,
+            link: None,
+            refusal: None,
+            told: None,
+        }))
+    }
+
+    pub(super) fn is_solved(&self) -> bool {
+        matches!(self.verdict, Verdict::Solved { .. })
+    }
+}
+
+impl Session {
+    pub(super) fn work(&self) -> Option<&Work> {
+        self.example.as_ref()?.work.as_deref()
+    }
+
+    pub(super) fn work_mut(&mut self) -> Option<&mut Work> {
+        self.example.as_mut()?.work.as_deref_mut()
+    }
+
+    /// While time runs: goes to the first moment up to a time at which there is something to read, and stops there. Returns
+    /// whether there is one.
+    pub(super) fn stop_before(&mut self, us: u64) -> bool {
+        let caption = self.end_of_run();
+        let stops = [caption, self.goals_met_before(us), self.end_of_prediction()];
+        let Some(stop) = stops.into_iter().flatten().filter(|stop| stop.at.0 <= us).min() else {
+            return false;
+        };
+        self.advance_to_step(stop.step);
+        self.timeline.seek(stop);
+        self.narrator.update(&self.timeline);
+        self.playing = false;
+        if caption == Some(stop) {
+            self.arrive_at_stop();
+        }
+        self.scene_cache.invalidate_all();
+        true
+    }
+
+    fn goals_met_before(&mut self, us: u64) -> Option<Moment> {
+        let work = self.example.as_mut()?.work.as_mut().filter(|work| !work.is_solved())?;
+        let (step, at) = (u64::MAX, Instant(us));
+        match work.referee.verdict(self.timeline.recording(), Moment { step, at }) {
+            Verdict::Solved { at, .. } => Some(at),
+            _ => None,
+        }
+    }
+
+    /// Judges the goals at the cursor. If they have just been met, time stops, and the tour goes on to its next step.
+    pub(super) fn check_goals(&mut self) {
+        self.begin_tour_step();
+        let (recording, now) = (self.timeline.recording(), self.timeline.moment());
+        let Some(work) = self.example.as_mut().and_then(|open| open.work.as_mut()) else {
+            return;
+        };
+        let was_solved = work.is_solved();
+        work.verdict = work.referee.verdict(recording, now);
+        if was_solved || !work.is_solved() {
+            return;
+        }
+        self.playing = false;
+        if self.tour_step().is_some() {
+            self.arrive_at_stop();
+            self.check_goals();
+        } else {
+            // Details would cover the good news.
+            self.select(Selection::Nothing);
+        }
+        self.scene_cache.invalidate_all();
+    }
+
+    pub(super) fn reply(&mut self, reply: Reply) {
+        match reply {
+            Reply::Choose(choice) => self.choose(choice),
+            Reply::Predict(choice) => self.predict(choice),
+            Reply::Dismiss => self.question = None,
+            Reply::ToggleQuestions => (self.asks_questions, self.question) = (!self.asks_questions, None),
+            Reply::ShowHint => self.work_mut().into_iter().for_each(|work| work.shows_hint = true),
+        }
+    }
+
+    /// What the reader is to do next in the open example.
+    pub(super) fn hint(&self) -> Option<Hint> {
+        match self.attempt() {
+            Some(work) => (!self.playing && matches!(work.verdict, Verdict::Open { moves: 1.. })).then_some(Hint::Play),
+            None => self.tour_hint(),
+        }
+    }
+
+    /// None: nothing is asked of the reader.
+    pub(super) fn shown_practice(&self) -> Option<Opaque<Practice>> {
+        let now = self.timeline.moment();
+        let practice = Practice {
+            goals: self.work().map_or_else(Vec::new, |work| work.referee.percents(now)),
+            attempt: self.shown_attempt(),
+            guess: self.guess(),
+            asks_questions: self.asks_questions,
+            prediction: self.shown_prediction(),
+            ..self.limits()
+        };
+        (practice != Practice::default()).then(|| Opaque::new(practice))
+    }
+}

@@ -1,0 +1,263 @@
+//! An attempt at a puzzle: its start, what it forbids, and the link that proves a solution.
+
+use std::rc::Rc;
+
+use playground_text::{Text, practice as words};
+use raft_core::{Instant, NodeId, ReadMode, Rule};
+use raft_sim::scenario::Verdict;
+use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
+
+use super::goals::Work;
+use super::undo::Changes;
+use super::{Session, sharing, speed};
+use crate::explain::story::Narrator;
+use crate::model::example::Example;
+use crate::model::network::Preset;
+use crate::model::practice::{Attempt, Outcome, Practice, RowButton};
+use crate::model::{Action, Selection};
+use crate::view::{menu, objections, on_demand};
+
+/// A puzzle runs so fast that its solution takes at most this much real time, unless the reader has chosen a speed.
+const SOLUTION_US_MAX: u64 = 15_000_000;
+/// The latest moment that a link is checked up to: ten minutes of a quiet cluster. More would block the page.
+const PROOF_END: Moment = Moment {
+    step: 200_000,
+    at: Instant(600_000_000),
+};
+
+/// A puzzle that the reader has solved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Solution {
+    /// Its name in links.
+    pub puzzle: Rc<str>,
+    pub moves: u64,
+    /// The code that proves it.
+    pub code: String,
+}
+
+/// Checks the code in a link to a solution.
+#[must_use]
+pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
+    let Some(mut work) = Code::decode(&puzzle.code)
+        .ok()
+        .and_then(|own| begin(puzzle, &own.recording))
+    else {
+        return Outcome::Void(words::no_puzzle());
+    };
+    match read_proof(code) {
+        Ok((recording, until)) => objections::outcome(work.referee.verdict(&recording, until)),
+        Err(why) => Outcome::Void(why),
+    }
+}
+
+fn begin(puzzle: &Example, recording: &Recording) -> Option<Box<Work>> {
+    let task = puzzle.stops.first().filter(|_| puzzle.puzzle().is_some())?;
+    Work::begin(task.exercise.as_ref()?, recording, task.moment())
+}
+
+/// The recording in a code, and up to where it is checked.
+fn read_proof(code: &str) -> Result<(Recording, Moment), Text> {
+    let code = Code::decode(code).map_err(|error| sharing::link_problem(&error))?;
+    if code.moment.step > PROOF_END.step || code.moment.at > PROOF_END.at {
+        return Err(words::too_long());
+    }
+    let code = code.for_this_engine(PROOF_END);
+    Ok((code.recording, code.moment))
+}
+
+impl Session {
+    /// The reader's work on the open puzzle; none while its solution is shown.
+    pub(super) fn attempt(&self) -> Option<&Work> {
+        self.work().filter(|_| self.tour_step().is_none())
+    }
+
+    /// Goes to the start of the open puzzle, without any move.
+    pub(super) fn begin_attempt(&mut self) {
+        let Some(open) = &mut self.example else { return };
+        let Some(mut work) = begin(&open.example, &open.recording) else {
+            return;
+        };
+        work.shows_hint = open.work.as_ref().is_some_and(|work| work.shows_hint);
+        let solution_us = open.example.stops.last().map_or(0, |end| end.us - work.begin.at.0);
+        let speeds = std::iter::successors(Some(speed::SLOWDOWN_MILLI_DEFAULT), |&milli| Some(speed::faster(milli)));
+        let slowdown = speeds
+            .take(5)
+            .find(|milli| solution_us * milli / 1_000 <= SOLUTION_US_MAX);
+        open.suggest_slowdown(slowdown.or(Some(1_000)));
+        let (start, begin) = (work.referee.start().clone(), work.begin);
+        open.begin_work(work);
+        self.show_history(start, begin);
+    }
+
+    /// Shows the attempt in a link, at the moment at which it solves the open puzzle.
+    pub(super) fn open_proof(&mut self, code: Rc<str>) {
+        self.begin_attempt();
+        let is_puzzle = self.attempt().is_some();
+        let Some(work) = self.work_mut().filter(|_| is_puzzle) else {
+            return;
+        };
+        let (recording, until) = match read_proof(&code) {
+            Ok(proof) => proof,
+            Err(why) => return work.refusal = Some(why),
+        };
+        let end = match work.referee.verdict(&recording, until) {
+            Verdict::Solved { at, .. } => at,
+            Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
+            // Nothing says that such a history can be shown.
+            verdict @ (Verdict::OtherStart | Verdict::Forged) => {
+                if let Outcome::Void(why) = objections::outcome(verdict) {
+                    work.refusal = Some(words::link_does_not_count(why));
+                }
+                return;
+            }
+        };
+        work.link = Some(code);
+        self.show_history(recording, end);
+    }
+
+    /// Nothing before it can be undone, so that one undo too many does not leave the puzzle.
+    fn show_history(&mut self, recording: Recording, moment: Moment) {
+        self.timeline = Timeline::replay(recording);
+        self.narrator = Narrator::new(&self.timeline);
+        self.changes = Changes::default();
+        (self.playing, self.compared) = (false, None);
+        self.builder.mark_history_changed();
+        self.diagram.invalidate();
+        self.timeline.seek(moment);
+        self.select(Selection::Nothing);
+        self.finish_jump();
+    }
+
+    /// The code of the reader's attempt: up to where it solves the puzzle, or else up to the cursor. None without any move.
+    #[must_use]
+    pub fn proof(&self) -> Option<String> {
+        let end = match self.attempt()?.verdict {
+            Verdict::Solved { at, .. } => at,
+            Verdict::Open { moves: 1.. } | Verdict::NotAllowed(_) => self.timeline.moment(),
+            _ => return None,
+        };
+        let mut recording = self.timeline.recording().clone();
+        recording.commands.retain(|(moment, _)| moment.step < end.step);
+        let mut timeline = Timeline::replay(recording.clone());
+        timeline.seek(end);
+        Some(Code::new(recording, end, timeline.world().trace_hash()).encode())
+    }
+
+    /// The puzzle that the reader has solved since the last call.
+    pub fn take_solution(&mut self) -> Option<Solution> {
+        let work = self
+            .attempt()
+            .filter(|work| work.link.is_none() && work.told != Some(work.verdict))?;
+        let verdict @ Verdict::Solved { moves, .. } = work.verdict else {
+            return None;
+        };
+        self.work_mut()?.told = Some(verdict);
+        Some(Solution {
+            puzzle: self.example.as_ref()?.example.id.clone(),
+            moves,
+            code: self.proof()?,
+        })
+    }
+
+    /// Whether the puzzle allows these commands at the cursor. If not, the panel says why.
+    pub(super) fn permits(&mut self, commands: &[Command]) -> bool {
+        let why = self.why_not(commands);
+        let is_allowed = why.is_none();
+        if let Some(work) = self.work_mut().filter(|work| !work.is_solved() && !commands.is_empty()) {
+            work.link.take_if(|_| is_allowed);
+            work.refusal = why;
+        }
+        if !is_allowed {
+            // Details would cover the reason.
+            self.select(Selection::Nothing);
+        }
+        is_allowed
+    }
+
+    /// After the solution everything is allowed.
+    fn why_not(&self, commands: &[Command]) -> Option<Text> {
+        let work = self
+            .attempt()
+            .filter(|work| matches!(work.verdict, Verdict::Open { .. }))?;
+        let now = self.timeline.moment();
+        if now < work.begin && !commands.is_empty() {
+            return Some(words::before_start());
+        }
+        let objection = work.referee.objection(self.timeline.recording(), now, commands)?;
+        Some(objections::why_not(objection))
+    }
+
+    pub(super) fn shown_attempt(&self) -> Option<Attempt> {
+        let work = self.attempt()?;
+        Some(Attempt {
+            outcome: objections::outcome(work.verdict),
+            allowed: work.referee.allowed().map_or_else(Vec::new, objections::allowed),
+            shows_hint: work.shows_hint,
+            is_from_link: work.link.is_some(),
+            refusal: work.refusal.clone(),
+        })
+    }
+
+    /// Why the puzzle does not allow each [`RowButton`].
+    pub(super) fn forbidden_buttons(&self) -> [Option<Text>; 4] {
+        let actions = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal].map(action_of);
+        actions.map(|action| self.attempt().and_then(|_| self.why_not(&self.commands_of(&action))))
+    }
+
+    /// What the puzzle forbids of the menu and the details that are open, and of the settings.
+    pub(super) fn limits(&self) -> Practice {
+        if self.attempt().is_none() {
+            return Practice::default();
+        }
+        let menu = self.marked.zip(on_demand::installed());
+        let menu = menu.and_then(|(server, on_demand)| (on_demand.menu)(self.world(), server));
+        let items = menu.into_iter().flat_map(|menu| menu.rows).flat_map(|row| row.items);
+        let of_details = match self.selection {
+            Selection::Message(id) => vec![Command::Drop { message: MessageId(id) }],
+            Selection::Link(a, b) => [(a, b), (b, a)]
+                .map(|(from, to)| (NodeId(from), NodeId(to)))
+                .into_iter()
+                .flat_map(|(from, to)| [Command::Cut { from, to }, Command::Heal { from, to }])
+                .collect(),
+            _ => Vec::new(),
+        };
+        let offered = items
+            .map(|item| item.action)
+            .chain(of_details.into_iter().map(Action::Do));
+        let (on, rule) = (Links::All, Rule::Majority);
+        Practice {
+            forbidden: offered
+                .filter_map(|it| self.why_not(&self.commands_of(&it)).map(|why| (it, why)))
+                .collect(),
+            no_dials: self.why_not(&[Command::SetLoss { on, ppm: 0 }]),
+            no_switches: self.why_not(&[Command::SetRule { rule, on: false }]),
+            ..Practice::default()
+        }
+    }
+
+    /// Commands like those that an action of a button or a menu would record.
+    fn commands_of(&self, action: &Action) -> Vec<Command> {
+        let (world, client) = (self.world(), self.own_client());
+        let to_leader = |ask: Command| world.leader().into_iter().fold(ask, Command::to);
+        match *action {
+            Action::Do(ref command) => vec![command.clone()],
+            Action::WriteNext => vec![to_leader(Command::put(client, "", ""))],
+            Action::WriteNextTo { server } => vec![Command::put(client, "", "").to(NodeId(server))],
+            Action::ReadNext => vec![to_leader(Command::read(client, "", ReadMode::ReadIndex))],
+            Action::ReadFrom { server, mode } => vec![Command::read(client, "", mode).to(NodeId(server))],
+            Action::Partition(_) => vec![Command::Partition { groups: Vec::new() }],
+            Action::Isolate { server } => menu::isolate(world, NodeId(server)),
+            Action::SetDisk { server, ref disk } => menu::set_disk(world, NodeId(server), disk.clone()),
+            _ => Vec::new(),
+        }
+    }
+}
+
+fn action_of(button: RowButton) -> Action {
+    match button {
+        RowButton::Write => Action::WriteNext,
+        RowButton::Read => Action::ReadNext,
+        RowButton::Partition => Action::Partition(Preset::Halves),
+        RowButton::Heal => Action::Do(Command::HealAll),
+    }
+}

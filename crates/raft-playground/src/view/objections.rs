@@ -1,0 +1,76 @@
+//! Words for what a puzzle allows, and for why an attempt does not count.
+
+use playground_text::{Text, practice as words, story};
+use raft_sim::scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
+
+use crate::model::practice::Outcome;
+
+pub(crate) fn outcome(verdict: Verdict) -> Outcome {
+    match verdict {
+        Verdict::Open { moves } => Outcome::Open { moves },
+        Verdict::Solved { moves, .. } => Outcome::Solved { moves },
+        Verdict::OtherStart => Outcome::Void(words::other_start()),
+        Verdict::Forged => Outcome::Void(words::forged()),
+        Verdict::NotAllowed(objection) => Outcome::Void(words::in_move(objection.nth, why_not(objection))),
+    }
+}
+
+pub(crate) fn why_not(Objection { tool, limit, .. }: Objection) -> Text {
+    match limit {
+        None => words::not_allowed(name(tool)),
+        Some(Limit::Times(max)) => words::used_up(name(tool), times(max)),
+        Some(Limit::Server(server)) => words::leave_alone(name(tool), server.0),
+    }
+}
+
+/// What the reader may do, as in "You may crash servers and write once".
+pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
+    let permit = |permit: &Permit| {
+        let what = name(permit.tool);
+        let what = permit
+            .times_max
+            .into_iter()
+            .fold(what, |what, max| words::limited(what, times(max)));
+        match &*permit.except {
+            [] => what,
+            servers => words::except(what, servers.iter().map(|server| story::server(server.0)).collect()),
+        }
+    };
+    let everything = allowed.is_everything.then(words::everything);
+    everything
+        .into_iter()
+        .chain(allowed.permits.iter().map(permit))
+        .collect()
+}
+
+fn times(times: u64) -> Text {
+    match times {
+        1 => words::once(),
+        2 => words::twice(),
+        _ => words::times(times),
+    }
+}
+
+fn name(tool: Tool) -> Text {
+    match tool {
+        Tool::Crash => words::crash(),
+        Tool::Restart => words::restart(),
+        Tool::Pause => words::pause(),
+        Tool::TimeOut => words::time_out(),
+        Tool::Write => words::write(),
+        Tool::Read => words::read(),
+        Tool::CutLinks => words::cut_links(),
+        Tool::HealLinks => words::heal_links(),
+        Tool::Partition => words::partition(),
+        Tool::Messages => words::messages(),
+        Tool::Network => words::network(),
+        Tool::Clocks => words::clocks(),
+        Tool::Disks => words::disks(),
+        Tool::Snapshots => words::snapshots(),
+        Tool::Members => words::members(),
+        Tool::Transfer => words::transfer(),
+        Tool::EraseDisks => words::erase_disks(),
+        Tool::Rules => words::rules(),
+        Tool::Options => words::options(),
+    }
+}

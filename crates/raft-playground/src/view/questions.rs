@@ -1,0 +1,207 @@
+//! Questions about what a running cluster does next. Nothing is random once the reader has acted, so running ahead gives
+//! the answer.
+
+use playground_text::{Text, practice as words, story};
+use raft_core::{Node, NodeId, Payload, Reason, Role, Term};
+use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Server, Timeline, World};
+
+use crate::model::label;
+
+/// How far a question looks ahead, in the longest election timeouts.
+const TIMEOUTS_AHEAD: u64 = 5;
+/// A busy cluster gets no question that takes more steps to answer.
+const STEPS_AHEAD_MAX: u64 = 20_000;
+
+/// A question, and what comes of it unless the reader interferes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Question {
+    pub(crate) words: Text,
+    pub(crate) choices: Vec<Text>,
+    /// The place of the right choice, and why.
+    pub(crate) answer: (usize, Text),
+    pub(crate) asked_at: Moment,
+    /// When the answer can be seen.
+    pub(crate) decided_at: Moment,
+}
+
+/// What there is to ask right after the reader's commands, which are the last before the cursor.
+pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Option<NodeId>) -> Option<Question> {
+    let ahead = Ahead(timeline);
+    match commands.last()? {
+        Command::TimeOut { .. } => ahead.who_leads(),
+        Command::Ask {
+            client,
+            operation: Operation::Write(write),
+            ..
+        } => ahead.is_answered(*client, &label::write(write)),
+        _ => {
+            let heals = |it: &Command| matches!(it, Command::Heal { .. } | Command::HealAll | Command::Restart { .. });
+            let of_entry = commands.iter().any(heals).then(|| ahead.which_entry_stays()).flatten();
+            of_entry.or_else(|| ahead.who_asks_first(had_leader?, commands))
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct Ahead<'a>(&'a Timeline);
+
+impl Ahead<'_> {
+    /// After a leader has crashed, was paused, or has lost a link.
+    fn who_asks_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
+        let world = self.0.world();
+        let silences = |command: &Command| match *command {
+            Command::Crash { server } | Command::Pause { server } => server == leader,
+            Command::Cut { from, .. } => from == leader,
+            Command::Partition { .. } => true,
+            _ => false,
+        };
+        let is_silent = !world.server(leader)?.is_active();
+        let misses = |node: &&Node<_>| node.id() != leader && (is_silent || world.network().is_cut(leader, node.id()));
+        let servers: Vec<NodeId> = nodes(world).filter(misses).map(Node::id).collect();
+        if servers.len() < 2 || !commands.iter().any(silences) {
+            return None;
+        }
+        let asks = |node: &&Node<_>| matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_));
+        let asking = |world: &World| nodes(world).find(asks).map(Node::id);
+        if asking(world).is_some() {
+            return None;
+        }
+        let (first, at) = self.find(|world, _| asking(world)).ok()?;
+        let right = servers.iter().position(|&server| server == first)?;
+        let choices = servers.iter().map(|server| story::server(server.0)).collect();
+        Some(self.question(
+            words::who_asks_first(leader.0),
+            choices,
+            (right, words::asked_first(first.0)),
+            at,
+        ))
+    }
+
+    /// After a server was made to time out.
+    fn who_leads(self) -> Option<Question> {
+        let is_candidate = |node: &&Node<_>| matches!(node.role(), Role::Candidate(_));
+        let candidates = || nodes(self.0.world()).filter(is_candidate);
+        let term = candidates().map(Node::current_term).max()?;
+        let candidates = candidates().filter(|node| node.current_term() == term);
+        let candidates: Vec<NodeId> = candidates.map(Node::id).collect();
+        let decided = |world: &World, events: &[Event]| {
+            let is_over = candidates.iter().all(|&id| {
+                let node = world.server(id).and_then(Server::node);
+                node.is_none_or(|node| node.current_term() > term)
+            });
+            winner(events, term).map(Some).or(is_over.then_some(None))
+        };
+        let (winner, at) = self.find(decided).ok()?;
+        let answer = match winner {
+            Some(id) => (candidates.iter().position(|&other| other == id)?, words::won(id.0)),
+            None => (candidates.len(), words::nobody_won()),
+        };
+        let choices = candidates.iter().map(|server| story::server(server.0));
+        Some(self.question(
+            words::who_leads(term.0),
+            choices.chain([words::nobody()]).collect(),
+            answer,
+            at,
+        ))
+    }
+
+    /// After a write, if something is broken.
+    fn is_answered(self, client: ClientId, write: &str) -> Option<Question> {
+        let world = self.0.world();
+        let is_broken = |server: &Server| !server.is_active() || server.disk().is_stalled();
+        if world.network().cuts().next().is_none() && !world.servers().iter().any(is_broken) {
+            return None;
+        }
+        let mut clients = world.clients().iter();
+        clients.find(|it| it.id() == client && it.call().is_some() && it.queued() == 0)?;
+        let answered = |_: &World, events: &[Event]| {
+            events.iter().find_map(|event| match event.kind {
+                EventKind::Returned { client: to, from, .. } if to == client => Some(from),
+                _ => None,
+            })
+        };
+        let (answer, at) = match self.find(answered) {
+            Ok((from, at)) => ((0, words::was_answered(from.0)), at),
+            Err(end) => ((1, words::still_waits(client.0)), end?),
+        };
+        let question = words::is_answered(client.0, write, self.horizon_us());
+        Some(self.question(question, vec![words::yes(), words::no()], answer, at))
+    }
+
+    /// After a repair, if a server has a write that it does not know to be committed, and another lacks it.
+    fn which_entry_stays(self) -> Option<Question> {
+        let world = self.0.world();
+        let doubts = nodes(world).flat_map(|node| {
+            node.log()
+                .iter_from(node.commit_index().next())
+                .filter_map(|(index, entry)| {
+                    let Payload::Command(command) = &entry.payload else {
+                        return None;
+                    };
+                    Some((node.id(), index, entry.term, &command.write))
+                })
+        });
+        let differs = |index, term| nodes(world).any(|node| node.log().term_at(index) != Some(term));
+        let is_known =
+            |index, term| nodes(world).any(|it| it.commit_index() >= index && it.log().term_at(index) == Some(term));
+        let mut doubts = doubts.filter(|&(_, index, term, _)| differs(index, term) && !is_known(index, term));
+        let (server, index, term, write) = doubts.next()?;
+        let fate = |world: &World, _: &[Event]| {
+            let node = world.server(server)?.node()?;
+            let stays = node.log().term_at(index) == Some(term);
+            // A snapshot does not tell.
+            (index >= node.log().first_index() && (!stays || node.commit_index() >= index)).then_some(stays)
+        };
+        let (stays, at) = self.find(fate).ok()?;
+        let answer = if stays {
+            (0, words::has_stayed())
+        } else {
+            (1, words::was_deleted())
+        };
+        let question = words::what_becomes_of(&label::write(write), server.0);
+        Some(self.question(question, vec![words::stays(), words::is_deleted()], answer, at))
+    }
+
+    /// The first thing that `look` finds after a step, given the events of that step, and the moment. Otherwise the last
+    /// moment that it has looked at, if that is as far as questions look.
+    fn find<T>(self, mut look: impl FnMut(&World, &[Event]) -> Option<T>) -> Result<(T, Moment), Option<Moment>> {
+        let now = self.0.moment();
+        let (mut found, mut last) = (None, now);
+        let stopped = self.0.find_ahead(now.at.after_us(self.horizon_us()), |world, events| {
+            last = world.moment();
+            found = look(
+                world,
+                &events[events.partition_point(|event| event.step < world.steps())..],
+            );
+            found.is_some() || last.step > now.step + STEPS_AHEAD_MAX
+        });
+        found
+            .map(|found| (found, last))
+            .ok_or((stopped.is_none() && last > now).then_some(last))
+    }
+
+    fn horizon_us(self) -> u64 {
+        TIMEOUTS_AHEAD * self.0.world().settings().election_timeout_us_max
+    }
+
+    fn question(self, words: Text, choices: Vec<Text>, answer: (usize, Text), decided_at: Moment) -> Question {
+        Question {
+            words,
+            choices,
+            answer,
+            asked_at: self.0.moment(),
+            decided_at,
+        }
+    }
+}
+
+/// The servers that run, and are not paused.
+fn nodes(world: &World) -> impl Iterator<Item = &Node<raft_sim::kv::Command>> {
+    let active = world.servers().iter().filter(|server| server.is_active());
+    active.filter_map(Server::node)
+}
+
+fn winner(events: &[Event], of: Term) -> Option<NodeId> {
+    let is_win = |event: &&Event| matches!(event.kind, EventKind::Because(Reason::Elected { term, .. }) if term == of);
+    events.iter().find(is_win)?.server
+}

@@ -1,0 +1,441 @@
+//! Puzzles and predictions as a reader meets them: by the actions of the page.
+
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::model::example::Example;
+use raft_playground::model::network::Preset;
+use raft_playground::model::practice::{Attempt, Hint, Outcome, Prediction, Reply, RowButton};
+use raft_playground::model::{Role, Selection};
+use raft_playground::session::{Action, Change, ClassList, Command, NodeId, ReadMode, Session, check_solution};
+use raft_playground::view::{Script, library};
+use raft_sim::{Code, Instant};
+
+const FRAME_US: u64 = 16_667;
+
+fn example(id: &str) -> Rc<Example> {
+    library(Lang::En).find(id).unwrap()
+}
+
+fn open(example: Rc<Example>) -> Session {
+    let mut session = Session::new(1);
+    session.update(Action::OpenExample { example, stop: 0 });
+    session
+}
+
+/// Lets frames pass until time stops or `is_due`, at most a minute of them.
+fn run_until(session: &mut Session, is_due: impl Fn(&mut Session) -> bool) {
+    let stops = (0..3_600).any(|_| {
+        session.tick(FRAME_US);
+        !session.is_playing() || is_due(session)
+    });
+    assert!(stops, "time goes on: {:?}", session.scene().practice);
+}
+
+fn play(session: &mut Session) {
+    session.update(Action::Play);
+    run_until(session, |_| false);
+}
+
+fn attempt(session: &mut Session) -> Attempt {
+    session.scene().practice.as_ref().unwrap().attempt.clone().unwrap()
+}
+
+fn prediction(session: &mut Session) -> Option<Prediction> {
+    session.scene().practice.as_ref()?.prediction.clone()
+}
+
+/// What a reader does.
+enum Deed {
+    Click(Action),
+    /// Chooses the item with this name in the menu of a server.
+    Menu(u64, &'static str),
+    /// Plays, and pauses at the first frame in which this is so.
+    Until(fn(&mut Session) -> bool),
+    /// Plays for so many milliseconds of the cluster.
+    Wait(u64),
+}
+
+fn act(session: &mut Session, deed: Deed) {
+    match deed {
+        Deed::Click(action) => session.update(action),
+        Deed::Menu(server, name) => {
+            session.update(Action::Mark { server });
+            let menu = session.scene().menu.clone().unwrap();
+            let mut items = menu.rows.iter().flat_map(|row| &row.items);
+            let item = items
+                .find(|item| item.name.text(Lang::En).starts_with(name))
+                .expect(name);
+            assert_eq!((&item.why_not, &item.forbidden), (&None, &None), "{name}");
+            session.update(item.action.clone());
+        }
+        Deed::Until(is_due) => {
+            session.update(Action::Play);
+            run_until(session, is_due);
+            session.update(Action::Pause);
+        }
+        Deed::Wait(ms) => {
+            let until = session.now_us() + ms * 1_000;
+            session.update(Action::Play);
+            run_until(session, |session| session.now_us() >= until);
+            session.update(Action::Pause);
+        }
+    }
+    assert_eq!(attempt(session).refusal, None);
+}
+
+fn solutions() -> [(&'static str, Vec<Deed>); 16] {
+    use Deed::{Click, Menu, Until, Wait};
+    let toggle = |server| Click(Action::Toggle { server });
+    let link = |a, b| Click(Action::ToggleLink { a, b });
+    let write = || Click(Action::WriteNext);
+    let heal = Click(Action::Do(Command::HealAll));
+    let is_replaced = |session: &mut Session| session.scene().leader.is_some_and(|leader| leader != 1);
+    let is_answered = |session: &mut Session| session.world().clients().iter().all(|it| it.call().is_none());
+    let read = |server, mode| Click(Action::ReadFrom { server, mode });
+    let sides = [true, false, false, true, true].into();
+    [
+        ("next-in-line", vec![toggle(1)]),
+        (
+            "a-tie",
+            vec![Menu(1, "Time out"), Menu(2, "Time out"), Menu(3, "Time out")],
+        ),
+        ("two-links", vec![link(1, 2), link(2, 3)]),
+        ("two-leaders", vec![Click(Action::Partition(Preset::LeaderAlone))]),
+        (
+            "gone-without-a-trace",
+            vec![Click(Action::Isolate { server: 1 }), write(), Until(is_replaced), heal],
+        ),
+        ("nobody-was-told", vec![write(), Wait(25), toggle(1)]),
+        ("not-yet", vec![Wait(600), Menu(4, "Time out")]),
+        (
+            "yesterdays-value",
+            vec![write(), Until(is_answered), read(2, ReadMode::Local)],
+        ),
+        ("faster-than-its-disk", vec![Menu(1, "stalled"), write()]),
+        (
+            "too-late-for-entries",
+            vec![toggle(3), write(), Wait(1_000), Menu(1, "Take a snapshot"), toggle(3)],
+        ),
+        (
+            "going-it-alone",
+            vec![
+                Menu(3, "Remove"),
+                Wait(100),
+                Menu(2, "Remove"),
+                toggle(2),
+                Wait(100),
+                write(),
+            ],
+        ),
+        ("one-cable", vec![link(1, 5)]),
+        ("the-hub", vec![link(1, 2), link(1, 3), write()]),
+        (
+            "a-slow-clock",
+            vec![
+                Menu(1, "half speed"),
+                Click(Action::Isolate { server: 1 }),
+                Until(is_replaced),
+                write(),
+                Until(is_answered),
+                read(1, ReadMode::Lease),
+            ],
+        ),
+        ("majority-yet-gone", vec![toggle(1), link(2, 3)]),
+        (
+            "bug-of-2015",
+            vec![
+                Menu(2, "Time out"),
+                Menu(1, "Add S5"),
+                Until(is_replaced),
+                Click(Action::PartitionAlongLine { sides }),
+                Menu(1, "Remove"),
+            ],
+        ),
+    ]
+}
+
+#[test]
+fn each_puzzle_is_solved_by_clicks_in_its_fewest_moves_and_its_link_proves_that() {
+    let library = library(Lang::En);
+    for ((id, deeds), puzzle) in solutions().into_iter().zip(library.puzzles()) {
+        assert_eq!(id, &*puzzle.id);
+        let mut session = open(puzzle.clone());
+        assert_eq!(
+            (session.is_playing(), attempt(&mut session).outcome),
+            (false, Outcome::Open { moves: 0 })
+        );
+        deeds.into_iter().for_each(|deed| act(&mut session, deed));
+        assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::Play), "{id}");
+        play(&mut session);
+        let solved = Outcome::Solved {
+            moves: puzzle.puzzle().unwrap().moves,
+        };
+        assert_eq!(attempt(&mut session).outcome, solved, "{id}");
+        assert_eq!(session.scene().selection, Selection::Nothing, "{id}: nothing covers it");
+        let solution = session.take_solution().unwrap();
+        assert_eq!(session.take_solution(), None, "{id}: it is news once");
+        assert_eq!(check_solution(puzzle, &solution.code), solved, "{id}");
+
+        let mut reader = open(puzzle.clone());
+        reader.update(Action::OpenProof(solution.code.into()));
+        let shown = attempt(&mut reader);
+        assert_eq!((shown.outcome, shown.is_from_link), (solved, true), "{id}");
+        assert_eq!(
+            (reader.trace_hash(), reader.now_us()),
+            (session.trace_hash(), session.now_us()),
+            "{id}"
+        );
+        assert_eq!(reader.take_solution(), None, "{id}: somebody else has solved it");
+    }
+}
+
+#[test]
+fn what_a_puzzle_forbids_is_grey_and_is_not_carried_out() {
+    let mut session = open(example("one-cable"));
+    let before = session.recorded();
+    let why = |session: &mut Session| attempt(session).refusal.map(|why| why.text(Lang::En));
+    let change = Change::Remove(NodeId(1));
+    for action in [
+        Action::Toggle { server: 1 },
+        Action::WriteNext,
+        Action::Isolate { server: 1 },
+        Action::Partition(Preset::LeaderDeaf),
+        Action::Do(Command::ChangeMembers { change }),
+        Action::Do(Command::TimeOut { server: NodeId(2) }),
+    ] {
+        session.update(action.clone());
+        assert!(
+            why(&mut session).is_some() && session.recorded() == before,
+            "{action:?}"
+        );
+    }
+    session.update(Action::Mark { server: 2 });
+    let scene = session.scene();
+    assert!(scene.forbidden[RowButton::Write as usize].is_some());
+    assert!(
+        scene
+            .menu
+            .iter()
+            .flat_map(|menu| &menu.rows)
+            .flat_map(|row| &row.items)
+            .all(|it| it.forbidden.is_some())
+    );
+
+    session.update(Action::ToggleLink { a: 2, b: 3 });
+    assert_eq!(why(&mut session), None);
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    assert_eq!(
+        why(&mut session).unwrap(),
+        "In this puzzle you may cut a link only once."
+    );
+    (0..3).for_each(|_| session.update(Action::Undo));
+    assert_eq!(session.recorded().0, before.0, "undoing ends at the start");
+    session.update(Action::SeekTo { us: 50_000 });
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    assert!(why(&mut session).unwrap().contains("begins later"));
+    session.update(Action::GoToStop(0));
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    play(&mut session);
+    session.update(Action::Toggle { server: 1 });
+    assert_eq!(
+        (why(&mut session), attempt(&mut session).outcome),
+        (None, Outcome::Solved { moves: 1 })
+    );
+}
+
+#[test]
+fn watching_the_solution_or_another_cluster_solves_nothing() {
+    let puzzle = example("next-in-line");
+    let mut session = open(puzzle.clone());
+    session.update(Action::Toggle { server: 5 });
+    for _ in 1..puzzle.stops.len() {
+        session.update(Action::NextStop);
+        run_until(&mut session, |_| false);
+    }
+    assert_eq!((session.scene().leader, session.take_solution()), (Some(3), None));
+    session.update(Action::GoToStop(0));
+    assert_eq!(attempt(&mut session).outcome, Outcome::Open { moves: 0 });
+    session.update(Action::Reset { seed: 5 });
+    session.update(Action::Do(Command::TimeOut { server: NodeId(3) }));
+    session.update(Action::SeekTo { us: 1_000_000 });
+    assert_eq!(session.scene().leader, Some(3));
+    assert!(matches!(attempt(&mut session).outcome, Outcome::Void(_)) && session.take_solution().is_none());
+}
+
+#[test]
+fn the_link_of_a_cheat_says_what_is_wrong() {
+    let puzzle = example("next-in-line");
+    let mut session = open(puzzle.clone());
+    session.update(Action::Toggle { server: 1 });
+    play(&mut session);
+    let honest = Code::decode(&session.proof().unwrap()).unwrap();
+    type Cheat = fn(&mut Code);
+    let cheats: [(Cheat, &str); 5] = [
+        (
+            |code| code.recording.commands[0].1 = Command::TimeOut { server: NodeId(3) },
+            "Move 1: In this puzzle you may not",
+        ),
+        (|code| code.recording.seed = 1, "does not start as the puzzle does"),
+        (
+            |code| code.recording.commands[0].0.at = code.moment.at,
+            "nobody can make it",
+        ),
+        (|code| code.moment.at = Instant(3_000_000_000), "too long"),
+        (|code| code.moment.step -= 1, "Open"),
+    ];
+    for (cheat, expected) in cheats {
+        let mut code = honest.clone();
+        cheat(&mut code);
+        let outcome = format!("{:?}", check_solution(&puzzle, &code.encode()));
+        assert!(outcome.contains(expected), "{outcome}");
+        let mut reader = open(puzzle.clone());
+        reader.update(Action::OpenProof(code.encode().into()));
+        let shown = format!("{:?}", attempt(&mut reader));
+        assert!(shown.contains(expected) && !shown.contains("Solved"), "{shown}");
+    }
+    assert!(matches!(check_solution(&puzzle, "v1.AAAA"), Outcome::Void(_)));
+    assert!(matches!(
+        check_solution(&example("split-vote"), &honest.encode()),
+        Outcome::Void(_)
+    ));
+}
+
+#[test]
+fn anybody_can_write_a_puzzle() {
+    let text = "title: Mine\ngoal: nobody leads for 100 ms\nmay: pause, crash\nmoves: 1\nservers: 3\n\
+        at 0 ms: time out S1\nwhen S1 has all matched: say: Go.\nsolution: crash S1";
+    let played = Script::new(text, Lang::En).unwrap().finish(Lang::En).unwrap();
+    assert_eq!(played.failure, None);
+    let mut session = open(Rc::new(played.example));
+    session.update(Action::Toggle { server: 1 });
+    let crashed_us = session.now_us();
+    play(&mut session);
+    assert_eq!(
+        (session.now_us() - crashed_us, attempt(&mut session).outcome),
+        (100_000, Outcome::Solved { moves: 1 })
+    );
+}
+
+#[test]
+fn a_list_of_links_is_checked_row_by_row() {
+    let mut session = open(example("next-in-line"));
+    session.update(Action::Toggle { server: 1 });
+    let unfinished = session.proof().unwrap();
+    play(&mut session);
+    let code = session.proof().unwrap();
+    let source = raft_sim::scenarios::named("next-in-line").unwrap().source;
+    let easier = raft_sim::example_name(&source.replace("goal: S3 leads", "goal: S1 is down"));
+    let mut list = ClassList::new(&format!(
+        "A #puzzle=next-in-line&{code}\nB #puzzle=next-in-line&{unfinished}\nC #puzzle=a-tie&{code}\n\
+        D #puzzle={easier}&{unfinished}\n#puzzle=none&{code}\nF #puzzle=a-tie\nG was ill"
+    ));
+    let library = library(Lang::En);
+    while list.waiting() > 0 {
+        list.check_next(&library, Lang::En);
+    }
+    let expected = [
+        ("A", "The next in line", "Solved { moves: 1 }"),
+        ("B", "The next in line", "Open { moves: 1 }"),
+        ("C", "A tie", "does not start as the puzzle does"),
+        ("D", "The next in line (custom, ", "Solved { moves: 1 }"),
+        ("D", "", "no such puzzle"),
+        ("F", "A tie", "without a solution"),
+        ("G was ill", "", "no link"),
+    ];
+    assert_eq!(list.rows.len(), expected.len());
+    for (row, (name, puzzle, outcome)) in list.rows.iter().zip(expected) {
+        assert!(
+            row.name == name && row.puzzle.starts_with(puzzle) && format!("{:?}", row.outcome).contains(outcome),
+            "{row:?}"
+        );
+    }
+}
+
+#[test]
+fn a_choice_runs_on_and_the_next_caption_knows_it() {
+    let example = example("split-vote");
+    let (words, right) = example.stops[0].choices().unwrap();
+    assert_eq!(&*words[right], "Nobody");
+    let mut session = open(example.clone());
+    run_until(&mut session, |_| false);
+    let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|it| it.guess);
+    session.update(Action::Reply(Reply::Choose(1)));
+    run_until(&mut session, |_| false);
+    assert_eq!(
+        (session.scene().example.as_ref().unwrap().reached, guess(&mut session)),
+        (2, Some(1))
+    );
+    session.update(Action::GoToStop(0));
+    session.update(Action::NextStop);
+    run_until(&mut session, |_| false);
+    assert_eq!(guess(&mut session), None, "a lecturer goes on without one");
+}
+
+/// Does something, expects a question, and guesses. Returns the right choice, at the moment that shows it.
+fn answer(session: &mut Session, action: Action, question: &str) -> String {
+    session.update(Action::Play);
+    session.update(action);
+    let asked = prediction(session).unwrap_or_else(|| panic!("no question: {question}"));
+    assert!(asked.question.text(Lang::En).contains(question), "{asked:?}");
+    assert_eq!((session.is_playing(), asked.answer), (false, None));
+    session.update(Action::Reply(Reply::Predict(0)));
+    run_until(session, |_| false);
+    asked.choices[prediction(session).unwrap().answer.unwrap().0].text(Lang::En)
+}
+
+#[test]
+fn the_running_cluster_does_what_the_answer_says() {
+    for seed in 0..10 {
+        let mut session = Session::new(seed);
+        let wait = |session: &mut Session| {
+            session.update(Action::SeekTo {
+                us: session.now_us() + 1_500_000,
+            })
+        };
+        wait(&mut session);
+        session.update(Action::Reply(Reply::ToggleQuestions));
+        session.update(Action::WriteNext);
+        assert_eq!(prediction(&mut session), None, "nothing is broken");
+        wait(&mut session);
+
+        let old = session.scene().leader.unwrap();
+        let first = answer(
+            &mut session,
+            Action::Partition(Preset::LeaderInMinority),
+            "ask for votes first",
+        );
+        let servers = session.scene().servers.clone();
+        let candidates = servers.iter().filter(|it| it.role == Role::Candidate);
+        assert_eq!(candidates.map(|it| format!("S{}", it.id)).collect::<Vec<_>>(), [first]);
+        wait(&mut session);
+        assert_eq!(answer(&mut session, Action::WriteNext, "get an answer"), "Yes");
+
+        session.update(Action::WriteNextTo { server: old });
+        session.update(Action::SeekTo {
+            us: session.now_us() + 100_000,
+        });
+        assert_eq!(
+            answer(&mut session, Action::Do(Command::HealAll), "What becomes of"),
+            "It is deleted"
+        );
+        wait(&mut session);
+
+        let server = NodeId(session.scene().leader.unwrap() % 5 + 1);
+        session.update(Action::Pause);
+        session.update(Action::Do(Command::TimeOut { server }));
+        session.update(Action::Undo);
+        assert_eq!(prediction(&mut session), None, "it was about another history");
+        assert_eq!(
+            answer(&mut session, Action::Do(Command::TimeOut { server }), "Who will lead"),
+            format!("S{server}")
+        );
+        assert_eq!(session.scene().leader, Some(server.0));
+
+        session.update(Action::Partition(Preset::EachAlone));
+        assert_eq!(answer(&mut session, Action::WriteNext, "get an answer"), "No");
+        session.update(Action::Reply(Reply::ToggleQuestions));
+        session.update(Action::WriteNext);
+        assert_eq!(prediction(&mut session), None);
+    }
+}

@@ -1,0 +1,67 @@
+//! Goals with their ticks, and the hint at what to do next: the same in the first steps, the tour and the puzzles.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, examples as words, first_steps, practice};
+use raft_playground::model::practice::Hint;
+use yew::prelude::*;
+
+/// The circle before a goal.
+pub(crate) fn tick(is_met: bool, lang: Lang) -> Html {
+    let name = if is_met {
+        first_steps::done()
+    } else {
+        first_steps::to_do()
+    };
+    html! {
+        <svg class="tick" viewBox="0 0 18 18" role="img" aria-label={name.text(lang)}>
+            <circle cx="9" cy="9" r="8" />
+            if is_met { <path d="M5.5 9.2L8 11.7L12.7 6.5" /> }
+        </svg>
+    }
+}
+
+/// The goals of a caption, with how much of each is met.
+pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], lang: Lang) -> Html {
+    let goal = |(words, &percent): (&Rc<str>, &u8)| {
+        html! {
+            <li class={(percent == 100).then_some("met")}>
+                { tick(percent == 100, lang) }<span>{ words.to_string() }</span>
+                if (1..100).contains(&percent) { <small>{ practice::percent(percent.into()).text(lang) }</small> }
+            </li>
+        }
+    };
+    html! {
+        if !percents.is_empty() {
+            <ul class="goals" role="list" aria-label={practice::goals().text(lang)}>{ for goals.iter().zip(percents).map(goal) }</ul>
+        }
+    }
+}
+
+/// The classes of the playground by which the style points at the buttons that a hint asks for.
+pub(crate) fn points_at(hint: Hint) -> Option<&'static str> {
+    Some(match hint {
+        Hint::Play | Hint::PlayBeforeWriting => "to-play",
+        Hint::Write => "to-write",
+        Hint::WriteTo(_) => "to-write-to-old-leader",
+        Hint::WriteToBoth => "to-write to-write-to-old-leader",
+        Hint::CutLeaderOff => "to-partition",
+        Hint::Heal => "to-heal",
+        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) => return None,
+    })
+}
+
+pub(crate) fn instruction(hint: Hint) -> Text {
+    match hint {
+        Hint::Play => words::to_play(),
+        Hint::PlayBeforeWriting => words::to_play_before_writing(),
+        Hint::Watch => words::to_watch(),
+        Hint::Write | Hint::WriteToBoth => words::to_write(),
+        Hint::WriteTo(server) => words::to_write_to(server),
+        Hint::CrashLeader(server) => words::to_crash_leader(server),
+        Hint::CrashAnother => words::to_crash_another(),
+        Hint::Restart(server) => words::to_restart(server),
+        Hint::CutLeaderOff => words::to_cut_leader_off(),
+        Hint::Heal => words::to_heal(),
+    }
+}

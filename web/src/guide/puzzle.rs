@@ -1,0 +1,154 @@
+//! A puzzle while the reader works on it: the task, the goals, the moves and a hint; once it is solved, why that worked.
+//! Its solution is shown like any example.
+
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+use playground_text::{Text, examples, practice as words};
+use raft_playground::model::example::{Example, Library, OpenExample};
+use raft_playground::model::practice::{Attempt, Outcome, Reply};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::goals;
+use crate::menus::share::{self, Shared};
+use crate::ui::solved::Solved;
+use crate::ui::{Intent, Ui};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) open: OpenExample,
+    pub(crate) attempt: Attempt,
+    /// How much of each goal is met.
+    pub(crate) percents: Vec<u8>,
+    pub(crate) library: Option<Rc<Library>>,
+    pub(crate) solved: Solved,
+    pub(crate) shared: Shared,
+    pub(crate) ui: Ui,
+}
+
+/// The panel.
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { open, attempt, ui, .. } = props;
+    let (example, lang) = (&open.example, ui.lang);
+    let (Some(puzzle), [task, .., end]) = (example.puzzle(), &*example.stops) else {
+        return Html::default();
+    };
+    let is_solved = matches!(attempt.outcome, Outcome::Solved { .. });
+    let close = examples::close().text(lang);
+    html! {
+        <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
+            <div class="progress">
+                <span>{ number(props).text(lang) }</span>
+                if let Outcome::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
+                <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
+            </div>
+            <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
+                <h2>{ example.title.to_string() }</h2>
+                if !is_solved { <p>{ task.text.to_string() }</p> }
+                <div class="latest" aria-live="polite">
+                    if let Outcome::Solved { moves } = attempt.outcome {
+                        <p class="result">
+                            <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(lang) }</b>
+                            { " " }<span>{ compared(moves, puzzle.moves).text(lang) }</span>
+                        </p>
+                        <p>{ end.text.to_string() }</p>
+                        if attempt.is_from_link { <p class="may">{ words::link_checked().text(lang) }</p> }
+                    } else if attempt.shows_hint && !puzzle.hint.is_empty() {
+                        <p class="look">{ puzzle.hint.to_string() }</p>
+                    }
+                </div>
+                { goals::list(task.goals(), &props.percents, lang) }
+                if !is_solved { <p class="may">{ words::you_may(attempt.allowed.clone()).text(lang) }</p> }
+            </div>
+            // Outside of what scrolls, so that it is always in sight.
+            <div class="news" role="status">{ news(props) }</div>
+            <div class="ways">{ for buttons(props, !puzzle.hint.is_empty()) }</div>
+        </section>
+    }
+}
+
+/// "Puzzle 3 of 16", or just "Puzzle" for somebody's own.
+fn number(props: &Props) -> Text {
+    let all = || props.library.iter().flat_map(|library| library.puzzles());
+    let place = all().position(|puzzle| puzzle.id == props.open.example.id);
+    place.map_or_else(words::puzzle, |place| {
+        words::puzzle_of(place as u64 + 1, all().count() as u64)
+    })
+}
+
+fn compared(moves: u64, fewest: u64) -> Text {
+    match moves.cmp(&fewest) {
+        Ordering::Less => words::shorter_than_known(fewest),
+        Ordering::Equal => words::fewest_known(),
+        Ordering::Greater => words::can_be_shorter(fewest),
+    }
+}
+
+/// What has come of the last thing that the reader did.
+fn news(props: &Props) -> Html {
+    let Props { open, attempt, ui, .. } = props;
+    let (class, news) = match (&attempt.refusal, &attempt.outcome) {
+        (Some(why), _) => ("refusal", Some(why.clone())),
+        (_, Outcome::Void(why)) if attempt.is_from_link => ("refusal", Some(words::link_does_not_count(why.clone()))),
+        (_, Outcome::Void(why)) => ("refusal", Some(words::does_not_count(why.clone()))),
+        (_, Outcome::Solved { .. }) if props.shared != Shared::Nothing => return share::result(&props.shared, ui),
+        (_, Outcome::Solved { .. }) => (
+            "task",
+            (props.library.is_some() && is_complete(props)).then(words::all_solved),
+        ),
+        _ if attempt.is_from_link => ("refusal", Some(words::link_unsolved())),
+        _ => ("task", open.hint.map(goals::instruction)),
+    };
+    html! { if let Some(news) = news { <p {class}>{ news.text(ui.lang) }</p> } }
+}
+
+fn is_complete(props: &Props) -> bool {
+    let mut all = props.library.iter().flat_map(|library| library.puzzles());
+    all.all(|puzzle| props.solved.moves(&puzzle.id).is_some())
+}
+
+/// The first button keeps its element, and so the focus, when the hint gives way to the solution.
+fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
+    let Props { attempt, ui, .. } = props;
+    let button = |class: Option<&'static str>, name: Text, intent: Intent| {
+        html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
+    };
+    let again = |class, name| button(class, name, Action::GoToStop(0).into());
+    match attempt.outcome {
+        Outcome::Solved { .. } if attempt.is_from_link => vec![again(Some("primary"), words::solve_yourself())],
+        Outcome::Solved { .. } => {
+            let open = |example| Action::OpenExample { example, stop: 0 }.into();
+            let next = next(props).map(|next| button(Some("primary"), words::next_puzzle(), open(next)));
+            let copy = button(None, words::copy_solution(), Intent::Share("link"));
+            next.into_iter()
+                .chain([copy, again(None, words::start_again())])
+                .collect()
+        }
+        Outcome::Void(_) => vec![again(Some("primary"), words::start_again())],
+        Outcome::Open { .. } if has_hint && !attempt.shows_hint => {
+            vec![
+                button(None, words::hint(), Action::Reply(Reply::ShowHint).into()),
+                again(None, words::start_again()),
+            ]
+        }
+        Outcome::Open { .. } => {
+            vec![
+                button(None, words::show_solution(), Action::NextStop.into()),
+                again(None, words::start_again()),
+            ]
+        }
+    }
+}
+
+/// The next included puzzle that is not solved, or else simply the next one.
+fn next(props: &Props) -> Option<Rc<Example>> {
+    let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
+    let place = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
+    let (before, after) = (&all[..place], &all[place + 1..]);
+    let unsolved = after
+        .iter()
+        .chain(before)
+        .find(|it| props.solved.moves(&it.id).is_none());
+    unsolved.or(after.first()).map(|&puzzle| puzzle.clone())
+}

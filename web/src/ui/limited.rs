@@ -1,0 +1,16 @@
+//! Controls that the open puzzle may not allow.
+
+use playground_text::{Lang, Text};
+use yew::prelude::*;
+
+/// With a reason, the controls are grey and do nothing, and the reason stands above them.
+pub(crate) fn limited(why_not: Option<&Text>, lang: Lang, controls: Html) -> Html {
+    match why_not {
+        Some(why) => html! { <fieldset class="limited" disabled=true>{ note(why, lang) }{ controls }</fieldset> },
+        None => controls,
+    }
+}
+
+pub(crate) fn note(why_not: &Text, lang: Lang) -> Html {
+    html! { <p class="forbidden">{ why_not.text(lang) }</p> }
+}
