@@ -28,6 +28,8 @@ fn the_manual_lists_each_example_with_its_steps() {
         for example in &chapter.examples {
             let steps = (1..)
                 .zip(&example.stops)
+                // The other captions of a puzzle give its solution away.
+                .take_while(|(step, _)| *step == 1 || example.puzzle().is_none())
                 .map(|(step, stop)| format!("**{step}** {}", beginning(&stop.text)));
             let steps = steps.collect::<Vec<_>>().join("<br>").replace('|', "\\|");
             writeln!(page, "| `{}` | {} | {steps} |", example.id, example.title).unwrap();

@@ -36,7 +36,12 @@ pub(crate) fn view(props: &Props) -> Html {
     let class = classes!(
         "example",
         open.has_left.then_some("left"),
-        open.is_tour().then_some("tour")
+        open.is_tour().then_some("tour"),
+        example
+            .stops
+            .iter()
+            .any(|stop| stop.choices().is_some())
+            .then_some("asks")
     );
     let steps = open.steps();
     let close = words::close().text(ui.lang);

@@ -39,7 +39,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
             <div class="progress">
-                <span>{ number(props).text(lang) }</span>
+                <span class="number">{ number(props).text(lang) }</span>
                 if let Outcome::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
                 <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
             </div>

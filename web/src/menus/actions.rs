@@ -67,7 +67,7 @@ pub(crate) fn more((now, asks_questions): &(Now, bool)) -> Html {
     let item = |class: Option<&'static str>, name: Text, about: Text, on_click: Option<Callback<MouseEvent>>| {
         html! {
             <li {class}>
-                <button popovertarget="more" popovertargetaction="hide" onclick={on_click}>
+                <button popovertarget="more" popovertargetaction="hide" aria-disabled={on_click.is_none().then_some("true")} onclick={on_click}>
                     { name.text(ui.lang) }<small>{ about.text(ui.lang) }</small>
                 </button>
             </li>
@@ -87,7 +87,7 @@ pub(crate) fn more((now, asks_questions): &(Now, bool)) -> Html {
     html! {
         <ul>
             // Where the row has no room for it.
-            { item(Some("to-read"), words::read(&now.next_read), read_hint, READ.on_click(ui)) }
+            { item(Some("to-read"), words::read(&now.next_read), read_hint, READ.on_click(ui).filter(|_| now.why_not(RowButton::Read).is_none())) }
             { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
             { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
             { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(Reply::ToggleQuestions)))) }
