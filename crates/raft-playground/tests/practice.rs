@@ -146,7 +146,7 @@ fn solutions() -> [(&'static str, Vec<Deed>); 16] {
             "bug-of-2015",
             vec![
                 Menu(2, "Time out"),
-                Menu(1, "Add S5"),
+                Menu(1, "Add a server"),
                 Until(is_replaced),
                 Click(Action::PartitionAlongLine { sides }),
                 Menu(1, "Remove"),

@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use js_sys::{Array, Function, Reflect};
+use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 const KEY: &str = "raft-playground-solved";
@@ -20,7 +20,7 @@ pub(crate) struct Solved(Rc<str>);
 impl Solved {
     /// Read each time, because another tab may have added to it.
     pub(crate) fn read() -> Solved {
-        let stored = storage("getItem", &[KEY]).and_then(|stored| stored.as_string());
+        let stored = storage("getItem", "").and_then(|stored| stored.as_string());
         let unstored = UNSTORED.with_borrow(Solved::clone);
         Solved([&stored.unwrap_or_default(), " ", &*unstored.0].concat().into())
     }
@@ -34,13 +34,13 @@ impl Solved {
         let moves = before.moves(puzzle).map_or(moves, |other| other.min(moves));
         let all = before.all().filter(|(id, _)| *id != puzzle).chain([(puzzle, moves)]);
         let all: String = all.map(|(id, moves)| format!("{id}={moves} ")).collect();
-        if !may_store || storage("setItem", &[KEY, all.trim_end()]).is_none() {
+        if !may_store || storage("setItem", all.trim_end()).is_none() {
             UNSTORED.set(Solved(all.into()));
         }
     }
 
     pub(crate) fn forget() {
-        storage("removeItem", &[KEY]);
+        storage("removeItem", "");
         UNSTORED.take();
     }
 
@@ -50,11 +50,10 @@ impl Solved {
     }
 }
 
-/// Calls a method of `localStorage`; none if the browser refuses. The bindings of `web-sys` would make the first download
+/// Calls a method of `localStorage` with the key and a value; none if the browser refuses. The bindings of `web-sys` would make the first download
 /// larger.
-fn storage(method: &str, arguments: &[&str]) -> Option<JsValue> {
+fn storage(method: &str, value: &str) -> Option<JsValue> {
     let storage = Reflect::get(&web_sys::window()?.into(), &"localStorage".into()).ok()?;
     let method: Function = Reflect::get(&storage, &method.into()).ok()?.unchecked_into();
-    let arguments: Array = arguments.iter().copied().map(JsValue::from).collect();
-    method.apply(&storage, &arguments).ok()
+    method.call2(&storage, &KEY.into(), &value.into()).ok()
 }

@@ -331,7 +331,7 @@ impl Library {
                             }
                             Some(Exercise::Goals { task, words, puzzle }) => match puzzle {
                                 Some(it) => {
-                                    record(&["goals", task, &words.join("\n"), &it.moves.to_string(), &it.hint])
+                                    record(&["goals", task, &words.join("\n"), &it.moves.to_string(), &it.hint]);
                                 }
                                 None => record(&["goals", task, &words.join("\n")]),
                             },
