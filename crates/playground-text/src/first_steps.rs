@@ -14,6 +14,14 @@ crate::macros::texts! {
     about_terms = "The number in a server counts elections: its term.", "节点里的数字是任期，每次选举都会进入新的任期。";
     /// After that, where there is room.
     now_disturb = " Now try to disturb them.", "现在来制造点故障。";
+    write = "Write a value and follow it into every log", "写入一个值，看它进入每一份日志";
+    crash_leader = "Crash the leader: click it", "点击 Leader，让它宕机";
+    cut_off_leader = "Cut the leader off, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
+    go_back = "Go back in time and do it differently", "回到过去，换一种做法";
+    go_back_where = "drag below", "拖动下方时间轴";
+    done = "done", "已完成";
+    to_do = "not done yet", "尚未完成";
+    // The first picture needs none of those from here on.
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
     no_majority = "That is no majority: it cannot commit.", "这一侧不过半，无法提交。";
     /// The network is cut so that no part of it has a majority of running servers.
@@ -32,11 +40,6 @@ crate::macros::texts! {
     heading_overwritten(new, old) = "S{new} leads. S{old}’s entry was overwritten.", "S{new} 是 Leader，S{old} 的条目已被覆盖。";
     will_ask_again = "Its client has no answer, and will ask again.", "客户端没有收到响应，会重发请求。";
     has_asked_again = "Its client sent it again: now it is committed.", "客户端重发了请求，这次提交了。";
-    write = "Write a value and follow it into every log", "写入一个值，看它进入每一份日志";
-    crash_leader = "Crash the leader: click it", "点击 Leader，让它宕机";
-    cut_off_leader = "Cut the leader off, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
-    go_back = "Go back in time and do it differently", "回到过去，换一种做法";
-    go_back_where = "drag below", "拖动下方时间轴";
     // What comes next in a step. Each fits into one line of a phone, so that no step moves.
     await_leader = "First the servers have to elect a leader", "先等节点选出 Leader";
     await_election(crashed) = "S{crashed} is silent. Soon another asks for votes", "S{crashed} 没有心跳了，很快会有节点请求投票";
@@ -54,8 +57,6 @@ crate::macros::texts! {
     crashed = "Without a leader, the others elected one", "收不到心跳，其他节点选出了新的 Leader";
     split = "Only the side with a majority could commit", "只有过半的一侧能提交";
     went_back = "A new branch began; the old one is kept", "开始了新的分支，原来的分支仍然保留";
-    done = "done", "已完成";
-    to_do = "not done yet", "尚未完成";
     all_done = "That was Raft: elections, a replicated log, and a majority for both. “What happened” explains each step. Next, open Rules and choose “Show me what breaks”.",
         "这就是 Raft：选举、日志复制，两者都要过半数。每一步的原因都在“发生了什么”里。接下来，关闭一条规则，看看会出什么问题。";
 }

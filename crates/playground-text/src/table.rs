@@ -17,7 +17,7 @@ static FIRST: Tables = [const { OnceLock::new() }; _];
 #[cfg(not(target_family = "wasm"))]
 const FIRST_TOPICS: [(&str, Option<&str>); 6] = [
     ("controls", None),
-    ("first_steps", None),
+    ("first_steps", Some("heading_cut_off")),
     ("ring", None),
     ("cluster", None),
     ("share", Some("link")),

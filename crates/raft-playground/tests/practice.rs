@@ -212,7 +212,7 @@ fn what_a_puzzle_forbids_is_grey_and_is_not_carried_out() {
     }
     session.update(Action::Mark { server: 2 });
     let scene = session.scene();
-    assert!(scene.forbidden[RowButton::Write as usize].is_some());
+    assert!(scene.practice.as_ref().unwrap().buttons[RowButton::Write as usize].is_some());
     assert!(
         scene
             .menu
@@ -391,7 +391,7 @@ fn the_running_cluster_does_what_the_answer_says() {
         let wait = |session: &mut Session| {
             session.update(Action::SeekTo {
                 us: session.now_us() + 1_500_000,
-            })
+            });
         };
         wait(&mut session);
         session.update(Action::Reply(Reply::ToggleQuestions));

@@ -60,7 +60,7 @@ impl App {
                     .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
             }
             examples::Msg::Open(id, _) if id == CLASS => {
-                late::play(script::Task::ShowClass, self.job.begin(ctx.link()))
+                late::play(script::Task::ShowClass, self.job.begin(ctx.link()));
             }
             examples::Msg::ForgetSolved => Solved::forget(),
             examples::Msg::Open(id, place) => self.examples.want(id, place),

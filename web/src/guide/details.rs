@@ -25,7 +25,7 @@ use crate::ui::Ui;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) details: Option<Rc<Details>>,
+    pub(crate) details: Option<Opaque<Details>>,
     /// For the details of a write, where the logs have no place of their own.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether something else was open before.

@@ -1,8 +1,6 @@
 //! The first steps, for new visitors: one sentence, and four things to try. Each says what comes next in it, and is
 //! ticked off once it has been done, by whichever way; a click on it does it. The tour and the puzzles come after them.
 
-use std::rc::Rc;
-
 use playground_text::{Text, examples as example_words, first_steps as words, practice};
 use raft_playground::model::Scene;
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
@@ -17,25 +15,58 @@ use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) steps: [FirstStep; 4],
-    /// The leaders, the newest first.
-    pub(crate) leaders: Rc<[u64]>,
-    pub(crate) playing: bool,
+    pub(crate) words: Words,
+    pub(crate) done: [bool; 4],
+    /// Whether time stands, and nobody leads.
+    pub(crate) needs_play: bool,
     /// Whether the key for a crash would crash the leader.
     pub(crate) is_leader_marked: bool,
     /// Whether an audience watches: then time is out of sight.
     pub(crate) is_lecture: bool,
-    /// Whether the logs are in sight, and not in a tab of their own.
-    pub(crate) has_logs: bool,
     pub(crate) ui: Ui,
     /// The step of the tour at which the user left it.
     pub(crate) tour_step: usize,
 }
 
+/// What depends on the cluster, and on what the user has done to it.
+#[derive(PartialEq)]
+pub(crate) struct Words {
+    heading: Heading,
+    /// For each step that has begun: what comes next in it, or what it has shown.
+    steps: [Option<Text>; 4],
+}
+
+/// What the servers are doing: a heading, what follows it and whether that is short, and more.
+type Heading = (Text, (Text, bool), Option<Text>);
+
+impl Words {
+    /// Before the user can have done anything. The first picture needs no others.
+    pub(crate) fn at_first(scene: &Scene) -> Words {
+        Words {
+            heading: who_leads(scene),
+            steps: Default::default(),
+        }
+    }
+
+    /// `has_logs`: whether the logs are in sight, and not in a tab of their own.
+    pub(crate) fn of(scene: &Scene, has_logs: bool) -> Words {
+        let written = if has_logs {
+            words::written()
+        } else {
+            words::written_in_tab()
+        };
+        let shown = [written, words::crashed(), words::split(), words::went_back()];
+        Words {
+            heading: what_is_on(scene),
+            steps: std::array::from_fn(|place| progress(scene.first_steps[place], shown[place].clone())),
+        }
+    }
+}
+
 /// The panel.
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let (heading, next, more) = what_is_on(props);
+    let (heading, next, more) = &props.words.heading;
     let tour_step = props.tour_step;
     let tour = match tour_step {
         2..=TOUR_STEPS => example_words::go_on_with_tour(tour_step as u64),
@@ -50,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
             <p>
                 { next.0.text(ui.lang) }
                 if let Some(more) = more { { more.text(ui.lang) } }
-                if props.leaders.is_empty() && !props.playing { { words::press_play().text(ui.lang) } }
+                if props.needs_play { { words::press_play().text(ui.lang) } }
             </p>
             <ol role="list">
                 { for (0..shown).map(|place| step(props, place)) }
@@ -60,14 +91,49 @@ pub(crate) fn view(props: &Props) -> Html {
                 <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
                 <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
             </div>
-            if props.steps.iter().all(|step| step.is_done) { <p>{ words::all_done().text(ui.lang) }</p> }
+            if props.done == [true; 4] { <p>{ words::all_done().text(ui.lang) }</p> }
         </section>
     }
 }
 
-/// What the servers are doing: a heading, what follows it and whether that is short, and more.
-fn what_is_on(props: &Props) -> (Text, (Text, bool), Option<Text>) {
-    let (heading, next) = match (props.steps[2].stage, &*props.leaders) {
+/// A step: what comes next in it, or what it has shown. A click does it.
+fn step(props: &Props, place: usize) -> Html {
+    let (lang, is_done) = (props.ui.lang, props.done[place]);
+    // Beside it stands how else it can be done.
+    let (what, how) = match (&props.words.steps[place], place) {
+        (Some(progress), _) => (progress.clone(), None),
+        (None, 0) => (words::write(), WRITE.shortcut()),
+        (None, 1) => (
+            words::crash_leader(),
+            TOGGLE_SERVER.shortcut().filter(|_| props.is_leader_marked),
+        ),
+        (None, 2) => (words::cut_off_leader(), PARTITION.shortcut()),
+        (None, _) => (words::go_back(), Some(words::go_back_where().text(lang))),
+    };
+    html! {
+        <li>
+            <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(place))}>
+                { goals::tick(is_done, lang) }
+                <span>{ what.text(lang) }</span>
+                if let Some(how) = how { <small>{ how }</small> }
+            </button>
+        </li>
+    }
+}
+
+fn who_leads(scene: &Scene) -> Heading {
+    match scene.leaders.first() {
+        Some(&leader) => (
+            words::heading_led(leader),
+            (words::about_terms(), true),
+            Some(words::now_disturb()),
+        ),
+        None => (words::heading(), (words::intro(), false), None),
+    }
+}
+
+fn what_is_on(scene: &Scene) -> Heading {
+    let (heading, next) = match (scene.first_steps[2].stage, &*scene.leaders) {
         (Stage::NoMajority(Change::Heal), _) => (words::heading_no_side(), words::heal_to_go_on()),
         (Stage::NoMajority(_), _) => (words::heading_too_few(), words::restart_to_go_on()),
         (Stage::AwaitSecondLeader(cut), _) => {
@@ -84,52 +150,18 @@ fn what_is_on(props: &Props) -> (Text, (Text, bool), Option<Text>) {
             return (words::heading_healed(new, old), (words::intro_healed(old), false), None);
         }
         (_, &[new, old, ..]) => return (words::heading_split(new, old), (words::intro_split(old), false), None),
-        (_, &[leader]) => {
-            return (
-                words::heading_led(leader),
-                (words::about_terms(), true),
-                Some(words::now_disturb()),
-            );
-        }
-        (_, []) => return (words::heading(), (words::intro(), false), None),
+        _ => return who_leads(scene),
     };
     (heading, (next, true), None)
 }
 
-/// A step: what comes next in it, or what it has shown. A click does it.
-fn step(props: &Props, place: usize) -> Html {
-    let (lang, is_done) = (props.ui.lang, props.steps[place].is_done);
-    let (what, how) = words_of(props, place);
-    html! {
-        <li>
-            <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(place))}>
-                { goals::tick(is_done, lang) }
-                <span>{ what.text(lang) }</span>
-                if let Some(how) = how.filter(|_| place != 1 || props.is_leader_marked) { <small>{ how }</small> }
-            </button>
-        </li>
-    }
-}
-
-/// What a step says, and beside it how else it can be done.
-fn words_of(props: &Props, place: usize) -> (Text, Option<String>) {
-    let FirstStep { is_done, stage } = props.steps[place];
-    let (what, how, shown) = match place {
-        0 if props.has_logs => (words::write(), WRITE.shortcut(), words::written()),
-        0 => (words::write(), WRITE.shortcut(), words::written_in_tab()),
-        1 => (words::crash_leader(), TOGGLE_SERVER.shortcut(), words::crashed()),
-        2 => (words::cut_off_leader(), PARTITION.shortcut(), words::split()),
-        _ => (
-            words::go_back(),
-            Some(words::go_back_where().text(props.ui.lang)),
-            words::went_back(),
-        ),
-    };
-    let next = match stage {
+/// What comes next in a step that has begun, or else what it has `shown`.
+fn progress(FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
+    Some(match stage {
         Stage::Heal => words::heal(),
         _ if is_done => shown,
         Stage::Begin | Stage::Overwritten(_) | Stage::WrittenAgain(_) | Stage::NoMajority(_) => {
-            return (what, how);
+            return None;
         }
         Stage::AwaitLeader => words::await_leader(),
         Stage::AwaitElection(crashed) => words::await_election(crashed),
@@ -140,8 +172,7 @@ fn words_of(props: &Props, place: usize) -> (Text, Option<String>) {
         Stage::ChangePast(Change::Crash(server)) => words::crash_in_past(server),
         Stage::ChangePast(Change::Heal) => words::heal_in_past(),
         Stage::ChangePast(Change::Restart) => words::restart_in_past(),
-    };
-    (next, None)
+    })
 }
 
 /// What the steps ask for next.

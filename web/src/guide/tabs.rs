@@ -8,7 +8,7 @@ use raft_playground::model::{Property, Selection};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use crate::ui::{Intent, Tab, Ui, dom};
+use crate::ui::{Intent, Part, Tab, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -18,7 +18,7 @@ pub(crate) struct Props {
     pub(crate) has_first_steps: bool,
     /// The name of its tab, if an example or a trace is open.
     pub(crate) example: Option<Text>,
-    pub(crate) properties: Rc<[Property]>,
+    pub(crate) verdict: Part,
     pub(crate) ui: Ui,
 }
 
@@ -52,14 +52,17 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <div class="tabs">
             <div role="tablist" aria-label={controls::guide().text(ui.lang)} onkeydown={|event: KeyboardEvent| on_key(&event)}>{ for tabs }</div>
-            // Until it is known.
-            if !props.properties.is_empty() { { verdict(&props.properties, ui) } }
+            { props.verdict.html() }
         </div>
     }
 }
 
 /// Whether all guarantees hold: one line that leads to the list.
-pub(crate) fn verdict(properties: &[Property], ui: &Ui) -> Html {
+pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
+    // Until it is known.
+    if properties.is_empty() {
+        return Html::default();
+    }
     let violated = properties.iter().find(|property| property.violation.is_some());
     let (sign, words) = match violated {
         None => ("✓ ", words::all_hold(properties.len() as u64)),

@@ -62,7 +62,7 @@ fn button(control: &Control, button: Button, now: &Now, presets: &Part) -> Html 
 }
 
 /// What is needed less often.
-pub(crate) fn more((now, asks_questions): &(Now, bool)) -> Html {
+pub(crate) fn more(now: &Now) -> Html {
     let ui = &now.ui;
     let item = |class: Option<&'static str>, name: Text, about: Text, on_click: Option<Callback<MouseEvent>>| {
         html! {
@@ -75,7 +75,7 @@ pub(crate) fn more((now, asks_questions): &(Now, bool)) -> Html {
     };
     let read_hint = now.leader().map_or_else(words::no_leader, words::read_from_leader);
     let read_hint = now.why_not(RowButton::Read).cloned().unwrap_or(read_hint);
-    let ask = if *asks_questions {
+    let ask = if now.practice.as_ref().is_some_and(|it| it.asks_questions) {
         practice::stop_asking()
     } else {
         practice::ask_me()

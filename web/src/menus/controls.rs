@@ -7,7 +7,8 @@
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, help};
-use raft_playground::model::practice::RowButton;
+use raft_playground::model::opaque::Opaque;
+use raft_playground::model::practice::{Practice, RowButton};
 use raft_playground::model::{Link, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
@@ -26,8 +27,7 @@ pub(crate) struct Now {
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would take back.
     pub(crate) undo: Option<Text>,
-    /// Why the open puzzle does not allow each [`RowButton`].
-    pub(crate) forbidden: [Option<Text>; 4],
+    pub(crate) practice: Option<Opaque<Practice>>,
     /// Whether the next line across the ring splits the cluster.
     pub(crate) draws_line: bool,
     pub(crate) ui: Ui,
@@ -228,14 +228,15 @@ impl Now {
             servers: scene.servers.len() as u64,
             is_cut: scene.links.iter().any(Link::is_cut),
             undo: scene.undo.clone(),
-            forbidden: scene.forbidden.clone(),
+            practice: scene.practice.clone(),
             draws_line,
             ui: ui.clone(),
         }
     }
 
+    /// Why the open puzzle does not allow a button.
     pub(crate) fn why_not(&self, button: RowButton) -> Option<&Text> {
-        self.forbidden[button as usize].as_ref()
+        self.practice.as_ref()?.buttons[button as usize].as_ref()
     }
 
     pub(crate) fn leader(&self) -> Option<u64> {

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::Page;
 use super::late_parts::Late;
 use super::options::Show;
-use crate::guide::tabs;
 use crate::ui::Tab;
 
 /// The classes by which the style sheet arranges the parts.
@@ -31,7 +30,7 @@ pub(crate) fn view(page: &Page) -> Html {
         <>
             if show.has(Show::RING) { { page.stage(Html::default()) } }
             if show.has(Show::GUARANTEES) {
-                <div class="tabs">{ tabs::verdict(&scene.properties, page.ui) }</div>
+                <div class="tabs">{ page.late(Late::Verdict).html() }</div>
             }
             if show.has(Show::GUIDE) { { page.guide(tab).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }

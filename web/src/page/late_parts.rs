@@ -10,8 +10,9 @@ use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 use yew::{Callback, Html};
 
 use super::Page;
+use crate::guide::first_steps::{self, Words};
 use crate::guide::panel_focus::has_details;
-use crate::guide::{class, details, example, guarantees, prediction, progress, puzzle, story};
+use crate::guide::{class, details, example, guarantees, prediction, progress, puzzle, story, tabs};
 use crate::logs;
 use crate::menus::{actions, examples, help, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line};
@@ -59,6 +60,7 @@ late_parts! { |page, scene, ui|
         solved: solved(page),
         ui,
     };
+    FirstSteps => first_steps::view, page.first_steps(Words::of(scene, page.appearance.frame.has_logs));
     Guarantees => guarantees::view, (scene.selection == Selection::Guarantees).then(|| guarantees::Props {
         properties: scene.properties.clone(),
         seen: scene.seen.clone(),
@@ -82,7 +84,7 @@ late_parts! { |page, scene, ui|
     };
     Marks => lanes::marks, page.lanes();
     Menu => menu::view, menu::Props { menu: scene.menu.clone(), ui };
-    MoreActions => actions::more, (page.now(), scene.practice.as_ref().is_some_and(|it| it.asks_questions));
+    MoreActions => actions::more, page.now();
     PartitionLine => partition_line::view, partition_line::Props {
         servers: scene.servers.len(),
         line: page.partitioning.line,
@@ -103,11 +105,13 @@ late_parts! { |page, scene, ui|
         shown: RecycledKeys::update(&page.panels.line_keys, scene.story_before, scene.story.len() as u64),
         ui,
     };
+    Verdict => tabs::verdict, (scene.properties.clone(), ui);
 }
 
 /// What stands in for a part until the file is loaded.
 pub(crate) fn placeholder(part: Late, page: &Page) -> Part {
     match part {
+        Late::FirstSteps => Part::new(first_steps::view, page.first_steps(Words::at_first(page.scene))),
         Late::Lanes => Part::new(lanes::waiting, page.scene.lanes.len() as u64),
         Late::Story => Part::new(story::before_loaded, (is_new(page.scene), page.ui.lang)),
         _ => Part::default(),

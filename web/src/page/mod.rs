@@ -121,7 +121,7 @@ impl Page<'_> {
                     _ => words::example(),
                 }),
             },
-            properties: scene.properties.clone(),
+            verdict: self.late(Late::Verdict),
             ui: self.ui.clone(),
         };
         let logs = (frame.has_logs || tab == Tab::Logs).then(|| self.late(Late::Logs));
@@ -192,7 +192,7 @@ impl Page<'_> {
     /// What the guide shows, if that is not the logs.
     fn guide(&self, tab: Tab) -> Part {
         match tab {
-            Tab::Start => self.first_steps(),
+            Tab::Start => self.late(Late::FirstSteps),
             Tab::Story => self.late(Late::Story),
             Tab::Example if let Some(open) = &self.scene.trace => self.of_trace(trace::Panel::Broken(open.clone())),
             Tab::Example => self.late(Late::Example),
@@ -200,19 +200,17 @@ impl Page<'_> {
         }
     }
 
-    fn first_steps(&self) -> Part {
+    fn first_steps(&self, words: first_steps::Words) -> first_steps::Props {
         let scene = self.scene;
-        let props = first_steps::Props {
-            steps: scene.first_steps,
-            leaders: scene.leaders.clone(),
-            playing: scene.playing,
+        first_steps::Props {
+            words,
+            done: scene.first_steps.map(|step| step.is_done),
+            needs_play: scene.leaders.is_empty() && !scene.playing,
             is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
             is_lecture: self.appearance.is_lecture,
-            has_logs: self.appearance.frame.has_logs,
             tour_step: self.panels.tour_step,
             ui: self.ui.clone(),
-        };
-        Part::new(first_steps::view, props)
+        }
     }
 
     /// What was opened: details and branches over the guide, the diagram above time or in its tab.

@@ -60,6 +60,8 @@ pub struct Practice {
     pub prediction: Option<Prediction>,
     /// Those of the offered actions that the puzzle does not allow now, each with the reason.
     pub forbidden: Vec<(Action, Text)>,
+    /// The same for each [`RowButton`].
+    pub buttons: [Option<Text>; 4],
     /// The same for the sliders of the network.
     pub no_dials: Option<Text>,
     /// The same for all rules and options.
@@ -76,7 +78,7 @@ impl Practice {
     }
 }
 
-/// The buttons below the ring that a puzzle can forbid, as places in [`Scene::forbidden`](super::Scene::forbidden).
+/// The buttons below the ring that a puzzle can forbid, as places in [`Practice::buttons`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowButton {
     Write,

@@ -62,7 +62,7 @@ pub struct Scene {
     /// The menu of the marked server.
     pub menu: Option<Rc<ServerMenu>>,
     /// The details of the selection, if it still exists.
-    pub details: Option<Rc<Details>>,
+    pub details: Option<Opaque<Details>>,
     /// What [`Action::Undo`](super::Action::Undo) would take back, as in "crash of S3".
     pub undo: Option<Text>,
     /// Write a value that is committed; crash a leader; cut a leader off from the majority and write to both sides; go
@@ -72,8 +72,6 @@ pub struct Scene {
     pub example: Option<OpenExample>,
     /// How far the reader is with what is asked, if anything is.
     pub practice: Option<Opaque<Practice>>,
-    /// Why the open puzzle does not allow each [`RowButton`](super::practice::RowButton).
-    pub forbidden: [Option<Text>; 4],
     /// The open trace: then everything else is from it, and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,
@@ -129,7 +127,6 @@ impl PartialEq for Scene {
             first_steps,
             example,
             practice,
-            forbidden,
             trace,
             playing,
             slowdown_milli,
@@ -148,12 +145,11 @@ impl PartialEq for Scene {
             && *can_go_back == other.can_go_back
             && *marked == other.marked
             && is_same(menu, &other.menu)
-            && is_same(details, &other.details)
+            && *details == other.details
             && *undo == other.undo
             && *first_steps == other.first_steps
             && *example == other.example
             && *practice == other.practice
-            && *forbidden == other.forbidden
             && *trace == other.trace
             && *playing == other.playing
             && *slowdown_milli == other.slowdown_milli

@@ -45,7 +45,6 @@ pub fn install() {
             view.first_steps = session.show_first_steps();
             view.example = session.shown_example();
             view.practice = session.shown_practice();
-            view.forbidden = session.forbidden_buttons();
         },
         slowdown_of_run: |session| session.slowdown_of_run().or(session.slowdown_of_prediction()),
         stop_before: Session::stop_before,

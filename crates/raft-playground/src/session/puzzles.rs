@@ -198,13 +198,7 @@ impl Session {
         })
     }
 
-    /// Why the puzzle does not allow each [`RowButton`].
-    pub(super) fn forbidden_buttons(&self) -> [Option<Text>; 4] {
-        let actions = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal].map(action_of);
-        actions.map(|action| self.attempt().and_then(|_| self.why_not(&self.commands_of(&action))))
-    }
-
-    /// What the puzzle forbids of the menu and the details that are open, and of the settings.
+    /// What the puzzle forbids of the buttons, of the menu and the details that are open, and of the settings.
     pub(super) fn limits(&self) -> Practice {
         if self.attempt().is_none() {
             return Practice::default();
@@ -225,7 +219,9 @@ impl Session {
             .map(|item| item.action)
             .chain(of_details.into_iter().map(Action::Do));
         let (on, rule) = (Links::All, Rule::Majority);
+        let buttons = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal];
         Practice {
+            buttons: buttons.map(|button| self.why_not(&self.commands_of(&action_of(button)))),
             forbidden: offered
                 .filter_map(|it| self.why_not(&self.commands_of(&it)).map(|why| (it, why)))
                 .collect(),

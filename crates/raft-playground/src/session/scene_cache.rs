@@ -176,7 +176,6 @@ impl Session {
             first_steps: Default::default(),
             example: None,
             practice: None,
-            forbidden: Default::default(),
             playing: self.playing,
             slowdown_milli: self.current_slowdown(),
             span_us: self.span_us(),

@@ -47,7 +47,6 @@ pub(crate) struct View {
     pub(crate) first_steps: [FirstStep; 4],
     pub(crate) example: Option<OpenExample>,
     pub(crate) practice: Option<Opaque<Practice>>,
-    pub(crate) forbidden: [Option<Text>; 4],
     pub(crate) playing: bool,
     pub(crate) slowdown_milli: u64,
     pub(crate) span_us: u64,
@@ -185,7 +184,6 @@ impl Builder {
             first_steps: view.first_steps,
             example: view.example.clone(),
             practice: view.practice.clone(),
-            forbidden: view.forbidden.clone(),
             menu: shared_rc(last.menu.as_ref(), menu),
             details: details(timeline, narrator, view, last.details.as_ref(), !self.history_changed),
             future_us: Some(timeline.end().at.0).filter(|&end| end > world.now().0),
@@ -221,9 +219,9 @@ fn details(
     timeline: &Timeline,
     narrator: &Narrator,
     view: &View,
-    last: Option<&Rc<Details>>,
+    last: Option<&Opaque<Details>>,
     same_history: bool,
-) -> Option<Rc<Details>> {
+) -> Option<Opaque<Details>> {
     // The causes of an event never change, and finding them can take a while.
     if let (Selection::Event(id), Some(last), true) = (view.selection, last, same_history)
         && matches!(&**last, Details::Event(details) if details.event == id)
@@ -245,6 +243,6 @@ fn details(
     }
     match last.filter(|last| ***last == details) {
         Some(last) => Some(last.clone()),
-        None => Some(Rc::new(details)),
+        None => Some(Opaque::new(details)),
     }
 }
