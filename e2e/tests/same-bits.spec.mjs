@@ -1,17 +1,16 @@
-// The same recording gives the same trace hash here as natively: those of crates/raft-sim/tests/same_bits.txt, opened
-// through the element.
+// The same recording gives the same trace hash here as natively: those of crates/raft-sim/tests/same_bits.txt and
+// violations.txt, opened through the element.
 
 import { readFileSync } from 'node:fs';
 
 import { expect, Playground, test } from './playground.mjs';
 
-const golden = readFileSync(new URL('../../crates/raft-sim/tests/same_bits.txt', import.meta.url), 'utf8')
-  .trim()
-  .split('\n');
+const read = (name) => readFileSync(new URL(`../../crates/raft-sim/tests/${name}`, import.meta.url), 'utf8').trim().split('\n');
+const golden = [...read('same_bits.txt'), ...read('violations.txt')];
 
 test('a thousand histories end in the same bits as natively', async ({ page }) => {
   test.setTimeout(180_000);
-  expect(golden).toHaveLength(1000);
+  expect(golden.length).toBeGreaterThan(1000);
   const playground = await Playground.openPaused(page);
   const codes = golden.map((line) => line.split(' ')[1]);
   const told = await playground.host.evaluate(async (element, codes) => {

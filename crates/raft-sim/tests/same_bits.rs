@@ -1,4 +1,4 @@
-//! The same recording has the same trace hash: natively, in WebAssembly, and in browsers (through the page, in `e2e/`).
+//! The same recording has the same trace hash: natively, and in browsers (through the page, in `e2e/`).
 //!
 //! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment; `violations.txt` has one
 //! for each property that a scenario violates. If a change gives recordings another history,
@@ -7,12 +7,8 @@
 
 mod drawn;
 
-use raft_sim::{Code, Timeline, TraceHash};
-#[cfg(not(target_arch = "wasm32"))]
-use raft_sim::{
-    Property, Recording,
-    scenarios::{self, Included},
-};
+use raft_sim::scenarios::{self, Included};
+use raft_sim::{Code, Property, Recording, Timeline, TraceHash};
 
 const GOLDEN: &str = include_str!("same_bits.txt");
 const VIOLATIONS: &str = include_str!("violations.txt");
@@ -26,10 +22,8 @@ fn replay(code: &Code) -> TraceHash {
     timeline.world().trace_hash()
 }
 
-#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
-#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[test]
 fn same_bits_everywhere() {
-    #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
         return write_anew();
     }
@@ -45,7 +39,6 @@ fn same_bits_everywhere() {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
 fn write_anew() {
     let line = |recording: Recording, moment, hash| {
         let code = Code::new(recording, moment, hash);

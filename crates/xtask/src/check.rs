@@ -142,10 +142,10 @@ fn lints() -> Outcome {
     ))
 }
 
-/// The page is built only for WebAssembly.
+/// The page is built only for WebAssembly. With its profile, the macros that this compiles serve the build, too.
 fn web_lints() -> Outcome {
     process::run(process::cargo(
-        "clippy -q --locked -p web --target wasm32-unknown-unknown -- --deny warnings",
+        "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",
     ))
 }
 

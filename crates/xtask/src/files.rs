@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
+use std::process::{Output, Stdio};
 
-use brotli::enc::BrotliEncoderParams;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use crate::process::Outcome;
+use crate::process::{self, Outcome};
 
 /// The contents of files by their path in a folder, with `/` on every system.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
@@ -49,15 +49,27 @@ pub(crate) fn write(folder: &Path, files: &Files) -> Outcome {
     write().map_err(|error: io::Error| format!("cannot write {}: {error}", folder.display()))
 }
 
-/// With the highest quality.
-pub(crate) fn brotli(content: &[u8]) -> Vec<u8> {
-    let mut output = Vec::new();
-    let settings = BrotliEncoderParams {
-        quality: 11,
-        ..BrotliEncoderParams::default()
+/// With the highest quality. Node does it: everybody would wait half a minute for the crate `brotli` to compile.
+pub(crate) fn brotli(content: &[u8]) -> Result<Vec<u8>, String> {
+    const SCRIPT: &str = "process.stdout.write(zlib.brotliCompressSync(fs.readFileSync(0)))";
+    let compress = || {
+        let mut node = process::program("node");
+        let mut node = node
+            .args(["--eval", SCRIPT])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()?;
+        node.stdin
+            .take()
+            .map(|mut input| input.write_all(content))
+            .transpose()?;
+        let Output { status, stdout, .. } = node.wait_with_output()?;
+        status
+            .success()
+            .then_some(stdout)
+            .ok_or_else(|| io::Error::other(status.to_string()))
     };
-    brotli::BrotliCompress(&mut &content[..], &mut output, &settings).expect("writing to memory cannot fail");
-    output
+    compress().map_err(|error| format!("`node` could not compress a file: {error}"))
 }
 
 pub(crate) fn gzip(content: &[u8]) -> Vec<u8> {
@@ -69,7 +81,6 @@ pub(crate) fn gzip(content: &[u8]) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::process;
 
     #[test]
     fn a_written_folder_has_these_files_and_no_others() {
@@ -85,7 +96,7 @@ mod tests {
 
     #[test]
     fn repetition_is_compressed_and_noise_is_not_lost() {
-        for compress in [brotli, gzip] {
+        for compress in [|content: &[u8]| brotli(content).expect("Node is there"), gzip] {
             assert!(compress(&[b'a'; 10_000]).len() < 100);
             assert!(compress(b"raft").len() >= 4);
         }

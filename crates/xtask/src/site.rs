@@ -41,7 +41,7 @@ pub(crate) fn make() -> Outcome {
     let mut page = files::read(&page::dist_folder())?;
     page.insert(one_file::NAME.to_owned(), one_file::make(&page)?);
     for (name, content) in page {
-        site.insert(format!("{name}.br"), files::brotli(&content));
+        site.insert(format!("{name}.br"), files::brotli(&content)?);
         site.insert(format!("{name}.gz"), files::gzip(&content));
         site.insert(name, content);
     }

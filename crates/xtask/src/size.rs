@@ -4,6 +4,7 @@
 //! A first transfer is all files that are referenced from the first one on, directly or indirectly. Link targets and files
 //! that are loaded on demand do not count.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::args::Flags;
@@ -50,9 +51,13 @@ pub(crate) fn run(_: &Flags) -> Outcome {
     tools::require(tools::FOR_PAGE)?;
     page::build()?;
     let files = files::read(&page::dist_folder())?;
+    let compressed = files
+        .iter()
+        .map(|(name, content)| Ok((name, files::brotli(content)?.len())));
+    let compressed = compressed.collect::<Result<BTreeMap<_, _>, String>>()?;
     let measure = |name: String| Size {
         raw: files[&name].len(),
-        compressed: files::brotli(&files[&name]).len(),
+        compressed: compressed[&name],
         name,
     };
     // A visit loads the texts of one language: this counts the larger one.

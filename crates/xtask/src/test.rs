@@ -57,13 +57,6 @@ const STAGES: &[Stage] = &[
         run: packaged,
     },
     Stage {
-        name: "wasm tests",
-        half: Half::Native,
-        needs: &[&[&tools::WASM_TARGET, &tools::WASM_BINDGEN]],
-        after: None,
-        run: wasm,
-    },
-    Stage {
         name: PAGE_BUILD,
         half: Half::Browser,
         needs: &[tools::FOR_PAGE],
@@ -119,17 +112,6 @@ fn packaged() -> Outcome {
         .env("CARGO_TARGET_DIR", &target)
         .env("CARGO_PROFILE_DEV_DEBUG", "0");
     process::run(&mut test)
-}
-
-fn wasm() -> Outcome {
-    say::step("replaying recordings in WebAssembly, with Node: about 2 minutes");
-    let words = "test --locked -p raft-sim --target wasm32-unknown-unknown --test same_bits";
-    let mut command = process::cargo(words);
-    let runner = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER";
-    command
-        .env(runner, "wasm-bindgen-test-runner")
-        .env("PATH", tools::path());
-    process::run(&mut command)
 }
 
 /// The reason of a failure names the tests, because the end of a run is what people see first.

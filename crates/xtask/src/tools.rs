@@ -84,13 +84,13 @@ pub(crate) const TRUNK: Tool = Tool {
 /// Must have exactly the version of the crate `wasm-bindgen` in Cargo.lock.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen 0.2.129",
-    purpose: "joins WebAssembly and JavaScript, and runs tests in Node",
+    purpose: "joins WebAssembly and JavaScript",
     takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "wasm-bindgen-cli",
         version: "0.2.129",
-        programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
-        options: " --no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
+        programs: &["wasm-bindgen"],
+        options: " --no-default-features --bin wasm-bindgen",
         is_optimised: true,
         has_version_flag: true,
     }),

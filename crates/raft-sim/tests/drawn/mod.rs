@@ -1,5 +1,4 @@
 //! Random histories: any cluster, any fault, any client.
-#![cfg(not(target_arch = "wasm32"))]
 
 use raft_core::{Change, ElectionStyle, Random, ReadMode, Rule, Settings};
 use raft_sim::{
