@@ -28,7 +28,11 @@ function start(program, args, options) {
 
 /** Asks the driver. Throws what it answers if that is an error. */
 async function ask(method, path, body) {
-  const answer = await fetch(`http://127.0.0.1:${driverPort}${path}`, { method, body: body && JSON.stringify(body) });
+  const answer = await fetch(`http://127.0.0.1:${driverPort}${path}`, {
+    method,
+    body: body && JSON.stringify(body),
+    signal: AbortSignal.timeout(30_000),
+  });
   const { value } = await answer.json();
   if (!answer.ok) throw new Error(`${path}: ${value.error} ${value.message}`);
   return value;
@@ -172,4 +176,10 @@ test('in WebKit what follows a press happens within it', async () => {
     assert.ok(tries < 50, 'no tab has opened');
     await pause(100);
   }
+});
+
+test('in WebKit an element opens an example at a step', async () => {
+  await open('embed.html?example=split-vote%26step=2');
+  await pause(500);
+  assert.match(await run(({ shadowRoot }) => shadowRoot.querySelector('.example').textContent), /Two votes each/);
 });

@@ -50,17 +50,35 @@ test('the text inside an element is its scenario @chromium', async ({ page }) =>
   await expect.poll(async () => (await roles(three))[0]).toBe('follower');
 });
 
+test('a mistake in a scenario is shown @chromium', async ({ page }) => {
+  const playground = await write(page, `${SCRIPT}<raft-playground scenario="title: T\nwhen somebody leads: crash them"></raft-playground>`);
+  await playground.ready();
+  await expect(playground.host.getByRole('alert')).toContainText('line 2');
+});
+
+test('an example that does not come says so, and can be tried again @chromium', async ({ page, watch }) => {
+  watch.expects(/examples\.en\.js|ERR_FAILED/);
+  await page.route('**/examples.en.js*', (route) => route.abort());
+  const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
+  await playground.button('Try again').waitFor();
+  await page.unroute('**/examples.en.js*');
+  await playground.button('Try again').click();
+  await expect(playground.host.locator('.example')).toContainText('Two votes each');
+});
+
 test('a command that cannot be done says why @chromium', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
     ['--explode', '“--explode” does not exist'],
     ['--crash=9', '“--crash=9”'],
     ['--crash', '“--crash”'],
+    ['--seek=soon --isolate-leader', 'is not a time'],
     ['--crash=1,2,3,4,5 --crash-leader', 'There is no leader'],
   ]) {
     await expect(one.call('command', words)).rejects.toThrow();
     await expect(one.host.getByRole('alert')).toContainText(problem);
   }
+  expect((await one.snapshot()).cut).toEqual([]);
   await one.call('command', '--restart-all --isolate-leader --pause');
   await expect(one.host.getByRole('alert')).toHaveCount(0);
   expect((await one.snapshot()).cut).toHaveLength(8);
@@ -80,6 +98,7 @@ test('events tell every change @chromium', async ({ page }) => {
   await hears('healed', 'heal');
   await hears('paused', 'pause');
   await hears('moved', 'seek', 0);
+  await hears('crashed', 'command', '--reset --seek=1s --crash=1');
 });
 
 test('the same example is shown again, and play() works out of sight @chromium', async ({ page }) => {

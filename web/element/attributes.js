@@ -4,10 +4,10 @@ import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered }
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
-export const OBSERVED = [...LIVE, "example", "puzzle", "trace", "at", "readonly", "loading"];
+export const OBSERVED = [...LIVE, "example", "puzzle", "scenario", "trace", "at", "readonly", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
 // Each of them says which history is shown.
-export const HISTORY = ["state", "example", "puzzle", "trace", "at", "seed", "nodes", "writes-per-second"];
+export const HISTORY = ["state", "example", "puzzle", "scenario", "trace", "at", "seed", "nodes", "writes-per-second"];
 // What the address of the page may ask for: the seed and the options of the cluster, see `session/options.rs`.
 const ASKED = [
   "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
@@ -56,7 +56,8 @@ export function followsPage(element) {
 export function asked(element) {
   const [state, puzzle, other, trace] = ["state", "puzzle", "example", "trace"].map((name) => element.getAttribute(name) ?? "");
   const example = puzzle || other;
-  const scenario = state ? "" : unindented(element.querySelector("script[type='text/x-raft']")?.textContent ?? "");
+  const text = element.getAttribute("scenario") ?? element.querySelector("script[type='text/x-raft']")?.textContent;
+  const scenario = state ? "" : unindented(text ?? "");
   return { trace, scenario, ...parseLink(example ? `#example=${example.replace(/^.*#\w+=/, "")}` : state) };
 }
 
@@ -118,7 +119,7 @@ function distance(one, other) {
  * @param {HTMLElement} prototype
  */
 export function defineProperties(prototype) {
-  for (const name of [...LIVE, "example", "puzzle", "trace", "at", "loading"].filter((name) => name !== "lang")) {
+  for (const name of [...LIVE, "example", "puzzle", "scenario", "trace", "at", "loading"].filter((name) => name !== "lang")) {
     Object.defineProperty(prototype, name.replace(/-./g, ([, letter]) => letter.toUpperCase()), {
       get() { return this.getAttribute(name); },
       set(value) {

@@ -3,7 +3,7 @@
 import { parseLink } from "./address.js";
 import { OBSERVED, takeOver } from "./attributes.js";
 import { Lifecycle } from "./lifecycle.js";
-import { fetchShare, steering } from "./program.js";
+import { fetchShare, missing, steering } from "./program.js";
 
 // The build puts in the version of the page.
 const VERSION = "0.0.0";
@@ -105,7 +105,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} words
    */
   async command(words) {
-    await this.ready;
+    await this.ready.catch((reason) => {
+      this.#life.playground?.report("missing", missing);
+      throw reason;
+    });
     await steering.run(this.#life, String(words));
   }
   snapshot() { return this.#life.kept?.snapshot ?? this.#life.running().snapshot(); }

@@ -15,6 +15,8 @@ export function attendInvokers(playgroundOf) {
     const playground = target && words && playgroundOf(target);
     if (!playground) return;
     event.preventDefault();
+    // Not all routers ask whether somebody else has handled a link.
+    if (invoker instanceof HTMLAnchorElement) event.stopImmediatePropagation();
     target.scrollIntoView({ block: "nearest" });
     // The playground shows what went wrong.
     playground.command(words).catch(() => {});
@@ -24,7 +26,10 @@ export function attendInvokers(playgroundOf) {
 /** @param {HTMLAnchorElement} link */
 function inLink({ hash, host, pathname }) {
   const isHere = host === location.host && pathname === location.pathname;
-  // Without a name before it, the text is a value, and its percent signs are decoded.
+  // Unlike `decodeURIComponent`, this does not throw at a stray percent sign.
   const text = new URLSearchParams(`=${hash.replace(/[&+]/g, encodeURIComponent)}`).get("");
-  return (isHere && /^#(.+?)(--.+)/.exec(text ?? "")?.slice(1)) || [];
+  if (!isHere || !text) return [];
+  // An id can have two dashes, too.
+  const splits = [...text.matchAll(/--/g)].map(({ index }) => [text.slice(1, index), text.slice(index)]);
+  return splits.filter(([id]) => document.getElementById(id)).pop() ?? [];
 }

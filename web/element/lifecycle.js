@@ -35,6 +35,12 @@ const near = globalThis.IntersectionObserver && new IntersectionObserver(
  */
 const free = [];
 
+globalThis.addEventListener?.("hashchange", () => {
+  for (const { element, opener } of lives) {
+    if (linkedFigure(element)) element.ready.then(() => steering.openFigure(element, opener), () => {});
+  }
+});
+
 /** @param {string} className */
 const box = (className) => Object.assign(document.createElement("div"), { className });
 
@@ -168,9 +174,10 @@ export class Lifecycle {
     if (name === "theme") this.#updateTheme();
     else if (name === "lang") this.playground.change(name, value ?? languages(this.element)[0]);
     else if (name === "at") this.whenReady(() => this.opener.goToStart());
-    else if (["example", "puzzle", "state", "trace"].includes(name)) this.whenReady(() => this.element.reset());
+    else if (["example", "puzzle", "scenario", "state", "trace"].includes(name)) this.whenReady(() => this.element.reset());
     // What is removed has its default again.
     else this.playground.change(name, name === "readonly" ? String(value !== null) : (value ?? ""));
+    if (["seed", "nodes", "writes-per-second"].includes(name)) this.whenReady(() => this.opener.goToStart());
   }
 
   /** Starts it with all of the program, also after a failure. */
@@ -405,7 +412,7 @@ export class Lifecycle {
     if (!this.#isShown || !this.#isComplete) return;
     this.#isReady = true;
     if (!this.kept) this.opener.goToStart();
-    if (!this.kept && linkedFigure(this.element)) steering.openFigure(this);
+    if (!this.kept && linkedFigure(this.element)) steering.openFigure(this.element, this.opener);
     for (const act of this.kept?.then ?? []) act();
     this.kept = undefined;
     this.#resolve(this.element);

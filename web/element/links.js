@@ -36,7 +36,7 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  */
 function frame(element, example) {
   const address = `${isOneFile ? page : new URL("embed.html", page)}?lang=${element.snapshot().lang}${moment(element, example)}`;
-  return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="424" loading="lazy"></iframe>`;
+  return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="424" frameborder="0" loading="lazy"></iframe>`;
 }
 
 /**

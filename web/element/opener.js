@@ -8,9 +8,9 @@ export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
   example = "";
   hasTrace = false;
-  // Is fulfilled when what `reset` has asked for is open, or cannot be opened.
-  done = Promise.resolve();
-  /** @type {(() => void) | undefined} */
+  // Is fulfilled when what `reset` has asked for is open: with false if it cannot be opened.
+  done = Promise.resolve(true);
+  /** @type {((isOpen: boolean) => void) | undefined} */
   #onDone;
   #life;
 
@@ -34,13 +34,13 @@ export class Opener {
   reset(playground) {
     const { element } = this.#life;
     if (!element.hasAttribute("autoplay")) playground.pause();
-    this.#onDone?.();
+    this.#onDone?.(false);
     this.done = new Promise((done) => (this.#onDone = done));
     const wanted = asked(element);
     if (this.#open(wanted)) return;
     const code = wanted.code ?? element.getAttribute("state");
-    playground.change(code ? "state" : "seed", code || (element.getAttribute("seed") ?? ""));
-    this.opened();
+    const isValid = playground.change(code ? "state" : "seed", code || (element.getAttribute("seed") ?? ""));
+    this.opened(isValid ? "recording" : undefined);
   }
 
   /** @param {Partial<ReturnType<typeof asked>>} wanted */
@@ -52,7 +52,7 @@ export class Opener {
   }
 
   /**
-   * Something is open now; without a kind, it may also have failed.
+   * Something is open now; without a kind, it has failed.
    * @param {"example" | "trace" | "recording"} [kind]
    */
   opened(kind) {
@@ -68,14 +68,16 @@ export class Opener {
     }
     const onDone = this.#onDone;
     this.#onDone = undefined;
-    if (onDone) this.goToStart();
-    onDone?.();
+    if (onDone && kind) this.goToStart();
+    onDone?.(Boolean(kind));
   }
 
   /** Goes to the time of the attribute `at`. */
   goToStart() {
-    const at = this.#life.element.getAttribute("at");
-    if (at) this.#life.playground?.change("at", at);
+    const { element, playground } = this.#life;
+    const at = element.getAttribute("at");
+    // An example would run on to its next caption.
+    if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
   }
 
   /** The address of the trace, while that is open. */

@@ -77,6 +77,7 @@ function logs(playground, servers) {
     shape("text", { x, y, "font-size": 13, "text-anchor": "middle", fill: ink, ...more }, text);
   const last = Math.max(COLUMNS, ...servers.flatMap(({ log }) => log.slice(-1).map(({ index }) => index)));
   const first = last - COLUMNS + 1;
+  const noOp = playground.getAttribute("data-no-op") ?? "";
   const middle = (/** @type {number} */ index) => left + (index - first + 0.5) * column;
   const picture = shape("g", { "font-family": style.fontFamily });
   // What the caption of an example points at.
@@ -101,7 +102,7 @@ function logs(playground, servers) {
         ? { fill: colours.fill, "stroke-dasharray": "none" }
         : { fill: ground, "stroke-dasharray": "4 3" };
       // The dash of a no-op would be read as a minus before the term.
-      const shown = label === "—" ? "" : label.replace(/^(.{4}).{2,}/, "$1…");
+      const shown = label === "—" ? noOp : label.replace(/^(.{4}).{2,}/, "$1…");
       const entry = shape(
         "g",
         { opacity: isPale ? 0.5 : 1 },

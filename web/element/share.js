@@ -17,7 +17,7 @@ export function drawing(element, playground) {
   const root = /** @type {HTMLElement} */ (element.shadowRoot?.querySelector(".playground"));
   const drawn = picture(root, element.snapshot().servers, (canvas) => {
     // For a moment in the page, where the style sheet gives them their colours.
-    const layer = shape("svg", { class: "legend" }, playground.stillMotion() ?? "");
+    const layer = shape("svg", {}, playground.stillMotion() ?? "");
     canvas.after(layer);
     const still = shape("g", {}, ...styled(layer).children);
     layer.remove();

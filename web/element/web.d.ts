@@ -44,7 +44,8 @@ export class Playground {
   snapshot(): Snapshot;
   getState(): string | undefined;
   setState(code: string): boolean;
-  change(name: string, value: string): void;
+  /** Returns whether the value is valid. */
+  change(name: string, value: string): boolean;
   /** Shows what has gone wrong, and sends the notice `error`. Without a kind, it takes that away. */
   report(kind: "" | "missing" | "command" | "no-leader" | "png", detail: string): void;
   /** What moves in the ring, as shapes of SVG. */

@@ -16,6 +16,9 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The id of a puzzle to open, such as `next-in-line`. It replaces `example`. Setting the same one again begins anew. */
   get puzzle(): string | null;
   set puzzle(id: string | null | undefined);
+  /** The text of a scenario to play. */
+  get scenario(): string | null;
+  set scenario(text: string | null | undefined);
   /** The code of a recording, `v1.…`, or a link with one. It replaces `seed`, `nodes` and `writesPerSecond`. */
   get state(): string | null;
   set state(code: string | null | undefined);
@@ -221,6 +224,7 @@ export interface RaftPlaygroundProps {
   show?: Part | "all" | (string & {}) | undefined;
   example?: string | undefined;
   puzzle?: string | undefined;
+  scenario?: string | undefined;
   state?: string | undefined;
   trace?: string | undefined;
   at?: string | number | undefined;

@@ -1,5 +1,6 @@
 //! Takes over each new scene, and decides how much of it is rendered in this frame.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use raft_playground::model::{Scene, Server};
@@ -20,8 +21,8 @@ pub(super) struct Drawing {
     /// The servers as they are rendered: without what moves in them.
     pub(super) servers: Rc<[Server]>,
     pub(super) phase: Phase,
-    /// The time of the last frame or report.
-    pub(super) ran_to_us: u64,
+    /// The time of the last frame or report; none if another history has begun since.
+    pub(super) ran_to_us: Cell<Option<u64>>,
     /// Spreads the work of rendering over several frames; none if the user prefers reduced motion.
     pub(super) scheduler: Option<DrawScheduler>,
     pub(super) painter: Painter,
@@ -57,7 +58,9 @@ impl Drawing {
 
     /// Whether somebody has moved the time. A command only rounds it up.
     pub(super) fn has_jumped_to(&self, us: u64) -> bool {
-        !(self.ran_to_us..=self.ran_to_us + ROUNDING_US_MAX).contains(&us)
+        self.ran_to_us
+            .get()
+            .is_none_or(|before| !(before..=before + ROUNDING_US_MAX).contains(&us))
     }
 
     /// The components are going to render, for whatever reason.

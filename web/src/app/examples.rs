@@ -113,6 +113,11 @@ impl Examples {
         Some(own.clone())
     }
 
+    /// Whether an example cannot be opened, because their file did not come.
+    pub(crate) fn is_missed(&self) -> bool {
+        self.state == Loading::Failed && self.wanted.is_some()
+    }
+
     pub(crate) fn want(&mut self, id: String, place: Place) {
         self.wanted = Some((id, place));
     }

@@ -1,5 +1,6 @@
 //! What the program tells the script of the element; `Notice` in `web.d.ts` lists it.
 
+use js_sys::{Array, Object, Reflect};
 use playground_text::{Lang, controls};
 use raft_playground::model::MarkKind;
 use raft_playground::session::Notice;
@@ -28,21 +29,57 @@ impl Host {
         self.tell("examples", &lang.file_tag());
     }
 
-    pub(super) fn error(&self, message: String) {
-        self.tell("error", &Failure { message });
+    pub(super) fn error(&self, message: &str) {
+        self.tell("error", &object(&[("message", message)]));
     }
 
     /// Makes the script dispatch an event.
-    pub(crate) fn tell(&self, event: &str, detail: &impl Serialize) {
-        if let Ok(detail) = plain(detail) {
-            let _ = self.0.call2(&JsValue::NULL, &event.into(), &detail);
-        }
+    pub(crate) fn tell(&self, event: &str, detail: &impl Detail) {
+        let _ = self.0.call2(&JsValue::NULL, &event.into(), &detail.to_js());
     }
 }
 
+/// What a notice carries. Those of the first file do without `serde`, which would add a kilobyte to it.
+pub(crate) trait Detail {
+    fn to_js(&self) -> JsValue;
+}
+
+impl Detail for () {
+    fn to_js(&self) -> JsValue {
+        JsValue::NULL
+    }
+}
+
+impl Detail for &str {
+    fn to_js(&self) -> JsValue {
+        (*self).into()
+    }
+}
+
+impl Detail for [&str; 2] {
+    fn to_js(&self) -> JsValue {
+        self.iter().map(Detail::to_js).collect::<Array>().into()
+    }
+}
+
+impl Detail for JsValue {
+    fn to_js(&self) -> JsValue {
+        self.clone()
+    }
+}
+
+fn object(fields: &[(&str, &str)]) -> JsValue {
+    let object = Object::new().into();
+    for (name, value) in fields {
+        let _ = Reflect::set(&object, &name.to_js(), &value.to_js());
+    }
+    object
+}
+
 /// Serializes maps as objects, not as `Map`s.
-pub(crate) fn plain(value: &impl Serialize) -> Result<JsValue, serde_wasm_bindgen::Error> {
-    value.serialize(&Serializer::json_compatible())
+pub(crate) fn plain(value: &impl Serialize) -> JsValue {
+    // All of our types can be serialized.
+    value.serialize(&Serializer::json_compatible()).unwrap_or(JsValue::NULL)
 }
 
 /// The detail of the event `change`, which reports what has happened in the cluster.
@@ -83,24 +120,7 @@ impl Changed {
     }
 }
 
-/// The language of the playground.
-#[derive(Serialize)]
-pub(super) struct Spoken {
-    lang: &'static str,
-    /// The name of the page in it.
-    title: String,
-}
-
-impl Spoken {
-    pub(super) fn of(lang: Lang) -> Spoken {
-        Spoken {
-            lang: lang.tag(),
-            title: controls::title().text(lang),
-        }
-    }
-}
-
-#[derive(Serialize)]
-struct Failure {
-    message: String,
+/// The language of the playground, and the name of the page in it.
+pub(super) fn spoken(lang: Lang) -> JsValue {
+    object(&[("lang", lang.tag()), ("title", &controls::title().text(lang))])
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Place};
-use super::host::Spoken;
+use super::host::spoken;
 use super::{App, Msg, late, traces};
 use crate::guide::story;
 use crate::menus::share::Shared;
@@ -108,7 +108,7 @@ impl App {
                 // The address leads to what is open, and a script need not wait for `ready` any longer.
                 host.chosen("example", &self.address.example);
                 host.chosen("state", "");
-                host.error(problems::cancelled().text(self.ui.lang));
+                host.error(&problems::cancelled().text(self.ui.lang));
             }
             Intent::CloseTrace => {
                 self.trace.take();
@@ -174,7 +174,7 @@ impl App {
         self.appearance.next_lang = None;
         self.ui.lang = lang;
         self.announcer.text = AttrValue::default();
-        host.tell("lang", &Spoken::of(lang));
+        host.tell("lang", &spoken(lang));
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }

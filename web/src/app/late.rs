@@ -11,7 +11,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use playground_text::{Lang, Text, problems};
+use playground_text::{Text, problems};
 use raft_playground::model::{MessageKind, Scene, Sign};
 use raft_playground::session::{Action, Session};
 use wasm_bindgen::{JsCast, JsValue};
@@ -27,7 +27,7 @@ use crate::guide::trace;
 use crate::page::Page;
 use crate::page::late_parts::{self, Late};
 use crate::page::painter::Painter;
-use crate::ui::Part;
+use crate::ui::{Intent, Part, Ui};
 
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) enum LoadState {
@@ -314,12 +314,16 @@ pub(crate) fn run_pending() {
     }
 }
 
-/// The error message when the file could not be loaded, with a button that tries again.
-pub(crate) fn load_error(lang: Lang) -> Html {
+/// The error message when the file, or that of the examples, could not be loaded, with a button that tries again.
+pub(crate) fn load_error(ui: &Ui, lacks_examples: bool) -> Html {
+    let try_again = ui.on_some(move |_: MouseEvent| {
+        load();
+        lacks_examples.then_some(Intent::LoadExamples)
+    });
     html! {
         <div class="problem" role="alert">
-            <p>{ problems::part_not_loaded().text(lang) }</p>
-            <button onclick={|_: MouseEvent| load()}>{ problems::try_again().text(lang) }</button>
+            <p>{ problems::part_not_loaded().text(ui.lang) }</p>
+            <button onclick={try_again}>{ problems::try_again().text(ui.lang) }</button>
         </div>
     }
 }

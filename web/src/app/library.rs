@@ -29,6 +29,7 @@ impl App {
     /// This code is in the second file.
     pub(super) fn handle_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let host = &ctx.props().host;
+        let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         match msg {
             examples::Msg::Load => {}
             examples::Msg::Arrived(lang, file) => self.examples.arrived(lang, file.as_deref()),
@@ -65,7 +66,7 @@ impl App {
             examples::Msg::ForgetSolved => Solved::forget(),
             examples::Msg::Open(id, place) => self.examples.want(id, place),
         }
-        if self.examples.state != Loading::Failed && self.examples.needs_file(self.ui.lang) {
+        if (tries_again || self.examples.state != Loading::Failed) && self.examples.needs_file(self.ui.lang) {
             host.ask_for_examples(self.ui.lang);
         }
         match self.examples.take_wanted(self.ui.lang) {

@@ -39,7 +39,7 @@ use crate::app::announcer::Announcer;
 use crate::app::drawing::{Drawing, Pace, Phase};
 use crate::app::examples::{Examples, Loading};
 use crate::app::frames::Frames;
-use crate::app::host::{Host, Spoken};
+use crate::app::host::{Host, spoken};
 use crate::app::job::Job;
 use crate::app::late::{LoadState, Moment};
 use crate::app::root::Root;
@@ -199,7 +199,7 @@ impl Component for App {
         if session.is_playing() {
             late::load_engine();
         }
-        let (scene, ran_to_us) = (session.scene(), session.now_us());
+        let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
         let canvas = RingCanvas::new(Rc::clone(&scene));
         let ui = Ui::new(options.lang, link.callback(Msg::User));
         App {
@@ -260,7 +260,9 @@ impl Component for App {
         };
         let notes = html! {
             <>
-                if late::state() == LoadState::Failed && self.needs_late() { { late::load_error(lang) } }
+                if late::state() == LoadState::Failed && self.needs_late() || self.examples.is_missed() {
+                    { late::load_error(&self.ui, self.examples.is_missed()) }
+                }
                 if !self.problems.is_empty() {
                     <div class="problem" role="alert">
                         { for self.problems.iter().map(|problem| html! { <p>{ problem.text(lang) }</p> }) }
@@ -285,7 +287,7 @@ impl Component for App {
             frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
-            ctx.props().host.tell("shown", &Spoken::of(self.ui.lang));
+            ctx.props().host.tell("shown", &spoken(self.ui.lang));
             if late::is_loaded() {
                 ctx.props().host.tell("complete", &());
             }
@@ -310,7 +312,7 @@ impl App {
                 let has_jumped = self.drawing.has_jumped_to(self.now().us);
                 self.player().tick(elapsed_us);
                 if !has_jumped {
-                    self.drawing.ran_to_us = self.now().us;
+                    self.drawing.ran_to_us.set(Some(self.now().us));
                 }
                 self.drawing.painter.begin_frame(elapsed_us);
                 // One render at a time: with a new one in each frame none would ever come to its end.
@@ -351,7 +353,10 @@ impl App {
             }
             Msg::DrawBeside(worker) => self.drawing.painter.draw_beside(worker),
             Msg::Change(change) => {
-                self.problems = Rc::new([]);
+                // The script sets the theme of the page by itself, as soon as the playground is shown.
+                if !matches!(change, Change::Theme(_)) {
+                    self.problems = Rc::new([]);
+                }
                 match change {
                     Change::Done => {}
                     Change::Lang(lang) => {
@@ -423,6 +428,7 @@ impl App {
         session.needs_on_demand_code()
             || session.is_playing() && !late::is_loaded()
             || !self.drawing.scene.clients.is_empty()
+            || !self.examples.waiting.is_empty()
             || root.is_some_and(|root| late::is_pending_in(&root))
     }
 
@@ -433,16 +439,20 @@ impl App {
     /// Lets the script act, between two messages.
     pub(crate) fn act(&self, action: Action) {
         if action.begins_anew() {
-            self.job.cancel();
-            self.trace.take();
+            self.begin_anew();
         }
         self.player().update(action);
     }
 
-    /// Shows the history that a code describes. With the scope of this playground, a long one is replayed as a job.
-    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> late::Opened {
+    fn begin_anew(&self) {
         self.job.cancel();
         self.trace.take();
+        self.drawing.ran_to_us.take();
+    }
+
+    /// Shows the history that a code describes. With the scope of this playground, a long one is replayed as a job.
+    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> late::Opened {
+        self.begin_anew();
         let worker = scope.map(|scope| self.job.begin(scope));
         late::open(&mut self.session.borrow_mut(), code, worker)
     }
@@ -457,7 +467,7 @@ impl App {
     fn complain(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
             let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
-            ctx.props().host.error(lines.join(" "));
+            ctx.props().host.error(&lines.join(" "));
         }
         self.problems = problems;
     }

@@ -7,7 +7,7 @@ use raft_playground::model::example::{Example, Library, NEXT_PUZZLE};
 use raft_playground::session::{Action, Session, has_referee};
 use serde::Serialize;
 
-use super::host::Host;
+use super::host::{Host, plain};
 use crate::ui::solved::Solved;
 
 /// The detail of the event `solved`.
@@ -43,5 +43,5 @@ pub(super) fn report(session: &mut Session, host: &Host, is_full_page: bool) {
     if !puzzle.contains('.') {
         Solved::note(puzzle, moves, is_full_page);
     }
-    host.tell("solved", &Detail { puzzle, moves, code });
+    host.tell("solved", &plain(&Detail { puzzle, moves, code }));
 }

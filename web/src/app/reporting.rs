@@ -7,7 +7,7 @@ use raft_playground::view::{Change, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::host::Changed;
+use super::host::{Changed, plain};
 use super::late::{self, Moment};
 use super::{App, practice};
 use crate::ui::Intent;
@@ -21,7 +21,7 @@ impl App {
         let notices = self.player().notices();
         let now_us = self.now().us;
         let has_jumped = self.drawing.has_jumped_to(now_us);
-        self.drawing.ran_to_us = now_us;
+        self.drawing.ran_to_us.set(Some(now_us));
         let scene = &*self.drawing.scene;
         if !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before) {
             self.panels.log_scroll.note_focus(root.as_ref());
@@ -31,7 +31,7 @@ impl App {
             spoken.push(controls::new_branch());
         }
         for notice in &notices {
-            host.tell("change", &Changed::of(notice, lang));
+            host.tell("change", &plain(&Changed::of(notice, lang)));
         }
         // One event is enough to make a page look again.
         let is_news = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
@@ -39,7 +39,7 @@ impl App {
             .into_iter()
             .filter(is_news)
         {
-            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
+            host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
         }
         let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(said.map(|notice| notice.text));

@@ -57,7 +57,7 @@ impl Root {
             <div class={classes!(page.classes(), waits.then_some("waits"))} ref={&self.node} lang={lang.tag()}
                 data-theme={page.appearance.theme.name()} tabindex={if is_embedded { "0" } else { "-1" }}
                 role={is_embedded.then_some("group")} aria-label={is_embedded.then(|| controls::title().text(lang))}
-                aria-description={enter.clone()} data-enter={enter}
+                aria-description={enter.clone()} data-enter={enter} data-no-op={controls::no_op().text(lang)}
                 onkeydown={on_key} onclick={|event: MouseEvent| defer_click(&event)}
                 onmousedown={listener(origin, |origin, _| origin.on_press())} onfocusin={listener(origin, FocusOrigin::on_focus)}
                 onpointerdown={listener(long_press, LongPress::begin)} onpointermove={listener(long_press, LongPress::moved)}

@@ -110,8 +110,7 @@ struct PropertySnapshot {
 pub(crate) fn snapshot(app: &App) -> JsValue {
     let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
     let snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
-    // Every field can be serialized.
-    plain(&snapshot).unwrap_or(JsValue::NULL)
+    plain(&snapshot)
 }
 
 impl Snapshot {

@@ -258,18 +258,15 @@ impl Playground {
         }
     }
 
-    /// Applies a changed attribute of the element.
-    pub fn change(&self, name: &str, value: &str) {
+    /// Applies a changed attribute of the element. Returns whether its value is valid.
+    pub fn change(&self, name: &str, value: &str) -> bool {
         let done = |action| {
             self.act(action);
             Change::Done
         };
         // Without a value, it has its default again.
         let change = match name {
-            "state" => {
-                let _ = self.open_code(value, true);
-                return;
-            }
+            "state" => return self.open_code(value, true).is_ok(),
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),
             "speed" if value.is_empty() => Ok(done(Action::SetSlowdown {
                 milli: SLOWDOWN_MILLI_DEFAULT,
@@ -290,11 +287,13 @@ impl Playground {
             "theme" => options::parse_theme(value).map(Change::Theme),
             "lang" => match Lang::from_tag(value) {
                 Some(lang) => Ok(Change::Lang(lang)),
-                None => return,
+                None => return false,
             },
-            _ => return,
+            _ => return false,
         };
+        let is_valid = change.is_ok();
         self.send(Msg::Change(change.unwrap_or_else(Change::Problem)));
+        is_valid
     }
 
     /// Answers a request for the texts of a language: the script has installed them, or could not load them.

@@ -10,8 +10,8 @@ use crate::ui::recycled_keys::RecycledKeys;
 
 /// The element in which the table scrolls.
 pub(crate) const SCROLLER: &str = ".logs .scroller";
-/// The table has at least this many columns, even if all logs are empty.
-const COLUMNS_MIN: u64 = 4;
+/// The table has at least this many columns, even if all logs are empty. With more, a phone would show only empty ones.
+const COLUMNS_MIN: u64 = 2;
 /// Columns are rendered in steps of this many, and at least one step beyond the visible ones.
 const STEP: i32 = 4;
 /// This many more columns are rendered at the end. A user who has scrolled back less than that is still at the end.

@@ -13,6 +13,8 @@ const LINK_LEN_MAX: usize = 2_000;
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) shared: Shared,
+    /// Then no file may replace the cluster.
+    pub(crate) is_readonly: bool,
     pub(crate) ui: Ui,
 }
 
@@ -52,7 +54,7 @@ pub(crate) fn menu(props: &Props) -> Html {
             <ul>
                 { item("save", words::save(), words::save_hint()) }
                 { item("trace", words::trace(), words::trace_hint()) }
-                { item("open", words::open(), words::open_hint()) }
+                if !props.is_readonly { { item("open", words::open(), words::open_hint()) } }
             </ul>
             <div class="shared" role="status">{ result(&props.shared, ui) }</div>
         </>

@@ -95,7 +95,7 @@ late_parts! { |page, scene, ui|
     Progress => progress::view, (page.progress.clone()?, ui);
     Rules => settings_panel::rule_switches, settings(scene, ui);
     Settings => settings_panel::settings, settings(scene, ui);
-    Share => share::menu, share::Props { shared: page.panels.shared.clone(), ui };
+    Share => share::menu, share::Props { shared: page.panels.shared.clone(), is_readonly: page.appearance.is_readonly, ui };
     Sights => example::sights, example::SightsProps { servers: scene.servers.len(), at: pointed_at(scene) };
     Story => story::view, story::Props {
         story: scene.story.clone(),

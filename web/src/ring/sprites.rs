@@ -1,9 +1,6 @@
 //! The shapes on the canvas of the ring. Each is drawn once as a small picture and then copied, which takes a browser
 //! much less time than drawing its outlines in every frame. The [easel](crate::ring::easel) keeps the pictures.
 
-use std::collections::HashMap;
-use std::collections::hash_map::Entry;
-
 use js_sys::Array;
 use raft_playground::layout::Ring;
 use raft_playground::model::{Message, MessageKind};
@@ -25,7 +22,7 @@ const SIGN_WIDTH_MAX: f64 = 16.0;
 const FEW_ENTRIES: u64 = 9;
 
 /// Something that looks the same wherever it is.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Shape {
     /// With its direction, see [`Ring::bearing`], if it points to the receiver, and the number of servers.
     Message(MessageKind, Option<u64>, usize),
@@ -50,21 +47,19 @@ impl Shape {
     }
 }
 
+/// The shapes that have a picture, by its number. A few dozen are found as fast as in a map, with less code.
 #[derive(Default)]
-pub(crate) struct Sprites(HashMap<Shape, usize>);
+pub(crate) struct Sprites(Vec<Shape>);
 
 impl Sprites {
     /// The number of the picture of a shape, and the distance from its corner to its middle.
     pub(crate) fn get(&mut self, shape: Shape, look: &Look, easel: &Easel) -> Option<(usize, f64)> {
         let half = (HALF * look.unit * look.shapes).ceil();
-        let next = self.0.len();
-        let number = match self.0.entry(shape) {
-            Entry::Occupied(drawn) => *drawn.get(),
-            Entry::Vacant(place) => {
-                easel.add(&draw(shape, look, half)?);
-                *place.insert(next)
-            }
-        };
+        let number = self.0.iter().position(|drawn| *drawn == shape).unwrap_or(self.0.len());
+        if number == self.0.len() {
+            easel.add(&draw(shape, look, half)?);
+            self.0.push(shape);
+        }
         Some((number, half))
     }
 

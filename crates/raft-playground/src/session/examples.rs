@@ -313,7 +313,9 @@ impl Session {
     /// After something else than time has moved the cursor: which captions lie behind it, and no more running.
     pub(super) fn settle_example(&mut self) {
         if self.has_left_example() || self.tour_step().is_some() {
-            if let Some(open) = self.example.as_mut().filter(|_| !self.playing) {
+            // The next stop is not in another history.
+            let has_no_stop = !self.playing || self.is_another_history();
+            if let Some(open) = self.example.as_mut().filter(|_| has_no_stop) {
                 open.run = None;
             }
             return;
@@ -467,6 +469,15 @@ mod tests {
         let example = library.find("partition").unwrap();
         session.update(Action::OpenExample { example, stop: 1 });
         assert!(session.scene().undo.is_some());
+    }
+
+    #[test]
+    fn a_change_on_the_way_to_a_caption_lets_time_run_on() {
+        let library = library(Lang::En);
+        let mut session = open(&library, "split-vote", 0);
+        session.update(Action::Crash { server: 3 });
+        (0..2_000).for_each(|_| session.tick(FRAME_US));
+        assert!(session.is_playing());
     }
 
     /// Lets frames pass until time stops. Returns how long that took, in real time.

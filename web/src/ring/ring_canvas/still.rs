@@ -1,5 +1,5 @@
-//! What is on the canvas, as shapes of SVG: a saved picture is sharp at any size. The shapes of messages have the classes of a
-//! legend, so the style sheet gives them their colours.
+//! What is on the canvas, as shapes of SVG: a saved picture is sharp at any size. The shapes of messages have the classes of
+//! `glyph.css`, so the style sheet gives them their colours.
 
 use std::f64::consts::TAU;
 
