@@ -73,7 +73,7 @@ export async function save(life, kind, link, example) {
   } else if (kind === "png") {
     const image = await painted(drawing(element, playground));
     if (image) download(image, "image/png", "raft.png");
-    else playground.report("png", "");
+    else playground.report("png", "img-src data:");
   } else if (kind === "trace") {
     download(example, "application/jsonl", "raft-playground.jsonl");
   } else {

@@ -45,8 +45,8 @@ crate::macros::texts! {
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
     no_leader = "There is no leader, and none is elected within 3 seconds. Restart servers or heal the network first.",
         "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
-    no_png = "This page does not allow to make a PNG: its Content Security Policy lacks “img-src data:”. Save as SVG instead.",
-        "这个网页不允许生成 PNG：它的内容安全策略（CSP）缺少“img-src data:”。可以改存为 SVG。";
+    no_png(needed: &str) = "This page does not allow making a PNG: its Content Security Policy lacks “{needed}”. Save as SVG instead.",
+        "这个网页不允许生成 PNG：它的内容安全策略缺少“{needed}”。可以改存为 SVG。";
     bad_file(why: &str) = "This cannot be opened. As a scenario it has a mistake: {why}", "无法打开。按场景文件读取时出错：{why}";
     not_as_it_says(why: &str) = "This example does not do what it says: {why}.", "这个示例的实际过程与描述不符：{why}。";
     script_stopped(line, seconds, why: &str) = "This script takes too much, so it was stopped in line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";

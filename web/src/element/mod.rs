@@ -221,7 +221,7 @@ impl Playground {
             "missing" => Change::Problem(problems::missing(detail)),
             "command" => Change::Problem(problems::bad_command(detail, SOME_COMMANDS)),
             "no-leader" => Change::Problem(problems::no_leader()),
-            "png" => Change::Problem(problems::no_png()),
+            "png" => Change::Problem(problems::no_png(detail)),
             _ => Change::Done,
         }));
     }
