@@ -382,3 +382,18 @@ export async function finger(page) {
     await tell('touchEnd', []);
   };
 }
+
+/** The size of the smallest letters that are shown, as a share of the height of the window. Runs in the page. */
+export function smallestLetter({ shadowRoot }) {
+  const texts = document.createTreeWalker(shadowRoot.querySelector('.playground'), NodeFilter.SHOW_TEXT);
+  const sizes = [];
+  while (texts.nextNode()) {
+    const { parentElement, textContent } = texts.currentNode;
+    if (!textContent.trim() || !parentElement.checkVisibility({ visibilityProperty: true })) continue;
+    const { width } = parentElement.getBoundingClientRect();
+    const scale = parentElement.ownerSVGElement ? parentElement.getScreenCTM().a : parentElement.currentCSSZoom ?? 1;
+    const size = Number.parseFloat(getComputedStyle(parentElement).fontSize) * scale;
+    if (width > 1 && size > 0) sizes.push(size);
+  }
+  return Math.min(...sizes) / innerHeight;
+}

@@ -9,7 +9,7 @@ export const TOUR = "tour";
  * Undoes what mail programs and chats do to a link: percent signs, `&amp;`, spaces, capital letters.
  * @param {string} text
  */
-function restored(text) {
+export function restored(text) {
   return text
     .replace(/(%[\da-f]{2})+/gi, (bytes) => new URLSearchParams(`=${bytes}`).get("") ?? "")
     .replace(/%([2-7][\da-f])/gi, (_, code) => String.fromCharCode(parseInt(code, 16)))

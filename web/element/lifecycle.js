@@ -412,7 +412,7 @@ export class Lifecycle {
     if (!this.#isShown || !this.#isComplete) return;
     this.#isReady = true;
     if (!this.kept) this.opener.goToStart();
-    if (!this.kept && linkedFigure(this.element)) steering.openFigure(this.element, this.opener);
+    steering.attend(this);
     for (const act of this.kept?.then ?? []) act();
     this.kept = undefined;
     this.#resolve(this.element);

@@ -22,7 +22,19 @@ export function link(element, example, trace) {
  * @param {Element} element
  * @param {string} example
  */
-const moment = (element, example) => `#${example ? `${kindOf(example)}=${example}` : element.getState()}`;
+const moment = (element, example) => `#${example ? `${kindOf(example)}=${example}` : element.getState()}${task(element)}`;
+
+/**
+ * Homework travels with whatever has become of its cluster.
+ * @param {Element} element
+ */
+const task = (element) => element.snapshot().task ?? "";
+
+/**
+ * @param {Element} _element
+ * @param {string} lesson with its first moment
+ */
+export const lessonLink = (_element, lesson) => `${page ?? location.href.split("#")[0]}#${lesson}`;
 
 /** @param {Element} element */
 const figure = (element) => [...document.querySelectorAll("raft-playground")].indexOf(element) + 1;
@@ -44,13 +56,13 @@ function frame(element, example) {
  * @param {string} example
  */
 function tag(element, example) {
-  const history = example ? `${kindOf(example)}="${escaped(example)}"` : `state="${element.getState()}"`;
+  const history = example ? `${kindOf(example)}="${escaped(example)}` : `state="${element.getState()}`;
   return `<script type="module" src="${new URL("raft-playground.js", page)}"></script>\n` +
-    `<raft-playground ${history} lang="${element.snapshot().lang}"></raft-playground>`;
+    `<raft-playground ${history}${escaped(task(element))}" lang="${element.snapshot().lang}"></raft-playground>`;
 }
 
 /**
  * What the menu "Share" copies.
  * @type {Record<string, (element: Element, example: string) => string>}
  */
-export const texts = { link, frame, element: isOneFile ? frame : tag };
+export const texts = { link, lesson: lessonLink, frame, element: isOneFile ? frame : tag };

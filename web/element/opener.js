@@ -1,6 +1,6 @@
 // Opens what an element is to show: an example, a scenario, a recording or a trace.
 
-import { linkedExample, parseLink, query } from "./address.js";
+import { linkedExample, parseLink, query, restored } from "./address.js";
 import { asked } from "./attributes.js";
 import { fetchFiles, fetchScenario, missing } from "./program.js";
 
@@ -102,7 +102,13 @@ export class Opener {
     const { example, code } = parseLink(text);
     if (example) this.goTo(example);
     else if (code) this.code(code);
+    if (example ?? code) this.lesson(text);
     return Boolean(example ?? code);
+  }
+
+  /** @param {string} link whose moment is being opened */
+  lesson(link) {
+    this.#life.whenReady(() => this.#life.playground?.change("classroom", `#${restored(link)}`));
   }
 
   /** @param {string} code */

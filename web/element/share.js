@@ -1,6 +1,6 @@
 // Saves a moment as a picture or a file. Loaded when somebody does that for the first time.
 
-import { picture, shape, styled } from "./picture.js";
+import { WIDTH, picture, shape, styled } from "./picture.js";
 import { saved } from "./scenario.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -9,11 +9,40 @@ import { saved } from "./scenario.js";
 // Pixels of a picture for each unit: enough for a slide.
 const SCALE = 3;
 
+// The shape of a slide, and what stays free at its edges, in units of the ring.
+const SLIDE = { ratio: 16 / 9, margin: 16 };
+
+/**
+ * Moves the logs from below the ring to its right, on a picture that fills a slide.
+ * @param {globalThis.Element} drawn see `picture`
+ */
+function layOutAsSlide(drawn) {
+  const [panel, stage] = drawn.children;
+  const [x, y, ringWidth, ringHeight] = ["x", "y", "width", "height"].map((name) => Number(stage.getAttribute(name)));
+  const logsHeight = Number(panel.getAttribute("height")) - ringHeight;
+  const needed = { width: ringWidth + WIDTH + 3 * SLIDE.margin, height: ringHeight + 2 * SLIDE.margin };
+  const height = 9 * Math.ceil(Math.max(needed.height, needed.width / SLIDE.ratio) / 9);
+  const width = Math.round(height * SLIDE.ratio);
+  const spare = (width - needed.width) / 4;
+  const [left, top] = [x - SLIDE.margin - spare, y - (height - ringHeight) / 2];
+  const stageWidth = ringWidth + 2 * (SLIDE.margin + spare);
+  /** @type {[globalThis.Element, Record<string, string | number>][]} */
+  const changes = [
+    [drawn, { viewBox: `${left} ${top} ${width} ${height}`, width, height }],
+    [panel, { x: left, y: top, width, height }],
+    [stage, { x: left, y: top, width: stageWidth, height }],
+    [drawn.lastElementChild ?? drawn, { transform: `translate(${left + stageWidth + spare} ${top + (height - logsHeight) / 2})` }],
+  ];
+  for (const [part, values] of changes) {
+    for (const [name, value] of Object.entries(values)) part.setAttribute(name, String(value));
+  }
+}
+
 /**
  * @param {Element} element
  * @param {Playground} playground
  */
-export function drawing(element, playground) {
+export function drawing(element, playground, isSlide = false) {
   const root = /** @type {HTMLElement} */ (element.shadowRoot?.querySelector(".playground"));
   const drawn = picture(root, element.snapshot().servers, (canvas) => {
     // For a moment in the page, where the style sheet gives them their colours.
@@ -23,6 +52,7 @@ export function drawing(element, playground) {
     layer.remove();
     return still;
   });
+  if (isSlide) layOutAsSlide(drawn);
   const [width, height] = ["width", "height"].map((name) => Number(drawn.getAttribute(name)));
   return { svg: new XMLSerializer().serializeToString(drawn), width, height };
 }
@@ -69,17 +99,19 @@ async function painted({ svg, width, height }) {
 export async function save(life, kind, link, example) {
   const [element, playground] = [life.element, life.running()];
   if (kind === "svg") {
-    download(drawing(element, playground).svg, "image/svg+xml", "raft.svg");
+    download(drawing(element, playground, true).svg, "image/svg+xml", "raft.svg");
   } else if (kind === "png") {
-    const image = await painted(drawing(element, playground));
+    const image = await painted(drawing(element, playground, true));
     if (image) download(image, "image/png", "raft.png");
     else playground.report("png", "img-src data:");
+  } else if (kind === "lesson-file") {
+    download(`${link}\n`, "text/plain", "raft-lesson.txt");
   } else if (kind === "trace") {
     download(example, "application/jsonl", "raft-playground.jsonl");
   } else {
-    // An example with its captions, or this moment.
+    // An example with its captions, or this moment. Only a link has room for a task.
     const [id, step = "1"] = example.split(/&step=|&at=/);
-    const scenario = example && (await saved(id, step).catch(() => undefined));
+    const scenario = example && !element.snapshot().task && (await saved(id, step).catch(() => undefined));
     if (scenario) download(scenario, "text/plain", id.includes(".") ? "example.raft" : `${id}.raft`);
     else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");
   }

@@ -1,9 +1,10 @@
 // What scripts, commands and the menu "Share" need. It comes with the second file of the program, and not when somebody
 // presses: Safari allows to copy, to open a tab and to choose a file only during the press.
 
-import { link, texts } from "./links.js";
+import { lessonLink, link, texts } from "./links.js";
 
 export { checkGroups, checkServer, checkText } from "./arguments.js";
+export { attend } from "./classroom.js";
 export { openFigure, run } from "./commands.js";
 export { link };
 
@@ -11,7 +12,8 @@ export { link };
  * Does what the reader has chosen to share.
  * @param {import("./lifecycle.js").Lifecycle} life
  * @param {string} kind
- * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace
+ * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace;
+ *   for a lesson, the end of its link
  * @param {Window | null} tab one that is open already
  * @param {{ files(): Promise<typeof import("./files.js")>, share(): Promise<typeof import("./share.js")> }} scripts load them
  */
@@ -21,7 +23,7 @@ export async function share(life, kind, example, tab, scripts) {
     const text = texts[kind](element, example);
     try {
       await navigator.clipboard.writeText(text);
-      playground?.shared(undefined, kind === "link" ? text.length : 0);
+      playground?.shared(undefined, kind === "link" || kind === "lesson" ? text.length : 0);
     } catch {
       playground?.shared(text, text.length);
     }
@@ -41,6 +43,7 @@ export async function share(life, kind, example, tab, scripts) {
     });
     input.click();
   } else {
-    opener.after(scripts.share(), ({ save }) => save(life, kind, kind === "save" ? link(element, example) : "", example));
+    const address = kind === "lesson-file" ? lessonLink(element, example) : kind === "save" ? link(element, example) : "";
+    opener.after(scripts.share(), ({ save }) => save(life, kind, address, example));
   }
 }

@@ -126,6 +126,8 @@ export interface Snapshot {
   lang: string;
   playing: boolean;
   slowdown: number;
+  /** The end of a link that keeps the open task. */
+  task: string | null;
   /** The server that would receive a write. */
   leader: number | null;
   servers: ServerSnapshot[];

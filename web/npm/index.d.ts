@@ -150,6 +150,8 @@ export interface Snapshot {
   cut: [from: number, to: number][];
   /** The open example, until the reader changes its cluster. Steps count from 1. */
   example: { id: string; step: number; steps: number } | null;
+  /** While homework is open: what a link needs at its end to keep the task. `shareUrl()` has it already. */
+  task: string | null;
   /** The messages in flight. */
   messages: Message[];
   clients: Client[];

@@ -50,8 +50,9 @@ crate::macros::texts! {
     undo = "undo the last thing done to the cluster", "撤销对集群的上一个操作";
     close = "close what is open", "关闭当前面板";
     lecture = "lecture mode: full screen, large letters", "讲课模式：全屏、大字";
-    next_event_by_remote = "next event, by a presenter’s remote", "下一个事件（翻页笔）";
-    previous_event_by_remote = "previous event, by a presenter’s remote", "上一个事件（翻页笔）";
+    next_event_by_remote = "next caption, moment or event, by a presenter’s remote", "下一步：解说、时刻或事件（翻页笔）";
+    previous_event_by_remote = "the one before", "上一步（翻页笔）";
+    pointer = "a pointer that changes nothing, on or off", "开关激光笔：只指示，不影响集群";
     language = "switch the language", "切换语言";
     this_help = "this help", "显示帮助";
 

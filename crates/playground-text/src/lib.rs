@@ -43,6 +43,7 @@ macros::topics! {
     first_steps,
     examples,
     practice,
+    lesson,
     share,
     ring,
     messages,

@@ -8,7 +8,8 @@
 //! - [`view`]: a timeline becomes a scene;
 //! - [`layout`] and [`palette`]: where things are, and in which colours;
 //! - [`session`]: playing, seeking, commands and sharing;
-//! - [`trace`]: the same for a trace of another program.
+//! - [`lesson`]: lists of moments, their links, and the keys that lead through them;
+//! - [`trace`]: a session for a trace of another program.
 //!
 //! The `web` crate turns gestures into [`model::Action`]s and draws each [`model::Scene`]. It knows nothing about Raft.
 
@@ -17,6 +18,7 @@
 
 mod explain;
 pub mod layout;
+pub mod lesson;
 pub mod model;
 pub mod palette;
 pub mod session;

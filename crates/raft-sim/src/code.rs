@@ -166,15 +166,27 @@ impl Code {
 /// The text of a scenario as the name of an example in links to the page, `#example=s1.…`: it opens with its captions.
 #[must_use]
 pub fn example_name(scenario: &str) -> String {
-    format!("s1.{}", base64url::encode(&deflate::deflate(scenario.as_bytes())))
+    format!("s1.{}", pack(scenario))
 }
 
 /// The text of a scenario in such a name; none: it is damaged, or longer than anybody writes by hand.
 #[must_use]
 pub fn example_text(name: &str) -> Option<String> {
     const BYTES_MAX: usize = 256 * 1024;
-    let packed = base64url::decode(name.strip_prefix("s1.")?, 0).ok()?;
-    String::from_utf8(deflate::inflate(&packed, BYTES_MAX).ok()?).ok()
+    unpack(name.strip_prefix("s1.")?, BYTES_MAX)
+}
+
+/// A text, deflated and in base64url: letters that fit into a link.
+#[must_use]
+pub fn pack(text: &str) -> String {
+    base64url::encode(&deflate::deflate(text.as_bytes()))
+}
+
+/// The text that [`pack`] was given; none: the letters are damaged, or it has more than so many bytes.
+#[must_use]
+pub fn unpack(letters: &str, bytes_max: usize) -> Option<String> {
+    let packed = base64url::decode(letters, 0).ok()?;
+    String::from_utf8(deflate::inflate(&packed, bytes_max).ok()?).ok()
 }
 
 /// The part of the trace hash that a code contains.

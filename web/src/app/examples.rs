@@ -8,6 +8,7 @@ use raft_playground::session::Action;
 use raft_playground::view::{Played, read_library};
 
 use super::practice;
+use crate::ui::wish::Wish;
 
 /// What is known of the examples.
 #[derive(Default)]
@@ -51,6 +52,8 @@ pub(crate) enum Msg {
     Played(Box<Played>, Option<Place>),
     Open(String, Place),
     ForgetSolved,
+    /// A lesson is a list of examples and other moments.
+    Classroom(Wish),
     /// These actions open an example, once the code for them is there.
     Ready(Vec<Action>),
 }

@@ -56,6 +56,7 @@ impl App {
                 // What has room changes even if the playground has had the whole screen before.
                 ctx.link().send_message(Msg::Resized);
             }
+            Intent::Classroom(wish) => self.update_examples(ctx, examples::Msg::Classroom(wish)),
             Intent::Tab(tab) => {
                 self.panels.tab = tab;
                 let shows_diagram = self.drawing.scene.diagram.is_some();

@@ -54,11 +54,12 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, link: &Scope<App>) {
     let Some(target) = dom::target(event) else {
         return;
     };
-    if matches!(target.closest("dialog, input[type=search], textarea"), Ok(Some(_))) {
+    // A presenter's remote has these keys alone, and must work wherever somebody has clicked.
+    let is_remote = matches!(&*key, "PageUp" | "PageDown")
+        && matches!(target.closest(".lecture:not(:has(> dialog[open]))"), Ok(Some(_)));
+    if !is_remote && matches!(target.closest("dialog, input[type=search], textarea"), Ok(Some(_))) {
         return;
     }
-    // A presenter's remote has these keys alone, and must work wherever somebody has clicked.
-    let is_remote = matches!(&*key, "PageUp" | "PageDown") && matches!(target.closest(".lecture"), Ok(Some(_)));
     let focus = if is_remote { Focus::Playground } else { focus(&target) };
     let Some(command) = command(&key, focus, by_tab) else {
         return;

@@ -32,6 +32,11 @@ impl App {
         let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         match msg {
             examples::Msg::Load => {}
+            examples::Msg::Classroom(wish) => {
+                self.on_wish(ctx, &wish);
+                self.refresh(ctx, Pace::Whole);
+                return;
+            }
             examples::Msg::Arrived(lang, file) => self.examples.arrived(lang, file.as_deref()),
             examples::Msg::Play(Some(own), place) => {
                 self.examples.keep_own(own.clone(), self.ui.lang);

@@ -3,6 +3,7 @@
 
 mod address;
 mod announcer;
+mod classroom;
 mod drawing;
 pub(crate) mod examples;
 mod frames;
@@ -21,6 +22,7 @@ mod script;
 mod snapshot;
 mod traces;
 mod viewport_observer;
+mod visits;
 
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;

@@ -17,6 +17,7 @@ impl App {
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
+        let has_lesson_changed = self.follow_scene();
         let mut spoken = self.player().announcements();
         let notices = self.player().notices();
         let now_us = self.now().us;
@@ -45,7 +46,8 @@ impl App {
         spoken.extend(said.map(|notice| notice.text));
         let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
         let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
-        self.announcer.say(&spoken, lang) | (has_legend && late::add_signs(&mut self.panels.signs, scene, &[]))
+        let has_new_signs = has_legend && late::add_signs(&mut self.panels.signs, scene, &[]);
+        self.announcer.say(&spoken, lang) || has_new_signs || has_lesson_changed
     }
 
     /// See [`late::arrange`].

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
+use raft_playground::lesson::homework_suffix;
 use raft_playground::model::{
     Client, Link, LogEntry, LogRow, Message, MessageKind, Property, Scene, Server, VoteState,
 };
@@ -32,6 +33,8 @@ struct Snapshot {
     /// The directions of links that are cut: from, to.
     cut: Vec<[u64; 2]>,
     example: Option<ExampleSnapshot>,
+    /// What a link to the cluster needs at its end to keep the task that is open.
+    task: Option<String>,
     messages: Vec<MessageSnapshot>,
     clients: Vec<ClientSnapshot>,
     properties: Vec<PropertySnapshot>,
@@ -109,7 +112,9 @@ struct PropertySnapshot {
 /// What a playground shows, for the page around it.
 pub(crate) fn snapshot(app: &App) -> JsValue {
     let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
-    let snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
+    let mut snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
+    let held = app.panels.classroom.as_deref().and_then(|room| room.held.as_ref());
+    snapshot.task = held.and_then(|held| homework_suffix(held.lesson()));
     plain(&snapshot)
 }
 
@@ -127,6 +132,7 @@ impl Snapshot {
             playing: scene.playing,
             waiting: scene.playing && is_stopped,
             cut: scene.links.iter().flat_map(directions).flatten().collect(),
+            task: None,
             example: example.map(|open| ExampleSnapshot {
                 id: open.example.id.to_string(),
                 step: open.reached,

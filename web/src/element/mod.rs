@@ -14,6 +14,7 @@ use crate::app::{App, Change, Msg, Settings, examples, late};
 use crate::menus::share::Shared;
 use crate::page::options::{self, Attributes, Show, random_seed};
 use crate::page::style;
+use crate::ui::wish::Wish;
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
 
@@ -267,6 +268,10 @@ impl Playground {
         // Without a value, it has its default again.
         let change = match name {
             "state" => return self.open_code(value, true).is_ok(),
+            "classroom" => {
+                self.send(Msg::User(Wish::Script(value.into()).into()));
+                return true;
+            }
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),
             "speed" if value.is_empty() => Ok(done(Action::SetSlowdown {
                 milli: SLOWDOWN_MILLI_DEFAULT,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, examples as words, practice, story};
+use playground_text::{Lang, Text, examples as words, lesson, practice, story};
 use raft_playground::layout::{Ring, client_place, tenths};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, Kind, Library, OpenExample, Stop, TOUR};
@@ -14,6 +14,7 @@ use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ring::view_box;
 use crate::ui::Ui;
+use crate::ui::wish::Wish;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -26,6 +27,8 @@ pub(crate) struct Props {
     pub(crate) library: Option<Rc<Library>>,
     /// The logs, if they cannot be seen beside the caption.
     pub(crate) logs: Option<Rc<[LogRow]>>,
+    /// Whether a lesson says what comes after it.
+    pub(crate) lesson_goes_on: bool,
     pub(crate) ui: Ui,
 }
 
@@ -208,6 +211,8 @@ fn buttons(props: &Props) -> Html {
             // The way on comes first, so that it stays under the pointer.
             if reached < stops {
                 <button {class} onclick={ui.click(Action::NextStop)}>{ on.text(ui.lang) }</button>
+            } else if props.lesson_goes_on && open.example.with_rule.is_none() {
+                <button class="primary" onclick={ui.click(Wish::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
             } else {
                 { for what_follows(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
                     <button {class} onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ name }</button>

@@ -21,8 +21,6 @@ pub(crate) struct Props {
     pub(crate) needs_play: bool,
     /// Whether the key for a crash would crash the leader.
     pub(crate) is_leader_marked: bool,
-    /// Whether an audience watches: then time is out of sight.
-    pub(crate) is_lecture: bool,
     pub(crate) ui: Ui,
     /// The step of the tour at which the user left it.
     pub(crate) tour_step: usize,
@@ -72,8 +70,6 @@ pub(crate) fn view(props: &Props) -> Html {
         2..=TOUR_STEPS => example_words::go_on_with_tour(tour_step as u64),
         _ => example_words::take_the_tour(),
     };
-    // The last step is done with the lanes of time.
-    let shown = if props.is_lecture { 3 } else { 4 };
     html! {
         <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
             // On a phone the paragraph has no room, but one line of it has.
@@ -84,7 +80,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 if props.needs_play { { words::press_play().text(ui.lang) } }
             </p>
             <ol role="list">
-                { for (0..shown).map(|place| step(props, place)) }
+                { for (0..props.done.len()).map(|place| step(props, place)) }
             </ol>
             <div class="then">
                 { practice::then().text(ui.lang) }

@@ -6,6 +6,7 @@ pub(crate) mod example;
 pub(crate) mod first_steps;
 pub(crate) mod goals;
 pub(crate) mod guarantees;
+pub(crate) mod lesson;
 pub(crate) mod panel_focus;
 pub(crate) mod prediction;
 pub(crate) mod progress;

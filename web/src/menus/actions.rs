@@ -100,7 +100,7 @@ pub(crate) fn more(now: &Now) -> Html {
 }
 
 /// Closes the menu, so that what its item opens takes its place and does not lie over it.
-fn close_menu(event: &MouseEvent) {
+pub(super) fn close_menu(event: &MouseEvent) {
     let menu = dom::closest(event, ".popover");
     if let Some(menu) = menu.and_then(|menu| menu.dyn_into::<HtmlElement>().ok()) {
         let _ = menu.hide_popover();

@@ -13,6 +13,7 @@ use raft_playground::model::{Link, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
+use crate::ui::wish::Wish;
 use crate::ui::{Intent, Ui};
 
 /// What the buttons below the ring depend on.
@@ -183,12 +184,17 @@ const CLOSE: Control = control(&["escape"], help::close, Does::Close);
 pub(crate) const UNDO: Control = control(&["ctrl+z"], help::undo, Does::Act(|| Action::Undo));
 pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Does::Tell(|| Intent::ToggleLecture));
 /// The keys of a presenter's remote.
-const ON: Control = repeating(&["pagedown"], help::next_event_by_remote, Does::Act(|| Action::Forward));
+const ON: Control = repeating(
+    &["pagedown"],
+    help::next_event_by_remote,
+    Does::Tell(|| Wish::Forward.into()),
+);
 const BACK: Control = repeating(
     &["pageup"],
     help::previous_event_by_remote,
-    Does::Act(|| Action::Backward),
+    Does::Tell(|| Wish::Backward.into()),
 );
+pub(crate) const POINTER: Control = control(&["d"], help::pointer, Does::Tell(|| Wish::TogglePointer.into()));
 pub(crate) const LANGUAGE: Control = control(&["l"], help::language, Does::Tell(|| Intent::OtherLanguage));
 /// Without a key.
 pub(crate) const THEME: Control = control(&[], controls::dark_theme, Does::Tell(|| Intent::OtherTheme));
@@ -215,6 +221,7 @@ pub(crate) static ALL: &[Control] = &[
     LECTURE,
     ON,
     BACK,
+    POINTER,
     LANGUAGE,
     HELP,
 ];

@@ -16,8 +16,8 @@ pub(crate) struct Props {
     pub(crate) dark: bool,
     /// Whether the name is that of the page.
     pub(crate) full_page: bool,
-    /// What is in the menus for examples, sharing, settings and rules.
-    pub(crate) menus: [Part; 4],
+    /// What is in the menus for examples, sharing, settings and rules; before them, the whole menu for lessons.
+    pub(crate) menus: [Part; 5],
 }
 
 pub(crate) fn view(props: &Props) -> Html {
@@ -30,7 +30,7 @@ pub(crate) fn view(props: &Props) -> Html {
     } else {
         controls::dark_theme()
     };
-    let [examples, share, settings, rules] = props.menus.each_ref().map(Part::html);
+    let [lesson, examples, share, settings, rules] = props.menus.each_ref().map(Part::html);
     let warning = &props.warning;
     let rules_class = warning.as_ref().map(|_| "not-raft");
     let rules_name = rules::rules().text(ui.lang);
@@ -51,7 +51,7 @@ pub(crate) fn view(props: &Props) -> Html {
             if *full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
             // Before the menus, where it moves none of them.
             <span class="warning" aria-hidden="true">{ warning }</span>
-
+            { lesson }
             <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>
                 { popover::view("examples", examples::examples().text(ui.lang), None, None, examples) }
             </span>

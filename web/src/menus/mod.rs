@@ -5,6 +5,7 @@ pub(crate) mod controls;
 pub(crate) mod examples;
 pub(crate) mod header;
 pub(crate) mod help;
+pub(crate) mod lesson_menu;
 pub(crate) mod menu;
 pub(crate) mod network_sliders;
 pub(crate) mod settings_panel;

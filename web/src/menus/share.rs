@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, share as words};
+use playground_text::{Text, lesson, share as words};
 use yew::prelude::*;
 
+use crate::menus::actions::close_menu;
+use crate::ui::wish::Request;
 use crate::ui::{Intent, Ui};
 
 /// Some mail and chat programs cut longer links.
@@ -37,9 +39,18 @@ pub(crate) fn menu(props: &Props) -> Html {
             <li><button onclick={ui.click(Intent::Share(kind))}>{ name.text(ui.lang) }<small>{ hint.text(ui.lang) }</small></button></li>
         }
     };
+    let on_lesson = ui.on(|event: MouseEvent| {
+        close_menu(&event);
+        Request::Look
+    });
     html! {
         <>
-            <ul>{ item("link", words::link(), words::link_hint()) }</ul>
+            <ul>
+                { item("link", words::link(), words::link_hint()) }
+                <li class="opens-lesson">
+                    <button popovertarget="lesson" onclick={on_lesson}>{ lesson::my_lesson().text(ui.lang) }<small>{ lesson::my_lesson_hint().text(ui.lang) }</small></button>
+                </li>
+            </ul>
             <h2 class="for-your-page">{ words::for_your_page().text(ui.lang) }</h2>
             <ul class="for-your-page">
                 { item("element", words::element(), words::element_hint()) }
@@ -63,12 +74,17 @@ pub(crate) fn menu(props: &Props) -> Html {
 
 /// What came of the last choice.
 pub(crate) fn result(shared: &Shared, ui: &Ui) -> Html {
+    result_or_save(shared, Intent::Share("save"), ui)
+}
+
+/// The same with what saves it as a file, if its link is too long.
+pub(crate) fn result_or_save(shared: &Shared, save: Intent, ui: &Ui) -> Html {
     match shared {
         Shared::Nothing => Html::default(),
         Shared::Copied { length } if *length > LINK_LEN_MAX => html! {
             <>
                 <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
-                <button onclick={ui.click(Intent::Share("save"))}>{ words::save().text(ui.lang) }</button>
+                <button onclick={ui.click(save)}>{ words::save().text(ui.lang) }</button>
             </>
         },
         Shared::Copied { .. } => html! { words::copied().text(ui.lang) },

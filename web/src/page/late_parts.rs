@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use raft_playground::lesson::Held;
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
 use raft_playground::model::practice::{Hint, Outcome, Practice, Subject};
@@ -12,10 +13,10 @@ use yew::{Callback, Html};
 use super::Page;
 use crate::guide::first_steps::{self, Words};
 use crate::guide::panel_focus::has_details;
-use crate::guide::{class, details, example, guarantees, prediction, progress, puzzle, story, tabs};
+use crate::guide::{class, details, example, guarantees, lesson, prediction, progress, puzzle, story, tabs};
 use crate::logs;
-use crate::menus::{actions, examples, help, menu, settings_panel, share};
-use crate::ring::{clients, legend, partition_line};
+use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share};
+use crate::ring::{clients, legend, partition_line, pointer};
 use crate::time::{branches, diagram, lanes};
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
@@ -71,6 +72,13 @@ late_parts! { |page, scene, ui|
     Help => help::dialog, ui.lang;
     Lanes => lanes::past, page.lanes();
     Legend => legend::view, legend::Props { signs: page.panels.signs.clone(), playing: scene.playing, lang: ui.lang };
+    Lesson => lesson::view, lesson::Props {
+        held: page.panels.classroom.as_ref()?.held.clone()?,
+        library: page.library.cloned(),
+        shared: page.panels.shared.clone(),
+        ui,
+    };
+    LessonMenu => lesson_menu::view, lessons(page);
     Logs => logs::view, logs::Props {
         logs: scene.logs.clone(),
         servers: page.servers.clone(),
@@ -90,6 +98,7 @@ late_parts! { |page, scene, ui|
         line: page.partitioning.line,
         lang: ui.lang,
     };
+    Pointer => pointer::view, page.panels.classroom.as_ref()?.is_pointing.then_some(())?;
     Prediction => prediction::view, (scene.prediction().filter(|_| !has_details(scene))?.clone(), ui);
     Presets => actions::presets, (page.now(), page.partitioning.side);
     Progress => progress::view, (page.progress.clone()?, ui);
@@ -129,6 +138,7 @@ fn example_or_puzzle(page: &Page) -> Option<Part> {
     } = practice;
     let Some(attempt) = attempt else {
         let logs = hidden_logs(page);
+        let held = page.panels.classroom.as_deref().and_then(|room| room.held.as_ref());
         return Some(Part::new(
             example::view,
             example::Props {
@@ -137,6 +147,7 @@ fn example_or_puzzle(page: &Page) -> Option<Part> {
                 guess,
                 library,
                 logs,
+                lesson_goes_on: held.is_some_and(Held::goes_on),
                 ui,
             },
         ));
@@ -154,6 +165,20 @@ fn example_or_puzzle(page: &Page) -> Option<Part> {
             ui,
         },
     ))
+}
+
+fn lessons(page: &Page) -> lesson_menu::Props {
+    let room = page.panels.classroom.as_deref().cloned().unwrap_or_default();
+    lesson_menu::Props {
+        mine: page.appearance.is_full_page.then_some(room.mine),
+        last: room.last,
+        can_undo: room.before_removal.is_some(),
+        problem: room.problem,
+        shared: page.panels.shared.clone(),
+        library: page.library.cloned(),
+        is_pointing: room.is_pointing,
+        ui: page.ui.clone(),
+    }
 }
 
 /// Nothing is read from the browser before there is a list of puzzles to show it in.

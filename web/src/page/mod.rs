@@ -1,6 +1,7 @@
 //! The page as a whole: which parts it has, and what each is given. Where they stand, the style says, see `frame.css`.
 
 mod article;
+pub(crate) mod classroom;
 pub(crate) mod frame;
 pub(crate) mod late_parts;
 pub(crate) mod options;
@@ -100,7 +101,14 @@ impl Page<'_> {
             warning: self.scene.cluster.warning(),
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
-            menus: [Late::Examples, Late::Share, Late::Settings, Late::Rules].map(|menu| self.late(menu)),
+            menus: [
+                Late::LessonMenu,
+                Late::Examples,
+                Late::Share,
+                Late::Settings,
+                Late::Rules,
+            ]
+            .map(|menu| self.late(menu)),
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
@@ -207,22 +215,23 @@ impl Page<'_> {
             done: scene.first_steps.map(|step| step.is_done),
             needs_play: scene.leaders.is_empty() && !scene.playing,
             is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
-            is_lecture: self.appearance.is_lecture,
             tour_step: self.panels.tour_step,
             ui: self.ui.clone(),
         }
     }
 
-    /// What was opened: details and branches over the guide, the diagram above time or in its tab.
+    /// What was opened: a lesson above the guide, details and branches over it, the diagram above time or in its tab.
     fn opened(&self, tab: Tab) -> Html {
         let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
         let diagram = has_diagram.then(|| self.late(Late::Diagram));
         let panels = [
+            Late::Lesson,
             Late::Details,
             Late::Guarantees,
             Late::Branches,
             Late::Prediction,
             Late::Progress,
+            Late::Pointer,
         ]
         .map(|panel| self.late(panel));
         html! { <>{ for panels.iter().map(Part::html) }{ diagram.unwrap_or_default().html() }</> }

@@ -6,10 +6,12 @@ use std::rc::Rc;
 use playground_text::Lang;
 use raft_playground::layout::{Frame, RingRoom};
 use raft_playground::model::details::Details;
+use raft_playground::model::opaque::Opaque;
 use raft_playground::model::{Scene, Sign};
 use web_sys::Element;
 use yew::{Callback, Html};
 
+use super::classroom::Classroom;
 use super::frame;
 use super::options::{Options, Show, Theme};
 use crate::guide::panel_focus::PanelFocus;
@@ -86,6 +88,8 @@ pub(crate) struct Panels {
     pub(crate) shared: Shared,
     /// The view of the page for a class, while that is open.
     pub(crate) class: Option<Callback<class::Props, Html>>,
+    /// None until somebody turns to lessons.
+    pub(crate) classroom: Option<Opaque<Classroom>>,
     pub(crate) log_scroll: LogScroll,
     /// The index of the logs under the pointer or the focus.
     pub(crate) pointed: Option<u64>,

@@ -9,6 +9,7 @@ pub(crate) mod links;
 mod look;
 pub(crate) mod message_drag;
 pub(crate) mod partition_line;
+pub(crate) mod pointer;
 pub(crate) mod ring_canvas;
 pub(crate) mod server;
 mod sprites;

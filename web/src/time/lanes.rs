@@ -143,6 +143,8 @@ fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option
     match event.key().as_str() {
         "ArrowLeft" | "ArrowDown" => Some(now_us.saturating_sub(step)),
         "ArrowRight" | "ArrowUp" => Some(now_us + step),
+        // In front of a class they come from a remote.
+        "PageDown" | "PageUp" if matches!(slider.closest(".lecture"), Ok(Some(_))) => None,
         "PageDown" => Some(now_us.saturating_sub(page)),
         "PageUp" => Some(now_us + page),
         "Home" => Some(0),

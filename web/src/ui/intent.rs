@@ -6,6 +6,8 @@ use raft_playground::layout::{Frame, Point};
 use raft_playground::session::Action;
 use web_sys::Element;
 
+use super::wish::Wish;
+
 /// An action for the session, or something that concerns only the page.
 #[derive(Clone)]
 pub(crate) enum Intent {
@@ -15,6 +17,7 @@ pub(crate) enum Intent {
     OtherTheme,
     Help,
     ToggleLecture,
+    Classroom(Wish),
     Tab(Tab),
     OpenLegend,
     /// Opens the menu of the server with this shape, perhaps at a point of the window.

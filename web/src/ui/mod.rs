@@ -9,6 +9,8 @@ mod part;
 pub(crate) mod popover;
 pub(crate) mod recycled_keys;
 pub(crate) mod solved;
+pub(crate) mod storage;
+pub(crate) mod wish;
 
 use playground_text::Lang;
 use yew::{Callback, MouseEvent};

@@ -4,10 +4,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use js_sys::{Function, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use super::storage::Stored;
 
-const KEY: &str = "raft-playground-solved";
+const STORED: Stored = Stored::in_browser("raft-playground-solved");
 
 thread_local! {
     static UNSTORED: RefCell<Solved> = RefCell::default();
@@ -20,7 +19,7 @@ pub(crate) struct Solved(Rc<str>);
 impl Solved {
     /// Read each time, because another tab may have added to it.
     pub(crate) fn read() -> Solved {
-        let stored = storage("getItem", "").and_then(|stored| stored.as_string());
+        let stored = STORED.read();
         let unstored = UNSTORED.with_borrow(Solved::clone);
         Solved([&stored.unwrap_or_default(), " ", &*unstored.0].concat().into())
     }
@@ -34,13 +33,13 @@ impl Solved {
         let moves = before.moves(puzzle).map_or(moves, |other| other.min(moves));
         let all = before.all().filter(|(id, _)| *id != puzzle).chain([(puzzle, moves)]);
         let all: String = all.map(|(id, moves)| format!("{id}={moves} ")).collect();
-        if !may_store || storage("setItem", all.trim_end()).is_none() {
+        if !may_store || STORED.write(all.trim_end()).is_none() {
             UNSTORED.set(Solved(all.into()));
         }
     }
 
     pub(crate) fn forget() {
-        storage("removeItem", "");
+        STORED.remove();
         UNSTORED.take();
     }
 
@@ -48,12 +47,4 @@ impl Solved {
         let pairs = self.0.split(' ').filter_map(|pair| pair.split_once('='));
         pairs.filter_map(|(id, moves)| Some((id, moves.parse().ok()?)))
     }
-}
-
-/// Calls a method of `localStorage` with the key and a value; none if the browser refuses. The bindings of `web-sys` would make the first download
-/// larger.
-fn storage(method: &str, value: &str) -> Option<JsValue> {
-    let storage = Reflect::get(&web_sys::window()?.into(), &"localStorage".into()).ok()?;
-    let method: Function = Reflect::get(&storage, &method.into()).ok()?.unchecked_into();
-    method.call2(&storage, &KEY.into(), &value.into()).ok()
 }

@@ -31,7 +31,7 @@ impl Frame {
         }
     }
 
-    /// The frame for an audience, in an area whose parts are enlarged so many times. There is no header and no time.
+    /// The frame for an audience, in an area whose parts are enlarged so many times. There is no header, and time is low.
     #[must_use]
     pub fn for_audience(width: f64, height: f64, servers: usize, zoom: f64) -> Frame {
         let frame = Frame::of(width, height, servers);

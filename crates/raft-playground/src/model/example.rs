@@ -84,6 +84,12 @@ impl Example {
         [WITH, &self.id].concat().into()
     }
 
+    /// If it shows what a rule prevents: the name of its version with the rule off.
+    #[must_use]
+    pub fn id_without_rule(&self) -> Option<&str> {
+        self.id.strip_prefix(WITH)
+    }
+
     /// Whether it shows what a rule prevents.
     #[must_use]
     pub fn has_rule_on(&self) -> bool {
@@ -159,10 +165,17 @@ impl Library {
         self.examples().skip_while(|example| &*example.id != id).nth(1).cloned()
     }
 
+    /// The example that this one is best seen after.
+    #[must_use]
+    pub fn before(&self, id: &str) -> Option<Rc<Example>> {
+        let mut pairs = self.examples().zip(self.examples().skip(1));
+        pairs.find(|(_, next)| &*next.id == id).map(|(it, _)| it.clone())
+    }
+
     /// For an example with its rule on: the one without it.
     #[must_use]
     pub fn without_rule(&self, example: &Example) -> Option<Rc<Example>> {
-        self.find(example.id.strip_prefix(WITH)?)
+        self.find(example.id_without_rule()?)
     }
 
     /// The first example that shows what breaks without a rule.
@@ -174,8 +187,12 @@ impl Library {
     /// The course whose last example this is.
     #[must_use]
     pub fn course_that_ends_with(&self, id: &str) -> Option<&Chapter> {
-        let mut courses = self.chapters.iter().filter(|chapter| chapter.is_course);
-        courses.find(|course| course.examples.last().is_some_and(|last| &*last.id == id))
+        self.courses()
+            .find(|course| course.examples.last().is_some_and(|last| &*last.id == id))
+    }
+
+    pub fn courses(&self) -> impl Iterator<Item = &Chapter> {
+        self.chapters.iter().filter(|chapter| chapter.is_course)
     }
 
     /// All puzzles, the easiest first.
@@ -381,6 +398,12 @@ impl OpenExample {
     #[must_use]
     pub fn is_tour(&self) -> bool {
         self.kind == Kind::Tour
+    }
+
+    /// Whether the user works on a puzzle, and does not watch its solution.
+    #[must_use]
+    pub fn is_attempt(&self) -> bool {
+        self.kind == Kind::Puzzle && !self.address.contains("&step=")
     }
 
     /// How many steps there are. The last caption of the tour only looks back.

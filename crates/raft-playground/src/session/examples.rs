@@ -276,6 +276,16 @@ impl Session {
         }
     }
 
+    /// Shows the history of a code, as if the user had made it of the open example. Nothing happens if it is no code.
+    pub fn leave_example_for(&mut self, code: &str) {
+        let Ok((mut session, _)) = Session::with_code(code) else {
+            return;
+        };
+        session.example = self.example.take();
+        self.replace_with(session);
+        self.update(crate::model::Action::Pause);
+    }
+
     pub(super) fn forward(&mut self) {
         let is_guided = self.example.as_ref().is_some_and(|open| open.next().is_some()) && !self.has_left_example();
         if is_guided {
@@ -349,6 +359,12 @@ impl Session {
     pub(super) fn current_slowdown(&self) -> u64 {
         let of_example = self.example.as_ref().and_then(|open| open.slowdown_milli);
         of_example.unwrap_or(self.slowdown_milli)
+    }
+
+    /// The speed of the user, whatever an example suggests.
+    #[must_use]
+    pub fn chosen_slowdown_milli(&self) -> u64 {
+        self.slowdown_milli
     }
 
     pub(super) fn note_chosen_speed(&mut self) {

@@ -52,6 +52,17 @@ impl FirstSteps {
 }
 
 impl Session {
+    #[must_use]
+    pub fn first_steps_done(&self) -> [bool; 4] {
+        self.first_steps.done
+    }
+
+    /// Ticks off what the user has done before a reload.
+    pub fn restore_first_steps(&mut self, done: [bool; 4]) {
+        self.first_steps.done = done;
+        self.scene_cache.invalidate_all();
+    }
+
     /// Notices what a command is about to do.
     pub(super) fn before_command(&mut self, command: &Command) {
         let is_in_past = self.timeline.moment() < self.timeline.end();

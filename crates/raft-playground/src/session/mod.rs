@@ -36,7 +36,7 @@ use raft_sim::{Timeline, World};
 
 // The types of the commands for `Action::Do`.
 pub use raft_core::{Change, Configuration, NodeId, ReadMode, Rule, Settings};
-pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording};
+pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording, example_text};
 
 pub use class::{CheckedLink, ClassList};
 pub use cluster::WRITES_PER_SECOND_MAX;
@@ -53,6 +53,7 @@ pub use speed::{
     speed_in_short, speed_step, speed_text,
 };
 pub use tour::TOUR_STEPS;
+pub use undo::SetAside;
 
 pub use crate::model::Action;
 

@@ -92,7 +92,25 @@ impl Changes {
     }
 }
 
+/// A cluster that is about to be replaced, with what was done to it.
+#[derive(Debug)]
+pub struct SetAside(Timeline, Changes);
+
 impl Session {
+    /// Call it before a code is opened, and [`Session::keep_for_undo`] afterwards.
+    pub fn set_aside(&mut self) -> SetAside {
+        SetAside(self.timeline.clone(), std::mem::take(&mut self.changes))
+    }
+
+    /// Lets undo bring a cluster back, if anything has happened in it.
+    pub fn keep_for_undo(&mut self, SetAside(timeline, changes): SetAside) {
+        self.changes = changes;
+        if timeline.end().step > 0 {
+            self.changes.replace_cluster(timeline);
+        }
+        self.scene_cache.invalidate_all();
+    }
+
     /// Records a command at the cursor so that it can be taken back.
     pub(super) fn record_change(&mut self, command: Command) {
         let timeline = &mut self.timeline;

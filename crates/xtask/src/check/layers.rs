@@ -9,7 +9,9 @@ use crate::process;
 const CRATES: &[(&str, &[&str])] = &[
     (
         "crates/raft-playground/src",
-        &["model", "explain", "view", "layout", "palette", "session", "trace"],
+        &[
+            "model", "explain", "view", "layout", "palette", "session", "lesson", "trace",
+        ],
     ),
     (
         "web/src",

@@ -1,0 +1,118 @@
+//! A lesson as a text, for links and for the browser's storage. Version 1 has to open for ever.
+//!
+//! A link is that of a moment with `&lesson=` and the lesson behind it: the page shows the moment like any other, and
+//! the lesson beside it. So the same lesson can travel with what a student has made of it.
+//!
+//! The lesson is `l1.` and the base64url of a deflated text of [records]:
+//!
+//! 1. The FNV-1a hash of all other lines, 32 bits, in decimal.
+//! 2. The title, and the tag of the language.
+//! 3. For each moment: its [place](Place), its title and its note.
+//!
+//! Later fields of a record are ignored, so that version 1 can get more of them.
+
+use playground_text::{Text, lesson as words, problems};
+use raft_sim::{pack, unpack};
+
+use super::{Lesson, MOMENTS_MAX, Moment, NOTE_MAX, Place, TITLE_MAX, cut, records};
+
+const VERSION: &str = "l1.";
+const FIELD: &str = "&lesson=";
+/// Enough for the most moments, each with the longest code and the longest note.
+const BYTES_MAX: usize = 10 << 20;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkError {
+    /// A later version of the page has written it.
+    Newer,
+    Damaged,
+}
+
+impl LinkError {
+    #[must_use]
+    pub fn problem(self) -> Text {
+        problems::bad_link(match self {
+            LinkError::Newer => words::of_newer_page(),
+            LinkError::Damaged => words::damaged(),
+        })
+    }
+}
+
+impl Lesson {
+    /// What stands behind the `#` of a link that opens it at its first moment, if it has one.
+    #[must_use]
+    pub fn link(&self) -> Option<String> {
+        Some(format!("{}{FIELD}{}", self.moments.first()?.place, self.encode()))
+    }
+
+    /// The lesson in a link, or in a text that has such a link.
+    #[must_use]
+    pub fn in_link(text: &str) -> Option<Result<Lesson, LinkError>> {
+        let (_, rest) = text.split_once(FIELD)?;
+        let is_part = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
+        let code = rest.split(|letter| !is_part(letter)).next().unwrap_or_default();
+        let lesson = Lesson::decode(code.trim_end_matches('.'));
+        Some(lesson.and_then(|it| (!it.moments.is_empty()).then_some(it).ok_or(LinkError::Damaged)))
+    }
+
+    #[must_use]
+    pub fn encode(&self) -> String {
+        let mut text = String::new();
+        records::write(&mut text, &[&self.title, &self.lang]);
+        for Moment { place, title, note } in &self.moments {
+            records::write(&mut text, &[&place.to_string(), title, note]);
+        }
+        [VERSION, &pack(&format!("{}\n{text}", hash(&text)))].concat()
+    }
+
+    /// # Errors
+    ///
+    /// If the text is not exactly what [`Lesson::encode`] has written.
+    pub fn decode(code: &str) -> Result<Lesson, LinkError> {
+        let Some(packed) = code.strip_prefix(VERSION) else {
+            let version = code.strip_prefix('l').and_then(|rest| rest.split_once('.'));
+            return Err(match version.map(|(version, _)| version.parse::<u64>()) {
+                Some(Ok(2..)) => LinkError::Newer,
+                _ => LinkError::Damaged,
+            });
+        };
+        let text = unpack(packed, BYTES_MAX).ok_or(LinkError::Damaged)?;
+        let checked = text
+            .split_once('\n')
+            .filter(|(sum, rest)| *sum == hash(rest).to_string());
+        // What has the right hash was written like this.
+        read(checked.ok_or(LinkError::Damaged)?.1).ok_or(LinkError::Newer)
+    }
+}
+
+/// What every link to the cluster has at its end while a lesson is open: homework keeps its task.
+#[must_use]
+pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
+    lesson.is_homework().then(|| [FIELD, &lesson.encode()].concat())
+}
+
+fn read(text: &str) -> Option<Lesson> {
+    let mut records = records::read(text);
+    let head = records.next()?;
+    let moment = |record: Vec<String>| {
+        let [place, title, note] = record.first_chunk()?;
+        Some(Moment {
+            place: Place::read(place)?,
+            title: cut(title, TITLE_MAX),
+            note: cut(note, NOTE_MAX),
+        })
+    };
+    let [title, lang] = head.first_chunk()?;
+    let moments: Vec<Moment> = records.take(MOMENTS_MAX + 1).map(moment).collect::<Option<_>>()?;
+    (moments.len() <= MOMENTS_MAX).then(|| Lesson {
+        title: cut(title, TITLE_MAX),
+        lang: cut(lang, TITLE_MAX),
+        moments,
+    })
+}
+
+/// Deflate has no checksum, so a wrong letter in a link could change a task unnoticed.
+fn hash(text: &str) -> u32 {
+    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    text.bytes().fold(0x811c_9dc5, mix)
+}

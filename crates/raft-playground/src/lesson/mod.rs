@@ -1,0 +1,144 @@
+//! Lessons: lists of moments, each with a title and a note. Homework is a lesson of one moment.
+//!
+//! A [`Lesson`] is prepared with [`Edit`]s and travels in a link. While it is [`Held`], a [`Remote`] with two keys leads
+//! through it. A [`Visit`] is what a reload must not lose.
+//!
+//! Nothing here changes a session by itself: a [`Step`] says what the page has to do.
+
+mod held;
+mod link;
+mod place;
+mod records;
+mod remote;
+mod visit;
+
+use std::rc::Rc;
+
+use playground_text::{Lang, lesson as words};
+
+pub use held::Held;
+pub use link::{LinkError, homework_suffix};
+pub use place::Place;
+pub use remote::{Remote, Step};
+pub use visit::Visit;
+
+use crate::model::example::{Chapter, Library};
+
+pub const MOMENTS_MAX: usize = 100;
+/// In characters.
+pub const TITLE_MAX: usize = 120;
+pub const NOTE_MAX: usize = 2_000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Lesson {
+    pub title: Rc<str>,
+    /// The tag of its author's language; empty if it has no words of its own.
+    pub lang: Rc<str>,
+    pub moments: Vec<Moment>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moment {
+    pub place: Place,
+    /// Without one, that of its example is shown, in the reader's language.
+    pub title: Rc<str>,
+    /// What the class reads beside the cluster; in homework, the task.
+    pub note: Rc<str>,
+}
+
+/// A change to a lesson. Moments are given by their index.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// Adds them at the end: all, or none if they do not fit.
+    Add(Vec<Moment>),
+    Name(Rc<str>),
+    Title(usize, Rc<str>),
+    Note(usize, Rc<str>),
+    Swap(usize, usize),
+    Remove(usize),
+    Clear,
+}
+
+impl Moment {
+    #[must_use]
+    pub fn at(place: Place) -> Moment {
+        Moment {
+            place,
+            title: Rc::default(),
+            note: Rc::default(),
+        }
+    }
+
+    /// What it is called if its author has given it no title. `nth` is its index.
+    #[must_use]
+    pub fn default_title(&self, nth: usize, library: Option<&Library>, lang: Lang) -> String {
+        let example = self.place.example().and_then(|(id, _)| library?.find(id));
+        example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
+    }
+}
+
+impl Lesson {
+    /// A ready lesson. It has no words of its own, so it follows the reader's language.
+    #[must_use]
+    pub fn of_course(course: &Chapter) -> Lesson {
+        let places = course.examples.iter().map(|example| Place::step(&example.id, 1));
+        Lesson {
+            moments: places.map(Moment::at).collect(),
+            ..Lesson::default()
+        }
+    }
+
+    /// One of its moments alone.
+    #[must_use]
+    pub fn homework(&self, nth: usize) -> Option<Lesson> {
+        Some(Lesson {
+            title: Rc::default(),
+            lang: self.lang.clone(),
+            moments: vec![self.moments.get(nth)?.clone()],
+        })
+    }
+
+    #[must_use]
+    pub fn is_homework(&self) -> bool {
+        self.moments.len() == 1
+    }
+
+    /// Its title, or what stands in for it.
+    #[must_use]
+    pub fn name(&self, library: Option<&Library>, lang: Lang) -> String {
+        let mut courses = library.into_iter().flat_map(Library::courses);
+        match &self.moments[..] {
+            _ if !self.title.is_empty() => self.title.to_string(),
+            [only] if !only.title.is_empty() => only.title.to_string(),
+            _ => courses
+                .find(|course| Lesson::of_course(course).moments == self.moments)
+                .map_or_else(|| words::lesson().text(lang), |course| course.title.to_string()),
+        }
+    }
+
+    /// Returns whether the edit was possible. `lang` is the language in which its author reads the page.
+    pub fn edit(&mut self, edit: Edit, lang: Lang) -> bool {
+        let count = self.moments.len();
+        if matches!(edit, Edit::Name(_) | Edit::Title(..) | Edit::Note(..)) {
+            self.lang = lang.tag().into();
+        }
+        match edit {
+            Edit::Add(moments) if count + moments.len() <= MOMENTS_MAX => self.moments.extend(moments),
+            Edit::Name(title) => self.title = cut(&title, TITLE_MAX),
+            Edit::Title(nth, title) if nth < count => self.moments[nth].title = cut(&title, TITLE_MAX),
+            Edit::Note(nth, note) if nth < count => self.moments[nth].note = cut(&note, NOTE_MAX),
+            Edit::Swap(one, other) if one.max(other) < count => self.moments.swap(one, other),
+            Edit::Remove(nth) if nth < count => drop(self.moments.remove(nth)),
+            Edit::Clear => *self = Lesson::default(),
+            _ => return false,
+        }
+        true
+    }
+}
+
+fn cut(text: &str, characters: usize) -> Rc<str> {
+    text.chars().take(characters).collect::<String>().into()
+}
+
+#[cfg(test)]
+mod tests;

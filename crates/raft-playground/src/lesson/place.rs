@@ -1,0 +1,121 @@
+//! What a moment shows: the same as a link to the page can.
+
+use std::fmt;
+use std::rc::Rc;
+
+use raft_sim::Code;
+
+use crate::model::example::{Kind, OpenExample};
+use crate::session::Session;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// The code of a recording.
+    Recording(Rc<str>),
+    Example {
+        id: Rc<str>,
+        /// From 1 on.
+        step: usize,
+        /// A time after that step, in microseconds.
+        us: Option<u64>,
+    },
+    Puzzle {
+        id: Rc<str>,
+        /// The code of the moves so far.
+        proof: Option<Rc<str>>,
+    },
+}
+
+impl Place {
+    /// What a session shows. An example keeps its captions, unless the user has changed its cluster.
+    #[must_use]
+    pub fn of(session: &Session, open: Option<&OpenExample>) -> Place {
+        match open.filter(|open| !open.example.id.is_empty()) {
+            Some(open) if open.is_attempt() => Place::Puzzle {
+                id: open.example.id.clone(),
+                proof: session.proof().map(Rc::from),
+            },
+            Some(open) if !open.has_left && (open.is_at_stop || session.shows_example()) => Place::Example {
+                id: open.example.id.clone(),
+                step: open.reached.max(1),
+                us: (!open.is_at_stop && !open.is_running).then(|| session.now_us()),
+            },
+            _ => Place::Recording(session.code().into()),
+        }
+    }
+
+    pub(super) fn step(id: &Rc<str>, step: usize) -> Place {
+        Place::Example {
+            id: id.clone(),
+            step,
+            us: None,
+        }
+    }
+
+    /// The name of its example or puzzle, and the step.
+    #[must_use]
+    pub fn example(&self) -> Option<(&Rc<str>, usize)> {
+        match self {
+            Place::Recording(_) => None,
+            Place::Example { id, step, .. } => Some((id, *step)),
+            Place::Puzzle { id, .. } => Some((id, 1)),
+        }
+    }
+
+    /// Whether this caption of an open example can be reached without opening it again.
+    pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
+        match self {
+            Place::Example { id, step, us: None } if *id == open.example.id && open.kind != Kind::Tour => {
+                Some((*step).min(open.example.stops.len()).saturating_sub(1))
+            }
+            _ => None,
+        }
+    }
+
+    /// Reads what [`Display`](fmt::Display) writes. Only letters that are safe in a link pass.
+    pub(super) fn read(text: &str) -> Option<Place> {
+        let word = |word: &str| {
+            let is_safe = |letter: u8| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter);
+            (!word.is_empty() && word.bytes().all(is_safe)).then(|| Rc::<str>::from(word))
+        };
+        let mut parts = text.split('&');
+        let first = parts.next()?;
+        let place = match first.split_once('=') {
+            None => Place::Recording(word(first).filter(|code| Code::decode(code).is_ok())?),
+            Some(("example", id)) => Place::Example {
+                id: word(id)?,
+                step: parts.next()?.strip_prefix("step=")?.parse::<usize>().ok()?.max(1),
+                us: match parts.next() {
+                    Some(at) => Some(at.strip_prefix("at=")?.parse().ok()?),
+                    None => None,
+                },
+            },
+            Some(("puzzle", id)) => Place::Puzzle {
+                id: word(id)?,
+                proof: match parts.next() {
+                    Some(code) => Some(word(code)?),
+                    None => None,
+                },
+            },
+            Some(_) => return None,
+        };
+        parts.next().is_none().then_some(place)
+    }
+}
+
+/// As behind the `#` of a link.
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Place::Recording(code) => f.write_str(code),
+            Place::Example { id, step, us } => {
+                write!(f, "example={id}&step={step}")?;
+                us.map_or(Ok(()), |us| write!(f, "&at={us}"))
+            }
+            Place::Puzzle { id, proof } => {
+                write!(f, "puzzle={id}")?;
+                proof.as_ref().map_or(Ok(()), |proof| write!(f, "&{proof}"))
+            }
+        }
+    }
+}

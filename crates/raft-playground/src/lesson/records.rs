@@ -1,0 +1,48 @@
+//! Texts as records: one per line, with a tab between two fields. In a field, `\t`, `\n` and `\\` stand for a tab, a line
+//! break and a backslash.
+
+pub(super) fn write(text: &mut String, fields: &[&str]) {
+    for (nth, field) in fields.iter().enumerate() {
+        if nth > 0 {
+            text.push('\t');
+        }
+        for letter in field.chars() {
+            match letter {
+                '\t' => text.push_str("\\t"),
+                '\n' => text.push_str("\\n"),
+                '\\' => text.push_str("\\\\"),
+                letter => text.push(letter),
+            }
+        }
+    }
+    text.push('\n');
+}
+
+pub(super) fn read(text: &str) -> impl Iterator<Item = Vec<String>> {
+    text.split_terminator('\n')
+        .map(|record| record.split('\t').map(unescaped).collect())
+}
+
+fn unescaped(field: &str) -> String {
+    let mut letters = field.chars();
+    let next = || {
+        Some(match letters.next()? {
+            '\\' => match letters.next()? {
+                't' => '\t',
+                'n' => '\n',
+                letter => letter,
+            },
+            letter => letter,
+        })
+    };
+    std::iter::from_fn(next).collect()
+}
+
+/// One digit for each.
+pub(super) fn write_flags(flags: &[bool]) -> String {
+    flags.iter().map(|&is_set| if is_set { '1' } else { '0' }).collect()
+}
+
+pub(super) fn read_flags(field: &str) -> Vec<bool> {
+    field.bytes().map(|digit| digit == b'1').collect()
+}

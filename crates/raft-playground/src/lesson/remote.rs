@@ -1,0 +1,174 @@
+//! The two keys of a presenter's remote. They lead through the captions of an example, through the same with its rule on,
+//! and to the next moment of the lesson, or else to the next example.
+//!
+//! A moment in an example lasts until that example ends, or until it comes to the next moment.
+
+use std::rc::Rc;
+
+use super::{Held, Place};
+use crate::model::Action;
+use crate::model::example::{Example, Kind, Library, OpenExample, TOUR};
+use crate::session::Session;
+
+/// What a key is pressed in.
+pub struct Remote<'a> {
+    pub session: &'a Session,
+    pub open: Option<&'a OpenExample>,
+    pub library: Option<&'a Library>,
+    /// Whether a class watches. A reader who works alone is neither taken out of an experiment, nor shown the solution of
+    /// a puzzle.
+    pub has_audience: bool,
+}
+
+/// What the page has to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    Act(Action),
+    Open(Place),
+}
+
+impl Step {
+    /// The way to a place. An example that is open keeps its branches.
+    #[must_use]
+    pub fn to(place: Place, open: Option<&OpenExample>) -> Step {
+        let stop = open.and_then(|open| place.stop_in(open));
+        stop.map_or(Step::Open(place), |stop| Step::Act(Action::GoToStop(stop)))
+    }
+
+    fn open(example: Rc<Example>, stop: usize) -> Step {
+        Step::Act(Action::OpenExample { example, stop })
+    }
+
+    /// To the last caption of an example.
+    fn end_of(example: Rc<Example>) -> Step {
+        let last = example.stops.len().saturating_sub(1);
+        Step::open(example, last)
+    }
+}
+
+impl Remote<'_> {
+    /// None at the end of a lesson.
+    pub fn forward(&self, held: Option<&mut Held>) -> Option<Step> {
+        let Some(held) = held.filter(|_| self.has_audience) else {
+            let step = self.next_caption().map(|(_, step)| step);
+            let step = step.or_else(|| self.back_to_example()).or_else(|| self.next_example());
+            return step.or(Some(Step::Act(Action::Forward)));
+        };
+        if held.has_left() {
+            // An example that answers a question is shown to its end.
+            let step = self.next_caption().map(|(_, step)| step);
+            return step.or_else(|| Some(self.to(held.go_back())));
+        }
+        let next = held.lesson().moments.get(held.nth() + 1).map(|it| it.place.clone());
+        let open = self.open.filter(|open| held.includes(open));
+        let is_next_here = |open: &OpenExample| {
+            !open.is_running && next.as_ref().and_then(Place::example) == Some((&open.example.id, open.reached))
+        };
+        match self
+            .next_caption()
+            .filter(|_| open.is_some_and(|open| !is_next_here(open)))
+        {
+            Some((caption, step)) => {
+                if next.as_ref() == Some(&caption) && held.moment().place != caption {
+                    held.go_on();
+                }
+                Some(step)
+            }
+            None => held.go_on().map(|place| self.to(place)),
+        }
+    }
+
+    /// None at the start of a lesson.
+    pub fn backward(&self, held: Option<&mut Held>) -> Option<Step> {
+        let Some(held) = held.filter(|_| self.has_audience) else {
+            let step = self.back_to_example().or_else(|| self.previous_caption(None));
+            let step = step.or_else(|| self.previous_example());
+            return step.or(Some(Step::Act(Action::Backward)));
+        };
+        if held.has_left() || held.has_moved(self.session) {
+            let step = self.previous_caption(None).filter(|_| held.has_left());
+            return step.or_else(|| Some(self.to(held.go_back())));
+        }
+        let begin = held.moment().place.clone();
+        let is_in_example = self.open.is_some_and(|open| held.includes(open));
+        if let Some(step) = self.previous_caption(begin.example()).filter(|_| is_in_example) {
+            return Some(step);
+        }
+        let previous = held.go_to(held.nth().checked_sub(1)?)?;
+        Some(self.to(self.last_caption(&previous, &begin).unwrap_or(previous)))
+    }
+
+    fn to(&self, place: Place) -> Step {
+        Step::to(place, self.open)
+    }
+
+    /// The open example, if the keys lead through it.
+    fn guided(&self) -> Option<&OpenExample> {
+        let open = self.open.filter(|open| !open.has_left);
+        open.filter(|open| self.has_audience || open.kind == Kind::Plain)
+    }
+
+    /// The next caption of the open example, or the first with its rule on, and the way there.
+    fn next_caption(&self) -> Option<(Place, Step)> {
+        let OpenExample { example, reached, .. } = self.guided()?;
+        if *reached < example.stops.len() {
+            return Some((Place::step(&example.id, reached + 1), Step::Act(Action::NextStop)));
+        }
+        let with_rule = example.with_rule.clone()?;
+        Some((Place::step(&with_rule.id, 1), Step::open(with_rule, 0)))
+    }
+
+    /// The way to the caption before, but not to one before the step at which a moment begins.
+    fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Step> {
+        let open = self.guided()?;
+        let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);
+        let step = open.reached.saturating_sub(usize::from(!open.is_running));
+        if step >= begin.unwrap_or(1) {
+            return Some(Step::Act(Action::GoToStop(step - 1)));
+        }
+        let without_rule = self.library?.without_rule(&open.example);
+        without_rule.filter(|_| begin.is_none()).map(Step::end_of)
+    }
+
+    fn back_to_example(&self) -> Option<Step> {
+        let open = self.open.filter(|open| open.has_left && self.has_audience)?;
+        Some(Step::Act(Action::GoToStop(open.reached.saturating_sub(1))))
+    }
+
+    fn next_example(&self) -> Option<Step> {
+        let (id, library) = (&self.guided()?.example.id, self.library?);
+        let next = match library.course_that_ends_with(id) {
+            Some(_) => library.find(TOUR),
+            None => library.after(id),
+        };
+        Some(Step::open(next?, 0))
+    }
+
+    fn previous_example(&self) -> Option<Step> {
+        let previous = self.library?.before(&self.guided()?.example.id)?;
+        (!previous.has_goals()).then(|| Step::end_of(previous.with_rule.clone().unwrap_or(previous)))
+    }
+
+    /// The last caption that a moment shows before the next one; none if that is where it begins.
+    fn last_caption(&self, place: &Place, next: &Place) -> Option<Place> {
+        let (id, first) = place.example()?;
+        let example = self.library?.find(id)?;
+        let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
+        let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|step| (&part.id, step)));
+        let mut captions = captions.skip(first - 1).peekable();
+        let is_next = |caption: &(&Rc<str>, usize)| next.example() == Some(*caption);
+        captions.next_if(|caption| !is_next(caption))?;
+        let mut last = None;
+        for caption in captions {
+            // A moment between two captions begins after the first of them.
+            if is_next(&caption) && !matches!(next, Place::Example { us: Some(_), .. }) {
+                break;
+            }
+            last = Some(Place::step(caption.0, caption.1));
+            if is_next(&caption) {
+                break;
+            }
+        }
+        last
+    }
+}

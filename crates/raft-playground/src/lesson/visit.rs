@@ -1,0 +1,83 @@
+//! What the page shows, kept over a reload.
+
+use std::rc::Rc;
+
+use super::{Held, Place, records};
+use crate::model::Scene;
+use crate::session::Session;
+
+/// A visit that another version has written is not read: it lasts only as long as its tab.
+const HEAD: &str = "visit 1";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Visit {
+    /// What to open; none for a trace, and for a cluster in which nothing has happened.
+    pub place: Option<Place>,
+    /// The code of the cluster, if that is no longer at the caption of `place`. See [`Session::leave_example_for`].
+    pub experiment: Option<Rc<str>>,
+    pub is_playing: bool,
+    pub slowdown_milli: u64,
+    /// Which of the first steps are done.
+    pub first_steps: [bool; 4],
+    pub shows_first_steps: bool,
+    pub is_lecture: bool,
+    pub held: Option<Held>,
+}
+
+impl Visit {
+    /// What a session shows. The page adds the rest.
+    #[must_use]
+    pub fn of(session: &Session, scene: &Scene) -> Visit {
+        let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
+        let (place, experiment) = match open {
+            _ if scene.trace.is_some() => (None, None),
+            Some(open) if !open.is_attempt() => (
+                Some(Place::step(&open.example.id, open.reached.max(1))),
+                (!open.is_at_stop && !open.is_running).then(|| session.code().into()),
+            ),
+            None if session.timeline().end().step == 0 => (None, None),
+            _ => (Some(Place::of(session, open)), None),
+        };
+        Visit {
+            place,
+            experiment,
+            is_playing: session.is_playing(),
+            slowdown_milli: session.chosen_slowdown_milli(),
+            first_steps: session.first_steps_done(),
+            ..Visit::default()
+        }
+    }
+
+    #[must_use]
+    pub fn write(&self) -> String {
+        let mut text = String::new();
+        let fields: [&str; 7] = [
+            HEAD,
+            &self.place.as_ref().map(Place::to_string).unwrap_or_default(),
+            self.experiment.as_deref().unwrap_or_default(),
+            &self.slowdown_milli.to_string(),
+            &records::write_flags(&self.first_steps),
+            &records::write_flags(&[self.is_playing, self.shows_first_steps, self.is_lecture]),
+            &self.held.as_ref().map(Held::write).unwrap_or_default(),
+        ];
+        records::write(&mut text, &fields);
+        text
+    }
+
+    #[must_use]
+    pub fn read(text: &str) -> Option<Visit> {
+        let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
+        let [_, place, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;
+        let [is_playing, shows_first_steps, is_lecture] = *records::read_flags(flags).first_chunk()?;
+        Some(Visit {
+            place: Place::read(place),
+            experiment: (!experiment.is_empty()).then(|| experiment.as_str().into()),
+            is_playing,
+            slowdown_milli: slowdown.parse().ok()?,
+            first_steps: *records::read_flags(first_steps).first_chunk()?,
+            shows_first_steps,
+            is_lecture,
+            held: Held::read(held),
+        })
+    }
+}

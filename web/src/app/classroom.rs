@@ -1,0 +1,202 @@
+//! Does what the user asks of lessons, and follows the keys of a remote. This code is in the second file.
+
+use std::rc::Rc;
+
+use playground_text::lesson as words;
+use raft_playground::lesson::{Edit, Held, Lesson, Moment, Place, Remote, Step};
+use raft_playground::model::Selection;
+use raft_playground::model::opaque::Opaque;
+use raft_playground::session::{Action, example_text};
+use yew::prelude::*;
+
+use super::{App, examples};
+use crate::guide::lesson;
+use crate::menus::share::Shared;
+use crate::page::classroom::Classroom;
+use crate::page::frame;
+use crate::ui::wish::{Request, Which, Wish};
+use crate::ui::{Intent, Tab};
+
+impl App {
+    pub(super) fn on_wish(&mut self, ctx: &Context<App>, wish: &Wish) {
+        let mut room = self.panels.classroom.as_deref().cloned().unwrap_or_default();
+        let progress = |room: &Classroom| room.held.as_ref().map(|held| (held.nth(), held.is_over()));
+        let before = progress(&room);
+        let step = match wish {
+            Wish::Forward => self.follow_remote(&mut room, true),
+            Wish::Backward => self.follow_remote(&mut room, false),
+            Wish::TogglePointer => {
+                room.is_pointing ^= true;
+                None
+            }
+            Wish::Script(notice) => self.on_notice(ctx, &mut room, notice),
+            Wish::Lesson(request) => self.on_request(ctx, &mut room, (**request).clone()),
+        };
+        if self.appearance.is_full_page && progress(&room) != before {
+            room.store_progress();
+        }
+        self.panels.classroom = Some(Opaque::new(room));
+        match step {
+            Some(Step::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
+            Some(Step::Open(place)) => self.open_place(ctx, place),
+            None => {}
+        }
+    }
+
+    fn on_request(&mut self, ctx: &Context<App>, room: &mut Classroom, request: Request) -> Option<Step> {
+        let (lang, scene) = (self.ui.lang, self.player().scene());
+        let open = scene.example.as_ref();
+        self.panels.shared = Shared::Nothing;
+        let share = |kind: &str, lesson: &Lesson| {
+            if let Some(link) = lesson.link() {
+                ctx.props().host.tell("share", &[kind, link.as_str()]);
+            }
+        };
+        match request {
+            Request::Look => {
+                room.problem = None;
+                room.read_stored();
+                self.handle_examples(ctx, examples::Msg::Load);
+            }
+            Request::Keep if scene.trace.is_some() => room.problem = Some(words::no_trace()),
+            Request::Keep => {
+                let place = Place::of(self.session.get_mut(), open);
+                room.edit(Edit::Add(vec![Moment::at(place)]), lang);
+            }
+            Request::Edit(edit) => room.edit(edit, lang),
+            Request::Undo => room.undo(),
+            Request::Show(nth) => return Some(Step::to(room.mine.moments.get(nth)?.place.clone(), open)),
+            Request::CopyLink => share("lesson", &room.mine),
+            Request::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
+            Request::Save => share("lesson-file", &room.mine),
+            Request::Hold(which) => {
+                let mut held = self.lesson_of(room, which)?;
+                let place = held.go_to(held.nth())?;
+                self.hold(ctx, room, held);
+                return Some(Step::to(place, open));
+            }
+            Request::Adopt(which) => {
+                let moments = self.lesson_of(room, which)?.lesson().moments.clone();
+                room.edit(Edit::Add(moments), lang);
+            }
+            Request::GoTo(nth) => return Some(Step::to(room.held.as_mut()?.go_to(nth)?, open)),
+            Request::GoBack => return Some(Step::to(room.held.as_mut()?.go_back(), open)),
+            Request::Close => room.held = None,
+            Request::ResumeExperiment => {
+                let (id, code, is_playing) = room.experiment.take()?;
+                // If that example could not be loaded, the user has opened another one.
+                open.filter(|open| open.example.id == id)?;
+                self.session.get_mut().leave_example_for(&code);
+                return is_playing.then_some(Step::Act(Action::Play));
+            }
+        }
+        None
+    }
+
+    fn lesson_of(&self, room: &Classroom, which: Which) -> Option<Held> {
+        match which {
+            Which::Mine => Held::new((*room.mine).clone()),
+            Which::Last => room.last.clone(),
+            Which::Ready(nth) => {
+                let course = self.examples.library(self.ui.lang)?.courses().nth(nth)?;
+                Held::new(Lesson::of_course(course))
+            }
+        }
+    }
+
+    /// Shows a lesson beside the cluster. Its examples are loaded now, while the network may still be there.
+    pub(super) fn hold(&mut self, ctx: &Context<App>, room: &mut Classroom, held: Held) {
+        let has_examples = held.lesson().moments.iter().any(|it| it.place.example().is_some());
+        room.held = Some(held);
+        if self.appearance.is_full_page {
+            room.store_progress();
+        }
+        if has_examples {
+            self.handle_examples(ctx, examples::Msg::Load);
+        }
+    }
+
+    fn follow_remote(&mut self, room: &mut Classroom, is_forward: bool) -> Option<Step> {
+        let (root, is_lecture) = (self.root.element()?, self.appearance.is_lecture);
+        if std::mem::take(&mut room.lacks_full_screen) && is_lecture {
+            frame::set_full_screen(&root, true);
+        }
+        let scene = self.player().scene();
+        let open = scene.example.as_ref();
+        let has_audience = is_lecture || room.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
+        let has_left = room.held.as_ref().is_some_and(Held::has_left);
+        if has_audience && (open.is_some() || room.held.is_some()) {
+            // What a question has opened would cover what comes next.
+            lesson::close_menus(&root);
+            if scene.selection != Selection::Nothing {
+                self.act(Action::Select(Selection::Nothing));
+            }
+            if open.is_some() {
+                self.panels.tab = Tab::Example;
+            }
+            let is_read = !has_left && !open.is_some_and(|open| open.is_running);
+            if is_lecture && is_forward && is_read && lesson::scroll_on(&root) {
+                return None;
+            }
+            lesson::scroll_back(&root);
+        }
+        let remote = Remote {
+            session: &self.session.borrow(),
+            open,
+            library: self.examples.library(self.ui.lang).map(|library| &**library),
+            has_audience,
+        };
+        match is_forward {
+            true => remote.forward(room.held.as_mut()),
+            false => remote.backward(room.held.as_mut()),
+        }
+    }
+
+    fn open_place(&mut self, ctx: &Context<App>, place: Place) {
+        let (id, step, us, proof) = match place {
+            Place::Recording(code) => return self.open_recording(ctx, &code),
+            Place::Example { id, step, us } => (id, step, us, None),
+            Place::Puzzle { id, proof } => (id, 1, None, proof),
+        };
+        self.problems = Rc::new([]);
+        let place = examples::Place::new(step, us.map(|us| us as f64), proof.as_deref().map(str::to_owned));
+        let msg = if id.contains('.') {
+            let text = example_text(&id).map(Rc::from);
+            examples::Msg::Play(text.map(|text| examples::Own { text, id }), place)
+        } else {
+            examples::Msg::Open(id.to_string(), place)
+        };
+        self.update_examples(ctx, msg);
+    }
+
+    pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
+        let before = self.session.get_mut().set_aside();
+        let opened = self.open(code, Some(ctx.link()));
+        self.session.get_mut().keep_for_undo(before);
+        self.complain(ctx, opened.problem.into_iter().collect());
+        if matches!(self.panels.tab, Tab::Example | Tab::Start) {
+            self.panels.tab = Tab::Story;
+        }
+        self.awaits_play = false;
+        ctx.props().host.chosen("state", "");
+    }
+
+    /// Lets the lesson see the new scene. Returns whether the components have to render.
+    pub(super) fn follow_scene(&mut self) -> bool {
+        let Some(room) = self.panels.classroom.as_deref() else {
+            return false;
+        };
+        let open = self.drawing.scene.example.as_ref();
+        if room.experiment.is_some() && open.is_some() {
+            self.ui.send(Request::ResumeExperiment);
+        }
+        let held = room.held.as_ref();
+        let Some(held) = held.and_then(|held| held.after_seeing(&self.session.borrow(), open)) else {
+            return false;
+        };
+        let mut room = room.clone();
+        room.held = Some(held);
+        self.panels.classroom = Some(Opaque::new(room));
+        true
+    }
+}

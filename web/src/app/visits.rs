@@ -1,0 +1,78 @@
+//! What `classroom.js` notices: a link is opened, the page is left, or it has been reloaded. This code is in the second file.
+
+use std::rc::Rc;
+
+use raft_playground::lesson::{Held, Lesson, Place, Step, Visit};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::{App, Msg};
+use crate::page::classroom::Classroom;
+use crate::ui::Tab;
+use crate::ui::storage::Stored;
+
+const VISIT: Stored = Stored::in_tab("raft-playground-visit");
+
+impl App {
+    pub(super) fn on_notice(&mut self, ctx: &Context<App>, room: &mut Classroom, notice: &str) -> Option<Step> {
+        match notice {
+            "left" => self.store_visit(room),
+            "reloaded" => return self.restore(ctx, room, Visit::read(&VISIT.read()?)?),
+            // The script opens the moment of the link by itself.
+            link => match Lesson::in_link(link) {
+                Some(Ok(lesson)) => self.hold(ctx, room, Held::new(lesson)?),
+                Some(Err(error)) => {
+                    room.held = None;
+                    self.complain(ctx, Rc::new([error.problem()]));
+                }
+                // A task belongs to its own cluster, but a lesson can be left for a link and taken up again.
+                None => drop(room.held.take_if(|held| held.lesson().is_homework())),
+            },
+        }
+        None
+    }
+
+    fn store_visit(&mut self, room: &Classroom) {
+        let scene = self.player().scene();
+        let visit = Visit {
+            shows_first_steps: self.panels.tab == Tab::Start,
+            is_lecture: self.appearance.is_lecture,
+            held: room.held.clone(),
+            ..Visit::of(self.session.get_mut(), &scene)
+        };
+        // An older visit must not come back in its place.
+        if VISIT.write(&visit.write()).is_none() {
+            VISIT.remove();
+        }
+    }
+
+    fn restore(&mut self, ctx: &Context<App>, room: &mut Classroom, visit: Visit) -> Option<Step> {
+        let session = self.session.get_mut();
+        session.restore_first_steps(visit.first_steps);
+        if session.chosen_slowdown_milli() != visit.slowdown_milli {
+            let milli = visit.slowdown_milli;
+            session.update(Action::SetSlowdown { milli });
+        }
+        (self.appearance.is_lecture, room.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);
+        ctx.link().send_message(Msg::Resized);
+        if let Some(held) = visit.held {
+            self.hold(ctx, room, held);
+        }
+        let example = visit.place.as_ref().and_then(Place::example);
+        room.experiment = (example.zip(visit.experiment)).map(|((id, _), code)| (id.clone(), code, visit.is_playing));
+        let scene = self.player().scene();
+        let step = match visit.place {
+            Some(Place::Recording(code)) => {
+                self.open_recording(ctx, &code);
+                visit.is_playing.then_some(Step::Act(Action::Play))
+            }
+            // The address may have led there already.
+            Some(_) if room.experiment.is_some() && scene.example.is_some() => None,
+            place => place.map(|place| Step::to(place, scene.example.as_ref())),
+        };
+        if visit.shows_first_steps {
+            self.panels.tab = Tab::Start;
+        }
+        step
+    }
+}

@@ -1,0 +1,131 @@
+//! The lesson that is being held, or the task of homework: it stands above the guide, whichever tab that shows.
+
+use std::rc::Rc;
+
+use playground_text::{Text, lesson as words};
+use raft_playground::lesson::Held;
+use raft_playground::model::example::Library;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::menus::share::{self, Shared};
+use crate::ui::wish::{Request, Wish};
+use crate::ui::{Intent, Ui};
+
+/// What a class has to read, in its order.
+const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
+/// Less than this below the edge is only a margin, in pixels.
+const UNREAD_PX_MIN: i32 = 12;
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) held: Held,
+    pub(crate) library: Option<Rc<Library>>,
+    pub(crate) shared: Shared,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    let Props { held, ui, .. } = props;
+    let (lesson, moment) = (held.lesson(), held.moment());
+    let is_homework = lesson.is_homework();
+    let lang = (!lesson.lang.is_empty()).then(|| lesson.lang.to_string());
+    let (name, label, close) = if is_homework {
+        (words::task(), words::task(), words::close_task())
+    } else {
+        let count = words::nth_of(held.nth() as u64 + 1, lesson.moments.len() as u64);
+        (words::lesson(), count, words::close())
+    };
+    // An example shows its own title.
+    let title = match &*moment.title {
+        "" if is_homework => lesson.title.to_string(),
+        "" => lesson.name(props.library.as_deref(), ui.lang),
+        title => title.to_owned(),
+    };
+    html! {
+        <section class={classes!("lesson", is_homework.then_some("homework"))} aria-label={name.text(ui.lang)}>
+            <div class="head">
+                <div aria-live="polite"><b>{ label.text(ui.lang) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
+                if !is_homework {
+                    { icon("‹", &words::backward(), Wish::Backward.into(), ui) }
+                    { icon("›", &words::forward(), Wish::Forward.into(), ui) }
+                }
+                { icon("✕", &close, Request::Close.into(), ui) }
+            </div>
+            <p class="words-of-author scroller" {lang} aria-live="polite" tabindex={(!moment.note.is_empty()).then_some("0")}
+                hidden={moment.note.is_empty()}>{ moment.note.to_string() }</p>
+            if is_homework { { hand_in(props) } } else { { progress(props) } }
+        </section>
+    }
+}
+
+fn icon(sign: &'static str, name: &Text, intent: Intent, ui: &Ui) -> Html {
+    let name = name.text(ui.lang);
+    html! { <button class="icon" title={name.clone()} aria-label={name} onclick={ui.click(intent)}>{ sign }</button> }
+}
+
+/// A line for each moment, which leads there.
+fn progress(props: &Props) -> Html {
+    let Props { held, ui, .. } = props;
+    let moments = held.lesson().moments.iter().zip(held.ticked()).enumerate();
+    let lines = moments.map(|(nth, (moment, &is_ticked))| {
+        let title = match &*moment.title {
+            "" => moment.default_title(nth, props.library.as_deref(), ui.lang),
+            title => title.to_owned(),
+        };
+        let name = if is_ticked { words::go_to_ticked } else { words::go_to };
+        let name = name(nth as u64 + 1, &title).text(ui.lang);
+        html! {
+            <button class={is_ticked.then_some("ticked")} aria-current={(nth == held.nth()).then_some("step")}
+                title={name.clone()} aria-label={name} onclick={ui.click(Request::GoTo(nth))} />
+        }
+    });
+    html! {
+        <div class="foot">
+            <div class="moments">{ for lines }</div>
+            if held.has_left() {
+                <button class="primary" onclick={ui.click(Request::GoBack)}>{ words::back_to_lesson().text(ui.lang) }</button>
+            } else if held.is_over() {
+                <b role="status">{ words::over().text(ui.lang) }</b>
+            }
+        </div>
+    }
+}
+
+/// The link has the task and all that the student has done.
+fn hand_in(props: &Props) -> Html {
+    let ui = &props.ui;
+    html! {
+        <div class="foot">
+            <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.lang) }</button>
+            <button class="plain" onclick={ui.click(Request::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
+            <div class="lesson-status" role="status">{ share::result(&props.shared, ui) }</div>
+        </div>
+    }
+}
+
+fn texts(root: &Element) -> impl Iterator<Item = Element> {
+    TEXTS.into_iter().filter_map(|text| root.query_selector(text).ok()?)
+}
+
+/// Shows more of a text that is too long for its place, because a remote cannot scroll. Returns whether there was more.
+pub(crate) fn scroll_on(root: &Element) -> bool {
+    texts(root).any(|text| {
+        let (before, height) = (text.scroll_top(), text.client_height());
+        if text.scroll_height() - height - before >= UNREAD_PX_MIN {
+            text.set_scroll_top(before + height * 4 / 5);
+        }
+        text.scroll_top() > before
+    })
+}
+
+pub(crate) fn scroll_back(root: &Element) {
+    texts(root).for_each(|text| text.set_scroll_top(0));
+}
+
+pub(crate) fn close_menus(root: &Element) {
+    if let Ok(Some(menu)) = root.query_selector(":popover-open") {
+        let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
+    }
+}

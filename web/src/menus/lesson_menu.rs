@@ -1,0 +1,186 @@
+//! The menu "Lesson": the user's own list of moments, and the other lessons that can be held.
+
+use std::rc::Rc;
+
+use playground_text::{Text, lesson as words};
+use raft_playground::lesson::{Edit, Held, Lesson, Moment, NOTE_MAX, TITLE_MAX};
+use raft_playground::model::example::Library;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::menus::controls::POINTER;
+use crate::menus::share::{self, Shared};
+use crate::ui::wish::{Request, Which};
+use crate::ui::{Ui, dom, popover};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    /// None in somebody's article, which stores nothing.
+    pub(crate) mine: Option<Rc<Lesson>>,
+    pub(crate) last: Option<Held>,
+    pub(crate) can_undo: bool,
+    pub(crate) problem: Option<Text>,
+    pub(crate) shared: Shared,
+    pub(crate) library: Option<Rc<Library>>,
+    pub(crate) is_pointing: bool,
+    pub(crate) ui: Ui,
+}
+
+/// Its place in the header, and that of the pointer in lecture mode.
+pub(crate) fn view(props: &Props) -> Html {
+    let ui = &props.ui;
+    let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| Request::Look));
+    html! {
+        <span class="to-lesson" onclick={on_open}>
+            <button class="to-pointer" aria-pressed={props.is_pointing.to_string()} aria-keyshortcuts={POINTER.shortcut()}
+                title={(POINTER.about)().text(ui.lang)} onclick={POINTER.on_click(ui)}>{ words::pointer().text(ui.lang) }</button>
+            if let Some(mine) = &props.mine {
+                { popover::view("lesson", words::lesson().text(ui.lang), None, None, menu(props, mine)) }
+            }
+        </span>
+    }
+}
+
+fn menu(props: &Props, mine: &Lesson) -> Html {
+    let (ui, is_empty) = (&props.ui, mine.moments.is_empty());
+    let name = words::name().text(ui.lang);
+    html! {
+        <div class="lesson-menu">
+            <div class="top">
+                <button class="primary" onclick={ui.on(|event: MouseEvent| keep(&event))}>{ words::keep().text(ui.lang) }</button>
+                <input hidden={is_empty} placeholder={name.clone()} aria-label={name} maxlength={TITLE_MAX.to_string()}
+                    value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={keep_key} />
+            </div>
+            <p class="hint" hidden={!is_empty}>{ words::how_to().text(ui.lang) }</p>
+            <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
+            <div class="ways" hidden={is_empty}>
+                { closing(ui, &words::hold(), Request::Hold(Which::Mine)) }
+                { button(ui, None, &words::copy_link(), Request::CopyLink) }
+                { button(ui, None, &words::save(), Request::Save) }
+                { button(ui, Some("plain"), &words::clear(), Request::Edit(Edit::Clear)) }
+            </div>
+            <div class="lesson-status" role="status">{ status(props) }</div>
+            { others(props) }
+        </div>
+    }
+}
+
+fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
+    let (ui, number) = (&props.ui, nth as u64 + 1);
+    let icon = |sign: &'static str, name: Text, edit: Option<Edit>| {
+        let name = name.text(ui.lang);
+        let is_off = edit.is_none();
+        let on_click = ui.on_some(move |event: MouseEvent| {
+            if let Some(Edit::Swap(_, to)) = edit {
+                focus_in_row(&event, to, &format!("[data-sign='{sign}']"));
+            }
+            edit.clone().map(Request::Edit)
+        });
+        html! {
+            <button class="icon" data-sign={sign} title={name.clone()} aria-label={name} aria-disabled={is_off.then_some("true")} onclick={on_click}>{ sign }</button>
+        }
+    };
+    html! {
+        <li aria-label={words::moment(number).text(ui.lang)}>
+            <b aria-hidden="true">{ number.to_string() }</b>
+            <input placeholder={moment.default_title(nth, props.library.as_deref(), ui.lang)} aria-label={words::title_of(number).text(ui.lang)}
+                maxlength={TITLE_MAX.to_string()} value={moment.title.to_string()} onkeydown={keep_key}
+                oninput={on_input(ui, move |title| Edit::Title(nth, title))} />
+            <textarea rows="2" placeholder={words::note_hint().text(ui.lang)} aria-label={words::note_of(number).text(ui.lang)}
+                maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={keep_key}
+                oninput={on_input(ui, move |note| Edit::Note(nth, note))} />
+            <div class="ways">
+                { button(ui, Some("plain"), &words::show(), Request::Show(nth)) }
+                { button(ui, Some("plain"), &words::homework_link(), Request::CopyHomework(nth)) }
+                { icon("↑", words::earlier(), nth.checked_sub(1).map(|to| Edit::Swap(nth, to))) }
+                { icon("↓", words::later(), (nth + 1 < count).then_some(Edit::Swap(nth, nth + 1))) }
+                { icon("✕", words::remove(), Some(Edit::Remove(nth))) }
+            </div>
+        </li>
+    }
+}
+
+fn status(props: &Props) -> Html {
+    let ui = &props.ui;
+    match &props.problem {
+        _ if props.shared != Shared::Nothing => share::result_or_save(&props.shared, Request::Save.into(), ui),
+        Some(problem) => html! { <p class="bad">{ problem.text(ui.lang) }</p> },
+        None if props.can_undo => html! {
+            <>{ words::removed().text(ui.lang) }{ button(ui, Some("plain"), &words::undo(), Request::Undo) }</>
+        },
+        None => Html::default(),
+    }
+}
+
+/// The ready lessons, and the one that was held last.
+fn others(props: &Props) -> Html {
+    let (ui, library) = (&props.ui, props.library.as_deref());
+    let row = |name: String, about: Text, which: Which| {
+        html! {
+            <li>
+                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(Request::Hold(which))}>
+                    <span>{ name }</span><small>{ about.text(ui.lang) }</small>
+                </button>
+                { button(ui, Some("plain"), &words::add_to_mine(), Request::Adopt(which)) }
+            </li>
+        }
+    };
+    let last = props.last.as_ref().map(|held| {
+        let about = words::go_on_at(held.nth() as u64 + 1, held.lesson().moments.len() as u64);
+        row(held.lesson().name(library, ui.lang), about, Which::Last)
+    });
+    let ready = library
+        .into_iter()
+        .flat_map(Library::courses)
+        .enumerate()
+        .map(|(nth, course)| {
+            let about = words::moments(course.examples.len() as u64);
+            row(course.title.to_string(), about, Which::Ready(nth))
+        });
+    html! { <><h2>{ words::others().text(ui.lang) }</h2><ul>{ for ready.chain(last) }</ul></> }
+}
+
+fn button(ui: &Ui, class: Option<&'static str>, name: &Text, request: Request) -> Html {
+    html! { <button {class} onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
+}
+
+fn closing(ui: &Ui, name: &Text, request: Request) -> Html {
+    html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
+}
+
+fn on_input(ui: &Ui, edit: impl Fn(Rc<str>) -> Edit + 'static) -> Callback<InputEvent> {
+    ui.on_some(move |event: InputEvent| {
+        let field = dom::target(&event)?;
+        let text = match field.dyn_ref::<HtmlInputElement>() {
+            Some(line) => line.value(),
+            None => field.unchecked_into::<web_sys::HtmlTextAreaElement>().value(),
+        };
+        Some(Request::Edit(edit(text.into())))
+    })
+}
+
+/// What is typed into a field is no shortcut.
+#[allow(clippy::needless_pass_by_value, reason = "a listener owns its event")]
+fn keep_key(event: KeyboardEvent) {
+    event.stop_propagation();
+}
+
+/// The title of the new moment can be typed at once.
+fn keep(event: &MouseEvent) -> Request {
+    let rows = dom::closest(event, ".lesson-menu").and_then(|menu| menu.query_selector_all("ol > li").ok());
+    focus_in_row(event, rows.map_or(0, |rows| rows.length() as usize), "input");
+    Request::Keep
+}
+
+/// Moves the focus once the list has been rendered.
+fn focus_in_row(event: &MouseEvent, nth: usize, selector: &str) {
+    let menu = dom::closest(event, ".lesson-menu");
+    let selector = format!("ol > li:nth-child({}) {selector}", nth + 1);
+    let focus = move || {
+        if let Some(found) = menu.and_then(|menu| menu.query_selector(&selector).ok()?) {
+            dom::focus(&found);
+        }
+    };
+    gloo_timers::callback::Timeout::new(0, focus).forget();
+}

@@ -1,0 +1,85 @@
+//! What the page knows of lessons, and what it stores of them. This code is in the second file.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, lesson as words};
+use raft_playground::lesson::{Edit, Held, Lesson, MOMENTS_MAX};
+
+use crate::ui::storage::Stored;
+
+/// Only the user's edits write here, never a link that the user opens.
+const MINE: Stored = Stored::in_browser("raft-playground-lesson");
+const LAST: Stored = Stored::in_browser("raft-playground-last-lesson");
+
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct Classroom {
+    /// The lesson that the user prepares.
+    pub(crate) mine: Rc<Lesson>,
+    /// The same before something was removed, until the next edit.
+    pub(crate) before_removal: Option<Rc<Lesson>>,
+    /// Whether the browser does not have the latest edit.
+    is_unstored: bool,
+    /// Why the last edit was not done, or not stored.
+    pub(crate) problem: Option<Text>,
+    pub(crate) held: Option<Held>,
+    /// The lesson that was held last in this browser.
+    pub(crate) last: Option<Held>,
+    pub(crate) is_pointing: bool,
+    /// After a reload: the example that is being opened, the code of what the user had made of it, and whether that played.
+    pub(crate) experiment: Option<(Rc<str>, Rc<str>, bool)>,
+    /// A reload ends the full screen, and browsers give it back only at a key.
+    pub(crate) lacks_full_screen: bool,
+}
+
+impl Classroom {
+    /// Reads what is stored, because another tab may have changed it. Returns whether the lesson may be overwritten.
+    pub(crate) fn read_stored(&mut self) -> bool {
+        self.last = LAST.read().and_then(|text| Held::read(&text));
+        match MINE.read().map(|code| Lesson::decode(&code)) {
+            Some(Ok(stored)) if !self.is_unstored && stored != *self.mine => {
+                (self.mine, self.before_removal) = (Rc::new(stored), None);
+            }
+            Some(Err(_)) => {
+                self.problem = Some(words::unreadable());
+                return false;
+            }
+            _ => {}
+        }
+        true
+    }
+
+    pub(crate) fn edit(&mut self, edit: Edit, lang: Lang) {
+        self.problem = None;
+        let may_store = self.read_stored();
+        let (before, removes) = (self.mine.clone(), matches!(edit, Edit::Remove(_) | Edit::Clear));
+        let adds = matches!(edit, Edit::Add(_));
+        if Rc::make_mut(&mut self.mine).edit(edit, lang) {
+            self.before_removal = removes.then_some(before);
+            self.store(may_store);
+        } else if adds {
+            self.problem = Some(words::full(MOMENTS_MAX as u64));
+        }
+    }
+
+    pub(crate) fn undo(&mut self) {
+        let may_store = self.read_stored();
+        if let Some(before) = self.before_removal.take() {
+            self.mine = before;
+            self.store(may_store);
+        }
+    }
+
+    fn store(&mut self, may_store: bool) {
+        self.is_unstored = !may_store || MINE.write(&self.mine.encode()).is_none();
+        if self.is_unstored {
+            self.problem.get_or_insert_with(words::not_stored);
+        }
+    }
+
+    /// Notes how far the class has come, for next week or for a tab that was closed by mistake.
+    pub(crate) fn store_progress(&self) {
+        if let Some(held) = self.held.as_ref().filter(|held| !held.lesson().is_homework()) {
+            LAST.write(&held.write());
+        }
+    }
+}
