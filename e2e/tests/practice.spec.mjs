@@ -81,3 +81,15 @@ test('a guess runs on and is answered, in an example and in the running cluster 
   const { servers } = await playground.snapshot();
   await expect(question).toContainText(`The timer of S${servers.find(({ role }) => role === 'candidate').id} ran out first.`);
 });
+
+isolated('after a reload, the moves are still the reader’s own @chromium', async ({ page }) => {
+  await page.goto('index.html#puzzle=next-in-line');
+  const playground = new Playground(page.locator('raft-playground'));
+  await playground.host.locator('.puzzle').waitFor();
+  await playground.shape(1).click();
+  await page.reload();
+  await expect(playground.host.locator('.puzzle')).toContainText('Now press Play');
+  await playground.hurry();
+  await playground.button('Play').click();
+  await expect(playground.button('Copy a link to your solution')).toBeVisible();
+});

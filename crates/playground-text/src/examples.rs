@@ -29,6 +29,7 @@ crate::macros::texts! {
     show_me = "Show me", "演示给我看";
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";
+    to_try_more = "Not solved so far. Make another move, or start again.", "还没有解开。可以再走一步，或者重新开始。";
     to_play_before_writing = "Nobody leads yet, so nobody can take a request. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
     to_watch = "Watch …", "看……";
     to_write = "Now press Write.", "现在点“写入”。";

@@ -439,3 +439,11 @@ fn the_running_cluster_does_what_the_answer_says() {
         assert_eq!(prediction(&mut session), None);
     }
 }
+
+#[test]
+fn a_dead_end_says_so() {
+    let mut session = open(library(Lang::En).find("next-in-line").unwrap());
+    session.update(Action::Crash { server: 3 });
+    session.update(Action::SeekTo { us: 2_000_000 });
+    assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::TryMore));
+}

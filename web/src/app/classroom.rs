@@ -9,7 +9,7 @@ use raft_playground::model::opaque::Opaque;
 use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
-use super::{App, examples};
+use super::{App, Msg, examples};
 use crate::guide::lesson;
 use crate::menus::share::Shared;
 use crate::page::classroom::Classroom;
@@ -82,6 +82,11 @@ impl App {
             Request::GoTo(nth) => return Some(Step::to(room.held.as_mut()?.go_to(nth)?, open)),
             Request::GoBack => return Some(Step::to(room.held.as_mut()?.go_back(), open)),
             Request::Close => room.held = None,
+            Request::AdoptAttempt => {
+                room.awaits_own_attempt = false;
+                self.session.get_mut().adopt_attempt();
+                ctx.link().send_message(Msg::Refresh);
+            }
             Request::ResumeExperiment => {
                 let (id, code, is_playing) = room.experiment.take()?;
                 // If that example could not be loaded, the user has opened another one.
@@ -135,7 +140,7 @@ impl App {
                 self.panels.tab = Tab::Example;
             }
             let is_read = !has_left && !open.is_some_and(|open| open.is_running);
-            if is_lecture && is_forward && is_read && lesson::scroll_on(&root) {
+            if is_lecture && is_read && lesson::scroll_on(&root, is_forward) {
                 return None;
             }
             lesson::scroll_back(&root);
@@ -188,7 +193,13 @@ impl App {
         };
         let open = self.drawing.scene.example.as_ref();
         if room.experiment.is_some() && open.is_some() {
+            // The caption that is shown on the way there is not where the lesson was left.
             self.ui.send(Request::ResumeExperiment);
+            return false;
+        }
+        let attempt = self.drawing.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
+        if room.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
+            self.ui.send(Request::AdoptAttempt);
         }
         let held = room.held.as_ref();
         let Some(held) = held.and_then(|held| held.after_seeing(&self.session.borrow(), open)) else {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use raft_playground::lesson::{Held, Lesson, Place, Step, Visit};
+use raft_playground::model::practice::Reply;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -37,6 +38,7 @@ impl App {
         let visit = Visit {
             shows_first_steps: self.panels.tab == Tab::Start,
             is_lecture: self.appearance.is_lecture,
+            is_pointing: room.is_pointing,
             held: room.held.clone(),
             ..Visit::of(self.session.get_mut(), &scene)
         };
@@ -53,6 +55,10 @@ impl App {
             let milli = visit.slowdown_milli;
             session.update(Action::SetSlowdown { milli });
         }
+        if visit.asks_questions {
+            session.update(Action::Reply(Reply::ToggleQuestions));
+        }
+        (room.is_pointing, room.awaits_own_attempt) = (visit.is_pointing, visit.is_own_attempt);
         (self.appearance.is_lecture, room.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);
         ctx.link().send_message(Msg::Resized);
         if let Some(held) = visit.held {

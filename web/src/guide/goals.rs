@@ -47,7 +47,7 @@ pub(crate) fn points_at(hint: Hint) -> Option<&'static str> {
         Hint::WriteToBoth => "to-write to-write-to-old-leader",
         Hint::CutLeaderOff => "to-partition",
         Hint::Heal => "to-heal",
-        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) => return None,
+        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) | Hint::TryMore => return None,
     })
 }
 
@@ -63,5 +63,6 @@ pub(crate) fn instruction(hint: Hint) -> Text {
         Hint::Restart(server) => words::to_restart(server),
         Hint::CutLeaderOff => words::to_cut_leader_off(),
         Hint::Heal => words::to_heal(),
+        Hint::TryMore => words::to_try_more(),
     }
 }

@@ -110,13 +110,15 @@ fn texts(root: &Element) -> impl Iterator<Item = Element> {
 }
 
 /// Shows more of a text that is too long for its place, because a remote cannot scroll. Returns whether there was more.
-pub(crate) fn scroll_on(root: &Element) -> bool {
+pub(crate) fn scroll_on(root: &Element, is_forward: bool) -> bool {
     texts(root).any(|text| {
         let (before, height) = (text.scroll_top(), text.client_height());
-        if text.scroll_height() - height - before >= UNREAD_PX_MIN {
+        if !is_forward {
+            text.set_scroll_top(before - height * 4 / 5);
+        } else if text.scroll_height() - height - before >= UNREAD_PX_MIN {
             text.set_scroll_top(before + height * 4 / 5);
         }
-        text.scroll_top() > before
+        text.scroll_top() != before
     })
 }
 

@@ -27,6 +27,8 @@ pub(crate) struct Classroom {
     pub(crate) is_pointing: bool,
     /// After a reload: the example that is being opened, the code of what the user had made of it, and whether that played.
     pub(crate) experiment: Option<(Rc<str>, Rc<str>, bool)>,
+    /// After a reload: whether the attempt at a puzzle that is being opened is the user's own.
+    pub(crate) awaits_own_attempt: bool,
     /// A reload ends the full screen, and browsers give it back only at a key.
     pub(crate) lacks_full_screen: bool,
 }

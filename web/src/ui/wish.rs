@@ -40,6 +40,8 @@ pub(crate) enum Request {
     Close,
     /// The example that was open before a reload is open again.
     ResumeExperiment,
+    /// After a reload: the moves in the open puzzle are the user's own.
+    AdoptAttempt,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

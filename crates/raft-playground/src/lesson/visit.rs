@@ -21,6 +21,10 @@ pub struct Visit {
     pub first_steps: [bool; 4],
     pub shows_first_steps: bool,
     pub is_lecture: bool,
+    pub is_pointing: bool,
+    /// Whether `place` has the reader's own moves in a puzzle, and not those of a link.
+    pub is_own_attempt: bool,
+    pub asks_questions: bool,
     pub held: Option<Held>,
 }
 
@@ -38,9 +42,13 @@ impl Visit {
             None if session.timeline().end().step == 0 => (None, None),
             _ => (Some(Place::of(session, open)), None),
         };
+        let practice = scene.practice.as_deref();
+        let attempt = practice.and_then(|practice| practice.attempt.as_ref());
         Visit {
             place,
             experiment,
+            is_own_attempt: attempt.is_some_and(|attempt| !attempt.is_from_link) && session.proof().is_some(),
+            asks_questions: practice.is_some_and(|practice| practice.asks_questions),
             is_playing: session.is_playing(),
             slowdown_milli: session.chosen_slowdown_milli(),
             first_steps: session.first_steps_done(),
@@ -57,7 +65,14 @@ impl Visit {
             self.experiment.as_deref().unwrap_or_default(),
             &self.slowdown_milli.to_string(),
             &records::write_flags(&self.first_steps),
-            &records::write_flags(&[self.is_playing, self.shows_first_steps, self.is_lecture]),
+            &records::write_flags(&[
+                self.is_playing,
+                self.shows_first_steps,
+                self.is_lecture,
+                self.is_pointing,
+                self.is_own_attempt,
+                self.asks_questions,
+            ]),
             &self.held.as_ref().map(Held::write).unwrap_or_default(),
         ];
         records::write(&mut text, &fields);
@@ -68,7 +83,14 @@ impl Visit {
     pub fn read(text: &str) -> Option<Visit> {
         let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
         let [_, place, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;
-        let [is_playing, shows_first_steps, is_lecture] = *records::read_flags(flags).first_chunk()?;
+        let [
+            is_playing,
+            shows_first_steps,
+            is_lecture,
+            is_pointing,
+            is_own_attempt,
+            asks_questions,
+        ] = *records::read_flags(flags).first_chunk()?;
         Some(Visit {
             place: Place::read(place),
             experiment: (!experiment.is_empty()).then(|| experiment.as_str().into()),
@@ -77,6 +99,9 @@ impl Visit {
             first_steps: *records::read_flags(first_steps).first_chunk()?,
             shows_first_steps,
             is_lecture,
+            is_pointing,
+            is_own_attempt,
+            asks_questions,
             held: Held::read(held),
         })
     }

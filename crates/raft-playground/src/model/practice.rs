@@ -141,6 +141,8 @@ pub enum Hint {
     Restart(u64),
     CutLeaderOff,
     Heal,
+    /// The moves in a puzzle have had their time, and have not solved it.
+    TryMore,
 }
 
 /// What the page points out in a step of the tour.

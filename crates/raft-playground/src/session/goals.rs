@@ -15,6 +15,9 @@ use crate::model::Selection;
 use crate::model::opaque::Opaque;
 use crate::model::practice::{Exercise, Hint, Practice, Reply};
 
+/// Another way to a goal may take an election longer than the known one.
+const PATIENCE_US: u64 = 300_000;
+
 /// The reader's work on the goals of a caption.
 #[derive(Debug)]
 pub(super) struct Work {
@@ -126,9 +129,20 @@ impl Session {
     /// What the reader is to do next in the open example.
     pub(super) fn hint(&self) -> Option<Hint> {
         match self.attempt() {
-            Some(work) => (!self.playing && matches!(work.verdict, Verdict::Open { moves: 1.. })).then_some(Hint::Play),
+            Some(work) if !matches!(work.verdict, Verdict::Open { moves: 1.. }) => None,
+            Some(work) if self.has_waited_enough(work) => Some(Hint::TryMore),
+            Some(_) => (!self.playing).then_some(Hint::Play),
             None => self.tour_hint(),
         }
+    }
+
+    /// Whether more time has passed since the last move than the whole solution takes.
+    fn has_waited_enough(&self, work: &Work) -> bool {
+        let end = self.example.as_ref().and_then(|open| open.example.stops.last());
+        let solution_us = end.map_or(0, |end| end.us.saturating_sub(work.begin.at.0));
+        let mut moves = self.timeline.recording().commands.iter().map(|(moment, _)| moment.at.0);
+        let last_us = moves.rfind(|&us| us <= self.now_us()).unwrap_or_default();
+        self.now_us() - last_us > solution_us + PATIENCE_US
     }
 
     /// None: nothing is asked of the reader.

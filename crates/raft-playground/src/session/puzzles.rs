@@ -115,6 +115,12 @@ impl Session {
         self.show_history(recording, end);
     }
 
+    /// The moves that came with a link are the reader's own, from before a reload.
+    pub fn adopt_attempt(&mut self) {
+        self.work_mut().into_iter().for_each(|work| work.link = None);
+        self.scene_cache.invalidate_all();
+    }
+
     /// Nothing before it can be undone, so that one undo too many does not leave the puzzle.
     fn show_history(&mut self, recording: Recording, moment: Moment) {
         self.timeline = Timeline::replay(recording);
