@@ -79,6 +79,7 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
                     let Members { voters, old_voters } = &from.members[members as usize];
                     voters.iter().chain(old_voters).copied().for_each(&mut use_server);
                 }
+                Fact::Cut(place) => from.cuts[place as usize].iter().copied().for_each(&mut use_server),
                 Fact::Sent(id) | Fact::Received(id) | Fact::Lost(id) => {
                     let message = &from.messages[id as usize].message;
                     message.from.into_iter().chain(message.to).for_each(&mut use_server);
@@ -261,6 +262,7 @@ impl Builder {
                         self.change(server, Change::Members(members));
                     }
                 }
+                Fact::Cut(place) => self.set_cut(server, &from.cuts[place as usize]),
                 Fact::Sent(id) => self.send(from, server, id, has_role, has_vote),
                 Fact::Received(id) => self.end_flight(from, server, id, true),
                 Fact::Lost(id) => self.end_flight(from, server, id, false),
@@ -291,6 +293,17 @@ impl Builder {
     fn set_vote(&mut self, server: ServerId, vote: Option<ServerId>) {
         if self.state.server(server).vote != vote.map_or(Vote::None, Vote::For) {
             self.change(server, Change::Vote(vote));
+        }
+    }
+
+    fn set_cut(&mut self, server: ServerId, others: &[ServerId]) {
+        let mut others: Vec<ServerId> = others.iter().map(|&id| self.server(id)).collect();
+        others.retain(|&other| other != server);
+        others.sort_unstable();
+        let before = self.state.server(server).cut;
+        if before.map_or(&[][..], |place| self.history.cut(place)) != others {
+            self.history.cuts.push(others);
+            self.change(server, Change::Cut(self.history.cuts.len() as u32 - 1));
         }
     }
 

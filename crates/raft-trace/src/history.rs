@@ -85,6 +85,8 @@ pub struct Server {
     pub log: Log,
     /// Its configuration: a place in [`History::members`].
     pub members: Option<u32>,
+    /// The servers that its messages do not reach: a place for [`History::cut`].
+    pub cut: Option<u32>,
 }
 
 /// The cluster at one moment.
@@ -126,6 +128,8 @@ pub enum Change {
     Snapshot(u64),
     /// A place in [`History::members`].
     Members(u32),
+    /// The links from the server changed: a place for [`History::cut`].
+    Cut(u32),
     Sent(MessageId),
     Received(MessageId),
     Lost(MessageId),
@@ -212,6 +216,7 @@ pub struct History {
     pub(crate) written: Vec<EntryId>,
     pub(crate) messages: Vec<Flight>,
     pub(crate) members: Vec<Members>,
+    pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
     pub(crate) keyframes: Vec<State>,
     /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
@@ -294,6 +299,12 @@ impl History {
     #[must_use]
     pub fn members(&self) -> &[Members] {
         &self.members
+    }
+
+    /// The servers to which the links from a server are cut.
+    #[must_use]
+    pub fn cut(&self, place: u32) -> &[ServerId] {
+        self.cuts.get(place as usize).map_or(&[], Vec::as_slice)
     }
 
     /// What a line said of an event in its own words.
@@ -472,6 +483,7 @@ impl State {
                 }
             }
             Change::Members(place) => server.members = Some(place),
+            Change::Cut(place) => server.cut = Some(place),
             Change::Sent(message) => self.sent.push(message),
             Change::Received(_) | Change::Lost(_) | Change::Noted(_) => (),
         }

@@ -43,6 +43,7 @@ struct Fields<'a> {
     snapshot: Option<u64>,
     members: Option<Value<'a>>,
     old_members: Option<Value<'a>>,
+    cut: Option<Value<'a>>,
     send: Option<&'a [u8]>,
     receive: Option<&'a [u8]>,
     lose: Option<&'a [u8]>,
@@ -142,6 +143,10 @@ impl<'a> Fields<'a> {
             "snapshot" => put(&mut self.snapshot, value.as_u64()),
             "members" => put(&mut self.members, Some(value)),
             "old_members" => put(&mut self.old_members, Some(value)),
+            "cut" => put(
+                &mut self.cut,
+                Some(value).filter(|value| matches!(value, Value::List(_))),
+            ),
             "send" => put(&mut self.send, object(&value)),
             "receive" => put(&mut self.receive, object(&value)),
             "lose" => put(&mut self.lose, object(&value)),
@@ -199,6 +204,11 @@ impl<'a> Fields<'a> {
             let members = to.members(members);
             to.facts.push(Fact::Members(members));
         }
+        if let Some(cut) = self.cut {
+            let servers = read_servers(&cut, to);
+            to.facts.push(Fact::Cut(to.cuts.len() as u32));
+            to.cuts.push(servers);
+        }
         if let Some(text) = self.send {
             let message = read_message(text, server, true, to, unread);
             to.facts.push(Fact::Sent(message));
@@ -231,7 +241,7 @@ pub(crate) fn letters(name: &str) -> String {
     letters.flat_map(char::to_lowercase).collect()
 }
 
-fn role(name: &str) -> Option<Role> {
+pub(crate) fn role(name: &str) -> Option<Role> {
     // Python prints an enum as `Role.LEADER`.
     let name = name.rsplit(['.', ':']).find(|part| !part.is_empty())?;
     match letters(name).trim_start_matches("state") {
@@ -359,7 +369,7 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
 fn kind(name: &str) -> MessageKind {
     let name = letters(name);
     let name = name.strip_suffix("rpc").unwrap_or(&name);
-    let request = ["reply", "response", "resp", "result", "args"]
+    let request = ["reply", "response", "resp", "res", "result", "args"]
         .iter()
         .find_map(|ending| Some((name.strip_suffix(ending)?, *ending != "args")));
     let (name, is_reply) = request.unwrap_or((name.strip_suffix("request").unwrap_or(name), false));
@@ -386,7 +396,7 @@ mod tests {
                 MessageKind::RequestVote,
             ),
             (
-                "RequestVoteReply RequestVoteResponse voteResp",
+                "RequestVoteReply RequestVoteResponse voteResp request_vote_res",
                 MessageKind::RequestVoteReply,
             ),
             (

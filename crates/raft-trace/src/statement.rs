@@ -33,6 +33,8 @@ pub(crate) enum Fact {
     LastIndex(u64),
     Snapshot(u64),
     Members(u32),
+    /// A place in [`Statements::cuts`].
+    Cut(u32),
     /// Places in [`Statements::messages`].
     Sent(u32),
     Received(u32),
@@ -84,6 +86,7 @@ pub(crate) struct Statements {
     pub(crate) items: Vec<EntryId>,
     pub(crate) messages: Vec<StatedMessage>,
     pub(crate) members: Vec<Members>,
+    pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
     /// Whether etcd's library wrote the lines.
     pub(crate) is_etcd: bool,

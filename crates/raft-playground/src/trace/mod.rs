@@ -209,6 +209,7 @@ impl Viewer {
         leaders.truncate(2);
         let mut scene = Scene {
             servers: shared(&last.servers, servers),
+            links: shared(&last.links, ring::links(run, &self.state)),
             messages: shared(&last.messages, messages::in_flight(run, &self.state)),
             leader: leaders.first().copied(),
             leaders: shared(&last.leaders, leaders),
@@ -224,7 +225,6 @@ impl Viewer {
                 .then(|| diagram::diagram(run, &self.window, self.now_us, self.selected));
             let (story, story_before) = story(run, self.state.position());
             scene = Scene {
-                links: shared(&last.links, ring::links(run.names.len())),
                 logs: shared(&last.logs, self.logs.rows(run, &self.state)),
                 story: shared(&last.story, story),
                 story_before,

@@ -19,20 +19,27 @@ pub(super) fn leaders(state: &State) -> Vec<u64> {
 }
 
 /// Lines from server to server, as long as they can be told apart.
-pub(super) fn links(servers: usize) -> Vec<Link> {
+pub(super) fn links(run: &Run, state: &State) -> Vec<Link> {
+    let servers = state.servers().len();
     if servers > 2 * SERVERS_MAX {
         return Vec::new();
     }
     let servers = servers as u64;
     let pairs = (1..=servers).flat_map(|a| (a + 1..=servers).map(move |b| (a, b)));
+    let is_cut = |from: u64, to: u64| is_cut(run, state, from as usize - 1, to as usize - 1);
     let link = |(a, b)| Link {
         a,
         b,
-        cut_a_to_b: false,
-        cut_b_to_a: false,
+        cut_a_to_b: is_cut(a, b),
+        cut_b_to_a: is_cut(b, a),
         has_own_settings: false,
     };
     pairs.map(link).collect()
+}
+
+fn is_cut(run: &Run, state: &State, from: usize, to: usize) -> bool {
+    let cut = state.servers()[from].cut;
+    cut.is_some_and(|place| run.history.cut(place).contains(&ServerId(to as u16)))
 }
 
 pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
@@ -66,6 +73,9 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
             Vec::new()
         };
         let majority = voters.map_or(state.servers().len(), Vec::len) as u64 / 2 + 1;
+        let mut others = (0..state.servers().len()).filter(|&other| other != place);
+        let is_isolated = state.servers().len() > 1
+            && others.all(|other| is_cut(run, state, place, other) && is_cut(run, state, other, place));
         Server {
             id: u64::from(id.0) + 1,
             name: words::name(&run.names[place]),
@@ -84,7 +94,7 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
             kept: None,
             paused: false,
             membership,
-            is_isolated: false,
+            is_isolated,
             drift_ppm: 0,
             disk: DiskState::Normal,
             writing: false,
