@@ -402,7 +402,7 @@ fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u6
         voters: voters.len() as u32,
     };
     let counted = Step { fact, ..*committed };
-    if let Some(step) = acknowledged_without(history, committed.event, index, entry) {
+    if let Some(step) = acknowledged_without(history, committed, index, entry) {
         return Some((vec![step, counted], Some(Rule::AcknowledgeOnlyTheRequest)));
     }
     let mut others = (0..state.servers().len()).map(|place| ServerId(place as u16));
@@ -569,11 +569,16 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
 }
 
 /// A server that acknowledged the entry without having it.
-fn acknowledged_without(history: &History, until: u32, index: u64, entry: EntryId) -> Option<Step> {
+fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: EntryId) -> Option<Step> {
+    let (until, Fact::Committed { in_term, .. }) = (committed.event, committed.fact) else {
+        return None;
+    };
     let acknowledgements = history.messages().iter().filter(|flight| {
         let message = &flight.message;
         message.kind == MessageKind::AppendEntriesReply
             && message.accepts != Some(false)
+            // In another term, it is about another leader's entry.
+            && message.term.zip(in_term).is_none_or(|(term, in_term)| term == in_term)
             && message.index.is_some_and(|acknowledged| acknowledged >= index)
     });
     for flight in acknowledgements {
@@ -664,14 +669,21 @@ fn votes_for_shorter_log(history: &History) -> bool {
     false
 }
 
-/// Two servers committed different entries, although no leader is known to have lacked one: a follower committed too much.
+/// Two servers committed different entries, although no leader is known to have lacked one: a follower committed too much,
+/// or one of two leaders too early.
 fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> Cause {
     let is_follower = |step: &&Step| {
         let state = history.state(step.event as usize + 1);
         state.server(step.server).role != Role::Leader
     };
     let Some(follower) = [second, first].into_iter().find(is_follower) else {
-        return (Vec::new(), None);
+        let too_early = |leader: &Step| {
+            let Fact::Committed { index, entry, .. } = leader.fact else {
+                return None;
+            };
+            counted_wrongly(history, leader, &history.state(leader.event as usize + 1), index, entry)
+        };
+        return [second, first].into_iter().find_map(too_early).unwrap_or_default();
     };
     let Fact::Committed { index, entry, in_term } = follower.fact else {
         return (Vec::new(), None);
