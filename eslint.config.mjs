@@ -37,6 +37,10 @@ export default defineConfig([
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
   {
+    files: ['crates/raft-trace/**/*.cjs'],
+    languageOptions: { globals: globals.node },
+  },
+  {
     files: ['e2e/tests/**'],
     extends: [playwright.configs['flat/recommended']],
     settings: { playwright: { globalAliases: { test: ['isolated'] } } },

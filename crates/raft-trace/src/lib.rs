@@ -12,6 +12,8 @@ mod first_entry;
 mod history;
 mod json;
 mod lines;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod link;
 mod log;
 mod native;
 mod objects;
@@ -19,6 +21,8 @@ mod order;
 mod other_names;
 mod reader;
 mod report;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod run;
 mod runs;
 mod statement;
 mod strays;

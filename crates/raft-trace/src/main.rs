@@ -2,11 +2,16 @@
 //!
 //! The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.
 
+mod command;
+
 use std::fs::File;
 use std::io::{self, Write as _};
+use std::path::Path;
 use std::process::ExitCode;
 
 const USAGE: &str = r#"usage: raft-trace FILE
+       raft-trace link FILE        prints a link that opens a short trace in the page
+       raft-trace run -- PROGRAM   runs your server with faults, in virtual time; see run --help
 
 Checks Raft's guarantees on a trace of any implementation. - reads from a pipe.
 The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.
@@ -23,6 +28,7 @@ Each line of a trace is JSON that says when, which server, and what is new there
   after      log has only the entries after this index
   snapshot   the last index that a snapshot replaces
   members    the voters; in a joint configuration old_members too
+  cut        the servers that its messages do not reach; [] when all links work again
   event      start, crash, or a note
   send, receive, lose
              a message: type, to, from, id, term, ok, index, index_term, entries, commit
@@ -32,6 +38,11 @@ Traces of etcd's library, built with_tla, are read as they are."#;
 
 fn main() -> ExitCode {
     let files: Vec<_> = std::env::args_os().skip(1).collect();
+    // A trace can have the name of a command.
+    let is_file = matches!(&files[..], [file] if Path::new(file).is_file());
+    if !is_file && files.first().is_some_and(|word| word == "run" || word == "link") {
+        return command::main();
+    }
     let [file] = &files[..] else {
         let _ = writeln!(io::stderr(), "{USAGE}");
         return ExitCode::from(2);

@@ -1,0 +1,29 @@
+//! A trace in a link: `#trace=` and the base64url of the file, compressed with gzip.
+
+use std::io::Write as _;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
+/// The most characters after `#trace=`. `web/element/files.js` has the same limit.
+pub const LEN_MAX: usize = 16_000;
+
+/// The link that opens a trace in the page at this address. None if the trace is too long, and needs its file.
+#[must_use]
+pub fn to(page: &str, trace: &[u8]) -> Option<String> {
+    // Deflate packs at most 1,032 bytes into one, so it need not be tried.
+    if trace.len() > LEN_MAX * 1_032 {
+        return None;
+    }
+    let code = if trace.starts_with(&[0x1f, 0x8b]) {
+        URL_SAFE_NO_PAD.encode(trace)
+    } else {
+        let mut packed = GzEncoder::new(Vec::new(), Compression::best());
+        packed.write_all(trace).ok()?;
+        URL_SAFE_NO_PAD.encode(packed.finish().ok()?)
+    };
+    let page = page.split('#').next().unwrap_or(page);
+    (code.len() <= LEN_MAX).then(|| format!("{page}#trace={code}"))
+}

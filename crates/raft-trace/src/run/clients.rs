@@ -1,0 +1,156 @@
+//! The requests of clients and the replies to them, and whether those are linearizable.
+
+use std::sync::Arc;
+
+use raft_core::ReadMode;
+use raft_sim::kv::{Answer, Write};
+use raft_sim::linearizability::{Linearizability, NotLinearizable};
+use raft_sim::{ClientId, Operation, Serial};
+
+use super::server::{Reply, name};
+
+/// Each request has a client of its own, which never tries again. Ids count from 1.
+#[derive(Default)]
+pub(super) struct Clients {
+    requests: Vec<Request>,
+    /// The place of each request when it is made, and again when it gets its reply.
+    order: Vec<(usize, bool)>,
+}
+
+struct Request {
+    is_write: bool,
+    server: usize,
+    at_us: u64,
+    /// The time and the value of the first reply.
+    reply: Option<(u64, Option<u64>)>,
+}
+
+/// A reply that no order of the requests explains.
+pub(super) struct Contradiction {
+    pub(super) at_us: u64,
+    pub(super) server: usize,
+    pub(super) headline: String,
+    /// The requests that contradict each other.
+    pub(super) facts: Vec<(u64, String)>,
+}
+
+impl Clients {
+    /// Returns the id.
+    pub(super) fn request(&mut self, at_us: u64, server: usize, is_write: bool) -> u64 {
+        self.order.push((self.requests.len(), false));
+        self.requests.push(Request {
+            is_write,
+            server,
+            at_us,
+            reply: None,
+        });
+        self.requests.len() as u64
+    }
+
+    /// Returns a note for the trace, unless the request has a reply already.
+    pub(super) fn reply(&mut self, at_us: u64, Reply { id, value }: Reply) -> Result<Option<String>, String> {
+        let place = (id as usize).wrapping_sub(1);
+        let Some(request) = self.requests.get_mut(place) else {
+            return Err(format!(
+                "replied to request {id}, which no client has made. Does `start` forget everything?"
+            ));
+        };
+        if request.reply.is_some() {
+            return Ok(None);
+        }
+        request.reply = Some((at_us, value.filter(|_| !request.is_write)));
+        self.order.push((place, true));
+        Ok(Some(self.outcome(place)))
+    }
+
+    pub(super) fn replies(&self) -> u64 {
+        (self.order.len() - self.requests.len()) as u64
+    }
+
+    /// Whether a write that was made at this time or later has a reply.
+    pub(super) fn has_written_since(&self, at_us: u64) -> bool {
+        self.requests
+            .iter()
+            .any(|it| it.is_write && it.at_us >= at_us && it.reply.is_some())
+    }
+
+    /// The first reply that is not linearizable.
+    pub(super) fn contradiction(&self) -> Option<Contradiction> {
+        let text = |value: u64| Arc::<str>::from(value.to_string());
+        let (mut checker, key) = (Linearizability::default(), Arc::<str>::from("x"));
+        let is_read = |id: u64| {
+            self.requests
+                .iter()
+                .any(|it| it.reply.is_some_and(|(_, value)| value == Some(id)))
+        };
+        for &(place, is_reply) in &self.order {
+            let (request, id) = (&self.requests[place], place as u64 + 1);
+            let client = ClientId(id);
+            if is_reply {
+                let value = request.reply.and_then(|(_, value)| value);
+                let answer = if request.is_write {
+                    Answer::Written
+                } else {
+                    Answer::Value(value.map(text))
+                };
+                if let Err(wrong) = checker.returned(client, Serial(1), &answer) {
+                    return Some(self.explain(place, wrong));
+                }
+            // A request without a reply, whose value nobody read, explains nothing. Many would exceed the checker's bounds.
+            } else if request.is_write && (request.reply.is_some() || is_read(id)) {
+                checker.called(
+                    client,
+                    Serial(1),
+                    &Operation::Write(Write::Put {
+                        key: key.clone(),
+                        value: text(id),
+                    }),
+                );
+            } else if request.reply.is_some() {
+                checker.called(
+                    client,
+                    Serial(1),
+                    &Operation::Read {
+                        key: key.clone(),
+                        mode: ReadMode::ReadIndex,
+                    },
+                );
+            }
+        }
+        None
+    }
+
+    fn explain(&self, place: usize, wrong: NotLinearizable) -> Contradiction {
+        let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
+        let mut facts = Vec::new();
+        for place in other.into_iter().chain([place]) {
+            let request = &self.requests[place];
+            let kind = if request.is_write { "write" } else { "read" };
+            facts.push((
+                request.at_us,
+                format!("{} got {kind} {}", name(request.server), place + 1),
+            ));
+            facts.extend(request.reply.map(|(at_us, _)| (at_us, self.outcome(place))));
+        }
+        facts.sort_by_key(|&(at_us, _)| at_us);
+        let reason = other.map_or("which no order of the writes explains".to_string(), |other| {
+            format!("although {} before", self.outcome(other))
+        });
+        let request = &self.requests[place];
+        Contradiction {
+            at_us: request.reply.map_or(request.at_us, |(at_us, _)| at_us),
+            server: request.server,
+            headline: format!("{}, {reason}", self.outcome(place)),
+            facts,
+        }
+    }
+
+    fn outcome(&self, place: usize) -> String {
+        let (request, id) = (&self.requests[place], place + 1);
+        match request.reply {
+            _ if request.is_write => format!("write {id} succeeded"),
+            Some((_, Some(value))) => format!("read {id} returned {value}"),
+            _ => format!("read {id} returned nothing"),
+        }
+    }
+}

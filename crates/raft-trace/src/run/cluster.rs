@@ -1,0 +1,75 @@
+//! The servers under test. They are made when they are first called, and serve for one seed after the other.
+
+use std::panic::{self, AssertUnwindSafe};
+
+use super::protocol::{short, write_input};
+use super::server::{Answer, Error, Failure, Input, Server, name};
+
+/// No timer of Raft takes an hour.
+const WAKE_US_MAX: u64 = 3_600_000_000;
+
+pub(super) const USE_VIRTUAL_TIME: &str =
+    "The only time is `us` in each input, and `wake` is a time on that clock, in microseconds.";
+
+pub(super) type Make<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
+
+pub(super) struct Cluster<'a> {
+    make: Make<'a>,
+    servers: Vec<Option<Box<dyn Server>>>,
+    /// All calls, while somebody wants them.
+    pub(super) calls: Option<Vec<Call>>,
+}
+
+pub(super) struct Call {
+    pub(super) server: usize,
+    pub(super) at_us: u64,
+    pub(super) input: Input,
+    pub(super) answer: Answer,
+}
+
+impl<'a> Cluster<'a> {
+    pub(super) fn new(make: Make<'a>) -> Cluster<'a> {
+        Cluster {
+            make,
+            servers: Vec::new(),
+            calls: None,
+        }
+    }
+
+    pub(super) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        if self.servers.len() <= server {
+            self.servers.resize_with(server + 1, || None);
+        }
+        // A server that fails is dropped, so its state after a panic is never seen.
+        let mut called = self.servers[server].take().unwrap_or_else(self.make);
+        let answer = panic::catch_unwind(AssertUnwindSafe(|| called.call(now_us, input))).unwrap_or_else(|panic| {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or_default();
+            Err(Failure::Stopped(format!("panic: {}", short(text))))
+        })?;
+        self.servers[server] = Some(called);
+        if let Some(wake_us) = answer.wake_us.filter(|us| us.saturating_sub(now_us) > WAKE_US_MAX) {
+            return Err(Failure::Unusable(format!(
+                "seems to read the real clock: its `wake` is {wake_us}, more than an hour from now. {USE_VIRTUAL_TIME}"
+            )));
+        }
+        if let Some(calls) = &mut self.calls {
+            calls.push(Call {
+                server,
+                at_us: now_us,
+                input: input.clone(),
+                answer: answer.clone(),
+            });
+        }
+        Ok(answer)
+    }
+}
+
+/// Says what is wrong with a server, and with which input that showed.
+pub(super) fn error(server: usize, now_us: u64, input: &Input, problem: &str) -> Error {
+    Error(format!(
+        "{} {problem}\n  input: {}",
+        name(server),
+        short(&write_input(now_us, input))
+    ))
+}

@@ -1,0 +1,123 @@
+//! Finds the first thing that is wrong in a run, and words it.
+
+use serde_json::json;
+
+use super::recovery::TIMEOUTS_MAX;
+use super::server::{Error, name};
+use super::world::{Halt, Played};
+use crate::{Guarantee, Reader, Trace, check, report};
+
+/// What is wrong with a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// It breaks one of Raft's guarantees.
+    Broken(Guarantee),
+    /// No order of the requests explains the replies.
+    NotLinearizable,
+    /// After everything is healed, no leader emerges.
+    NoLeader,
+    /// After everything is healed, there is a leader, but the logs do not agree or writes fail.
+    NoProgress,
+    /// It ended, for example with an exception.
+    Stopped,
+    /// It sends without end.
+    Flood,
+}
+
+pub(super) struct Verdict {
+    pub(super) finding: Finding,
+    pub(super) at_us: u64,
+    pub(super) text: String,
+    /// The server at which the trace gets a note, if a reader would not find this by itself.
+    pub(super) noted_at: Option<usize>,
+}
+
+/// A broken guarantee comes first: everything else can be its consequence.
+pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
+    let trace = read(&played.trace);
+    if let Some(history) = trace.runs.first().map(|run| &run.history)
+        && let Some(first) = check(history).first()
+    {
+        let text = report(&trace).text;
+        // Without the lines that count events and violations.
+        let lines: Vec<&str> = text.lines().skip(1).collect();
+        return Ok(Some(Verdict {
+            finding: Finding::Broken(first.guarantee),
+            at_us: history.events()[first.event as usize].at_us,
+            text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
+            noted_at: None,
+        }));
+    }
+    if let Some(wrong) = played.clients.contradiction() {
+        let text = format!(
+            "Linearizability is broken: {}\n{}  The usual cause: a server replies to a write before it is committed, or to a \
+             read without making sure that it still leads.",
+            wrong.headline,
+            timed(&wrong.facts)
+        );
+        return Ok(Some(Verdict {
+            finding: Finding::NotLinearizable,
+            at_us: wrong.at_us,
+            text,
+            noted_at: Some(wrong.server),
+        }));
+    }
+    let (finding, server, text) = match &played.halt {
+        None => return Ok(None),
+        Some(Halt::Unusable(error)) => return Err(error.clone()),
+        Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
+        Some(Halt::Flood(server, text)) => (Finding::Flood, *server, text.clone()),
+        Some(Halt::Stuck(stuck)) => {
+            let (finding, cause) = match stuck.has_leader {
+                true => (
+                    Finding::NoProgress,
+                    "a leader does not send again what was lost, or its next index is stuck",
+                ),
+                false => (
+                    Finding::NoLeader,
+                    "timeouts are not random, a timer is not set again, or an old leader never steps down",
+                ),
+            };
+            let text = format!(
+                "The cluster does not recover: {}, {TIMEOUTS_MAX} election timeouts after everything was healed\n     {}\n  The usual cause: {cause}.",
+                stuck.headline,
+                stuck.servers.join("\n     ")
+            );
+            (finding, 0, text)
+        }
+    };
+    Ok(Some(Verdict {
+        finding,
+        at_us: played.end_us,
+        text,
+        noted_at: Some(server),
+    }))
+}
+
+impl Verdict {
+    /// The trace of the run, with this verdict in it.
+    pub(super) fn trace(&self, played: &Played) -> String {
+        let note = |server| {
+            let headline = json!(self.text.lines().next());
+            format!(
+                "{{\"us\":{},\"server\":\"{}\",\"event\":{headline}}}\n",
+                played.end_us,
+                name(server)
+            )
+        };
+        played.trace.clone() + &self.noted_at.map(note).unwrap_or_default()
+    }
+}
+
+fn read(trace: &str) -> Trace {
+    let mut reader = Reader::default();
+    reader.push(trace.as_bytes());
+    reader.finish()
+}
+
+/// One line for each fact, laid out as in the report of a trace.
+pub(super) fn timed(facts: &[(u64, String)]) -> String {
+    let line =
+        |(at_us, what): &(u64, String)| format!("{:>6}.{:03} s  {what}\n", at_us / 1_000_000, at_us / 1_000 % 1_000);
+    facts.iter().map(line).collect()
+}

@@ -1,0 +1,203 @@
+//! A node for Maelstrom's workload `lin-kv` as a server.
+//!
+//! A shim in the node's language (`shims/`) gives it a virtual clock and seeded random numbers. The shim reads
+//! `{"us":…,"seed":…,"line":…}` and answers `{"lines":[…],"wake":…}`. Such a node does not tell its state, so its role,
+//! term and commit index are taken from the messages that it sends, and the reader of traces works out its log.
+
+use std::ffi::OsString;
+use std::path::Path;
+use std::time::Duration;
+
+use serde_json::{Map, Value, json};
+
+use super::process::Process;
+use super::protocol::{read_entry, short};
+use super::server::{Answer, Failure, Input, Reply, Server};
+use super::swarm::Fault;
+use crate::Role;
+use crate::native::letters;
+
+/// Maelstrom's error for a key that has no value.
+const KEY_DOES_NOT_EXIST: u64 = 20;
+
+/// The fields of a trace's message, and what nodes call them, without capitals and underscores.
+const FIELDS: [(&str, &[&str]); 5] = [
+    ("term", &["term"]),
+    ("index", &["prevlogindex", "previndex", "lastlogindex"]),
+    ("index_term", &["prevlogterm", "prevterm", "lastlogterm"]),
+    ("commit", &["leadercommit", "commitindex", "leadercommitindex"]),
+    ("ok", &["success", "votegranted", "granted"]),
+];
+
+/// A Maelstrom node with one thread, in Python or JavaScript. Each start is a new process.
+pub struct Maelstrom {
+    command: Vec<OsString>,
+    wait: Duration,
+    process: Option<Process>,
+    node: String,
+    /// The highest term in its messages.
+    term: u64,
+}
+
+impl Maelstrom {
+    /// The faults that nodes need not survive: they have no disk, and Maelstrom repeats no message.
+    pub const WITHOUT: [Fault; 3] = [Fault::Crashes, Fault::SlowDisks, Fault::Repeats];
+
+    /// The command that runs a node in its shim, for words such as `python3 raft.py` or `./raft.js`.
+    ///
+    /// # Errors
+    ///
+    /// If there is no shim for its language.
+    pub fn command(words: &[OsString]) -> Result<Vec<OsString>, String> {
+        let shim = |word: &OsString| match Path::new(word).extension()?.to_str()? {
+            "py" => Some(("python3", vec!["-c", include_str!("../../shims/maelstrom.py")])),
+            "js" | "mjs" | "cjs" => Some(("node", vec!["-e", include_str!("../../shims/maelstrom.cjs"), "--"])),
+            _ => None,
+        };
+        let found = words
+            .iter()
+            .enumerate()
+            .find_map(|(place, word)| Some((place, shim(word)?)));
+        let (place, (usual, shim)) = found.ok_or(
+            "--maelstrom needs a file that ends in .py or .js: only there can the clock be replaced. A node in another \
+             language must speak the protocol of `raft-trace run --help`.",
+        )?;
+        let mut command = if place == 0 {
+            vec![usual.into()]
+        } else {
+            words[..place].to_vec()
+        };
+        command.extend(shim.into_iter().map(OsString::from));
+        command.extend_from_slice(&words[place..]);
+        Ok(command)
+    }
+
+    /// `command` comes from [`Maelstrom::command`]; `wait` is how long an answer may take.
+    #[must_use]
+    pub fn new(command: Vec<OsString>, wait: Duration) -> Maelstrom {
+        Maelstrom {
+            command,
+            wait,
+            process: None,
+            node: String::new(),
+            term: 0,
+        }
+    }
+
+    /// Adds a line that the node has written to the answer.
+    fn take(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
+        let (dest, body) = (line["dest"].as_str().unwrap_or_default(), &line["body"]);
+        if let Some(number) = dest.strip_prefix('n') {
+            let mut message = translate(body);
+            self.infer(&message, answer);
+            message["to"] = format!("S{number}").into();
+            message["line"] = line;
+            answer.send.push(message);
+        } else if dest.starts_with('c') {
+            let is_done = body["type"] == "write_ok" || body["type"] == "read_ok" || body["code"] == KEY_DOES_NOT_EXIST;
+            let id = body["in_reply_to"].as_u64().filter(|_| is_done);
+            answer.replies.extend(id.map(|id| Reply {
+                id,
+                value: body["value"].as_u64(),
+            }));
+        } else {
+            let line = short(&line.to_string());
+            return Err(Failure::Unusable(format!(
+                "wrote a line whose `dest` is neither a node nor a client: {line}"
+            )));
+        }
+        Ok(())
+    }
+
+    /// What a message shows of its sender.
+    fn infer(&mut self, message: &Value, answer: &mut Answer) {
+        let role = match message["type"].as_str() {
+            Some("RequestVote") => Some(Role::Candidate),
+            Some("AppendEntries") => Some(Role::Leader),
+            Some("AppendEntriesReply") if message["ok"] == true => Some(Role::Follower),
+            Some("RequestVoteReply" | "AppendEntriesReply") => None,
+            _ => return,
+        };
+        let Some(term) = message["term"].as_u64().filter(|&term| term >= self.term) else {
+            return;
+        };
+        answer.role = role.or((term > self.term).then_some(Role::Follower)).or(answer.role);
+        (self.term, answer.term) = (term, Some(term));
+        if role == Some(Role::Leader) {
+            answer.commit = message["commit"].as_u64().or(answer.commit);
+        }
+    }
+}
+
+impl Server for Maelstrom {
+    fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        let node = |server: &String| server.replace('S', "n");
+        let mut call = json!({ "us": now_us });
+        let body = match input {
+            Input::Start {
+                server, servers, seed, ..
+            } => {
+                (self.node, self.term, call["seed"]) = (node(server), 0, json!(seed));
+                self.process = Some(Process::start(&self.command, self.wait)?);
+                let nodes: Vec<String> = servers.iter().map(node).collect();
+                Some(json!({ "type": "init", "msg_id": 0, "node_id": self.node, "node_ids": nodes }))
+            }
+            Input::Write(id) => Some(json!({ "type": "write", "msg_id": id, "key": 0, "value": id })),
+            Input::Read(id) => Some(json!({ "type": "read", "msg_id": id, "key": 0 })),
+            Input::Receive(message) => {
+                call["line"] = message["line"].clone();
+                None
+            }
+            Input::Time => None,
+        };
+        if let Some(body) = body {
+            call["line"] = json!({ "src": format!("c{}", body["msg_id"]), "dest": self.node, "body": body });
+        }
+        let process = self
+            .process
+            .as_mut()
+            .ok_or_else(|| Failure::Unusable("was not started.".to_string()))?;
+        let done = process.call(&call.to_string())?;
+        let mut answer = Answer {
+            wake_us: done["wake"].as_u64(),
+            ..Answer::default()
+        };
+        for line in done["lines"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+            let not_json = |_| Failure::Unusable(format!("wrote a line that is not JSON: {}", short(line)));
+            self.take(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
+        }
+        Ok(answer)
+    }
+}
+
+/// The body of a message with the fields of a trace. A message that is not one of Raft's two calls has none.
+fn translate(body: &Value) -> Value {
+    let kind = letters(body["type"].as_str().unwrap_or_default());
+    let mut message = Map::new();
+    for (key, value) in body.as_object().into_iter().flatten() {
+        let key = letters(key);
+        if let Some((field, _)) = FIELDS.iter().find(|(_, names)| names.contains(&key.as_str())) {
+            message.insert((*field).to_string(), value.clone());
+        } else if let ("entries", Some(entries)) = (key.as_str(), value.as_array()) {
+            let terms: Option<Vec<u64>> = entries.iter().map(|entry| Some(read_entry(entry)?.term)).collect();
+            message.insert(key, terms.map_or(json!(entries.len()), Value::from));
+        }
+    }
+    let kind = match (
+        kind.contains("vote") && !kind.contains("prevote"),
+        kind.contains("append"),
+        message.contains_key("ok"),
+    ) {
+        (true, _, true) => "RequestVoteReply",
+        (true, _, false) if kind == "requestvote" => "RequestVote",
+        (_, true, true) => "AppendEntriesReply",
+        (_, true, false) if message.contains_key("entries") => "AppendEntries",
+        _ => return json!({}),
+    };
+    // In a reply, nodes mean different things by an index.
+    if kind.ends_with("Reply") {
+        message.retain(|key, _| key == "term" || key == "ok");
+    }
+    message.insert("type".to_string(), kind.into());
+    message.into()
+}

@@ -1,0 +1,189 @@
+//! A child process that answers each line with one line of JSON, and what can go wrong with it.
+
+use std::collections::VecDeque;
+use std::ffi::OsString;
+use std::io::{self, BufRead, BufReader, Read as _, Write as _};
+use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+use super::protocol::short;
+use super::server::Failure;
+
+const LINE_BYTES_MAX: u64 = 16 << 20;
+/// More lines than this before an answer are a loop.
+const OTHER_LINES_MAX: usize = 100_000;
+const LAST_LINES: usize = 12;
+
+pub(super) struct Process {
+    child: Child,
+    /// A thread writes and reads, because either can block for ever.
+    inputs: Sender<String>,
+    answers: Receiver<Result<Vec<u8>, Silence>>,
+    output: Output,
+    errors: JoinHandle<()>,
+    wait: Duration,
+}
+
+/// Why there is no answer.
+enum Silence {
+    Ended,
+    Endless,
+    TwoAnswers,
+}
+
+/// The last lines that the program wrote beside its answers.
+#[derive(Clone, Default)]
+struct Output(Arc<Mutex<VecDeque<Vec<u8>>>>);
+
+impl Process {
+    /// `wait` is how long an answer may take.
+    pub(super) fn start(words: &[OsString], wait: Duration) -> Result<Process, Failure> {
+        let program = words.first().cloned().unwrap_or_default();
+        Process::spawn(Command::new(&program).args(words.iter().skip(1)), wait).map_err(|error| {
+            Failure::Unusable(format!(
+                "cannot be started as `{}`: {error}",
+                short(&program.to_string_lossy())
+            ))
+        })
+    }
+
+    fn spawn(command: &mut Command, wait: Duration) -> io::Result<Process> {
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
+        // Otherwise Python orders a set differently in each process, and keeps answers in its buffer.
+        let mut child = command
+            .env("PYTHONHASHSEED", "0")
+            .env("PYTHONUNBUFFERED", "1")
+            .spawn()?;
+        let pipes = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+        let (Some(mut stdin), Some(stdout), Some(stderr)) = pipes else {
+            return Err(io::ErrorKind::BrokenPipe.into());
+        };
+        let ((inputs, next_input), (answered, answers)) = (mpsc::channel::<String>(), mpsc::channel());
+        let output = Output::default();
+        let (mut stdout, kept) = (BufReader::new(stdout), output.clone());
+        thread::Builder::new().spawn(move || {
+            for input in next_input {
+                let _ = answered.send(exchange(&input, &mut stdin, &mut stdout, &kept));
+            }
+        })?;
+        let (mut stderr, kept) = (BufReader::new(stderr), output.clone());
+        let errors = thread::Builder::new().spawn(move || {
+            while let Some(line) = read_line(&mut stderr) {
+                kept.keep(line);
+            }
+        })?;
+        Ok(Process {
+            child,
+            inputs,
+            answers,
+            output,
+            errors,
+            wait,
+        })
+    }
+
+    pub(super) fn call(&mut self, input: &str) -> Result<Value, Failure> {
+        let _ = self.inputs.send(format!("{input}\n"));
+        let problem = match self.answers.recv_timeout(self.wait) {
+            Ok(Ok(line)) => match serde_json::from_slice(&line) {
+                Ok(answer) => return Ok(answer),
+                Err(error) => {
+                    let line = short(String::from_utf8_lossy(&line).trim());
+                    format!("answered with a line that is not JSON: {error}.\n  answer: {line}")
+                }
+            },
+            Ok(Err(Silence::Ended)) | Err(RecvTimeoutError::Disconnected) => return Err(self.ended()),
+            Ok(Err(Silence::Endless)) => "writes without end, and never completes its answer.".to_string(),
+            Ok(Err(Silence::TwoAnswers)) => {
+                "answered with more than one line of JSON. Put all messages into the `send` of one answer.".to_string()
+            }
+            Err(RecvTimeoutError::Timeout) => format!(
+                "hangs: it has not answered for {} s. Each input needs one line of JSON, `{{}}` if nothing happens, and a \
+                 flush. If the program is only slow, raise --wait.",
+                self.wait.as_secs_f64()
+            ),
+        };
+        Err(Failure::Unusable(problem + &self.output.text()))
+    }
+
+    fn ended(&mut self) -> Failure {
+        // Its last words and its exit code come a moment after it has closed its output.
+        let deadline = Instant::now() + Duration::from_secs(2);
+        let mut status = None;
+        while (status.is_none() || !self.errors.is_finished()) && Instant::now() < deadline {
+            thread::sleep(Duration::from_millis(1));
+            status = self.child.try_wait().ok().flatten();
+        }
+        let status = status.map_or("it closed its output".to_string(), |status| status.to_string());
+        Failure::Stopped(status + &self.output.text())
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+/// Writes an input, and reads up to the first line that begins like an answer.
+fn exchange(
+    input: &str,
+    stdin: &mut ChildStdin,
+    stdout: &mut BufReader<ChildStdout>,
+    output: &Output,
+) -> Result<Vec<u8>, Silence> {
+    // If the program has ended, what it wrote before tells more than this error.
+    let _ = stdin.write_all(input.as_bytes());
+    for _ in 0..OTHER_LINES_MAX {
+        let line = read_line(stdout).ok_or(Silence::Ended)?;
+        if line.len() as u64 == LINE_BYTES_MAX {
+            break;
+        }
+        if line.trim_ascii_start().starts_with(b"{") {
+            return if stdout.buffer().starts_with(b"{") {
+                Err(Silence::TwoAnswers)
+            } else {
+                Ok(line)
+            };
+        }
+        output.keep(line);
+    }
+    Err(Silence::Endless)
+}
+
+fn read_line(from: &mut impl BufRead) -> Option<Vec<u8>> {
+    let mut line = Vec::new();
+    let len = from.take(LINE_BYTES_MAX).read_until(b'\n', &mut line).ok()?;
+    (len > 0).then_some(line)
+}
+
+impl Output {
+    fn keep(&self, line: Vec<u8>) {
+        let mut lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if lines.len() == LAST_LINES {
+            lines.pop_front();
+        }
+        lines.push_back(line);
+    }
+
+    /// Each line indented, after a line break.
+    fn text(&self) -> String {
+        let lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let indented = |line: &Vec<u8>| {
+            format!(
+                "\n  | {}",
+                short(String::from_utf8_lossy(line).replace('\t', "    ").trim_end())
+            )
+        };
+        lines.iter().map(indented).collect()
+    }
+}

@@ -1,0 +1,180 @@
+//! Inputs and answers as JSON.
+
+use serde_json::{Value, json};
+
+use super::server::{Answer, Entry, Input, Log, Reply};
+use crate::describe::plain;
+use crate::{Role, native};
+
+const FIELDS: &str = "role, term, vote, log, after, snapshot, commit, save, send, send_early, replies and wake";
+
+pub(super) fn write_input(now_us: u64, input: &Input) -> String {
+    let (key, value) = match input {
+        Input::Time => return format!(r#"{{"us":{now_us}}}"#),
+        Input::Receive(message) => return format!(r#"{{"us":{now_us},"receive":{message}}}"#),
+        Input::Write(id) => ("write", json!(id)),
+        Input::Read(id) => ("read", json!(id)),
+        Input::Start {
+            server,
+            servers,
+            seed,
+            saved,
+        } => (
+            "start",
+            json!({ "server": server, "servers": servers, "seed": seed, "saved": saved }),
+        ),
+    };
+    format!(r#"{{"us":{now_us},"{key}":{value}}}"#)
+}
+
+/// The error says what is wrong with the answer.
+pub(super) fn read_answer(line: Value) -> Result<Answer, String> {
+    let Value::Object(fields) = line else {
+        return Err("it is no object".to_string());
+    };
+    let (mut answer, mut after, mut log) = (Answer::default(), None, None);
+    for (key, value) in fields {
+        match key.as_str() {
+            "vote" => answer.vote = Some(vote(&value)?),
+            _ if value.is_null() => (),
+            "role" => {
+                let role = value.as_str().and_then(native::role);
+                answer.role =
+                    Some(role.ok_or_else(|| wrong(&key, "follower, pre-candidate, candidate or leader", &value))?);
+            }
+            "term" => answer.term = Some(number(&key, &value)?),
+            "snapshot" => answer.snapshot = Some(number(&key, &value)?),
+            "commit" => answer.commit = Some(number(&key, &value)?),
+            "after" => after = Some(number(&key, &value)?),
+            "wake" => {
+                let us = value.as_f64().filter(|us| *us >= 0.0);
+                answer.wake_us = Some(us.ok_or_else(|| wrong(&key, "a time in microseconds", &value))?.ceil() as u64);
+            }
+            "log" => log = Some(list(&key, value)?),
+            "save" => answer.save = Some(value),
+            "send" => answer.send = list(&key, value)?,
+            "send_early" => answer.send_early = list(&key, value)?,
+            "replies" => answer.replies = list(&key, value)?.iter().map(reply).collect::<Result<_, _>>()?,
+            _ => return Err(format!("it has the field `{}`; the fields are {FIELDS}", short(&key))),
+        }
+    }
+    answer.log = log.map(|entries| read_log(after, &entries)).transpose()?;
+    Ok(answer)
+}
+
+fn wrong(field: &str, expected: &str, value: &Value) -> String {
+    format!("`{field}` must be {expected}, not {}", short(&value.to_string()))
+}
+
+fn number(field: &str, value: &Value) -> Result<u64, String> {
+    value
+        .as_u64()
+        .ok_or_else(|| wrong(field, "a whole number from 0", value))
+}
+
+fn list(field: &str, value: Value) -> Result<Vec<Value>, String> {
+    match value {
+        Value::Array(items) => Ok(items),
+        other => Err(wrong(field, "a list", &other)),
+    }
+}
+
+fn vote(value: &Value) -> Result<Option<String>, String> {
+    match value {
+        Value::String(name) if !name.is_empty() => Ok(Some(name.clone())),
+        _ if value.is_null() || *value == "" || *value == -1 => Ok(None),
+        _ => Err(wrong("vote", "the name of a server or null", value)),
+    }
+}
+
+fn reply(reply: &Value) -> Result<Reply, String> {
+    let id = reply["id"]
+        .as_u64()
+        .ok_or_else(|| wrong("replies", r#"a list of {"id":…,"value":…}"#, reply))?;
+    let value = Some(&reply["value"]).filter(|value| !value.is_null());
+    let value = value.map(|value| number("value", value)).transpose()?;
+    Ok(Reply { id, value })
+}
+
+fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
+    let first_index = entries
+        .first()
+        .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
+    let entries = entries.iter().skip(usize::from(first_index == Some(0)));
+    let entries = entries.map(|entry| {
+        read_entry(entry).ok_or_else(|| wrong("log", "a list of terms, or of objects with `term`", entry))
+    });
+    let log = Log {
+        after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
+        entries: entries.collect::<Result<_, _>>()?,
+    };
+    if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
+        return Err(
+            r#"`log` begins with term 0: leave a placeholder out, or give it "index":1 if it is entry 1"#.to_string(),
+        );
+    }
+    Ok(log)
+}
+
+pub(super) fn read_entry(entry: &Value) -> Option<Entry> {
+    Some(Entry {
+        term: entry.as_u64().or_else(|| field(entry, ["term", "Term"]).as_u64())?,
+        value: field(entry, ["value", "command", "Value", "Command"]).clone(),
+    })
+}
+
+/// The first of these fields that an object has, or null.
+pub(super) fn field<'a, const N: usize>(object: &'a Value, names: [&str; N]) -> &'a Value {
+    names.iter().find_map(|name| object.get(name)).unwrap_or(&Value::Null)
+}
+
+pub(super) fn role_name(role: Role) -> &'static str {
+    match role {
+        Role::Leader => "leader",
+        Role::Candidate => "candidate",
+        Role::PreCandidate => "pre-candidate",
+        Role::Follower | Role::Unknown | Role::Down => "follower",
+    }
+}
+
+pub(super) fn write_entries(entries: &[Entry]) -> Value {
+    let write = |Entry { term, value }: &Entry| match value {
+        Value::Null => json!(term),
+        _ => json!({ "term": term, "value": value }),
+    };
+    entries.iter().map(write).collect()
+}
+
+/// The first field in which two answers differ, with both values.
+pub(super) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String; 2])> {
+    let [first, second] = answers.map(|answer| {
+        let replies = answer
+            .replies
+            .iter()
+            .map(|it| json!({ "id": it.id, "value": it.value }));
+        [
+            ("role", json!(answer.role.map(role_name))),
+            ("term", json!(answer.term)),
+            ("vote", json!(answer.vote)),
+            ("after", json!(answer.log.as_ref().map(|log| log.after))),
+            ("log", json!(answer.log.as_ref().map(|log| write_entries(&log.entries)))),
+            ("snapshot", json!(answer.snapshot)),
+            ("commit", json!(answer.commit)),
+            ("save", json!(answer.save)),
+            ("send", json!(answer.send)),
+            ("send_early", json!(answer.send_early)),
+            ("replies", replies.collect()),
+            ("wake", json!(answer.wake_us)),
+        ]
+    });
+    let ((field, first), (_, second)) = first.into_iter().zip(second).find(|(a, b)| a != b)?;
+    Some((field, [first, second].map(|value| short(&value.to_string()))))
+}
+
+/// Words of a program, as much of them as fits into a message.
+pub(super) fn short(text: &str) -> String {
+    match text.char_indices().nth(300) {
+        Some((end, _)) => plain(&text[..end]) + "…",
+        None => plain(text),
+    }
+}

@@ -1,0 +1,87 @@
+//! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the trace.
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Script {
+    pub(super) seed: u64,
+    pub(super) servers: usize,
+    /// A typical election timeout: the measure of all other times.
+    pub(super) timeout_us: u64,
+    pub(super) network: Network,
+    /// How long a write takes.
+    pub(super) disk_us: u64,
+    /// In the order of their times.
+    pub(super) steps: Vec<Step>,
+    /// When the faults end.
+    pub(super) end_us: u64,
+    /// Whether everything is healed then, and the cluster must recover.
+    pub(super) heals: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Network {
+    pub(super) latency_us: u64,
+    /// A message takes up to so much longer, which reorders messages.
+    pub(super) jitter_us: u64,
+    pub(super) loss_percent: u64,
+    pub(super) repeat_percent: u64,
+    /// A late message takes up to three election timeouts.
+    pub(super) late_percent: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Step {
+    pub(super) at_us: u64,
+    pub(super) who: Who,
+    pub(super) action: Action,
+}
+
+/// A set of servers, one bit for each.
+pub(super) type Group = u64;
+
+/// To whom a step happens. A role outlasts the removal of other steps better than a name does.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Who {
+    Servers(Group),
+    /// Each server that says it leads; if there is none, these servers.
+    Leaders(Group),
+    /// The next server that does this, at that moment.
+    Next(Trigger),
+}
+
+/// The moments at which a fault does the most harm. A random time would hardly ever hit one.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Trigger {
+    Elected,
+    /// It grants its vote to another server.
+    Voted,
+    /// A follower's log changes.
+    Appended,
+    /// A leader's commit index rises.
+    Committed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Action {
+    Write,
+    Read,
+    Crash {
+        down_us: u64,
+    },
+    Pause {
+        us: u64,
+    },
+    SlowDisk {
+        write_us: u64,
+    },
+    /// Cuts them off from the others, and restores all other links.
+    Isolate,
+    /// The same, and they get a write that they cannot replicate.
+    IsolateWithWrite,
+    /// Cuts the links from them to these servers, in that direction only.
+    Cut(Group),
+    Heal,
+}
+
+pub(super) fn members(group: Group, servers: usize) -> impl Iterator<Item = usize> {
+    (0..servers).filter(move |server| group >> server & 1 == 1)
+}

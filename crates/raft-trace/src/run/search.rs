@@ -1,0 +1,278 @@
+//! Plays seeds until one has a finding, and shrinks that.
+
+use std::fmt;
+use std::ops::Range;
+use std::sync::{Mutex, PoisonError};
+use std::thread;
+
+use super::cluster::Cluster;
+use super::judge::{Finding, judge, timed};
+use super::probe::{self, in_seed};
+use super::script::Script;
+use super::server::{Error, Server};
+use super::shrink::{Case, shrink};
+use super::swarm::{Fault, Swarm};
+use super::world::{Played, play};
+use crate::describe::grouped;
+
+/// What to try.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The seeds.
+    pub seeds: Range<u64>,
+    /// The size of the cluster, from 2 to 9; none: each seed chooses 3, 4 or 5.
+    pub servers: Option<usize>,
+    /// The faults to leave out.
+    pub without: Vec<Fault>,
+    /// A typical election timeout, from a millisecond to ten minutes; none: it is measured.
+    pub timeout_us: Option<u64>,
+    /// How many seeds are played at once. The outcome does not depend on it.
+    pub jobs: usize,
+}
+
+impl Default for Options {
+    fn default() -> Options {
+        Options {
+            seeds: 1..1_001,
+            servers: None,
+            without: Vec::new(),
+            timeout_us: None,
+            jobs: 1,
+        }
+    }
+}
+
+/// How far a search is.
+#[derive(Clone, Copy, Debug)]
+pub enum Progress {
+    /// So many seeds have passed.
+    Played(u64),
+    /// A seed has a finding.
+    Shrinking {
+        /// The seed.
+        seed: u64,
+        /// How many steps are left of its script.
+        steps: usize,
+    },
+}
+
+/// What came of a search.
+#[derive(Clone, Debug)]
+pub enum Outcome {
+    /// No seed has a finding.
+    Passed(Totals),
+    /// The first seed that has one.
+    Found(Found),
+}
+
+/// What happened in all seeds together. It shows whether they tested anything.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// The seeds that were played.
+    pub seeds: u64,
+    /// Virtual time.
+    pub us: u64,
+    /// Crashes of a server.
+    pub crashes: u64,
+    /// Elections that a server won.
+    pub elections: u64,
+    /// How often a leader's commit index rose.
+    pub commits: u64,
+    /// Replies to clients.
+    pub replies: u64,
+}
+
+/// A finding, after shrinking. It is displayed as a report for a person.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The seed.
+    pub seed: u64,
+    /// What is wrong.
+    pub finding: Finding,
+    /// How many faults and requests the script had, and how many are left.
+    pub steps: [usize; 2],
+    /// The trace, for the page and for [`read`](crate::read).
+    pub trace: String,
+    report: String,
+}
+
+/// What the jobs share.
+struct Ledger {
+    /// Those that no job has taken. They end at the first seed that has failed.
+    seeds: Range<u64>,
+    totals: Totals,
+    failed: Option<Result<Case, Error>>,
+}
+
+/// Tests the servers that `make` returns. Each serves for many seeds.
+///
+/// # Errors
+///
+/// If an option is out of range, or the server cannot be tested: it breaks the protocol, hangs, or is not deterministic.
+pub fn search(
+    make: &(dyn Fn() -> Box<dyn Server> + Sync),
+    options: &Options,
+    progress: &(dyn Fn(Progress) + Sync),
+) -> Result<Outcome, Error> {
+    if options.servers.is_some_and(|servers| !(2..=9).contains(&servers)) {
+        return Err(Error("A cluster has from 2 to 9 servers.".to_string()));
+    }
+    if options
+        .timeout_us
+        .is_some_and(|us| !(1_000..=600_000_000).contains(&us))
+    {
+        return Err(Error(
+            "An election timeout takes from a millisecond to ten minutes.".to_string(),
+        ));
+    }
+    let mut cluster = Cluster::new(make);
+    let timeout_us = options.timeout_us.map_or_else(|| probe::timeout_us(&mut cluster), Ok)?;
+    let swarm = Swarm {
+        servers: options.servers,
+        timeout_us,
+        without: &options.without,
+    };
+    probe::check_determinism(&swarm.draw(options.seeds.start), &mut cluster, make)?;
+    let ledger = Mutex::new(Ledger {
+        seeds: options.seeds.clone(),
+        totals: Totals::default(),
+        failed: None,
+    });
+    thread::scope(|scope| {
+        for _ in 1..options.jobs {
+            // If the system has no more threads, the others play these seeds.
+            let _ =
+                thread::Builder::new().spawn_scoped(scope, || work(&swarm, &mut Cluster::new(make), &ledger, progress));
+        }
+        work(&swarm, &mut cluster, &ledger, progress);
+    });
+    let Ledger { totals, failed, .. } = ledger.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let Some(case) = failed.transpose()? else {
+        return Ok(Outcome::Passed(totals));
+    };
+    let (seed, steps) = (case.script.seed, case.script.steps.len());
+    if play(&case.script, &mut Cluster::new(make)).trace != case.played.trace {
+        probe::check_determinism(&case.script, &mut cluster, make)?;
+        return Err(Error(format!(
+            "Seed {seed}: the servers are not deterministic. This happened once, but not again with new servers; does `start` \
+             forget everything?\n{}",
+            case.verdict.text
+        )));
+    }
+    let case = shrink(case, options.servers.unwrap_or(3), &mut cluster, &|steps| {
+        progress(Progress::Shrinking { seed, steps });
+    });
+    Ok(Outcome::Found(Found {
+        seed,
+        finding: case.verdict.finding,
+        steps: [steps, case.script.steps.len()],
+        trace: case.verdict.trace(&case.played),
+        report: format!(
+            "{}\n{}\n{}\n",
+            setting(&case.script),
+            timed(&case.played.story),
+            case.verdict.text
+        ),
+    }))
+}
+
+fn work(swarm: &Swarm<'_>, cluster: &mut Cluster<'_>, ledger: &Mutex<Ledger>, progress: &(dyn Fn(Progress) + Sync)) {
+    let lock = || ledger.lock().unwrap_or_else(PoisonError::into_inner);
+    loop {
+        let Some(seed) = lock().seeds.next() else { return };
+        let script = swarm.draw(seed);
+        let played = play(&script, cluster);
+        let verdict = judge(&played).transpose();
+        let mut ledger = lock();
+        match verdict {
+            None => {
+                ledger.totals.add(&played);
+                progress(Progress::Played(ledger.totals.seeds));
+            }
+            Some(verdict) if seed < ledger.seeds.end => {
+                ledger.seeds.end = seed;
+                let case = verdict.map(|verdict| Case {
+                    script,
+                    played,
+                    verdict,
+                });
+                ledger.failed = Some(case.map_err(|error| in_seed(seed, &error)));
+            }
+            Some(_) => (),
+        }
+    }
+}
+
+/// The size of the cluster, and the faults that last for the whole script.
+fn setting(script: &Script) -> String {
+    let network = script.network;
+    let facts = [
+        (
+            network.loss_percent,
+            format!("{} % of the messages are lost", network.loss_percent),
+        ),
+        (
+            network.repeat_percent,
+            format!("{} % of the messages arrive twice", network.repeat_percent),
+        ),
+        (
+            network.late_percent,
+            format!("{} % of the messages are late", network.late_percent),
+        ),
+        (network.jitter_us, "messages can overtake each other".to_string()),
+        (
+            script.disk_us,
+            format!("saving takes {} ms", script.disk_us.div_ceil(1_000)),
+        ),
+    ];
+    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
+    format!("{} servers", script.servers) + &facts.map(|(_, fact)| format!("; {fact}")).collect::<String>()
+}
+
+impl Totals {
+    fn add(&mut self, played: &Played) {
+        self.seeds += 1;
+        self.us = self.us.saturating_add(played.end_us);
+        self.crashes += played.counts.crashes;
+        self.elections += played.counts.elections;
+        self.commits += played.counts.commits;
+        self.replies += played.clients.replies();
+    }
+}
+
+impl fmt::Display for Totals {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [seeds, seconds, crashes, elections, commits, replies] = [
+            self.seeds,
+            self.us / 1_000_000,
+            self.crashes,
+            self.elections,
+            self.commits,
+            self.replies,
+        ]
+        .map(grouped);
+        write!(
+            f,
+            "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, "
+        )?;
+        write!(f, "commits: {commits}, replies: {replies}.")?;
+        if self.commits == 0 {
+            write!(f, "\nNo leader's `commit` ever rose, so replication was not checked.")?;
+        }
+        if self.replies == 0 {
+            write!(f, "\nThere were no `replies`, so linearizability was not checked.")?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Found {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [before, after] = self.steps;
+        write!(
+            f,
+            "Seed {} fails. Of its {before} faults and requests, shrinking leaves {after}.\n\n{}",
+            self.seed, self.report
+        )
+    }
+}

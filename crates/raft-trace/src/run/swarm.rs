@@ -1,0 +1,241 @@
+//! Draws the script of a seed.
+//!
+//! This is swarm testing (Groce and others, 2012), as in the campaigns of `raft-evidence`: a script has only some kinds
+//! of steps, each with a random weight. So rare combinations occur undisturbed by all other faults.
+
+use raft_core::Random;
+
+use super::script::{Action, Group, Network, Script, Step, Trigger, Who};
+
+/// A kind of fault that can be left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// Servers crash, and restart with what they saved.
+    Crashes,
+    /// Servers stand still for a while.
+    Pauses,
+    /// Links are cut, in both directions or in one.
+    Partitions,
+    /// Messages are lost.
+    Loss,
+    /// Messages arrive twice.
+    Repeats,
+    /// Messages are late, and overtake each other.
+    Reordering,
+    /// Writes take time.
+    SlowDisks,
+}
+
+impl Fault {
+    /// All of them.
+    pub const ALL: [Fault; 7] = [
+        Fault::Crashes,
+        Fault::Pauses,
+        Fault::Partitions,
+        Fault::Loss,
+        Fault::Repeats,
+        Fault::Reordering,
+        Fault::SlowDisks,
+    ];
+
+    /// Its name on the command line.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Fault::Crashes => "crashes",
+            Fault::Pauses => "pauses",
+            Fault::Partitions => "partitions",
+            Fault::Loss => "loss",
+            Fault::Repeats => "repeats",
+            Fault::Reordering => "reordering",
+            Fault::SlowDisks => "slow-disks",
+        }
+    }
+}
+
+/// What all scripts of a search have in common.
+pub(super) struct Swarm<'a> {
+    pub(super) servers: Option<usize>,
+    pub(super) timeout_us: u64,
+    pub(super) without: &'a [Fault],
+}
+
+type Draw = fn(&mut Dice) -> (Who, Action);
+
+/// The kinds of steps.
+const KINDS: &[(Fault, Draw)] = &[
+    (Fault::Crashes, |dice| (Who::Servers(dice.one()), dice.crash())),
+    (Fault::Crashes, |dice| (Who::Leaders(0), dice.crash())),
+    (Fault::Crashes, |dice| (Who::Servers(dice.some()), dice.restart())),
+    (Fault::Crashes, |dice| (Who::Servers(Group::MAX), dice.restart())),
+    (Fault::Crashes, |dice| (Who::Next(Trigger::Voted), dice.restart())),
+    (Fault::Crashes, |dice| (Who::Next(Trigger::Appended), dice.restart())),
+    (Fault::Crashes, |dice| (Who::Next(Trigger::Committed), dice.crash())),
+    // Servers that resume together time out together, and compete for the same term.
+    (Fault::Pauses, |dice| (Who::Servers(dice.some()), dice.pause())),
+    (Fault::Pauses, |dice| (Who::Leaders(0), dice.pause())),
+    (Fault::SlowDisks, |dice| {
+        (
+            Who::Servers(dice.one()),
+            Action::SlowDisk {
+                write_us: dice.up_to(50),
+            },
+        )
+    }),
+    (Fault::Partitions, |dice| (Who::Servers(dice.some()), Action::Isolate)),
+    (Fault::Partitions, |_| (Who::Leaders(0), Action::Isolate)),
+    (Fault::Partitions, |dice| {
+        (Who::Servers(dice.one()), Action::Cut(dice.some()))
+    }),
+    (Fault::Partitions, |_| (Who::Servers(0), Action::Heal)),
+    (Fault::Partitions, |_| {
+        (Who::Next(Trigger::Elected), Action::IsolateWithWrite)
+    }),
+    (Fault::Partitions, |_| (Who::Next(Trigger::Committed), Action::Isolate)),
+];
+
+impl Swarm<'_> {
+    pub(super) fn draw(&self, seed: u64) -> Script {
+        let mut dice = Dice {
+            random: Random::new(seed),
+            servers: 0,
+            timeout_us: self.timeout_us,
+        };
+        // An even number tells half from a majority.
+        dice.servers = self.servers.unwrap_or(dice.pick([3, 3, 3, 4, 5, 5]));
+        let end_us = self.timeout_us * dice.random.between(8, 24);
+        let (mut steps, request_percent) = match dice.pick([false, false, false, true]) && self.has(Fault::Partitions) {
+            true => (leader_changes(&mut dice, end_us), dice.pick([300, 2_000])),
+            false => (self.faults(&mut dice, end_us), dice.pick([30, 60, 150, 400])),
+        };
+        steps.extend(requests(&mut dice, request_percent, end_us));
+        steps.sort_by_key(|step| step.at_us);
+        let mut some = |fault, values: [u64; 4]| dice.pick(values) * u64::from(self.has(fault));
+        let network = Network {
+            latency_us: self.timeout_us / 50 + 1,
+            jitter_us: self.timeout_us * some(Fault::Reordering, [1, 3, 10, 25]) / 100,
+            loss_percent: some(Fault::Loss, [0, 0, 5, 20]),
+            repeat_percent: some(Fault::Repeats, [0, 0, 5, 20]),
+            late_percent: some(Fault::Reordering, [0, 0, 5, 25]),
+        };
+        Script {
+            seed,
+            servers: dice.servers,
+            timeout_us: self.timeout_us,
+            network,
+            disk_us: self.timeout_us * dice.pick([0, 0, 1, 5]) / 100 * u64::from(self.has(Fault::SlowDisks)),
+            steps,
+            end_us,
+            heals: true,
+        }
+    }
+
+    fn has(&self, fault: Fault) -> bool {
+        !self.without.contains(&fault)
+    }
+
+    fn faults(&self, dice: &mut Dice, end_us: u64) -> Vec<Step> {
+        // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
+        let one_in = dice.pick([2, 5]);
+        let mut urn: Vec<Draw> = Vec::new();
+        for &(fault, draw) in KINDS {
+            let (is_in, weight) = (dice.random.between(1, one_in) == 1, dice.random.between(1, 8));
+            if is_in && self.has(fault) {
+                urn.extend((0..weight).map(|_| draw));
+            }
+        }
+        let pause_percent = dice.pick([50, 100, 200, 400]);
+        let times = dice.times(pause_percent, end_us);
+        let step = |at_us| {
+            let place = dice.random.between(0, urn.len().checked_sub(1)? as u64);
+            let (who, action) = urn[place as usize](dice);
+            Some(Step { at_us, who, action })
+        };
+        times.into_iter().filter_map(step).collect()
+    }
+}
+
+/// One leader after the other is cut off, before it has replicated anything or just after a commit. The logs then
+/// conflict as in figures 7 and 8 of the paper.
+fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<Step> {
+    let times = dice.times(250, end_us);
+    let step = |at_us| {
+        let (trigger, action) = dice.pick([
+            (Trigger::Elected, Action::IsolateWithWrite),
+            (Trigger::Elected, Action::IsolateWithWrite),
+            (Trigger::Committed, Action::Isolate),
+            (Trigger::Committed, Action::IsolateWithWrite),
+        ]);
+        Step {
+            at_us,
+            who: Who::Next(trigger),
+            action,
+        }
+    };
+    times.into_iter().map(step).collect()
+}
+
+fn requests(dice: &mut Dice, pause_percent: u64, end_us: u64) -> Vec<Step> {
+    let times = dice.times(pause_percent, end_us);
+    let step = |at_us| {
+        let (any, action) = (dice.one(), dice.pick([Action::Write, Action::Write, Action::Read]));
+        let who = dice.pick([
+            Who::Leaders(any),
+            Who::Leaders(any),
+            Who::Leaders(any),
+            Who::Servers(any),
+        ]);
+        Step { at_us, who, action }
+    };
+    times.into_iter().map(step).collect()
+}
+
+/// Random choices. Times are in percent of the election timeout.
+struct Dice {
+    random: Random,
+    servers: usize,
+    timeout_us: u64,
+}
+
+impl Dice {
+    fn pick<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
+        items[self.random.between(0, N as u64 - 1) as usize]
+    }
+
+    fn up_to(&mut self, percent: u64) -> u64 {
+        self.timeout_us * self.random.between(1, percent) / 100
+    }
+
+    /// Times until the end, with pauses of at most this length.
+    fn times(&mut self, pause_percent: u64, end_us: u64) -> Vec<u64> {
+        let times = std::iter::successors(Some(0), |at_us| Some(at_us + self.up_to(pause_percent).max(1)));
+        times.skip(1).take_while(|&at_us| at_us < end_us).collect()
+    }
+
+    fn one(&mut self) -> Group {
+        1 << self.random.between(0, self.servers as u64 - 1)
+    }
+
+    fn some(&mut self) -> Group {
+        self.random.between(1, (1 << self.servers) - 1)
+    }
+
+    fn crash(&mut self) -> Action {
+        Action::Crash {
+            down_us: self.up_to(400),
+        }
+    }
+
+    /// The server is back before the messages that are on their way to it.
+    fn restart(&mut self) -> Action {
+        Action::Crash {
+            down_us: self.up_to(2) / 4,
+        }
+    }
+
+    fn pause(&mut self) -> Action {
+        Action::Pause {
+            us: self.timeout_us + self.up_to(150),
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! Plays a script: virtual time, and the order of events. The parts below run the servers, the network and the faults.
+
+mod faults;
+mod hosts;
+mod network;
+
+use std::collections::BTreeMap;
+
+use raft_core::Random;
+
+use super::clients::Clients;
+use super::cluster::Cluster;
+use super::recorder::Recorder;
+use super::recovery::{Next, Recovery, Stuck};
+use super::script::{Action, Group, Network, Script, Trigger};
+use super::server::Error;
+use hosts::Host;
+use network::Packet;
+
+/// What came of a script.
+pub(super) struct Played {
+    pub(super) trace: String,
+    pub(super) end_us: u64,
+    /// Why it ended early or badly.
+    pub(super) halt: Option<Halt>,
+    pub(super) clients: Clients,
+    /// The faults and requests that took effect, in words.
+    pub(super) story: Vec<(u64, String)>,
+    pub(super) counts: Counts,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Counts {
+    pub(super) messages: u64,
+    pub(super) crashes: u64,
+    pub(super) elections: u64,
+    pub(super) commits: u64,
+}
+
+pub(super) enum Halt {
+    /// A server ended, with these last words.
+    Stopped(usize, String),
+    /// A server sends without end.
+    Flood(usize, String),
+    Stuck(Stuck),
+    Unusable(Error),
+}
+
+enum Event {
+    Step(usize),
+    /// The action of a step that waited for this server.
+    Strike(usize, Action),
+    Arrive(Packet),
+    /// The server's alarm is due, or its pause is over.
+    Wake(usize),
+    /// The number tells the server's crashes so far: after another one, the event is obsolete.
+    Saved(usize, u64),
+    Start(usize, u64),
+    Heal,
+    Look,
+}
+
+struct World<'a, 'b> {
+    script: &'a Script,
+    cluster: &'a mut Cluster<'b>,
+    now_us: u64,
+    /// By time, and then in the order in which they were scheduled.
+    queue: BTreeMap<(u64, u64), Event>,
+    scheduled: u64,
+    hosts: Vec<Host>,
+    network: Network,
+    /// For each server, those that its messages do not reach.
+    cut: Vec<Group>,
+    in_flight: u64,
+    /// The steps that wait for a server to do something, oldest first.
+    waiting: Vec<(Trigger, Action)>,
+    recorder: Recorder,
+    clients: Clients,
+    story: Vec<(u64, String)>,
+    counts: Counts,
+}
+
+pub(super) fn play(script: &Script, cluster: &mut Cluster<'_>) -> Played {
+    let mut world = World {
+        script,
+        cluster,
+        now_us: 0,
+        queue: BTreeMap::new(),
+        scheduled: 0,
+        hosts: (0..script.servers).map(|_| Host::new(script)).collect(),
+        network: script.network,
+        cut: vec![0; script.servers],
+        in_flight: 0,
+        waiting: Vec::new(),
+        recorder: Recorder::new(script.seed, script.servers),
+        clients: Clients::default(),
+        story: Vec::new(),
+        counts: Counts::default(),
+    };
+    let halt = world.run().err();
+    Played {
+        trace: world.recorder.text,
+        end_us: world.now_us,
+        halt,
+        clients: world.clients,
+        story: world.story,
+        counts: world.counts,
+    }
+}
+
+impl World<'_, '_> {
+    fn run(&mut self) -> Result<(), Halt> {
+        for server in 0..self.script.servers {
+            self.schedule(0, Event::Start(server, 0));
+        }
+        for (place, step) in self.script.steps.iter().enumerate() {
+            self.schedule(step.at_us, Event::Step(place));
+        }
+        self.schedule(self.script.end_us, Event::Heal);
+        let mut recovery = Recovery::new(self.script.end_us);
+        while let Some(((at_us, _), event)) = self.queue.pop_first() {
+            self.now_us = at_us;
+            match event {
+                Event::Step(place) => self.step(self.script.steps[place])?,
+                Event::Strike(server, action) => self.act(1 << server, action)?,
+                Event::Arrive(packet) => self.arrive(packet)?,
+                Event::Wake(server) => self.work(server)?,
+                Event::Saved(server, crashes) if crashes == self.hosts[server].crashes => self.saved(server)?,
+                Event::Start(server, crashes) if crashes == self.hosts[server].crashes => self.start(server)?,
+                Event::Saved(..) | Event::Start(..) => (),
+                Event::Heal if !self.script.heals => break,
+                Event::Heal => {
+                    self.heal()?;
+                    self.schedule(self.script.timeout_us, Event::Look);
+                }
+                Event::Look => {
+                    match recovery.look(&self.recorder.servers, &self.clients) {
+                        Next::Done => break,
+                        Next::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
+                        Next::Ask(server) => {
+                            self.request(server, false)?;
+                            self.request(server, true)?;
+                        }
+                        Next::Wait => (),
+                    }
+                    self.schedule(self.script.timeout_us, Event::Look);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn schedule(&mut self, after_us: u64, event: Event) {
+        self.scheduled += 1;
+        self.queue.insert((self.now_us + after_us, self.scheduled), event);
+    }
+
+    /// Random numbers for one thing that happens. They do not depend on what happens elsewhere, so most of a history
+    /// stays the same when a step is removed.
+    fn luck(&self, about: [u64; 3]) -> Random {
+        let mix = |seed: u64, number: u64| Random::new(seed).next_u64() ^ number;
+        Random::new(about.into_iter().fold(self.script.seed, mix))
+    }
+}

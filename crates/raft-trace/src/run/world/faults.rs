@@ -1,0 +1,150 @@
+//! Carries out the steps of a script, and tells what they did.
+
+use serde_json::Value;
+
+use super::hosts::Task;
+use super::{Event, Halt, World};
+use crate::Role;
+use crate::run::script::{Action, Group, Network, Step, Who, members};
+use crate::run::server::{Input, name};
+
+impl World<'_, '_> {
+    pub(super) fn step(&mut self, Step { who, action, .. }: Step) -> Result<(), Halt> {
+        let leaders = self.those(|server| self.recorder.servers[server].role == Role::Leader);
+        match who {
+            Who::Leaders(_) if leaders != 0 => self.act(leaders, action),
+            Who::Servers(group) | Who::Leaders(group) => self.act(group, action),
+            Who::Next(trigger) => {
+                self.waiting.push((trigger, action));
+                Ok(())
+            }
+        }
+    }
+
+    pub(super) fn act(&mut self, group: Group, action: Action) -> Result<(), Halt> {
+        let (servers, all) = (self.script.servers, self.those(|_| true));
+        let (group, up) = (group & all, group & self.those(|server| self.hosts[server].is_up));
+        match action {
+            Action::Write | Action::Read => {
+                for server in members(up, servers) {
+                    self.request(server, action == Action::Write)?;
+                }
+            }
+            Action::Crash { down_us } => {
+                self.tell(up, |who| format!("crash of {who} for {}", duration(down_us)));
+                for server in members(up, servers) {
+                    self.crash(server);
+                    self.schedule(down_us, Event::Start(server, self.hosts[server].crashes));
+                }
+            }
+            Action::Pause { us } => {
+                self.tell(up, |who| format!("pause of {who} for {}", duration(us)));
+                for server in members(up, servers) {
+                    self.hosts[server].paused_until_us = self.now_us + us;
+                    self.recorder
+                        .note(self.now_us, server, &format!("pause for {}", duration(us)));
+                    self.schedule(us, Event::Wake(server));
+                }
+            }
+            Action::SlowDisk { write_us } => {
+                self.tell(group, |who| {
+                    format!("the disk of {who} takes {} for a write", duration(write_us))
+                });
+                members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
+            }
+            Action::Isolate | Action::IsolateWithWrite if group != 0 && group != all => {
+                if self.set_links(|server, _| if group >> server & 1 == 1 { all & !group } else { group }) {
+                    let others = self.names(all & !group).join(", ");
+                    self.tell(group, |who| format!("partition: {who} | {others}"));
+                }
+                if action == Action::IsolateWithWrite {
+                    self.act(group, Action::Write)?;
+                }
+            }
+            Action::Isolate | Action::IsolateWithWrite => (),
+            Action::Cut(others) => {
+                let others = others & all & !group;
+                if self.set_links(|server, cut| if group >> server & 1 == 1 { cut | others } else { cut }) {
+                    let others = self.names(others).join(", ");
+                    self.tell(group, |who| format!("messages from {who} no longer reach {others}"));
+                }
+            }
+            Action::Heal => {
+                if self.set_links(|_, _| 0) {
+                    self.story.push((self.now_us, "all links work again".to_string()));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn request(&mut self, server: usize, is_write: bool) -> Result<(), Halt> {
+        let id = self.clients.request(self.now_us, server, is_write);
+        let (kind, input) = if is_write {
+            ("write", Input::Write(id))
+        } else {
+            ("read", Input::Read(id))
+        };
+        if self.now_us <= self.script.end_us {
+            self.tell(1 << server, |who| format!("{kind} {id} to {who}"));
+        }
+        self.deliver(server, Task { input, message: None })
+    }
+
+    /// Ends all faults.
+    pub(super) fn heal(&mut self) -> Result<(), Halt> {
+        self.story.push((self.now_us, "everything is healed".to_string()));
+        self.waiting.clear();
+        self.set_links(|_, _| 0);
+        self.network = Network {
+            loss_percent: 0,
+            repeat_percent: 0,
+            late_percent: 0,
+            jitter_us: 0,
+            ..self.network
+        };
+        // What is late already stays late, and the new messages overtake it.
+        for server in 0..self.script.servers {
+            (self.hosts[server].disk_us, self.hosts[server].paused_until_us) = (0, 0);
+            self.start(server)?;
+            self.work(server)?;
+        }
+        Ok(())
+    }
+
+    /// Replaces the group that each server does not reach. Returns whether anything changed.
+    fn set_links(&mut self, cut: impl Fn(usize, Group) -> Group) -> bool {
+        let mut has_changed = false;
+        for server in 0..self.script.servers {
+            let new = cut(server, self.cut[server]);
+            if std::mem::replace(&mut self.cut[server], new) != new {
+                has_changed = true;
+                let names = Value::from(self.names(new));
+                self.recorder
+                    .line(self.now_us, server, format_args!(r#","cut":{names}"#));
+            }
+        }
+        has_changed
+    }
+
+    fn those(&self, is_it: impl Fn(usize) -> bool) -> Group {
+        (0..self.script.servers)
+            .filter(|&server| is_it(server))
+            .map(|server| 1 << server)
+            .sum()
+    }
+
+    fn names(&self, group: Group) -> Vec<String> {
+        members(group, self.script.servers).map(name).collect()
+    }
+
+    fn tell(&mut self, group: Group, words: impl FnOnce(&str) -> String) {
+        if group != 0 {
+            self.story.push((self.now_us, words(&self.names(group).join(", "))));
+        }
+    }
+}
+
+fn duration(us: u64) -> String {
+    format!("{} ms", us.div_ceil(1_000))
+}

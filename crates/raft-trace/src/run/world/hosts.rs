@@ -1,0 +1,250 @@
+//! Runs each server as a machine would: one input at a time, none while it waits for its disk, and nothing but the disk
+//! survives a crash.
+
+use std::collections::VecDeque;
+
+use serde_json::Value;
+
+use super::{Event, Halt, World};
+use crate::Role;
+use crate::run::cluster::{USE_VIRTUAL_TIME, error};
+use crate::run::protocol::short;
+use crate::run::recorder::arrival;
+use crate::run::script::{Script, Trigger};
+use crate::run::server::{Answer, Failure, Input, name, place};
+
+/// So many alarms in a row, each less than [`BUSY_US`] after the one before, are a loop.
+const BUSY_ALARMS_MAX: u64 = 1_000;
+const BUSY_US: u64 = 10;
+
+#[derive(Default)]
+pub(super) struct Host {
+    pub(super) is_up: bool,
+    pub(super) crashes: u64,
+    pub(super) disk_us: u64,
+    pub(super) paused_until_us: u64,
+    /// How many messages it has sent to each server.
+    pub(super) sent: Vec<u64>,
+    disk: Value,
+    alarm_us: Option<u64>,
+    busy_alarms: u64,
+    inbox: VecDeque<Task>,
+    /// The answer whose `save` the disk is writing.
+    saving: Option<Saving>,
+}
+
+pub(super) struct Task {
+    pub(super) input: Input,
+    /// The sender and the id of a message.
+    pub(super) message: Option<(usize, u64)>,
+}
+
+struct Saving {
+    task: Task,
+    answer: Answer,
+    is_recorded: bool,
+}
+
+impl Host {
+    pub(super) fn new(script: &Script) -> Host {
+        Host {
+            disk_us: script.disk_us,
+            sent: vec![0; script.servers],
+            ..Host::default()
+        }
+    }
+}
+
+impl World<'_, '_> {
+    pub(super) fn start(&mut self, server: usize) -> Result<(), Halt> {
+        if std::mem::replace(&mut self.hosts[server].is_up, true) {
+            return Ok(());
+        }
+        let input = Input::Start {
+            server: name(server),
+            servers: (0..self.script.servers).map(name).collect(),
+            // Every language can hold 31 bits.
+            seed: self
+                .luck([server as u64, u64::MAX, self.hosts[server].crashes])
+                .next_u64()
+                >> 33,
+            saved: self.hosts[server].disk.clone(),
+        };
+        self.call(server, Task { input, message: None })
+    }
+
+    pub(super) fn crash(&mut self, server: usize) {
+        let host = &mut self.hosts[server];
+        let (saving, mut unread) = (host.saving.take(), std::mem::take(&mut host.inbox));
+        host.crashes += 1;
+        (host.is_up, host.alarm_us, host.paused_until_us) = (false, None, 0);
+        let luck = [server as u64, u64::MAX - 1, host.crashes];
+        match saving {
+            // The write may have reached the disk, although the messages after it never leave.
+            Some(mut saving) if self.luck(luck).between(0, 1) == 0 => {
+                self.record(server, &mut saving);
+                self.hosts[server].disk = saving.answer.save.unwrap_or_default();
+            }
+            Some(saving) if !saving.is_recorded => unread.push_front(saving.task),
+            _ => (),
+        }
+        for (from, id) in unread.into_iter().filter_map(|task| task.message) {
+            self.recorder.line(self.now_us, server, arrival("lose", from, id));
+        }
+        self.recorder.crash(self.now_us, server);
+        self.counts.crashes += 1;
+    }
+
+    pub(super) fn deliver(&mut self, server: usize, task: Task) -> Result<(), Halt> {
+        self.hosts[server].inbox.push_back(task);
+        self.work(server)
+    }
+
+    /// Gives a server all inputs that wait for it, the alarm first.
+    pub(super) fn work(&mut self, server: usize) -> Result<(), Halt> {
+        loop {
+            let host = &mut self.hosts[server];
+            if !host.is_up || host.saving.is_some() || self.now_us < host.paused_until_us {
+                return Ok(());
+            }
+            let alarm = host.alarm_us.take_if(|at_us| *at_us <= self.now_us);
+            let alarm = alarm.map(|_| Task {
+                input: Input::Time,
+                message: None,
+            });
+            let Some(task) = alarm.or_else(|| host.inbox.pop_front()) else {
+                return Ok(());
+            };
+            self.call(server, task)?;
+        }
+    }
+
+    fn call(&mut self, server: usize, task: Task) -> Result<(), Halt> {
+        let now_us = self.now_us;
+        let unusable = |problem: &str| Halt::Unusable(error(server, now_us, &task.input, problem));
+        let mut answer = match self.cluster.call(server, now_us, &task.input) {
+            Ok(answer) => answer,
+            Err(Failure::Unusable(problem)) => return Err(unusable(&problem)),
+            Err(Failure::Stopped(words)) => {
+                self.recorder.state(now_us, server, cause(&task), &Answer::default());
+                self.recorder.crash(now_us, server);
+                return Err(Halt::Stopped(
+                    server,
+                    error(server, now_us, &task.input, &format!("stopped: {words}")).0,
+                ));
+            }
+        };
+        self.check_names(&answer).map_err(|problem| unusable(&problem))?;
+        self.set_alarm(server, &task.input, answer.wake_us)
+            .map_err(|problem| unusable(&problem))?;
+        let early = std::mem::take(&mut answer.send_early);
+        let host = &self.hosts[server];
+        let write_us = if answer.save.as_ref().is_some_and(|save| *save != host.disk) {
+            host.disk_us
+        } else {
+            0
+        };
+        let mut saving = Saving {
+            task,
+            answer,
+            is_recorded: false,
+        };
+        // Otherwise nobody can know the new state before it is saved, and a crash may undo it without harm.
+        if !early.is_empty() {
+            self.record(server, &mut saving);
+            self.send_all(server, early)?;
+        }
+        if write_us == 0 {
+            return self.complete(server, saving);
+        }
+        self.hosts[server].saving = Some(saving);
+        self.schedule(write_us, Event::Saved(server, self.hosts[server].crashes));
+        Ok(())
+    }
+
+    pub(super) fn saved(&mut self, server: usize) -> Result<(), Halt> {
+        if let Some(saving) = self.hosts[server].saving.take() {
+            self.complete(server, saving)?;
+        }
+        self.work(server)
+    }
+
+    fn complete(&mut self, server: usize, mut saving: Saving) -> Result<(), Halt> {
+        self.record(server, &mut saving);
+        let Saving { task, answer, .. } = saving;
+        if let Some(save) = answer.save {
+            self.hosts[server].disk = save;
+        }
+        for reply in answer.replies {
+            match self.clients.reply(self.now_us, reply) {
+                Ok(Some(note)) => self.recorder.note(self.now_us, server, &note),
+                Ok(None) => (),
+                Err(problem) => return Err(Halt::Unusable(error(server, self.now_us, &task.input, &problem))),
+            }
+        }
+        self.send_all(server, answer.send)
+    }
+
+    fn record(&mut self, server: usize, saving: &mut Saving) {
+        if std::mem::replace(&mut saving.is_recorded, true) {
+            return;
+        }
+        if matches!(saving.task.input, Input::Start { .. }) {
+            self.recorder.servers[server].role = Role::Down;
+        }
+        for trigger in self
+            .recorder
+            .state(self.now_us, server, cause(&saving.task), &saving.answer)
+        {
+            self.counts.elections += u64::from(trigger == Trigger::Elected);
+            self.counts.commits += u64::from(trigger == Trigger::Committed);
+            if let Some(place) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
+                let (_, action) = self.waiting.remove(place);
+                self.schedule(0, Event::Strike(server, action));
+            }
+        }
+    }
+
+    fn check_names(&self, answer: &Answer) -> Result<(), String> {
+        let is_server = |name: &str| place(name).is_some_and(|place| place < self.script.servers);
+        let mut messages = answer.send.iter().chain(&answer.send_early);
+        if let Some(message) = messages.find(|message| !message["to"].as_str().is_some_and(is_server)) {
+            return Err(format!(
+                "sent a message whose `to` is none of the `servers`: {}",
+                short(&message.to_string())
+            ));
+        }
+        match answer.vote.iter().flatten().find(|vote| !is_server(vote)) {
+            Some(vote) => Err(format!("voted for `{}`, which is none of the `servers`.", short(vote))),
+            None => Ok(()),
+        }
+    }
+
+    fn set_alarm(&mut self, server: usize, input: &Input, wake_us: Option<u64>) -> Result<(), String> {
+        let Some(wake_us) = wake_us else { return Ok(()) };
+        let (host, after_us) = (&mut self.hosts[server], wake_us.saturating_sub(self.now_us).max(1));
+        if *input == Input::Time {
+            host.busy_alarms = if after_us < BUSY_US { host.busy_alarms + 1 } else { 0 };
+        }
+        if host.busy_alarms > BUSY_ALARMS_MAX {
+            return Err(format!(
+                "asks to be woken at once, again and again: its `wake` is {wake_us}. {USE_VIRTUAL_TIME}"
+            ));
+        }
+        if host.alarm_us.replace(self.now_us + after_us) != Some(self.now_us + after_us) {
+            self.schedule(after_us, Event::Wake(server));
+        }
+        Ok(())
+    }
+}
+
+/// The fields of a trace that say why a server was called.
+fn cause(task: &Task) -> String {
+    match (&task.input, task.message) {
+        (_, Some((from, id))) => arrival("receive", from, id),
+        (Input::Start { .. }, _) => r#","event":"start""#.to_string(),
+        (Input::Write(id), _) => format!(r#","event":"write {id}""#),
+        (Input::Read(id), _) => format!(r#","event":"read {id}""#),
+        (Input::Time | Input::Receive(_), _) => String::new(),
+    }
+}

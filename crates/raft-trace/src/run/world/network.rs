@@ -1,0 +1,107 @@
+//! Carries messages: late, twice, or not at all.
+
+use serde_json::Value;
+
+use super::hosts::Task;
+use super::{Event, Halt, World};
+use crate::describe::grouped;
+use crate::run::protocol::short;
+use crate::run::recorder::arrival;
+use crate::run::server::{Input, name, place};
+
+/// A run of a usual server has about 1,000 messages, and 30 at a time.
+const MESSAGES_MAX: u64 = 200_000;
+const IN_FLIGHT_MAX: u64 = 5_000;
+
+pub(super) struct Packet {
+    from: usize,
+    to: usize,
+    id: u64,
+    /// None if it gets lost.
+    message: Option<Value>,
+}
+
+impl World<'_, '_> {
+    pub(super) fn send_all(&mut self, from: usize, messages: Vec<Value>) -> Result<(), Halt> {
+        for mut message in messages {
+            let Some(to) = message["to"].as_str().and_then(place) else {
+                continue;
+            };
+            self.check_flood(from, &message)?;
+            message["from"] = name(from).into();
+            self.hosts[from].sent[to] += 1;
+            let (mut luck, network) = (
+                self.luck([from as u64, to as u64, self.hosts[from].sent[to]]),
+                self.network,
+            );
+            let [is_lost, is_repeated, is_late] = [network.loss_percent, network.repeat_percent, network.late_percent]
+                .map(|percent| luck.between(1, 100) <= percent);
+            let usual_us = network.latency_us + luck.between(0, network.jitter_us);
+            // Short delays are as likely as long ones: each finds other bugs.
+            let late_us = usual_us + (luck.between(0, 3 * self.script.timeout_us) >> luck.between(0, 3));
+            if is_repeated {
+                self.launch(
+                    [from, to],
+                    message.clone(),
+                    false,
+                    if network.jitter_us == 0 { usual_us } else { late_us },
+                );
+            }
+            self.launch(
+                [from, to],
+                message,
+                is_lost,
+                if is_late && !is_lost { late_us } else { usual_us },
+            );
+        }
+        Ok(())
+    }
+
+    fn launch(&mut self, [from, to]: [usize; 2], message: Value, is_lost: bool, takes_us: u64) {
+        self.counts.messages += 1;
+        self.in_flight += 1;
+        let id = self.counts.messages;
+        self.recorder.send(self.now_us, [from, to], id, &message);
+        self.schedule(
+            takes_us,
+            Event::Arrive(Packet {
+                from,
+                to,
+                id,
+                message: (!is_lost).then_some(message),
+            }),
+        );
+    }
+
+    fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
+        let how_many = if self.in_flight >= IN_FLIGHT_MAX {
+            format!("{} messages are on their way at once", grouped(IN_FLIGHT_MAX))
+        } else if self.counts.messages >= MESSAGES_MAX {
+            format!("the servers have sent {} messages", grouped(MESSAGES_MAX))
+        } else {
+            return Ok(());
+        };
+        let last = short(&message.to_string());
+        Err(Halt::Flood(
+            from,
+            format!("{} sends without end: {how_many}\n  the last one: {last}", name(from)),
+        ))
+    }
+
+    pub(super) fn arrive(&mut self, Packet { from, to, id, message }: Packet) -> Result<(), Halt> {
+        self.in_flight -= 1;
+        match message.filter(|_| self.hosts[to].is_up && self.cut[from] >> to & 1 == 0) {
+            Some(message) => self.deliver(
+                to,
+                Task {
+                    input: Input::Receive(message),
+                    message: Some((from, id)),
+                },
+            ),
+            None => {
+                self.recorder.line(self.now_us, to, arrival("lose", from, id));
+                Ok(())
+            }
+        }
+    }
+}

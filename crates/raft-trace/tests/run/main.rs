@@ -1,0 +1,16 @@
+//! Tests of `raft-trace run`. With the seeds in `RAFT_SEEDS`, such as `1..10001`, they are `cargo xtask servers`.
+
+mod planted;
+mod programs;
+mod server;
+
+use std::ops::Range;
+
+/// The seeds that were asked for, or else so many.
+fn seeds(usual: u64) -> Range<u64> {
+    let Ok(asked) = std::env::var("RAFT_SEEDS") else {
+        return 1..usual + 1;
+    };
+    let (first, end) = asked.split_once("..").expect("RAFT_SEEDS is FIRST..END");
+    first.parse().unwrap()..end.parse().unwrap()
+}

@@ -1,0 +1,217 @@
+//! The search finds each planted bug, blames the right rule, and finds nothing in a correct server.
+
+use std::time::Instant;
+
+use raft_core::Rule;
+use raft_trace::run::{Fault, Finding, Found, Options, Outcome, search};
+use raft_trace::{Change, History};
+
+use crate::seeds;
+use crate::server::{Bug, Raft};
+
+fn run(bug: Option<Bug>, options: &Options) -> Outcome {
+    search(&|| Box::new(Raft::new(bug)), options, &|_| ()).unwrap()
+}
+
+/// Searches in 1,000 seeds.
+fn find(bug: Bug) -> Found {
+    let (first, began) = (seeds(0).start, Instant::now());
+    let options = Options {
+        seeds: first..first + 1_000,
+        ..Options::default()
+    };
+    let Outcome::Found(found) = run(Some(bug), &options) else {
+        panic!("{bug:?} is not found")
+    };
+    println!(
+        "{bug:?}: after {} seeds and {:.1?}\n{found}",
+        found.seed - first + 1,
+        began.elapsed()
+    );
+    found
+}
+
+fn history(found: &Found) -> History {
+    let mut trace = raft_trace::read(found.trace.as_bytes()).unwrap();
+    assert_eq!(trace.skipped, []);
+    trace.runs.remove(0).history
+}
+
+/// The trace shows the finding by itself, and the report names one of these rules.
+fn check_blame(bug: Bug, rules: &[Rule]) {
+    let found = find(bug);
+    let violation = raft_trace::check(&history(&found)).remove(0);
+    assert_eq!(found.finding, Finding::Broken(violation.guarantee));
+    let rule = violation.rule.unwrap();
+    assert!(rules.contains(&rule), "{found}");
+    assert!(found.to_string().contains(&format!("(rule {})", rule.id())));
+    assert!(found.steps[1] < found.steps[0], "{found}");
+}
+
+#[test]
+fn forgotten_vote() {
+    check_blame(Bug::ForgetsVote, &[Rule::PersistVote]);
+}
+
+#[test]
+fn half_as_majority() {
+    check_blame(Bug::HalfIsMajority, &[Rule::Majority]);
+}
+
+#[test]
+fn log_cut_by_a_late_message() {
+    check_blame(Bug::LateMessageCutsLog, &[Rule::TruncateOnlyOnConflict]);
+}
+
+#[test]
+fn commit_of_an_old_term() {
+    check_blame(Bug::CommitsOldTerm, &[Rule::CommitOwnTermOnly]);
+}
+
+#[test]
+fn answers_before_saving() {
+    check_blame(
+        Bug::AnswersBeforeSaving,
+        &[Rule::PersistVote, Rule::PersistBeforeAcknowledge],
+    );
+}
+
+#[test]
+fn snapshot_over_newer_entries() {
+    check_blame(Bug::SnapshotOverNewerEntries, &[Rule::KeepMatchingSuffix]);
+}
+
+#[test]
+fn vote_for_an_older_log() {
+    check_blame(Bug::VotesForOlderLog, &[Rule::LogUpToDate, Rule::CompareTermFirst]);
+}
+
+#[test]
+fn next_index_from_a_late_rejection() {
+    let found = find(Bug::NextIndexFromLateRejection);
+    assert_eq!(found.finding, Finding::Stopped);
+    assert!(
+        found
+            .to_string()
+            .contains("stopped: panic: the next index is at least 1")
+    );
+}
+
+#[test]
+fn stale_read() {
+    let found = find(Bug::ReadsLocally);
+    assert_eq!(found.finding, Finding::NotLinearizable);
+    assert!(
+        found
+            .trace
+            .lines()
+            .last()
+            .unwrap()
+            .contains("Linearizability is broken: read")
+    );
+}
+
+#[test]
+fn cluster_that_does_not_recover() {
+    assert_eq!(find(Bug::NeverSendsAgain).finding, Finding::NoProgress);
+    assert_eq!(find(Bug::FixedTimeout).finding, Finding::NoLeader);
+}
+
+#[test]
+fn no_false_alarm() {
+    let options = Options {
+        seeds: seeds(100),
+        jobs: 2,
+        ..Options::default()
+    };
+    match run(None, &options) {
+        Outcome::Found(found) => panic!("{found}"),
+        Outcome::Passed(totals) => {
+            println!("The correct server in Rust. {totals}");
+            assert_eq!(totals.seeds, options.seeds.end - options.seeds.start);
+            assert!(
+                totals.elections > totals.seeds && totals.replies > totals.seeds,
+                "{totals}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_finding_depends_on_its_seed_alone() {
+    let find = |seeds, jobs| match run(
+        Some(Bug::VotesForOlderLog),
+        &Options {
+            seeds,
+            jobs,
+            ..Options::default()
+        },
+    ) {
+        Outcome::Found(found) => found,
+        Outcome::Passed(totals) => panic!("{totals}"),
+    };
+    let found = find(1..1_001, 4);
+    assert_eq!(found.trace, find(1..1_001, 1).trace);
+    assert_eq!(found.trace, find(found.seed..found.seed + 1, 1).trace);
+}
+
+#[test]
+fn faults_can_be_left_out() {
+    let options = Options {
+        seeds: 1..31,
+        without: vec![Fault::Crashes],
+        ..Options::default()
+    };
+    assert!(matches!(run(Some(Bug::ForgetsVote), &options), Outcome::Passed(totals) if totals.crashes == 0));
+}
+
+#[test]
+fn the_trace_tells_which_links_are_cut() {
+    let without = Fault::ALL
+        .into_iter()
+        .filter(|&fault| fault != Fault::Partitions)
+        .collect();
+    let Outcome::Found(found) = run(
+        Some(Bug::VotesForOlderLog),
+        &Options {
+            without,
+            ..Options::default()
+        },
+    ) else {
+        panic!("nothing found")
+    };
+    let (history, mut lost) = (history(&found), 0);
+    for event in 0..history.events().len() {
+        for change in history.changes(event) {
+            let (Change::Lost(id) | Change::Received(id)) = *change else {
+                continue;
+            };
+            let message = history.messages()[id.0 as usize].message;
+            let cut = history.state(event).server(message.from.unwrap()).cut;
+            let is_cut = cut.is_some_and(|place| history.cut(place).contains(&message.to.unwrap()));
+            assert_eq!(is_cut, matches!(change, Change::Lost(_)));
+            lost += u32::from(is_cut);
+        }
+    }
+    assert!(lost > 0);
+}
+
+#[test]
+fn two_halves_that_commit_are_blamed_on_the_majority() {
+    let check = |commits: [&str; 2]| {
+        let lines = [
+            r#"1,"role":"leader","term":1,"log":[1]"#,
+            r#"2,"term":1,"log":[1],"send":{"type":"AppendEntriesReply","to":1,"term":1,"ok":true,"index":1}"#,
+            r#"3,"role":"leader","term":2,"log":[2]"#,
+            r#"4,"term":2,"log":[2],"send":{"type":"AppendEntriesReply","to":3,"term":2,"ok":true,"index":1}"#,
+        ];
+        let lines = lines
+            .iter()
+            .chain(&commits)
+            .map(|line| format!("{{\"t\":1,\"server\":{line}}}\n"));
+        let trace = raft_trace::read(lines.collect::<String>().as_bytes()).unwrap();
+        assert_eq!(raft_trace::check(&trace.runs[0].history)[0].rule, Some(Rule::Majority));
+    };
+    check([r#"1,"commit":1"#, r#"3,"commit":1"#]);
+    check([r#"3,"commit":1"#, r#"1,"commit":1"#]);
+}
