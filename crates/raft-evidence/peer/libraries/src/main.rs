@@ -3,6 +3,7 @@
 //! No correct run may be called broken, inferred logs must be the true ones, and a planted bug must get the blame.
 //! `RAFT_TRACE` names the file for the runs of openraft. The traces that fail are saved beside it.
 
+mod adapter;
 mod open;
 mod tikv;
 #[path = "../../../../raft-trace/helpers/trace.rs"]
@@ -15,6 +16,8 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::{env, fs};
 
+use adapter::Adapter;
+use raft_trace::run::{Options, Outcome, Server, search};
 use raft_trace::{Change, History};
 use tikv::lines::{Detail, Logs};
 
@@ -27,6 +30,7 @@ fn main() -> ExitCode {
     let (seeds, file) = (first..first.saturating_add(count), Path::new(&file));
     let passed = [
         correct_runs(seeds.clone(), file),
+        in_our_world(&seeds, file),
         openraft(seeds, file),
         planted_bugs(file),
     ];
@@ -77,6 +81,43 @@ fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
         }
     }
     Ok(known)
+}
+
+/// `raft_trace::run` must find nothing in the crate `raft`, and must find a host that sends before it saves. Its runs are
+/// short, so it gets twenty for each seed.
+fn in_our_world(seeds: &Range<u64>, file: &Path) -> bool {
+    let run = |sends_before_saving, seeds| {
+        let make = || -> Box<dyn Server> { Box::new(Adapter::new(sends_before_saving)) };
+        search(
+            &make,
+            &Options {
+                seeds,
+                jobs: 2,
+                ..Options::default()
+            },
+            &|_| (),
+        )
+        .expect("the adapter keeps to the protocol")
+    };
+    let is_correct = match run(false, seeds.start.saturating_mul(20)..seeds.end.saturating_mul(20)) {
+        Outcome::Passed(totals) => {
+            println!("raft in virtual time: nothing found. {totals}");
+            totals.replies > 0
+        }
+        Outcome::Found(found) => {
+            save(file, &format!("run-{}", found.seed), &found.trace, &found.to_string());
+            false
+        }
+    };
+    let Outcome::Found(found) = run(true, 1..1_001) else {
+        println!("raft that sends before it saves: not found");
+        return false;
+    };
+    println!(
+        "raft that sends before it saves: {:?} at seed {}",
+        found.finding, found.seed
+    );
+    is_correct
 }
 
 fn openraft(seeds: Range<u64>, file: &Path) -> bool {

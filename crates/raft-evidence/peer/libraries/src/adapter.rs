@@ -1,0 +1,181 @@
+//! The crate `raft` as a server for `raft_trace::run`: an adapter to copy.
+
+use raft::prelude::*;
+use raft::storage::MemStorage;
+use raft::{GetEntriesContext, StateRole};
+use raft_trace::Role;
+use raft_trace::run::{self, Answer, Failure, Input, Log, Reply, Server, Value, json};
+
+const TICK_US: u64 = 25_000;
+const ELECTION_TICKS: usize = 8;
+
+pub(crate) struct Adapter {
+    node: Option<RawNode<MemStorage>>,
+    register: Option<u64>,
+    /// A mistake of the host, to see that the search finds it: all messages leave before the state is saved.
+    sends_before_saving: bool,
+}
+
+impl Adapter {
+    pub(crate) fn new(sends_before_saving: bool) -> Adapter {
+        Adapter {
+            node: None,
+            register: None,
+            sends_before_saving,
+        }
+    }
+}
+
+impl Server for Adapter {
+    fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        let mut answer = Answer::default();
+        if let Input::Start {
+            server,
+            servers,
+            seed,
+            saved,
+        } = input
+        {
+            (self.node, self.register) = (Some(start(id(server), servers, saved)), None);
+            // The library's random timeouts have no seed, so ticks of different lengths take their place.
+            answer.wake_us = Some(now_us + 1 + seed % TICK_US);
+        }
+        let node = self.node.as_mut().expect("the first input is a start");
+        match input {
+            Input::Start { .. } => (),
+            Input::Time => {
+                node.tick();
+                let mut random = fastrand::Rng::with_seed(node.raft.term << 8 | node.raft.id);
+                answer.wake_us = Some(now_us + random.u64(TICK_US..2 * TICK_US));
+            }
+            // The library may refuse a message or a proposal.
+            Input::Receive(message) => _ = node.step(decode(&message["bytes"])),
+            // A follower would forward it, and a repeated message would apply it twice.
+            _ if node.raft.state != StateRole::Leader => (),
+            Input::Write(id) => _ = node.propose(vec![], format!("write {id}").into_bytes()),
+            Input::Read(id) => _ = node.propose(vec![], format!("read {id}").into_bytes()),
+        }
+        let mut committed = Vec::new();
+        while node.has_ready() {
+            let mut ready = node.ready();
+            node.store()
+                .wl()
+                .append(ready.entries())
+                .expect("the entries follow on the log");
+            // A leader may replicate while it writes (dissertation, §10.2.1).
+            answer.send_early.extend(ready.take_messages().iter().map(describe));
+            answer.send.extend(ready.take_persisted_messages().iter().map(describe));
+            committed.extend(ready.take_committed_entries());
+            let mut rest = node.advance(ready);
+            answer.send.extend(rest.take_messages().iter().map(describe));
+            committed.extend(rest.take_committed_entries());
+            node.advance_apply();
+            tell_log(node, &mut answer);
+        }
+        if matches!(input, Input::Start { .. }) {
+            tell_log(node, &mut answer);
+        }
+        for entry in committed {
+            let command = String::from_utf8_lossy(&entry.data);
+            let Some((kind, Ok(id))) = command.split_once(' ').map(|(kind, id)| (kind, id.parse())) else {
+                continue;
+            };
+            self.register = if kind == "write" { Some(id) } else { self.register };
+            answer.replies.push(Reply {
+                id,
+                value: self.register,
+            });
+        }
+        if self.sends_before_saving {
+            answer.send_early.append(&mut answer.send);
+        }
+        let raft = &node.raft;
+        Ok(Answer {
+            role: Some(match raft.state {
+                StateRole::Follower => Role::Follower,
+                StateRole::PreCandidate => Role::PreCandidate,
+                StateRole::Candidate => Role::Candidate,
+                StateRole::Leader => Role::Leader,
+            }),
+            term: Some(raft.term),
+            vote: Some((raft.vote != 0).then(|| format!("S{}", raft.vote))),
+            commit: Some(raft.raft_log.committed),
+            ..answer
+        })
+    }
+}
+
+fn start(own: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
+    let disk = MemStorage::new_with_conf_state((servers.iter().map(|name| id(name)), []));
+    if !saved.is_null() {
+        let entries: Vec<Entry> = saved["entries"].as_array().into_iter().flatten().map(decode).collect();
+        disk.wl().append(&entries).expect("the log begins with entry 1");
+        disk.wl().set_hardstate(decode(&saved["state"]));
+    }
+    let config = Config {
+        election_tick: ELECTION_TICKS,
+        min_election_tick: ELECTION_TICKS,
+        max_election_tick: ELECTION_TICKS + 1,
+        max_size_per_msg: 40,
+        ..Config::new(own)
+    };
+    RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).expect("a valid configuration")
+}
+
+/// Saves and tells the log.
+fn tell_log(node: &RawNode<MemStorage>, answer: &mut Answer) {
+    let entries = node.raft.raft_log.entries(1, None, GetEntriesContext::empty(false));
+    let entries = entries.expect("no entry is compacted");
+    let saved: Vec<Value> = entries.iter().map(encode).collect();
+    answer.save = Some(json!({ "state": encode(&node.raft.hard_state()), "entries": saved }));
+    let told = |entry: &Entry| run::Entry {
+        term: entry.term,
+        value: String::from_utf8_lossy(&entry.data).into(),
+    };
+    answer.log = Some(Log {
+        after: 0,
+        entries: entries.iter().map(told).collect(),
+    });
+}
+
+/// The bytes of a message, and the fields that help to find a cause.
+fn describe(message: &Message) -> Value {
+    let mut told = json!({
+        "to": format!("S{}", message.to),
+        "type": format!("{:?}", message.msg_type).replace("Msg", ""),
+        "term": message.term,
+        "bytes": encode(message),
+    });
+    match message.msg_type {
+        MessageType::MsgAppend | MessageType::MsgRequestVote => {
+            (told["index"], told["index_term"]) = (message.index.into(), message.log_term.into());
+            told["entries"] = message.entries.len().into();
+        }
+        MessageType::MsgAppendResponse => {
+            (told["ok"], told["index"]) = ((!message.reject).into(), message.index.into())
+        }
+        MessageType::MsgRequestVoteResponse => told["ok"] = (!message.reject).into(),
+        _ => (),
+    }
+    told
+}
+
+fn id(server: &str) -> u64 {
+    server[1..].parse().expect("servers are called S1, S2, and so on")
+}
+
+/// A text with one character for each byte.
+fn encode(item: &impl protobuf::Message) -> Value {
+    let bytes = item.write_to_bytes().expect("it has all its fields");
+    bytes.into_iter().map(char::from).collect::<String>().into()
+}
+
+fn decode<T: protobuf::Message>(text: &Value) -> T {
+    let bytes: Vec<u8> = text
+        .as_str()
+        .unwrap_or_default()
+        .chars()
+        .map(|letter| letter as u8)
+        .collect();
+    T::parse_from_bytes(&bytes).expect("it was encoded here")
+}
