@@ -35,3 +35,10 @@ jobs:
         with:
           name: traces
           path: target/peer/*.jsonl
+
+  servers:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      # The runner has Python, Node.js and Go.
+      - run: cargo xtask servers --from $((GITHUB_RUN_NUMBER * 10000))

@@ -8,8 +8,8 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 
 use crate::process::Outcome;
 use crate::{
-    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, site, size,
-    systems, test, trace, verify,
+    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, servers, site,
+    size, systems, test, trace, verify,
 };
 
 /// The options that were given to a command.
@@ -141,6 +141,13 @@ fn commands() -> Vec<(Command, Run)> {
                 .arg(number("seeds", "How many runs of each library [default: 50]").value_parser(value_parser!(u64).range(1..)))
                 .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64))),
             libraries::run,
+        ),
+        (
+            Command::new("servers")
+                .about("Try `raft-trace run` on correct servers and on planted bugs, with many seeds")
+                .arg(number("seeds", "How many seeds for each correct server [default: 10000]").value_parser(value_parser!(u64).range(1..)))
+                .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64))),
+            servers::run,
         ),
         (
             Command::new("rules").about("Switch off each rule, find what breaks, and write the table of the results"),

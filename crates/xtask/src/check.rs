@@ -69,6 +69,10 @@ const CHECKS: &[Check] = &[
         run: || process::run(process::npm(".", "run --silent types")),
     },
     Check {
+        name: "lints and types of the Python",
+        run: || process::run(process::npm(".", "run --silent python")),
+    },
+    Check {
         name: "docs",
         run: docs,
     },

@@ -24,6 +24,7 @@ mod rules;
 mod say;
 mod screenshots;
 mod serve;
+mod servers;
 mod short_names;
 mod site;
 mod size;

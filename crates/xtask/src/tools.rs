@@ -155,7 +155,7 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
 /// Their versions are pinned by package-lock.json.
 pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
     name: "ESLint 10.17.0 with TypeScript 7.0.2",
-    purpose: "check the JavaScript",
+    purpose: "check the JavaScript; Ruff and Pyright come with them, for the Python",
     takes: "about 10 seconds",
     source: Source::Folder(Folder(".")),
 };

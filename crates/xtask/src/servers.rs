@@ -1,0 +1,13 @@
+//! `cargo xtask servers`: tries `raft-trace run` on correct servers and on planted bugs, with many seeds.
+
+use crate::args::Flags;
+use crate::process::{self, Outcome};
+use crate::say;
+
+pub(crate) fn run(flags: &Flags) -> Outcome {
+    let number = |name: &str, default: u64| flags.get_one(name).copied().unwrap_or(default);
+    let (from, seeds) = (number("from", 1), number("seeds", 10_000));
+    say::step("running the servers: up to an hour for 10,000 seeds");
+    let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test run -- --show-output");
+    process::run(command.env("RAFT_SEEDS", format!("{from}..{}", from.saturating_add(seeds))))
+}
