@@ -1,7 +1,8 @@
 // A trace of another program: opened in every way, read without stopping the page, looked at and closed.
 
+import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { expect, isolated, Playground } from './playground.mjs';
 
@@ -172,4 +173,36 @@ isolated('what the simulation saves as a trace can be opened @chromium', async (
   const opened = (await playground.snapshot()).servers;
   const facts = ({ name, role, term, commitIndex, log }) => [name, role, term, commitIndex, log.map((entry) => entry.term)];
   expect(opened.map(facts)).toEqual(servers.map(facts));
+});
+
+isolated('a short trace travels in a link, with its cut links; a long one needs its file @chromium', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const trace = `{"t":0.05,"server":"S1","cut":["S2"]}\n{"t":0.05,"server":"S2","cut":["S1"]}\n${TRACE}`;
+  const playground = await Playground.openPaused(page);
+  const copyLink = async () => {
+    await playground.button('Share').click();
+    await playground.host.getByRole('button', { name: /^Copy a link to this trace/ }).click();
+  };
+  await page.goto(`${page.url().split('#')[0]}#trace=${gzipSync(trace).toString('base64url')}`);
+  await page.reload();
+  await expect(panel(playground).getByRole('heading', { level: 2 })).toHaveText('S3 voted twice in term 1');
+  await expect(playground.host.locator('.link.cut')).toHaveCount(1);
+
+  await playground.host.getByRole('button', { name: 'Close the trace' }).click();
+  await expect(page).not.toHaveURL(/#trace=/);
+
+  await choose(page, playground, { name: 'short.jsonl', buffer: Buffer.from(trace) });
+  await expect(playground.host.getByText('short.jsonl')).toBeVisible();
+  await copyLink();
+  await expect(playground.host.getByText('Copied.')).toBeVisible();
+  const [, code] = (await page.evaluate(() => navigator.clipboard.readText())).split('#trace=');
+  expect(String(gunzipSync(Buffer.from(code, 'base64url')))).toBe(trace);
+  await page.keyboard.press('Escape');
+
+  const note = JSON.stringify({ t: 1, server: 'S1', event: randomBytes(20_000).toString('base64') });
+  await playground.host.getByRole('button', { name: 'Close the trace' }).click();
+  await choose(page, playground, { name: 'long.jsonl', buffer: Buffer.from(`${note}\n`) });
+  await expect(playground.host.getByText('long.jsonl')).toBeVisible();
+  await copyLink();
+  await expect(playground.host.getByText('This trace is too long for a link.')).toBeVisible();
 });

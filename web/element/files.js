@@ -1,20 +1,30 @@
 // Opens files: those that the reader chooses, drops or pastes, and the trace that the address names. Loaded after the first
 // picture.
 
-/** @typedef {import("./opener.js").Opener} Opener */
+/**
+ * `traceCode` is the open trace as a link has it; it is empty if the trace is too long for that.
+ * @typedef {import("./opener.js").Opener & { traceCode?: string }} Opener
+ */
 
 // Only a trace is longer.
 const SHORT_BYTES = 2_000_000;
+// A trace in a link is the base64url of its gzip. `crates/raft-trace/src/link.rs` writes the same, with the same limit.
+const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
+const CODE_LEN_MAX = 16_000;
 
 /**
  * Something that gives its bytes piece by piece.
  * @param {string} name
+ * @param {Opener} opener
  * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
  * @returns {import("./web.js").TraceSource}
  */
-function source(name, open) {
+function source(name, opener, open) {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
+  /** @type {Uint8Array<ArrayBuffer>[]} */
+  const pieces = [];
+  let bytes = 0;
   return {
     name,
     async open() {
@@ -22,9 +32,42 @@ function source(name, open) {
       reader = stream.getReader();
       return size;
     },
-    next: async () => (await reader?.read())?.value,
+    async next() {
+      const piece = (await reader?.read())?.value;
+      bytes += piece?.length ?? 0;
+      if (piece && bytes <= SHORT_BYTES) pieces.push(piece);
+      return piece;
+    },
     stop: async () => reader?.cancel(),
+    // Now, because Safari copies only during a press, and that cannot wait.
+    async accept() {
+      opener.traceCode = bytes <= SHORT_BYTES ? await pack(new Blob(pieces)).catch(() => "") : "";
+    },
   };
+}
+
+/** @param {Blob} trace */
+async function pack(trace) {
+  const [first, second] = new Uint8Array(await trace.slice(0, 2).arrayBuffer());
+  const packed = first === 0x1f && second === 0x8b ? trace.stream() : trace.stream().pipeThrough(new CompressionStream("gzip"));
+  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+  if (bytes.length * 4 > CODE_LEN_MAX * 3) return "";
+  return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+
+/**
+ * Opens the trace in a link. Returns whether the text has one.
+ * @param {string} text
+ * @param {Opener} opener
+ */
+function openLink(text, opener) {
+  const code = LINK.exec(text)?.[1];
+  if (code === undefined) return false;
+  // A link that was cut off can end in a letter that is no whole byte. The reader of traces says what is missing.
+  const letters = atob(code.slice(0, code.length % 4 === 1 ? -1 : undefined).replaceAll("-", "+").replaceAll("_", "/"));
+  const trace = new Blob([Uint8Array.from(letters, (letter) => letter.charCodeAt(0))]);
+  opener.trace(source("trace.jsonl", opener, async () => ({ stream: trace.stream(), size: trace.size })));
+  return true;
 }
 
 /**
@@ -32,7 +75,7 @@ function source(name, open) {
  * @param {Opener} opener
  */
 export async function openFile(file, opener) {
-  const trace = () => opener.trace(source(file.name, async () => ({ stream: file.stream(), size: file.size })));
+  const trace = () => opener.trace(source(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
   // The reader of traces also says why a file cannot be read.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
   if (!buffer) return trace();
@@ -40,7 +83,7 @@ export async function openFile(file, opener) {
     bytes: new Uint8Array(buffer),
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.scenario(text),
-    other: (text) => opener.link(text) || trace(),
+    other: (text) => openLink(text, opener) || opener.link(text) || trace(),
   });
 }
 
@@ -71,18 +114,25 @@ export function attend(opener, asked) {
     if (file) openFile(file, opener);
     else if (text.trim()) openFile(new File([text], "clipboard"), opener);
   });
-  if (asked) openAddress(asked, opener);
+  addEventListener("hashchange", () => openLink(location.hash, opener));
+  // A trace that was closed must not come back with a reload.
+  addEventListener("click", () => setTimeout(() => {
+    if (opener.traceCode === undefined || opener.hasTrace || !LINK.test(location.hash)) return;
+    history.replaceState(history.state, "", location.href.split("#")[0]);
+  }), true);
+  if (!openLink(location.hash, opener) && asked) openAddress(asked, opener);
 }
 
 /**
- * Opens a trace of the same site.
+ * Opens a trace of the same site, or one in a link.
  * @param {string} asked
  * @param {Opener} opener
  */
 export function openAddress(asked, opener) {
+  if (openLink(asked, opener)) return;
   const name = asked.split(/[?#]/)[0].split("/").pop() || asked;
   const isElsewhere = URL.canParse(asked, document.baseURI) && new URL(asked, document.baseURI).origin !== location.origin;
-  opener.trace({ ...source(name, open), isElsewhere });
+  opener.trace({ ...source(name, opener, open), isElsewhere });
 
   async function open() {
     const answer = await fetch(asked);

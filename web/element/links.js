@@ -14,9 +14,16 @@ import { isOneFile, page } from "./folder.js";
  */
 export function link(element, example, trace) {
   const here = location.href.split("#")[0];
+  if (trace?.includes("#trace=")) return page ? page + trace.slice(trace.indexOf("#trace=")) : here;
   if (trace) return page ? `${page}?trace=${encodeURIComponent(new URL(trace, document.baseURI).href)}` : here;
   return page ? page + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
 }
+
+/**
+ * The link that has the open trace in it; empty if the trace is too long for that.
+ * @param {import("./files.js").Opener} opener
+ */
+export const traceLink = ({ traceCode }) => (traceCode ? `${page || location.href.split("#")[0]}#trace=${traceCode}` : "");
 
 /**
  * @param {Element} element

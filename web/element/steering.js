@@ -1,7 +1,7 @@
 // What scripts, commands and the menu "Share" need. It comes with the second file of the program, and not when somebody
 // presses: Safari allows to copy, to open a tab and to choose a file only during the press.
 
-import { lessonLink, link, texts } from "./links.js";
+import { lessonLink, link, texts, traceLink } from "./links.js";
 
 export { checkGroups, checkServer, checkText } from "./arguments.js";
 export { attend } from "./classroom.js";
@@ -20,7 +20,11 @@ export { link };
 export async function share(life, kind, example, tab, scripts) {
   const { element, playground, mount, opener } = life;
   if (kind in texts) {
-    const text = texts[kind](element, example);
+    const text = kind === "link" && mount?.querySelector(".about-trace") ? traceLink(opener) : texts[kind](element, example);
+    if (!text) {
+      playground?.shared("", 0);
+      return;
+    }
     try {
       await navigator.clipboard.writeText(text);
       playground?.shared(undefined, kind === "link" || kind === "lesson" ? text.length : 0);

@@ -87,6 +87,8 @@ export interface TraceSource {
   next(): Promise<Uint8Array | undefined>;
   /** Ends the reading, complete or not. */
   stop(): Promise<unknown>;
+  /** It is a trace, and will be shown. */
+  accept(): Promise<void>;
 }
 
 /** A file of which the program finds out what it is. */

@@ -26,5 +26,8 @@ crate::macros::texts! {
     copied = "Copied.", "已复制。";
     copied_long(length) = "Copied, but the link has {length} characters, and some programs cut long links. A file is safer.",
         "已复制，但链接有 {length} 个字符，有些软件会截断长链接。用文件更稳妥。";
+    trace_link = "Copy a link to this trace", "复制这份事件记录的链接";
+    trace_link_hint = "the link contains the whole trace", "整份记录都在链接里";
+    needs_file = "This trace is too long for a link. Send its file instead.", "这份事件记录太长，链接里放不下，请直接发送文件。";
     cannot_copy = "The browser does not allow copying. Copy it here:", "浏览器不允许复制，请在这里手动复制：";
 }

@@ -33,6 +33,9 @@ async fn read(source: JsValue, mut worker: Worker) {
     let opened = open(&source, &mut worker).await.transpose();
     // Ends the download, if that is not complete.
     let _ = call(&source, "stop").await;
+    if let Some(Ok(_)) = opened {
+        let _ = call(&source, "accept").await;
+    }
     if let Some(opened) = opened {
         worker.finish(opened.map_or_else(Msg::Failed, Msg::TraceOpened));
     }

@@ -28,7 +28,7 @@ pub(crate) enum Shared {
     Copied {
         length: usize,
     },
-    /// The browser did not allow to copy this.
+    /// The browser did not allow to copy this. Empty: the open trace is too long for a link.
     NotCopied(Rc<str>),
 }
 
@@ -51,6 +51,7 @@ pub(crate) fn menu(props: &Props) -> Html {
                     <button popovertarget="lesson" onclick={on_lesson}>{ lesson::my_lesson().text(ui.lang) }<small>{ lesson::my_lesson_hint().text(ui.lang) }</small></button>
                 </li>
             </ul>
+            <ul class="for-trace">{ item("link", words::trace_link(), words::trace_link_hint()) }</ul>
             <h2 class="for-your-page">{ words::for_your_page().text(ui.lang) }</h2>
             <ul class="for-your-page">
                 { item("element", words::element(), words::element_hint()) }
@@ -88,6 +89,7 @@ pub(crate) fn result_or_save(shared: &Shared, save: Intent, ui: &Ui) -> Html {
             </>
         },
         Shared::Copied { .. } => html! { words::copied().text(ui.lang) },
+        Shared::NotCopied(text) if text.is_empty() => html! { words::needs_file().text(ui.lang) },
         Shared::NotCopied(text) => html! {
             <>
                 { words::cannot_copy().text(ui.lang) }
