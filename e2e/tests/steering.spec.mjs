@@ -136,7 +136,7 @@ test('a page steers a frame, if that allows its origin @chromium', async ({ page
   const results = await page.evaluate(async () => {
     const { connect } = await import('./frame.js');
     const [allowed, other] = ['#allowed', '#other'].map((id) => connect(document.querySelector(id)));
-    const heard = new Promise((done) => allowed.addEventListener('raft-change', ({ detail }) => done(detail.kind)));
+    const heard = new Promise((done) => allowed.addEventListener('raft-change', ({ detail }) => detail.server === 3 && done(detail.kind)));
     await allowed.crash(3);
     const failures = [allowed.crash(12), allowed.setAttribute('onclick', ''), other.ready].map((call) => call.catch(String));
     return [await heard, (await allowed.snapshot()).servers[2].role, ...(await Promise.all(failures))];

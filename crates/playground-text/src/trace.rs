@@ -173,7 +173,7 @@ crate::macros::texts! {
     blame_distinct_votes = "a candidate counts a vote twice when its reply arrives twice", "响应重复送达时，同一票被算了两次";
     blame_majority = "a server takes half of the servers for a majority", "节点把半数当成了过半";
     blame_log_up_to_date = "a server votes without comparing the logs", "节点不比较日志就投票";
-    blame_compare_term_first = "a server compares the lengths of the logs before their last terms", "节点先比日志长度，再比末尾条目的任期";
+    blame_compare_term_first = "a server votes without comparing the last terms of the logs first", "节点投票时没有先比较末尾条目的任期";
     blame_commit_own_term_only = "a leader counts servers to commit an entry of an earlier term", "Leader 靠统计副本数提交了旧任期的条目";
     blame_adopt_higher_term = "a server votes in a higher term without adopting that term", "节点在更高的任期投了票，却没有更新自己的任期";
     blame_refuse_lower_term = "a server accepts messages of a lower term", "节点接受了任期更低的消息";

@@ -5,6 +5,7 @@ use serde_json::json;
 use super::recovery::TIMEOUTS_MAX;
 use super::server::{Error, name};
 use super::world::{Halt, Played};
+use crate::history::{Change, History, Role};
 use crate::{Guarantee, Reader, Trace, check, report};
 
 /// What is wrong with a server.
@@ -30,6 +31,30 @@ pub(super) struct Verdict {
     pub(super) text: String,
     /// The server at which the trace gets a note, if a reader would not find this by itself.
     pub(super) noted_at: Option<usize>,
+}
+
+/// A follower has no reason to remove an entry of its current term. If it does, the leader never sends it again.
+fn needless_cut(history: &History) -> Option<String> {
+    let mut events = history.events().iter().enumerate().rev();
+    events.find_map(|(place, event)| {
+        let changes = history.changes(place);
+        let from = changes.iter().find_map(|change| match *change {
+            Change::Log(change) => history.log_change(change).0.removes_from,
+            _ => None,
+        })?;
+        let [before, after] = [place, place + 1].map(|position| history.state(position));
+        let [before, after] = [&before, &after].map(|state| state.server(event.server));
+        let last = before.log.last_index();
+        let is_current = history.entry(before.log.get(last)?).term == after.term;
+        let is_cut = after.log.last_index() < last && ![before.role, after.role].contains(&Role::Down);
+        (is_current && is_cut).then(|| {
+            format!(
+                "a follower removes entries although they match the request (rule truncate-only-on-conflict). \
+                 That happens to entry {from} in line {} of the trace",
+                event.line
+            )
+        })
+    })
 }
 
 /// A broken guarantee comes first: everything else can be its consequence.
@@ -68,12 +93,14 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
         Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
         Some(Halt::Flood(server, text)) => (Finding::Flood, *server, text.clone()),
         Some(Halt::Stuck(stuck)) => {
-            let (finding, cause) = match stuck.has_leader {
-                true => (
+            let cut = trace.runs.first().and_then(|run| needless_cut(&run.history));
+            let (finding, cause) = match (stuck.has_leader, &cut) {
+                (true, Some(cut)) => (Finding::NoProgress, cut.as_str()),
+                (true, None) => (
                     Finding::NoProgress,
                     "a leader does not send again what was lost, or its next index is stuck",
                 ),
-                false => (
+                (false, _) => (
                     Finding::NoLeader,
                     "timeouts are not random, a timer is not set again, or an old leader never steps down",
                 ),

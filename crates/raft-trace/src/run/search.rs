@@ -271,7 +271,7 @@ impl fmt::Display for Found {
         let [before, after] = self.steps;
         write!(
             f,
-            "Seed {} fails. Of its {before} faults and requests, shrinking leaves {after}.\n\n{}",
+            "Seed {} fails. It has {before} steps, and {after} after shrinking; a step can be a fault with a request.\n\n{}",
             self.seed, self.report
         )
     }

@@ -265,3 +265,17 @@ fn maelstrom_node_in_python() {
         ["and is_up_to_date", ""],
     );
 }
+
+#[test]
+fn a_follower_that_cuts_its_log_is_blamed_and_not_its_leader() {
+    if has("python3", "--version") {
+        let server = changed(PYTHON, r#"self.log[m["index"] : last] != m["entries"]"#, "True");
+        let words = "run --from 4 --seeds 1 -- python3 raft.py";
+        expect(
+            &folder("cut", "raft.py", &server),
+            words,
+            1,
+            "rule truncate-only-on-conflict",
+        );
+    }
+}
