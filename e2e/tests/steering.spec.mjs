@@ -172,6 +172,7 @@ test('the whole page in an article has examples, and shares its language @chromi
     await expect.poll(() => page.evaluate(() => globalThis.copied)).toContain(code);
   }
   await all.button('示例').click();
+  await all.host.locator('#examples summary').last().click();
   await all.host.locator('#examples [popovertargetaction=hide]:visible').first().click();
   await expect(all.host.locator('.example')).toBeVisible();
 });
