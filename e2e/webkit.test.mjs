@@ -107,8 +107,14 @@ after(async () => {
 /** Shows a page, and waits until its first playground is ready. */
 async function open(address) {
   await ask('POST', `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
+  await wait((playground) => playground?.matches(':defined'));
   await run((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
   await wait(() => globalThis.isReady);
+  // `window.event` tells nothing of listeners in a shadow tree.
+  await run(() => addEventListener('click', () => {
+    globalThis.task = 'click';
+    setTimeout(() => (globalThis.task = 'a later task'));
+  }, true));
 }
 
 test('in WebKit the page starts, plays, writes, and a click crashes the leader', async () => {
@@ -150,10 +156,10 @@ test('in WebKit a ring that stands shows its timers, and so does its picture', a
 
 test('in WebKit what follows a press happens within it', async () => {
   await open('index.html?seed=7');
-  // Safari counts a press only until its task ends; this engine is more lenient. So the test notes the event of each call.
+  // Safari counts a press only until its task ends; this engine is more lenient. So the test notes the task of each call.
   await run(() => {
     globalThis.calls = [];
-    const note = (name) => globalThis.calls.push(`${name} during ${globalThis.event?.type}`);
+    const note = (name) => globalThis.calls.push(`${name} during ${globalThis.task}`);
     const { writeText } = navigator.clipboard;
     navigator.clipboard.writeText = (text) => (note('copy'), writeText.call(navigator.clipboard, text));
     HTMLInputElement.prototype.click = () => note('choose');
@@ -167,7 +173,7 @@ test('in WebKit what follows a press happens within it', async () => {
   await open('example.html');
   await run(() => {
     const { open } = globalThis;
-    globalThis.open = (...args) => ((globalThis.opened = globalThis.event?.type), open(...args));
+    globalThis.open = (...args) => ((globalThis.opened = globalThis.task), open(...args));
   });
   await run((playground) => playground.scrollIntoView());
   await click('.full');

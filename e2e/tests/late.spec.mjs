@@ -117,8 +117,8 @@ test('what is done before it is there happens then, and is told @chromium', asyn
 });
 
 test('a file that does not come is told where somebody asks for it, and the next try loads it', async ({ page, watch }) => {
-  // Firefox prints errors of a program as `{}`.
-  watch.expects(/split_late\.wasm|404|WebAssembly|console: \{\}/);
+  // Firefox prints errors of a program without their text.
+  watch.expects(/split_late\.wasm|404|WebAssembly|console: (\{\}|Error)$/);
   await page.route(FILE, (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   const playground = await openEarly(page);
   const message = page.getByRole('alert');

@@ -194,7 +194,7 @@ isolated('a short trace travels in a link, with its cut links; a long one needs 
   await choose(page, playground, { name: 'short.jsonl', buffer: Buffer.from(trace) });
   await expect(playground.host.getByText('short.jsonl')).toBeVisible();
   await copyLink();
-  await expect(playground.host.getByText('Copied.')).toBeVisible();
+  await expect(playground.host.locator('#share').getByText('Copied.')).toBeVisible();
   const [, code] = (await page.evaluate(() => navigator.clipboard.readText())).split('#trace=');
   expect(String(gunzipSync(Buffer.from(code, 'base64url')))).toBe(trace);
   await page.keyboard.press('Escape');
@@ -204,5 +204,5 @@ isolated('a short trace travels in a link, with its cut links; a long one needs 
   await choose(page, playground, { name: 'long.jsonl', buffer: Buffer.from(`${note}\n`) });
   await expect(playground.host.getByText('long.jsonl')).toBeVisible();
   await copyLink();
-  await expect(playground.host.getByText('This trace is too long for a link.')).toBeVisible();
+  await expect(playground.host.locator('#share').getByText('This trace is too long for a link.')).toBeVisible();
 });

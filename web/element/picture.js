@@ -15,7 +15,7 @@ const COLUMNS = Math.floor((WIDTH - LOGS.left - LOGS.margin) / LOGS.column);
 const STYLES = [
   "display", "visibility", "opacity", "fill", "fill-opacity", "stroke", "stroke-opacity", "stroke-width", "stroke-dasharray",
   "stroke-linecap", "stroke-linejoin", "paint-order", "font-family", "font-size", "font-weight", "text-anchor",
-  "dominant-baseline",
+  "dominant-baseline", "letter-spacing",
 ];
 
 /**

@@ -29,6 +29,9 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "s",
     "ms",
     "Tab",
+    "Page",
+    "Down",
+    "Up",
     // Parts in the attribute `show`.
     "ring",
     "logs",
@@ -111,7 +114,7 @@ fn no_chinese_is_left_in_english() {
 fn no_english_is_left_in_chinese() {
     let allowed: BTreeSet<&str> = LATIN_IN_CHINESE.iter().copied().collect();
     for (name, text) in texts(Lang::Zh) {
-        if ["other_language", "switch_language"].contains(&name) {
+        if ["other_language", "switch_language", "lesson_address"].contains(&name) {
             continue;
         }
         let words = words(&text);

@@ -112,11 +112,11 @@ pub(crate) fn presets((now, side): &(Now, u64)) -> Html {
     let plans = Preset::ALL
         .into_iter()
         .filter_map(|preset| Some((preset, preset.plan(now.servers, now.leader())?)));
-    let items = plans.enumerate().map(|(place, (preset, plan))| {
+    let items = plans.map(|(preset, plan)| {
         let on_click = now.ui.click(Action::Partition(preset));
         html! {
             <li>
-                <button autofocus={place == 0} popovertarget="partition" popovertargetaction="hide" onclick={on_click}>
+                <button popovertarget="partition" popovertargetaction="hide" onclick={on_click}>
                     { plan.name.text(now.ui.lang) }<small>{ plan.groups }</small>
                 </button>
             </li>
