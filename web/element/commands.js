@@ -1,5 +1,7 @@
 // The commands of buttons and links, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
 
+import { BadPhrase, ask, playUntil } from "./phrases.js";
+
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
@@ -8,7 +10,7 @@ const ELECTION_US_MAX = 3_000_000;
 const LOOK_US = 20_000;
 
 /**
- * Commands that move time. Those with a second parameter need a value. They give false if the playground shows why they failed.
+ * Commands that need more than the element. Those with a second parameter need a value. They give false if the playground shows why they failed.
  * @type {Record<string, (life: Lifecycle, value: string) => unknown>}
  */
 const MOVES = {
@@ -16,6 +18,8 @@ const MOVES = {
   pause: ({ element }) => element.pause(),
   step: ({ element }) => element.step(),
   seek: ({ playground }, time) => playground?.change("at", time),
+  until: (life, goal) => wait(life, goal),
+  do: (life, instruction) => ask(life, "do", instruction).then(() => life.element.play()),
   reset({ element, opener }) {
     element.reset();
     return opener.done;
@@ -49,6 +53,12 @@ const CHANGES = {
   },
 };
 
+/**
+ * For each playground, what ends the commands that are being carried out, and whether one of them waits for a goal.
+ * @type {WeakMap<Lifecycle, { controller: AbortController, isWaiting: boolean }>}
+ */
+const chains = new WeakMap();
+
 class NoLeader extends Error {}
 
 // The events of a jump hide what else happens at the same time.
@@ -75,14 +85,40 @@ async function leader(element) {
 }
 
 /**
- * Carries out commands, one after the other. The first one that fails is shown, and ends them.
+ * @param {Lifecycle} life
+ * @param {string} goal
+ */
+async function wait(life, goal) {
+  const chain = chains.get(life);
+  if (!chain) return;
+  chain.isWaiting = true;
+  await playUntil(life, goal, chain.controller.signal);
+  chain.isWaiting = false;
+}
+
+/**
+ * Ends the commands of an earlier call. Gives the signal for those of this one.
+ * @param {Lifecycle} life
+ */
+function takeOver(life) {
+  const [before, controller] = [chains.get(life), new AbortController()];
+  chains.set(life, { controller, isWaiting: false });
+  before?.controller.abort();
+  if (before?.isWaiting) ask(life, "forget", "").catch(() => {});
+  return controller.signal;
+}
+
+/**
+ * Carries out commands, one after the other. The first one that fails is shown, and ends them; so does the next call.
  * @param {Lifecycle} life
  * @param {string} words
  */
 export async function run(life, words) {
   const commands = words.trim().split(/\s*(?=--[a-z])/);
+  const signal = takeOver(life);
   life.playground?.report("", "");
   for (const command of commands) {
+    signal.throwIfAborted();
     let hasFailed = false;
     try {
       const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
@@ -90,12 +126,14 @@ export async function run(life, words) {
       if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is no command.`);
       if (name in MOVES) {
         hasFailed = (await MOVES[name](life, value)) === false;
-        await afterEvents();
+        // A frame would let time pass between two instructions.
+        if (name !== "do") await afterEvents();
       } else {
         await CHANGES[name](life.element, value);
         life.element.play();
       }
     } catch (reason) {
+      if (signal.aborted || reason instanceof BadPhrase) throw reason;
       life.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
       throw reason;
     }

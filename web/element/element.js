@@ -111,6 +111,8 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     });
     await steering.run(this.#life, String(words));
   }
+  /** @param {string} condition As in a scenario. */
+  holds(condition) { return this.ready.then(() => steering.ask(this.#life, "holds", String(condition))); }
   snapshot() { return this.#life.kept?.snapshot ?? this.#life.running().snapshot(); }
   getState() { return this.#life.kept?.code ?? this.#life.running().getState(); }
   /** @param {string} code */

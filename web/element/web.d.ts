@@ -41,6 +41,7 @@ export class Playground {
   crash(server: number): void;
   restart(server: number): void;
   write(key: string, value: string): boolean;
+  phrase(request: Phrase): void;
   snapshot(): Snapshot;
   getState(): string | undefined;
   setState(code: string): boolean;
@@ -74,6 +75,14 @@ export interface Attributes {
   autoplay: boolean;
   readonly: boolean;
   fullPage: boolean;
+}
+
+/** A request in the language of scenarios. `until` makes time stop for a goal, and `forget` takes that back. */
+export interface Phrase {
+  kind: "do" | "holds" | "until" | "forget";
+  text: string;
+  resolve(isSo: boolean): void;
+  reject(why: string): void;
 }
 
 /** The file of a trace. The program calls its methods one after the other. */

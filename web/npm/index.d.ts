@@ -80,6 +80,8 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** Does what a button with this `command` does, as in `--crash-leader` or `--heal --write=x=1`. It waits for `ready`. */
   command(words: string): Promise<void>;
 
+  /** Whether a condition of a scenario is true at the moment that is shown, as in `two servers lead`. It waits for `ready`. */
+  holds(condition: string): Promise<boolean>;
   /** What is shown, as a plain object. */
   snapshot(): Snapshot;
   /** The code of what is shown, `v1.…`. It replays exactly, everywhere. */
@@ -119,15 +121,16 @@ export interface RaftPlaygroundEvents {
       | "moved"
       | "played"
       | "paused"
+      | "reached"
       | "changed";
     /** `null` if it concerns the cluster as a whole. */
     server: number | null;
     atUs: number;
     text: string;
   }>;
-  /** An attribute or a command is invalid, or the program could not be loaded or has stopped. */
   /** The reader has solved the open puzzle. `#puzzle=…&` and the code are the link that proves it. */
   "raft-solved": CustomEvent<{ puzzle: string; moves: number; code: string }>;
+  /** An attribute or a command is invalid, or the program could not be loaded or has stopped. */
   "raft-error": CustomEvent<{ message: string }>;
 }
 

@@ -10,5 +10,6 @@ crate::macros::texts! {
     moved(time: crate::Text) = "The time is now {time}", "时间跳到 {time}";
     played = "Time runs", "开始播放";
     paused = "Time stands", "已暂停";
+    reached = "Time has stopped where it was asked to", "已运行到指定的位置";
     changed = "The cluster has changed", "集群状态有变化";
 }

@@ -43,6 +43,8 @@ crate::macros::texts! {
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
     bad_command(given: &str, valid: &str) = "The command “{given}” does not exist, or its value does not fit. These work: {valid}",
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
+    bad_phrase(given: &str, why: &str) = "“{given}” does not work: {why}", "无法执行“{given}”：{why}";
+    not_in_a_trace(given: &str) = "“{given}” needs a cluster, and this is a trace.", "“{given}”只能用于集群，不能用于事件记录。";
     no_leader = "There is no leader, and none is elected within 3 seconds. Restart servers or heal the network first.",
         "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
     no_png(needed: &str) = "This page does not allow making a PNG: its Content Security Policy lacks “{needed}”. Save as SVG instead.",

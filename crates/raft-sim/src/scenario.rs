@@ -92,6 +92,7 @@ mod limits;
 mod line;
 mod message_filter;
 mod parse;
+mod phrase;
 mod play;
 mod progress;
 mod puzzle;
@@ -117,6 +118,7 @@ pub use file::{Decoder, Saved, decode};
 pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, Request, ServerAction, Which};
 pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
+pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, Playing, Progress};
 pub use puzzle::Puzzle;
 #[cfg(not(target_family = "wasm"))]

@@ -22,6 +22,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job::Worker;
+use super::phrases::Request;
 use super::{App, Msg, examples, script, traces};
 use crate::guide::trace;
 use crate::page::Page;
@@ -55,6 +56,7 @@ struct Second {
     latest_messages: fn(&Session) -> Vec<MessageKind>,
     lacks_referee: fn(&Action) -> bool,
     proof: fn(&Session) -> Option<String>,
+    ask: fn(Scope<App>, Request),
 }
 
 /// When the panels keep their focus and their scroll positions.
@@ -261,8 +263,27 @@ pub(crate) fn load_then(then: js_sys::Function) {
 pub(super) fn play(task: script::Task, worker: Worker) {
     spawn_local(async move {
         match file::scripts().await {
-            Ok(run) => run(task, worker),
+            Ok((run, _)) => run(task, worker),
             Err(_) => worker.finish(Msg::Failed(problems::part_not_loaded())),
+        }
+    });
+}
+
+/// Answers a request in the language of scenarios.
+pub(crate) fn ask(app: Scope<App>, request: Request) {
+    if let Some(second) = SECOND.get() {
+        (second.ask)(app, request);
+    }
+}
+
+fn load_and_answer(app: Scope<App>, request: Request) {
+    spawn_local(async move {
+        match file::scripts().await {
+            Ok((_, answer)) => answer(&app, &request),
+            Err(_) => {
+                request.settle("reject", &"A part of the playground could not be loaded.".into());
+                app.send_message(Msg::Failed(problems::part_not_loaded()));
+            }
         }
     });
 }

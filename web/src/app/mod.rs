@@ -14,6 +14,7 @@ mod keyboard;
 pub(crate) mod late;
 mod library;
 mod links;
+pub(crate) mod phrases;
 pub(crate) mod place;
 mod practice;
 mod reporting;

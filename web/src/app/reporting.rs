@@ -17,6 +17,7 @@ impl App {
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
+        let has_reached = self.session.get_mut().take_reached();
         let has_lesson_changed = self.follow_scene();
         let mut spoken = self.player().announcements();
         let notices = self.player().notices();
@@ -41,6 +42,12 @@ impl App {
             .filter(is_news)
         {
             host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
+        }
+        if has_reached {
+            host.tell(
+                "change",
+                &plain(&Changed::between_scenes(&Change::reached(), now_us, lang)),
+            );
         }
         let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(said.map(|notice| notice.text));

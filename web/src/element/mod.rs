@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::{AppHandle, Renderer};
 
 use crate::app::host::Host;
+use crate::app::phrases::Request;
 use crate::app::place::{self, Place};
 use crate::app::{App, Change, Msg, Settings, examples, late};
 use crate::menus::share::Shared;
@@ -201,6 +202,13 @@ impl Playground {
             value: value.into(),
         });
         has_leader.unwrap_or_default()
+    }
+
+    /// Answers a request in the language of scenarios, see `phrases.js`.
+    pub fn phrase(&self, request: JsValue) {
+        if let Some(app) = self.app.get() {
+            late::ask(app, Request(request));
+        }
     }
 
     /// The current state as a plain object.

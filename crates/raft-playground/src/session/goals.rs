@@ -10,6 +10,7 @@ use raft_sim::scenario::Verdict;
 use raft_sim::{Moment, Recording};
 
 use super::Session;
+use super::phrases::Awaited;
 use super::referee::{self, Referee};
 use crate::model::Selection;
 use crate::model::opaque::Opaque;
@@ -68,8 +69,8 @@ impl Session {
     /// While time runs: goes to the first moment up to a time at which there is something to read, and stops there. Returns
     /// whether there is one.
     pub(super) fn stop_before(&mut self, us: u64) -> bool {
-        let caption = self.end_of_run();
-        let stops = [caption, self.goals_met_before(us), self.end_of_prediction()];
+        let (caption, awaited) = (self.end_of_run(), self.awaited_before(us));
+        let stops = [caption, awaited, self.goals_met_before(us), self.end_of_prediction()];
         let Some(stop) = stops.into_iter().flatten().filter(|stop| stop.at.0 <= us).min() else {
             return false;
         };
@@ -79,6 +80,9 @@ impl Session {
         self.playing = false;
         if caption == Some(stop) {
             self.arrive_at_stop();
+        }
+        if awaited == Some(stop) {
+            self.awaited = Awaited::Reached;
         }
         self.scene_cache.invalidate_all();
         true

@@ -16,6 +16,7 @@ mod later;
 mod links;
 mod notices;
 mod options;
+mod phrases;
 mod player;
 mod playing;
 mod predictions;
@@ -97,6 +98,7 @@ pub struct Session {
     changes: Changes,
     first_steps: FirstSteps,
     example: Option<examples::Open>,
+    awaited: phrases::Awaited,
     /// Whether the page asks what the running cluster does next.
     asks_questions: bool,
     question: Option<Opaque<predictions::Asked>>,
@@ -147,6 +149,7 @@ impl Session {
             changes: Changes::default(),
             first_steps: FirstSteps::default(),
             example: None,
+            awaited: phrases::Awaited::Nothing,
             asks_questions: false,
             question: None,
             closed_example: None,
@@ -241,6 +244,7 @@ impl Session {
             Action::DragMessage { message, by_us } => self.held = Some((message, by_us)),
 
             Action::Do(command) => self.command(command),
+            Action::DoAll(commands) => self.commands(commands),
             Action::Crash { server } => self.command(Command::Crash { server: NodeId(server) }),
             Action::Restart { server } => self.command(Command::Restart { server: NodeId(server) }),
             Action::Toggle { server } => self.toggle(server),

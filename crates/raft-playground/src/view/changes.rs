@@ -20,6 +20,12 @@ impl Change {
     /// The kind of a change that has no name of its own.
     pub const OTHER: &str = "changed";
 
+    /// Time has stopped for what the page around waits for.
+    #[must_use]
+    pub fn reached() -> Change {
+        Change::of_cluster("reached", words::reached())
+    }
+
     fn of_cluster(kind: &'static str, text: Text) -> Change {
         Change {
             kind,

@@ -43,4 +43,5 @@ pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use on_demand::{install as install_on_demand, read_library, search};
+pub(crate) use script::in_language;
 pub use script::{Played, Script};

@@ -151,7 +151,7 @@ fn describe(failure: &Failure, lang: Lang) -> Text {
 }
 
 /// A message of the simulator about a scenario.
-pub(super) fn in_language(message: &str, lang: Lang) -> String {
+pub(crate) fn in_language(message: &str, lang: Lang) -> String {
     if lang == Lang::Zh {
         in_chinese(message)
     } else {

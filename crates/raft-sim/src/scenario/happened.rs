@@ -209,6 +209,11 @@ impl Happened {
         all.find(|messages| messages.fate == fate && messages.filter == *filter)
     }
 
+    /// Whether a condition asks for more than the world tells.
+    pub(super) fn needs_events(&self) -> bool {
+        !self.counts.is_empty() || !self.written.is_empty() || self.latest.writes.is_some() || self.needs_messages()
+    }
+
     /// Whether a condition asks for the content of messages.
     pub(super) fn needs_messages(&self) -> bool {
         !self.messages.is_empty()

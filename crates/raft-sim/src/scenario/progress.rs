@@ -117,15 +117,8 @@ impl GoalProgress {
             }
             self.followed.commands.push(recorded.clone());
         }
-        let (mut events, messages) = (Vec::new(), world.messages());
-        self.player.step(recording, &mut events);
-        let world = &self.player.world;
-        let sent = match self.happened.needs_messages() {
-            true => self.happened.sent_after(messages, world),
-            false => Vec::new(),
-        };
-        self.happened.count(&events, &sent, world);
-        self.look(world.now());
+        step_and_count(&mut self.player, recording, &mut self.happened);
+        self.look(self.player.world.now());
         Ok(())
     }
 
@@ -169,4 +162,15 @@ impl GoalProgress {
             });
         }
     }
+}
+
+/// Replays the next step, and counts what happens in it.
+pub(super) fn step_and_count(player: &mut Player, recording: &Recording, happened: &mut Happened) {
+    let (mut events, messages) = (Vec::new(), player.world.messages());
+    player.step(recording, &mut events);
+    let sent = match happened.needs_messages() {
+        true => happened.sent_after(messages, &player.world),
+        false => Vec::new(),
+    };
+    happened.count(&events, &sent, &player.world);
 }

@@ -6,11 +6,12 @@
 
 use raft_playground::session::Session;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
+use yew::html::Scope;
 
 use super::{Second, TraceView};
 use crate::app::job::Worker;
 use crate::app::snapshot::snapshot;
-use crate::app::{App, links, practice, script, traces};
+use crate::app::{App, links, phrases, practice, script, traces};
 use crate::guide::trace;
 use crate::page::painter::Painter;
 use crate::page::{late_parts, style};
@@ -34,6 +35,7 @@ pub(super) fn second() -> Result<Second, SplitLoaderError> {
         latest_messages: Session::latest_messages,
         lacks_referee: practice::lacks_referee,
         proof: Session::proof,
+        ask: super::load_and_answer,
     })
 }
 
@@ -43,11 +45,13 @@ pub(super) fn engine() -> Result<fn(), SplitLoaderError> {
     Ok(raft_playground::session::install_engine)
 }
 
+type Scripts = (fn(script::Task, Worker), fn(&Scope<App>, &phrases::Request));
+
 /// Loads the code that reads and plays scenarios, and judges goals. Examples without goals are recordings and do not need it.
 #[wasm_split(scenario, fallible)]
-pub(super) fn scripts() -> Result<fn(script::Task, Worker), SplitLoaderError> {
+pub(super) fn scripts() -> Result<Scripts, SplitLoaderError> {
     raft_playground::session::install_referee();
-    Ok(script::run)
+    Ok((script::run, phrases::answer))
 }
 
 type Traces = (fn(traces::Task), TraceView);

@@ -1,0 +1,158 @@
+//! What the text around a playground asks of it in the language of scenarios: do this, is that so, play until.
+//!
+//! This needs the parser of scenarios, so the page calls it only from the file that has the parser.
+
+use playground_text::{Lang, Text, problems};
+use raft_core::Instant;
+use raft_sim::Moment;
+use raft_sim::scenario::{Phrase, PhraseError, Verdict};
+
+use super::referee::Referee;
+use super::{Action, Session};
+use crate::view::in_language;
+
+/// What time is to stop for.
+#[derive(Debug, Default)]
+pub(super) enum Awaited {
+    #[default]
+    Nothing,
+    Goal(Box<dyn Referee>),
+    /// Time has stopped for it, and the page has not been told.
+    Reached,
+}
+
+impl Session {
+    /// Carries out an instruction, such as `time out S3`.
+    ///
+    /// # Errors
+    ///
+    /// Why nothing was done.
+    pub fn perform(&mut self, instruction: &str, lang: Lang) -> Result<(), Text> {
+        let commands = Phrase(instruction).commands(&self.timeline);
+        let commands = commands.map_err(|error| problem(instruction, &error, lang))?;
+        self.update(Action::DoAll(commands));
+        Ok(())
+    }
+
+    /// Whether a condition is true at the cursor.
+    ///
+    /// # Errors
+    ///
+    /// Why it is no condition.
+    pub fn holds(&self, condition: &str, lang: Lang) -> Result<bool, Text> {
+        let holds = Phrase(condition).holds(&self.timeline);
+        holds.map_err(|error| problem(condition, &error, lang))
+    }
+
+    /// Makes time stop at the first moment from now on at which a goal is met, whatever the user does until then.
+    ///
+    /// # Errors
+    ///
+    /// Why it is no goal.
+    pub fn stop_when(&mut self, goal: &str, lang: Lang) -> Result<(), Text> {
+        let judge = Phrase(goal).judge(&self.timeline);
+        self.awaited = Awaited::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
+        Ok(())
+    }
+
+    /// Takes back [`Session::stop_when`].
+    pub fn forget_stop(&mut self) {
+        self.awaited = Awaited::Nothing;
+    }
+
+    /// Whether time has stopped for that goal since the last call.
+    pub fn take_reached(&mut self) -> bool {
+        let is_reached = matches!(self.awaited, Awaited::Reached);
+        if is_reached {
+            self.forget_stop();
+        }
+        is_reached
+    }
+
+    pub(super) fn awaited_before(&mut self, us: u64) -> Option<Moment> {
+        let Awaited::Goal(referee) = &mut self.awaited else {
+            return None;
+        };
+        let (step, at) = (u64::MAX, Instant(us));
+        match referee.verdict(self.timeline.recording(), Moment { step, at }) {
+            Verdict::Solved { at, .. } => Some(at),
+            _ => None,
+        }
+    }
+}
+
+fn problem(phrase: &str, error: &PhraseError, lang: Lang) -> Text {
+    problems::bad_phrase(phrase, &in_language(&error.to_string(), lang))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn perform(session: &mut Session, instruction: &str) -> Result<(), String> {
+        let done = session.perform(instruction, Lang::En);
+        done.map_err(|problem| problem.text(Lang::En))
+    }
+
+    fn holds(session: &Session, condition: &str) -> bool {
+        session.holds(condition, Lang::En) == Ok(true)
+    }
+
+    fn play_until(session: &mut Session, goal: &str, frame_us: u64) {
+        assert!(session.stop_when(goal, Lang::En).is_ok());
+        session.update(Action::Play);
+        (0..100_000).for_each(|_| session.tick(frame_us));
+        assert!(session.take_reached() && !session.take_reached() && !session.is_playing());
+    }
+
+    #[test]
+    fn time_stops_at_the_same_moment_whatever_the_frames() {
+        let [slow, fast] = [1_000, 250_000].map(|frame_us| {
+            let mut session = Session::new(7);
+            assert_eq!(perform(&mut session, "write x=1 by c1"), Ok(()));
+            play_until(&mut session, "c1 was told x=1", frame_us);
+            assert!(holds(&session, "c1 was told x=1 and the leader has x=1"));
+            let told = session.timeline.moment();
+            session.update(Action::StepBack);
+            assert!(holds(&session, "not c1 was told x=1"));
+            told
+        });
+        assert_eq!(slow, fast);
+    }
+
+    #[test]
+    fn a_goal_can_last_and_its_events_count_from_the_cursor() {
+        let mut session = Session::new(7);
+        play_until(&mut session, "somebody was elected", 16_000);
+        assert_eq!(perform(&mut session, "isolate the leader"), Ok(()));
+        play_until(&mut session, "somebody was elected", 16_000);
+        let elected_us = session.now_us();
+        play_until(&mut session, "two servers lead for 1 s", 16_000);
+        assert_eq!(session.now_us(), elected_us + 1_000_000);
+    }
+
+    #[test]
+    fn one_instruction_is_one_step_to_undo() {
+        let mut session = Session::new(7);
+        assert_eq!(perform(&mut session, "cut S1 <-> S2, S3"), Ok(()));
+        assert!(holds(&session, "S1 cannot reach S3"));
+        session.update(Action::Undo);
+        assert!(holds(&session, "everybody can reach everybody"));
+    }
+
+    #[test]
+    fn a_mistake_is_named_and_changes_nothing() {
+        let mut session = Session::new(7);
+        for (instruction, why) in [
+            ("crsh S1", "crash"),
+            ("crash S9", "there is no S9"),
+            ("crash S1 twice", "column 10"),
+            ("drop the next vote", "only a scenario"),
+        ] {
+            let problem = perform(&mut session, instruction).expect_err(instruction);
+            assert!(problem.contains(instruction) && problem.contains(why), "{problem}");
+        }
+        assert!(session.recorded().0.commands.is_empty());
+        assert!(session.holds("S1 dances", Lang::En).is_err() && session.stop_when("", Lang::En).is_err());
+    }
+}
