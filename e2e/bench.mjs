@@ -21,7 +21,7 @@ const WRITE_EVERY_US = 100_000;
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
-const measurements = { playing, crowded, seeking, turning, opening };
+const measurements = { playing, crowded, reading, seeking, turning, opening };
 
 const rows = [];
 
@@ -66,6 +66,28 @@ async function crowded() {
   });
   note('messages in flight among 9 servers, at least', inFlight, 'on average', ['at least', 50]);
   note('messages in flight among 9 servers, at most', inFlight, 'on average', ['at most', 100]);
+}
+
+/** The article with all its clusters started and told to play, beside the same with only the one in sight. */
+async function reading() {
+  const play = (selector) => (page) =>
+    page.evaluate(async (selector) => {
+      for (const element of [...document.querySelectorAll(selector)].reverse()) {
+        element.scrollIntoView({ block: 'center', behavior: 'instant' });
+        await element.ready;
+        await new Promise((seen) => setTimeout(seen, 100));
+        element.play();
+      }
+    }, selector);
+  const rounds = { one: [], all: [] };
+  for (let round = 0; round < 3; round++) {
+    rounds.one.push(await busy(at(dist, 'learn.html'), play('#break')));
+    rounds.all.push(await busy(at(dist, 'learn.html'), play('figcaption + raft-playground')));
+  }
+  note('main thread, the article with one figure playing', median(rounds.one) * 1000, 'ms a second');
+  note('main thread, the article with all figures playing', median(rounds.all) * 1000, 'ms a second');
+  // A tenth is the noise between two runs of the same.
+  note('main thread, all figures to one', median(rounds.all) / median(rounds.one), 'times', ['at most', 1.1]);
 }
 
 /** Notes what playing costs the main thread, beside so many circles. */

@@ -43,7 +43,7 @@ test('one file opens a trace beside it', async () => {
 });
 
 test('each file has its compressed copies', () => {
-  const plain = readdirSync(`${target}site`).filter((name) => !/^\.|\.(br|gz)$/.test(name));
+  const plain = readdirSync(`${target}site`).filter((name) => !/^\.|\.(br|gz)$|from-disk/.test(name));
   assert.ok(plain.includes('index.html') && plain.includes('LICENSES.txt'));
   for (const name of plain) {
     assert.deepEqual(brotliDecompressSync(read(`${name}.br`)), read(name));
@@ -79,3 +79,11 @@ for (const [name, launch] of Object.entries({
     assert.ok(asked.every((address) => /\.html(\?.*)?$/.test(address)), asked.join('\n'));
   });
 }
+
+test('the article runs from the folder on a disk', async () => {
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(`${target}site/learn.html`).href);
+  await page.getByRole('button', { name: 'It has to wait for a third server' }).click();
+  await page.locator('#break').evaluate((element) => (element.speed = 1));
+  await page.locator('[data-verdict=right]').waitFor();
+});

@@ -249,6 +249,7 @@ export class Lifecycle {
     const place = free.pop();
     this.mount = place?.mount ?? box("mount");
     this.mount.classList.toggle("without-page", !this.#surroundings?.page);
+    this.mount.classList.toggle("in-folder", this.#surroundings?.folder === location.origin + location.pathname.replace(/[^/]*$/, ""));
     this.#place.append(this.mount);
     const attributes = this.#attributes();
     if (this.kept) Object.assign(attributes, { state: this.kept.code, speed: String(this.kept.snapshot.slowdown) });

@@ -8,6 +8,7 @@ use std::{env, fs};
 
 use crate::args::Flags;
 use crate::files;
+use crate::lesson;
 use crate::notices;
 use crate::page;
 use crate::process::{self, Outcome};
@@ -36,7 +37,9 @@ const STEPS: &[fn(&Path) -> Outcome] = &[
     write_examples,
     write_scripts,
     join_program_scripts,
+    lesson::write,
     notices::write,
+    lesson::write_worker,
 ];
 
 pub(crate) fn run(_: &Flags) -> Outcome {
@@ -91,7 +94,7 @@ fn join_program_scripts(folder: &Path) -> Outcome {
     removed.map_err(|error| format!("cannot remove the parts of {}: {error}", split::SCRIPT))
 }
 
-fn esbuild(sources: &Path, scripts: &[&str], format: &str, to: &Path) -> Outcome {
+pub(crate) fn esbuild(sources: &Path, scripts: &[&str], format: &str, to: &Path) -> Outcome {
     let mut esbuild = process::script("esbuild");
     esbuild.env("PATH", tools::path()).current_dir(sources).args(scripts);
     esbuild.args([

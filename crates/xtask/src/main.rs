@@ -12,6 +12,7 @@ mod figure16;
 mod files;
 mod finish;
 mod fuzz;
+mod lesson;
 mod libraries;
 mod metadata;
 mod notices;

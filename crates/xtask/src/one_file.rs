@@ -2,6 +2,8 @@
 //!
 //! esbuild joins the scripts. The programs stand in them compressed, as in any bundle.
 
+use std::fs;
+
 use crate::files::{self, Files};
 use crate::notices;
 use crate::package::{PAGE, packed_programs};
@@ -14,33 +16,45 @@ pub(crate) const NAME: &str = "raft-playground.html";
 /// Stands in the page for the joined scripts.
 const SCRIPT: &str = "<script src=\"main.js\"></script>";
 
+/// The same for the article, which loads it as a script when it is opened from a disk.
+pub(crate) const FOR_LESSON: &str = "learn-from-disk.js";
+
 /// Makes the file from those of the built page.
 pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
+    // Links lead to this file.
+    let script = join(page, "main.js", "location.pathname")?;
+    let licences = page.get(notices::FILE).ok_or("the page has no licences")?;
+    let html = fs::read_to_string(process::root().join("web/one-file").join(NAME));
+    let html = html.map_err(|error| format!("{NAME}: {error}"))?;
+    let html = html.replace(SCRIPT, &format!("<script>{script}</script>"));
+    // An arrow would end the comment.
+    let licences = String::from_utf8_lossy(licences).replace("-->", "--&gt;");
+    Ok(format!("{html}<!--\n{licences}\n-->\n").into_bytes())
+}
+
+pub(crate) fn make_for_lesson(page: &Files) -> Result<Vec<u8>, String> {
+    join(page, "lesson.js", &format!("{NAME:?}")).map(String::into_bytes)
+}
+
+/// One script of a file in `web/one-file/` and all that it imports. `address` is an expression for where its links lead.
+fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
     let folder = process::root().join("target/one-file");
     let mut parts: Files = page.clone();
     parts.retain(|name, _| name.ends_with(".js"));
     for script in parts.values_mut() {
-        // Links lead to this file.
-        let text = String::from_utf8_lossy(script).replace(PAGE, "location.pathname");
-        *script = text.into_bytes();
+        *script = String::from_utf8_lossy(script).replace(PAGE, address).into_bytes();
     }
     parts.extend(packed_programs(page));
     parts.extend(files::read(&process::root().join("web/one-file"))?);
     files::write(&folder, &parts)?;
     let mut esbuild = process::script("esbuild");
     esbuild.env("PATH", tools::path()).current_dir(&folder).args([
-        "main.js",
+        first,
         "--bundle",
         "--minify",
         "--charset=utf8",
         "--log-level=error",
         "--define:import.meta.url=location.href",
     ]);
-    let script = process::read(esbuild)?;
-    let licences = page.get(notices::FILE).ok_or("the page has no licences")?;
-    let text = |name: &str| String::from_utf8_lossy(&parts[name]).into_owned();
-    let html = text(NAME).replace(SCRIPT, &format!("<script>{script}</script>"));
-    // An arrow would end the comment.
-    let licences = String::from_utf8_lossy(licences).replace("-->", "--&gt;");
-    Ok(format!("{html}<!--\n{licences}\n-->\n").into_bytes())
+    process::read(esbuild)
 }

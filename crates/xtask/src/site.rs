@@ -39,6 +39,8 @@ pub(crate) fn make() -> Outcome {
     say::step("compressing the files: about 10 seconds");
     let mut site = Files::new();
     let mut page = files::read(&page::dist_folder())?;
+    // No server sends it, so it needs no compressed copies.
+    site.insert(one_file::FOR_LESSON.to_owned(), one_file::make_for_lesson(&page)?);
     page.insert(one_file::NAME.to_owned(), one_file::make(&page)?);
     for (name, content) in page {
         site.insert(format!("{name}.br"), files::brotli(&content)?);

@@ -37,6 +37,13 @@ const RING: Visit = Visit {
     budget: 215_000,
 };
 
+/// Until its text stands. Its figures follow, each like an embedded ring.
+const LESSON: Visit = Visit {
+    what: "the text of the article",
+    first: "learn.zh.html",
+    budget: 16_000,
+};
+
 /// Comes unasked when a playground stands, for readers who print.
 const PRINTING: &str = "print.js";
 
@@ -73,7 +80,8 @@ pub(crate) fn run(_: &Flags) -> Outcome {
     say::line(&weigh::table()?);
     let page = sizes(PAGE.first, &engine);
     let ring = sizes(RING.first, &[PRINTING.to_owned()]);
-    for (visit, sizes) in [(PAGE, &page), (RING, &ring)] {
+    let lesson = Vec::from([LESSON.first, "learn.css"].map(str::to_owned).map(measure));
+    for (visit, sizes) in [(PAGE, &page), (RING, &ring), (LESSON, &lesson)] {
         say::step(&format!("first transfer of {}, in bytes", visit.what));
         say::line(&table(sizes, visit.budget));
     }
@@ -82,6 +90,7 @@ pub(crate) fn run(_: &Flags) -> Outcome {
     let later = files.keys().filter(|name| is_loaded_later(name) && !is_counted(name));
     say::line(&lines(&later.cloned().map(measure).collect::<Vec<_>>()));
     verdict(&page, &PAGE)?;
+    verdict(&lesson, &LESSON)?;
     verdict(&ring, &RING)
 }
 

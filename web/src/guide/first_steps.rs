@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::goals;
 use crate::menus::controls::{PARTITION, TOGGLE_SERVER, WRITE};
+use crate::menus::help;
 use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
@@ -86,6 +87,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 { practice::then().text(ui.lang) }
                 <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
                 <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
+                { help::lesson_link(ui.lang) }
             </div>
             if props.done == [true; 4] { <p>{ words::all_done().text(ui.lang) }</p> }
         </section>

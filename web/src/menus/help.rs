@@ -1,6 +1,6 @@
 //! The help dialog: what to try first, what the pointer does, and the keyboard shortcuts.
 
-use playground_text::{Lang, Text, controls, help};
+use playground_text::{Lang, Text, controls, first_steps, help};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
@@ -52,7 +52,7 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
     html! {
         <dialog aria-label={controls::help().text(lang)}>
             <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
-            <p>{ help::intro().text(lang) }</p>
+            <p>{ help::intro().text(lang) }{ " " }{ lesson_link(lang) }</p>
             <h3>{ help::by_hand().text(lang) }</h3>
             <dl class="by-hand">
                 { for GESTURES.into_iter().map(|(gesture, does)| html! {
@@ -71,6 +71,11 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
             </form>
         </dialog>
     }
+}
+
+/// Leads to the article that lies beside the page.
+pub(crate) fn lesson_link(lang: Lang) -> Html {
+    html! { <a class="to-lesson" href={first_steps::lesson_address().text(lang)}>{ first_steps::read_the_lesson().text(lang) }</a> }
 }
 
 /// Whether a control has nothing to do in a trace.

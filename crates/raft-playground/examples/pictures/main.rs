@@ -1,0 +1,86 @@
+//! Writes the pictures of the article `web/learn/` into a folder: they stand for its figures without JavaScript, and on paper.
+//!
+//! A picture shows its figure after the commands in `data-picture`, or else after those of its exercise. It fails if an
+//! exercise does not have exactly one right choice.
+
+mod markup;
+mod svg;
+
+use std::path::Path;
+use std::rc::Rc;
+use std::{env, fs};
+
+use playground_text::Lang;
+use raft_playground::session::{Action, Session};
+use raft_playground::view::Script;
+
+use markup::Figure;
+
+const ARTICLES: [(&str, Lang); 2] = [("learn.html", Lang::En), ("learn.zh.html", Lang::Zh)];
+const FRAME_US: u64 = 100_000;
+/// No reader waits longer for an answer.
+const FRAMES_MAX: usize = 300;
+
+fn main() -> Result<(), String> {
+    let folder = env::args().nth(1).ok_or("name the folder with the articles")?;
+    let folder = Path::new(&folder);
+    for (file, lang) in ARTICLES {
+        let html = fs::read_to_string(folder.join(file)).map_err(|error| format!("{file}: {error}"))?;
+        for figure in markup::figures(&html) {
+            let picture = picture(&figure, lang).map_err(|why| format!("{file}, figure `{}`: {why}", figure.id))?;
+            let name = format!("learn-{}.{}.svg", figure.id, lang.file_tag());
+            fs::write(folder.join(&name), picture).map_err(|error| format!("{name}: {error}"))?;
+        }
+    }
+    Ok(())
+}
+
+fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
+    let mut session = play(figure, figure.exercise.as_deref(), lang)?;
+    let mut right = 0;
+    for choice in &figure.choices {
+        right += usize::from(session.holds(choice, lang).map_err(|why| why.text(lang))?);
+    }
+    if figure.exercise.is_some() && right != 1 {
+        return Err(format!("{right} choices of its exercise are right"));
+    }
+    if let Some(commands) = &figure.picture {
+        session = play(figure, Some(commands), lang)?;
+    }
+    let now_us = session.now_us();
+    Ok(svg::draw(&session.scene(), now_us, figure.has_logs, lang))
+}
+
+/// The figure at its start, or after commands.
+fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
+    let played = Script::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
+    let played = played.map_err(|why| why.text(lang))?;
+    if let Some(failure) = played.failure {
+        return Err(failure.text(lang));
+    }
+    let (mut session, example) = (Session::new(0), Rc::new(played.example));
+    session.update(Action::OpenExample { example, stop: 0 });
+    if let Some(us) = figure.at_us {
+        session.update(Action::SeekTo { us });
+    }
+    session.update(Action::Pause);
+    for command in commands.unwrap_or_default().split("--").map(str::trim) {
+        match command.split_once('=') {
+            Some(("do", instruction)) => {
+                session.perform(instruction, lang).map_err(|why| why.text(lang))?;
+                session.update(Action::Play);
+            }
+            Some(("until", goal)) => {
+                session.stop_when(goal, lang).map_err(|why| why.text(lang))?;
+                session.update(Action::Play);
+                (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
+                if !session.take_reached() {
+                    return Err(format!("`{goal}` does not come true in time"));
+                }
+            }
+            None if matches!(command, "" | "reset") => {}
+            _ => return Err(format!("only the browser knows the command `--{command}`")),
+        }
+    }
+    Ok(session)
+}

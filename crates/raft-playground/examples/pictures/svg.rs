@@ -1,0 +1,133 @@
+//! Draws a scene that stands still, with the shapes and colours of the page, for light and dark.
+
+use std::fmt::Write;
+
+use playground_text::{Lang, controls, ring as words};
+use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon};
+use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, Server, VoteState};
+use raft_playground::palette::{Theme, custom_properties, term_class, term_rules};
+
+/// The ring has room for clients and messages above and below, which are not drawn.
+const TOP: f64 = 12.0;
+const ROW: f64 = 32.0;
+const COLUMN: f64 = 116.0;
+const NAMES: f64 = 60.0;
+
+const STYLE: &str = "text{font:20px system-ui,sans-serif;text-anchor:middle;fill:var(--ink)}\
+    .number{font-size:26px;font-weight:700}.small{font-size:16px;fill:var(--muted)}\
+    line{stroke:var(--wire)}line.cut{stroke:var(--bad);stroke-dasharray:3 7;stroke-width:2}\
+    .shape{fill:var(--term-fill);stroke:var(--term-line);stroke-width:2}\
+    .open{fill:var(--stage);stroke-dasharray:5 4}.down{opacity:.55}\
+    .cross{stroke:var(--bad);stroke-width:3.4}.timer{fill:none;stroke:var(--muted);stroke-width:4}";
+
+pub(crate) fn draw(scene: &Scene, now_us: u64, has_logs: bool, lang: Lang) -> String {
+    let ring = Ring::new(scene.servers.len());
+    let rows = if has_logs { scene.logs.len() + 1 } else { 0 };
+    let height = RING_HEIGHT - TOP + ROW * rows as f64;
+    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
+    let mut svg = format!(
+        "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 {TOP} {RING_WIDTH} {height}' width='{RING_WIDTH}' height='{height}'>\
+         <style>svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}{}{STYLE}</style>\
+         <rect y='{TOP}' width='100%' height='100%' rx='12' fill='var(--stage)'/>",
+        term_rules()
+    );
+    for link in scene.links.iter() {
+        let (a, b) = (ring.place(link.a), ring.place(link.b));
+        let class = if link.is_cut() { "cut" } else { "" };
+        let ends = format!("x1='{:.0}' y1='{:.0}' x2='{:.0}' y2='{:.0}'", a.x, a.y, b.x, b.y);
+        let _ = write!(svg, "<line class='{class}' {ends}/>");
+    }
+    for server in scene.servers.iter() {
+        svg += &draw_server(server, &ring, now_us, lang);
+    }
+    if has_logs {
+        svg += &draw_logs(scene, lang);
+    }
+    svg + "</svg>\n"
+}
+
+fn draw_server(server: &Server, ring: &Ring, now_us: u64, lang: Lang) -> String {
+    let (Point { x, y }, radius) = (ring.place(server.id), ring.radius);
+    let number = format!("<text class='number' y='9'>{}</text>", server.term);
+    let shape = match server.role {
+        Role::Follower => format!("<circle class='shape' r='{}'/>{number}", radius - 3.0),
+        Role::PreCandidate | Role::Candidate => {
+            format!("<polygon class='shape' points='{}'/>{number}", polygon(4, radius + 4.0))
+        }
+        Role::Leader => format!("<polygon class='shape' points='{}'/>{number}", polygon(6, radius + 4.0)),
+        Role::Crashed => format!(
+            "<circle class='shape open' r='{}'/><path class='cross' d='M-12-12L12 12M12-12L-12 12'/>",
+            radius - 3.0
+        ),
+    };
+    let timer = server.timer.filter(|_| server.role == Role::Follower);
+    let left_ms = timer.map(|timer| timer.deadline_us.saturating_sub(now_us) / 1_000);
+    let arc = timer.map_or_else(String::new, |timer| {
+        let left = timer.deadline_us.saturating_sub(now_us) * 100 / (timer.deadline_us - timer.started_us).max(1);
+        let radius = radius + 5.0;
+        format!("<circle class='timer' r='{radius}' pathLength='100' stroke-dasharray='{left} 100' transform='rotate(-90)'/>")
+    });
+    let votes = server
+        .votes
+        .iter()
+        .filter(|vote| vote.state == VoteState::Granted)
+        .count() as u64;
+    let detail = match (server.role, left_ms) {
+        (Role::Candidate, _) => words::votes(votes, server.majority).text(lang),
+        (_, Some(ms)) => words::timeout_in(ms).text(lang),
+        _ => String::new(),
+    };
+    let below = if ring.label_above(server.id) {
+        -radius - 38.0
+    } else {
+        radius + 30.0
+    };
+    format!(
+        "<g class='{}' transform='translate({x:.0} {y:.0})'>{shape}{arc}<text y='{below}'>S{} {}</text>\
+         <text class='small' y='{}'>{detail}</text></g>",
+        term_class(server.term),
+        server.id,
+        server.role.word().text(lang),
+        below + 21.0
+    )
+}
+
+/// An entry that is not committed is dashed, and its term stands small beside it.
+fn draw_logs(scene: &Scene, lang: Lang) -> String {
+    let mut svg = String::new();
+    let left = |index: u64| NAMES + COLUMN * (index - 1) as f64;
+    for index in 1..=scene.logs.iter().map(LogRow::last_index).max().unwrap_or_default() {
+        let (x, y) = (left(index) + COLUMN / 2.0, RING_HEIGHT + 10.0);
+        let _ = write!(svg, "<text class='small' x='{x}' y='{y}'>{index}</text>");
+    }
+    for (place, row) in scene.logs.iter().enumerate() {
+        let (class, top) = (
+            if row.crashed { "down" } else { "" },
+            RING_HEIGHT + 18.0 + ROW * place as f64,
+        );
+        let _ = write!(
+            svg,
+            "<g class='{class}' transform='translate(0 {top})'><text x='34' y='20'>S{}</text>",
+            row.server
+        );
+        for (entry, index) in row.entries.iter().zip(row.first_index..) {
+            let label = match &*entry.label {
+                NO_OP_LABEL => controls::no_op().text(lang),
+                label if label.contains('{') => "{…}".to_owned(),
+                label => label.to_owned(),
+            };
+            let _ = write!(
+                svg,
+                "<g class='{}' transform='translate({})'><rect class='shape {}' width='{}' height='27' rx='5'/>\
+                 <text x='42' y='20'>{label}</text><text class='small' x='96' y='19'>T{}</text></g>",
+                term_class(entry.term),
+                left(index),
+                if entry.committed { "" } else { "open" },
+                COLUMN - 5.0,
+                entry.term
+            );
+        }
+        svg += "</g>";
+    }
+    svg
+}

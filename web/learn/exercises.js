@@ -1,0 +1,90 @@
+// The exercises. None has an answer key: a guess is right if its condition is true after the cluster has run.
+
+import { all, filled, playgroundOf, sceneOf, sentencesOf, truths } from "./parts.js";
+import { noteDone, showProgress } from "./progress.js";
+
+export function attendExercises() {
+  showProgress();
+  for (const exercise of all(document, ".exercise[data-run]")) {
+    const choices = all(exercise, ":scope > button");
+    for (const choice of choices) {
+      choice.ariaPressed = "false";
+      choice.addEventListener("click", () => guess(exercise, choices, choice));
+    }
+  }
+  for (const name of ["raft-solved", "raft-result"]) {
+    document.addEventListener(name, (event) => {
+      const [exercise] = all(sceneOf(event.target), `.exercise[data-event="${name}"]`);
+      if (exercise) judgeEvent(exercise, /** @type {CustomEvent} */ (event).detail);
+    });
+  }
+  document.addEventListener("raft-change", async ({ target }) => {
+    const [exercise] = all(sceneOf(target), ".exercise[data-goal]");
+    const isMet = exercise && playgroundOf(exercise)?.holds(exercise.dataset.goal ?? "").catch(() => false);
+    if (await isMet) say(exercise, "solved");
+  });
+}
+
+/**
+ * @param {HTMLElement} exercise
+ * @param {HTMLElement[]} choices
+ * @param {HTMLElement} chosen
+ */
+async function guess(exercise, choices, chosen) {
+  await customElements.whenDefined("raft-playground");
+  const playground = playgroundOf(exercise);
+  if (!playground) return;
+  const turn = (exercise.dataset.turn = String(Number(exercise.dataset.turn ?? 0) + 1));
+  for (const choice of choices) {
+    choice.ariaPressed = String(choice === chosen);
+    choice.classList.remove("true");
+  }
+  say(exercise, "running");
+  playground.closest("figure")?.scrollIntoView({ block: "nearest" });
+  try {
+    await playground.command(exercise.dataset.run ?? "");
+    const isTrue = await truths(playground, choices);
+    const [answer, ...others] = choices.filter((_, place) => isTrue[place]);
+    if (!answer || others.length) {
+      say(exercise, "unclear");
+      return;
+    }
+    answer.classList.add("true");
+    say(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
+  } catch (reason) {
+    // Other commands have taken over: those of another guess, or words of the text.
+    if (exercise.dataset.turn !== turn) return;
+    const wasStopped = reason instanceof DOMException && reason.name === "AbortError";
+    say(exercise, wasStopped ? "unclear" : "failed");
+    if (wasStopped) return;
+  }
+  exercise.querySelector("details")?.setAttribute("open", "");
+  // In one column, the figure has pushed the exercise out of sight. A reader who has gone on is not called back.
+  const { top, bottom } = playground.getBoundingClientRect();
+  if (top < innerHeight / 2 && bottom > innerHeight / 2) exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
+}
+
+/**
+ * The event itself solves the exercise, or one of its figures has to be low enough.
+ * @param {HTMLElement} exercise
+ * @param {Record<string, unknown>} detail
+ */
+function judgeEvent(exercise, detail) {
+  const { figure, atMost } = exercise.dataset;
+  const value = figure ? Number(detail[figure] ?? Infinity) : 0;
+  if (!figure || value <= Number(atMost)) say(exercise, "solved");
+  else if (exercise.dataset.verdict !== "solved") say(exercise, "not-yet", { value: Number.isFinite(value) ? Math.ceil(value) : "∞" });
+}
+
+/**
+ * @param {HTMLElement} exercise
+ * @param {"running" | "right" | "wrong" | "unclear" | "failed" | "solved" | "not-yet"} verdict
+ * @param {Record<string, unknown>} [values]
+ */
+function say(exercise, verdict, values = {}) {
+  const [output] = all(exercise, "output");
+  const text = filled(sentencesOf(document.querySelector("#verdicts")).find(({ className }) => className === verdict), values);
+  if (output.textContent !== text) output.textContent = text;
+  exercise.dataset.verdict = verdict;
+  if (["right", "wrong", "solved"].includes(verdict)) noteDone(exercise.closest("section")?.id ?? "");
+}

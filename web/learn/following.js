@@ -1,0 +1,52 @@
+// Text that follows its figure: the sentence above it is the first one whose condition is true, and stages light up.
+
+import { all, filled, sceneOf, sentencesOf, truths } from "./parts.js";
+
+/** @typedef {import("./parts.js").Playground} Playground */
+
+export function followFigures() {
+  // On the document: a listener on an element would load it before the reader comes near.
+  for (const name of ["raft-ready", "raft-change"]) {
+    document.addEventListener(name, ({ target }) => {
+      if (sceneOf(target)?.querySelector("figcaption")) describe(/** @type {Playground} */ (target));
+    });
+  }
+}
+
+/** @param {Playground} playground */
+async function describe(playground) {
+  const scene = sceneOf(playground);
+  const sentences = [scene?.querySelector("figcaption template") ?? null, document.querySelector("#usual")].flatMap(sentencesOf);
+  const stages = all(scene, ".stages li");
+  // Without an answer there is no sentence, rather than an old one.
+  const ask = (/** @type {HTMLElement[]} */ parts) => truths(playground, parts).catch(() => [false]);
+  const [isTrue, isPassed] = await Promise.all([ask(sentences), ask(stages)]);
+  const [output] = all(scene, "figcaption output");
+  const text = filled(sentences[isTrue.indexOf(true)], values(playground.snapshot()));
+  if (output.textContent !== text) output.textContent = text;
+  for (const [place, stage] of stages.entries()) {
+    stage.classList.toggle("passed", Boolean(isPassed[place]));
+    stage.ariaCurrent = place === isPassed.lastIndexOf(true) ? "step" : null;
+  }
+}
+
+/**
+ * What a sentence can name.
+ * @param {import("../npm/index.js").Snapshot} snapshot
+ */
+function values({ servers, leader: id }) {
+  const running = servers.filter(({ role }) => role !== "crashed");
+  const leader = servers.find((server) => server.id === id);
+  const list = new Intl.ListFormat(document.documentElement.lang);
+  const names = (/** @type {string} */ role) => list.format(running.filter((it) => it.role === role && it !== leader).map(({ name }) => name));
+  const write = leader?.log.find(({ label }) => label === "x=1");
+  return {
+    leader: leader?.name,
+    old: names("leader"),
+    candidates: names("candidate"),
+    term: leader?.term ?? Math.max(0, ...running.map(({ term }) => term)),
+    up: running.length,
+    x: leader?.state.x,
+    copies: servers.filter(({ log }) => log.some(({ index, term, durable }) => durable && index === write?.index && term === write.term)).length,
+  };
+}

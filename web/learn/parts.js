@@ -1,0 +1,38 @@
+// Finds the parts of the article.
+
+/** @typedef {import("../npm/index.js").RaftPlaygroundElement} Playground */
+
+/**
+ * @param {ParentNode | null | undefined} root
+ * @param {string} selector
+ */
+export const all = (root, selector) => /** @type {HTMLElement[]} */ ([...(root?.querySelectorAll(selector) ?? [])]);
+
+/**
+ * The scene of an element: a text, its figure and its exercise.
+ * @param {EventTarget | null} part
+ */
+export const sceneOf = (part) => (part instanceof Element ? part.closest(".scene") : null);
+
+/** @param {Element} part */
+export const playgroundOf = (part) => sceneOf(part)?.querySelector("raft-playground");
+
+/**
+ * The sentences in a `<template>`.
+ * @param {Element | null} template
+ */
+export const sentencesOf = (template) => all(template instanceof HTMLTemplateElement ? template.content : null, "span");
+
+/**
+ * A sentence with values in the place of their `{names}`.
+ * @param {Element | undefined} sentence
+ * @param {Record<string, unknown>} values
+ */
+export const filled = (sentence, values) => sentence?.textContent?.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? "")) ?? "";
+
+/**
+ * Whether the condition in `data-if` is true, for each of some elements.
+ * @param {Playground} playground
+ * @param {HTMLElement[]} parts
+ */
+export const truths = (playground, parts) => Promise.all(parts.map(({ dataset }) => playground.holds(dataset.if ?? "")));

@@ -1,0 +1,26 @@
+// The service worker of the article. The network always comes first, so that it changes nothing for a reader who has one.
+
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+
+// The build puts in a hash of the files, and their names. So each version has its own cache, which is complete or not used.
+const [VERSION, ...FILES] = "<files>".split(" ");
+const PREFIX = `raft-playground ${worker.registration.scope} `;
+const ADDRESSES = FILES.map((name) => new URL(name, worker.registration.scope).href);
+
+worker.addEventListener("install", (event) => {
+  const requests = ADDRESSES.map((address) => new Request(address, { cache: "no-cache" }));
+  event.waitUntil(caches.open(PREFIX + VERSION).then((cache) => cache.addAll(requests)).then(() => worker.skipWaiting()));
+});
+
+worker.addEventListener("activate", (event) => {
+  const isOld = (/** @type {string} */ name) => name.startsWith(PREFIX) && name !== PREFIX + VERSION;
+  const cleared = caches.keys().then((names) => Promise.all(names.filter(isOld).map((name) => caches.delete(name))));
+  event.waitUntil(cleared.then(() => worker.clients.claim()));
+});
+
+worker.addEventListener("fetch", (event) => {
+  const address = event.request.url.replace(/[?#].*/, "").replace(/\/$/, "/index.html");
+  if (event.request.method !== "GET" || !ADDRESSES.includes(address)) return;
+  const saved = async () => (await caches.match(address, { cacheName: PREFIX + VERSION })) ?? Response.error();
+  event.respondWith(fetch(event.request).catch(saved));
+});

@@ -1,0 +1,3 @@
+// What the article needs, with everything inside.
+
+import "./raft-playground.js";
