@@ -5,6 +5,8 @@
 // A test has `@chromium` in its title if only Chromium can do it, or if it is about our code and not about what browsers do
 // differently: Firefox takes twice as long.
 
+import { existsSync } from 'node:fs';
+
 import { defineConfig } from '@playwright/test';
 
 export const port = Number(process.env.PLAYGROUND_PORT ?? 4173);
@@ -12,7 +14,7 @@ export const port = Number(process.env.PLAYGROUND_PORT ?? 4173);
 export const chromium = {
   browserName: 'chromium',
   launchOptions: {
-    executablePath: process.env.PLAYGROUND_CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: process.env.PLAYGROUND_CHROMIUM ?? ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(existsSync),
     args: [
       // Root, as in containers, has no sandbox.
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),

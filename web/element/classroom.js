@@ -32,7 +32,7 @@ export function attend(life) {
   attended.add(life);
   new MutationObserver(() => life.opener.lesson(inAttributes())).observe(element, { attributeFilter: ATTRIBUTES });
   if (!life.isPage) return;
-  addEventListener("hashchange", ({ newURL }) => life.opener.lesson(newURL));
+  addEventListener("hashchange", ({ newURL }) => element.isConnected && life.opener.lesson(newURL));
   const leave = () => {
     tell("left");
     try {

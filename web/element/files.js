@@ -93,19 +93,21 @@ export async function openFile(file, opener) {
  * @param {string | null} asked
  */
 export function attend(opener, asked) {
+  /** @type {<Name extends keyof WindowEventMap>(name: Name, act: (event: WindowEventMap[Name]) => unknown, isFirst?: boolean) => void} */
+  const on = (name, act, isFirst) => addEventListener(name, (event) => opener.isInPage() && act(event), isFirst);
   const openClass = () => location.hash === "#class" && opener.goTo({ id: "#class", step: 1 });
-  addEventListener("hashchange", openClass);
+  on("hashchange", openClass);
   openClass();
-  addEventListener("dragover", (event) => {
+  on("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
   });
-  addEventListener("drop", (event) => {
+  on("drop", (event) => {
     const [file] = event.dataTransfer?.files ?? [];
     if (!file) return;
     event.preventDefault();
     openFile(file, opener);
   });
-  addEventListener("paste", (event) => {
+  on("paste", (event) => {
     // A field takes what is pasted there.
     const [target] = event.composedPath();
     if (target instanceof Element && target.matches("input, textarea")) return;
@@ -114,9 +116,9 @@ export function attend(opener, asked) {
     if (file) openFile(file, opener);
     else if (text.trim()) openFile(new File([text], "clipboard"), opener);
   });
-  addEventListener("hashchange", () => openLink(location.hash, opener));
+  on("hashchange", () => openLink(location.hash, opener));
   // A trace that was closed must not come back with a reload.
-  addEventListener("click", () => setTimeout(() => {
+  on("click", () => setTimeout(() => {
     if (opener.traceCode === undefined || opener.hasTrace || !LINK.test(location.hash)) return;
     history.replaceState(history.state, "", location.href.split("#")[0]);
   }), true);

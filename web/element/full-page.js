@@ -7,6 +7,7 @@ import { fetchFiles, fetchScript } from "./program.js";
 export function attendPage(life) {
   const { element, opener } = life;
   addEventListener("hashchange", () => {
+    if (!opener.isInPage()) return;
     const [code, example] = [linked(), linkedExample()];
     if (code) opener.code(code);
     if (example) opener.goTo(example);

@@ -19,6 +19,11 @@ export class Opener {
     this.#life = life;
   }
 
+  /** A page that has been replaced leaves the address and the files to the new one. */
+  isInPage() {
+    return this.#life.element.isConnected;
+  }
+
   /** Opens what a playground that has just started cannot open by itself. Returns whether there is such a thing. */
   begin() {
     const { element, kept, isPage } = this.#life;

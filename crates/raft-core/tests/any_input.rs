@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use proptest::collection::vec;
 use proptest::prelude::*;
+use proptest::test_runner::RngAlgorithm;
 use raft_core::{
     AppendEntries, Body, Change, Configuration, Effect, ElectionStyle, Entries, Entry, HardState, Index, Input,
     InstallSnapshot, Instant, Message, Node, NodeId, Payload, Position, ReadId, ReadMode, Refusal, Role, Round, Rule,
@@ -788,6 +789,8 @@ proptest! {
         cases: 600,
         // Add a transcript for each failure instead of a file of seeds.
         failure_persistence: None,
+        // Each event forks the generator. With the default one, that is most of the time.
+        rng_algorithm: RngAlgorithm::XorShift,
         ..ProptestConfig::default()
     })]
 

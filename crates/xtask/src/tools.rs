@@ -189,9 +189,11 @@ pub(crate) const CHROMIUM: Tool = Tool {
     purpose: "the page is tested in it",
     takes: "about 2 minutes",
     source: Source::Package(Package {
-        name: "chromium",
+        // It has no browser around the page, and takes a fifth less time for the tests.
+        name: "chromium-headless-shell",
         on_ubuntu: Some("chromium-browser"),
         programs: &[
+            "chromium-headless-shell",
             "chromium",
             "chromium-browser",
             "google-chrome",

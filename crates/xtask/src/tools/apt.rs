@@ -57,7 +57,7 @@ impl Package {
 
     pub(super) fn by_hand(&self) -> String {
         let install = match process::find("apt-get", &process::path()) {
-            _ if self.has_stub() => format!("sudo snap install {}", self.name.trim_end_matches("-esr")),
+            _ if self.has_stub() => format!("sudo snap install {}", self.name.split('-').next().unwrap_or_default()),
             Some(_) => format!("sudo apt-get update && sudo apt-get install {}", self.name()),
             None => format!("install {}", self.name),
         };
