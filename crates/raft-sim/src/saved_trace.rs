@@ -38,6 +38,8 @@ struct Shown {
     snapshot: Index,
     log: Log<kv::Command>,
     members: Option<Configuration>,
+    /// The servers that its messages do not reach.
+    cut: Vec<NodeId>,
 }
 
 /// The lines of one step.
@@ -55,6 +57,7 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
                 *before = Shown {
                     log,
                     snapshot,
+                    cut: std::mem::take(&mut before.cut),
                     ..Shown::default()
                 };
                 r#","event":"start""#.to_string()
@@ -90,6 +93,9 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
             None => lines.push((server.id(), changes)),
         }
     }
+    if events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
+        lines.extend(new_cuts(world, shown));
+    }
     lines.extend(sent.into_iter().filter_map(|(from, id)| Some((from, send(world, id)?))));
     let mut text = String::new();
     let (s, us) = (world.now().0 / 1_000_000, world.now().0 % 1_000_000);
@@ -97,6 +103,17 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
         let _ = writeln!(text, r#"{{"t":{s}.{us:06},"server":"S{server}"{line}}}"#);
     }
     text
+}
+
+/// A line for each server whose links have changed.
+fn new_cuts(world: &World, shown: &mut [Shown]) -> Vec<(NodeId, String)> {
+    let ids = || world.servers().iter().map(Server::id);
+    let lines = ids().zip(shown).filter_map(|(from, shown)| {
+        let cut: Vec<NodeId> = ids().filter(|&to| world.network().is_cut(from, to)).collect();
+        let is_new = std::mem::replace(&mut shown.cut, cut) != shown.cut;
+        is_new.then(|| (from, format!(r#","cut":{}"#, servers(&shown.cut))))
+    });
+    lines.collect()
 }
 
 /// The fields of a server that are new.

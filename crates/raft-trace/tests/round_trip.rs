@@ -146,3 +146,16 @@ fn every_scenario_reads_back_as_it_was() {
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
+
+#[test]
+fn a_saved_trace_says_which_links_are_cut() {
+    let script = "title: t\nservers: 3\nat 1 ms: cut S1 -> S2, S3\nat 2 ms: crash S1\nat 3 ms: restart S1\nat 4 ms: heal everything";
+    let (text, _) = write(&Scenario::parse(script).unwrap().play());
+    let cuts: Vec<&str> = text.lines().filter(|line| line.contains(r#""cut""#)).collect();
+    let expected = [
+        r#"{"t":0.001000,"server":"S1","cut":["S2"]}"#,
+        r#"{"t":0.001000,"server":"S1","cut":["S2","S3"]}"#,
+        r#"{"t":0.004000,"server":"S1","cut":[]}"#,
+    ];
+    assert_eq!(cuts, expected);
+}
