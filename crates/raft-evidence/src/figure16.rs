@@ -1,7 +1,7 @@
 //! Figure 16 of the paper: how long a cluster has no leader after a crash, for six ranges of election timeouts.
 //!
-//! The simulation is compared with measurements of a real cluster (the curves of the dissertation, §9.3). `trial`
-//! simulates one crash, `published` has the published data, `curve` is a distribution, and `report` formats the
+//! The simulation is compared with measurements of a real cluster (the curves of the dissertation, §9.3).
+//! [`raft_experiments::downtime`] simulates one crash, `published` reads the published data, and `report` formats the
 //! comparison.
 //!
 //! # What is the same
@@ -22,23 +22,17 @@
 //!
 //! No line has parameters of its own, except for its longest timeout.
 
-mod curve;
 mod published;
 mod report;
-mod trial;
 
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-pub use curve::Curve;
+use raft_experiments::Curve;
+use raft_experiments::downtime::{Settings, Trial, WAIT_US_MAX};
+
 pub use published::{ATTRIBUTION, published};
 pub use report::{HEAD, Row, summary};
-
-/// How long a trial waits for a new leader, in microseconds: longer than the longest published trial.
-pub const TRIAL_US_MAX: u64 = 600_000_000;
-
-/// The shortest election timeout of all lines, in microseconds.
-const TIMEOUT_US_MIN: u64 = 150_000;
 
 /// A line of the figure: a range of election timeouts.
 #[derive(Clone, Copy, Debug)]
@@ -109,12 +103,16 @@ impl Line {
     /// If the setup of a trial fails, or if a property is violated. The message has the seed.
     #[must_use]
     pub fn run(&self, trials: u64, threads: usize) -> Curve {
+        let settings = Settings {
+            timeout_us_max: self.timeout_us_max,
+            ..Settings::PAPER
+        };
         let next = AtomicU64::new(0);
         let work = || {
             let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
             let seeds = seeds.take_while(|&seed| seed < trials);
             seeds
-                .map(|seed| trial::downtime_us(self.timeout_us_max, seed))
+                .map(|seed| Trial::new(settings, seed, WAIT_US_MAX).finish().downtime_us)
                 .collect::<Vec<_>>()
         };
         let downtimes = std::thread::scope(|scope| {
@@ -129,7 +127,7 @@ impl Line {
 
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (min, max) = (TIMEOUT_US_MIN / 1_000, self.timeout_us_max / 1_000);
+        let (min, max) = (Settings::PAPER.timeout_us_min / 1_000, self.timeout_us_max / 1_000);
         f.pad(&format!("{min}–{max}"))
     }
 }
@@ -151,11 +149,6 @@ mod tests {
         let [_, _, five_ms, _, _, widest] = LINES;
         check(five_ms, Distance::Factor(1.5));
         check(widest, Distance::Percent(20.0));
-    }
-
-    #[test]
-    fn without_randomness_there_is_no_leader() {
-        assert_eq!(trial::downtime_us(TIMEOUT_US_MIN, 1), None);
     }
 
     #[test]

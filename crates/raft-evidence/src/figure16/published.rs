@@ -1,9 +1,9 @@
 //! The published curves.
 
-use super::{Curve, Line};
+use raft_experiments::Curve;
+use raft_experiments::downtime::PUBLISHED_CSV;
 
-/// Digitized from the published figure. Its first line names the author.
-const CSV: &str = include_str!("../../data/fig16_randomness.csv");
+use super::Line;
 
 /// The author and the licence of the measurements. They must be named wherever the data is shown.
 pub const ATTRIBUTION: &str =
@@ -17,7 +17,7 @@ pub const ATTRIBUTION: &str =
 #[must_use]
 pub fn published(line: &Line) -> Curve {
     let name = line.to_string().replace('–', "-");
-    let rows = CSV.lines().filter(|row| !row.starts_with('#')).skip(1);
+    let rows = PUBLISHED_CSV.lines().filter(|row| !row.starts_with('#')).skip(1);
     let points = rows.filter_map(|row| {
         let fields: Vec<&str> = row.split(',').collect();
         let [_figure, timeout_ms, election_ms, cum_prob] = fields[..] else {
@@ -41,7 +41,7 @@ mod tests {
 
     #[test]
     fn the_data_say_whose_they_are() {
-        let first = CSV.lines().next().unwrap();
+        let first = PUBLISHED_CSV.lines().next().unwrap();
         for text in [first, ATTRIBUTION] {
             assert!(text.contains("CC BY 4.0") && text.contains("Diego Ongaro"), "{text}");
         }

@@ -2,7 +2,10 @@
 
 use std::fmt;
 
-use super::{Curve, LINES, Line, TRIAL_US_MAX, published};
+use raft_experiments::Curve;
+use raft_experiments::downtime::WAIT_US_MAX;
+
+use super::{LINES, Line, published};
 
 /// The head of the table that the [`Row`]s form, in milliseconds.
 pub const HEAD: &str = concat!(
@@ -56,7 +59,7 @@ fn ms(ms: f64) -> String {
     if ms.is_finite() {
         format!("{ms:.0}")
     } else {
-        format!(">{}", TRIAL_US_MAX / 1_000)
+        format!(">{}", WAIT_US_MAX / 1_000)
     }
 }
 

@@ -16,15 +16,28 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ),
     (
         "raft-evidence",
-        &["playground-text", "raft-core", "raft-playground", "raft-sim"],
+        &[
+            "playground-text",
+            "raft-core",
+            "raft-experiments",
+            "raft-playground",
+            "raft-sim",
+        ],
     ),
+    ("raft-experiments", &["raft-core", "raft-sim"]),
     ("raft-trace", &["playground-text", "raft-core", "raft-sim"]),
     ("web", &["playground-text", "raft-playground"]),
     ("xtask", &[]),
 ];
 
 /// Packages that are independent of any platform.
-const LIBRARIES: &[&str] = &["raft-core", "raft-sim", "raft-playground", "raft-trace"];
+const LIBRARIES: &[&str] = &[
+    "raft-core",
+    "raft-sim",
+    "raft-playground",
+    "raft-trace",
+    "raft-experiments",
+];
 
 /// Dependencies that may be compiled into raft-core. They must build without the standard library.
 const CORE_MAY_USE: &[&str] = &[];

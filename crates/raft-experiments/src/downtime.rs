@@ -1,0 +1,166 @@
+//! How long a cluster has no leader after a crash: the experiment of the paper's figure 16 (dissertation, §9.3).
+//!
+//! A trial crashes the leader of a new cluster, and measures the time until all other servers follow another one.
+//! `setup` brings the cluster into the worst case of the paper first.
+
+mod setup;
+
+use raft_core::Node;
+use raft_sim::{Code, Instant, Server, Term, World, kv};
+
+use crate::recorder::Recorder;
+
+/// The longest time that a trial can wait for a new leader, in microseconds: longer than the longest published trial.
+pub const WAIT_US_MAX: u64 = 600_000_000;
+
+/// The published curves, digitized from the figure. The first line names their author and licence.
+pub const PUBLISHED_CSV: &str = include_str!("../data/fig16_randomness.csv");
+
+/// The cluster of a trial.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settings {
+    /// The shortest election timeout, at least 2. Heartbeats come twice as often.
+    pub timeout_us_min: u64,
+    /// The longest election timeout, not below the shortest.
+    pub timeout_us_max: u64,
+    /// The mean one-way latency. A message takes up to 80 % more or less.
+    pub latency_us: u64,
+    /// From 3 to 9.
+    pub servers: u64,
+}
+
+impl Settings {
+    /// As in the paper: five servers, and a broadcast of about 15 ms.
+    pub const PAPER: Settings = Settings {
+        timeout_us_min: 150_000,
+        timeout_us_max: 300_000,
+        latency_us: 3_000,
+        servers: 5,
+    };
+}
+
+/// What a trial has measured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// From the crash until all other servers have received the new leader's first heartbeat. None: longer than the
+    /// trial has waited.
+    pub downtime_us: Option<u64>,
+    /// How many terms have begun since the crash.
+    pub terms: u64,
+}
+
+/// A cluster whose leader has crashed.
+pub struct Trial {
+    cluster: Recorder,
+    seed: u64,
+    crashed_at: Instant,
+    crashed_in: Term,
+    deadline: Instant,
+}
+
+impl Trial {
+    /// Sets up a cluster and crashes its leader. The trial will wait for `wait_us`, at most [`WAIT_US_MAX`].
+    ///
+    /// # Panics
+    ///
+    /// If the settings are outside their ranges.
+    #[must_use]
+    pub fn new(settings: Settings, seed: u64, wait_us: u64) -> Trial {
+        let cluster = setup::crash_leader(settings, seed);
+        let crashed_at = cluster.world().now();
+        Trial {
+            seed,
+            crashed_at,
+            crashed_in: highest_term(cluster.world()),
+            deadline: crashed_at.after_us(wait_us.min(WAIT_US_MAX)),
+            cluster,
+        }
+    }
+
+    /// Executes at most so many steps. Returns the outcome if the trial is over.
+    ///
+    /// # Panics
+    ///
+    /// If a property is violated. The message has the seed.
+    pub fn advance(&mut self, steps: u64) -> Option<Outcome> {
+        for _ in 0..steps {
+            let has_leader = everybody_follows(self.cluster.world());
+            if has_leader || !self.cluster.step_until(self.deadline, &mut ()) {
+                self.cluster.assert_correct(self.seed);
+                let world = self.cluster.world();
+                return Some(Outcome {
+                    downtime_us: has_leader.then(|| world.now().since_us(self.crashed_at)),
+                    terms: highest_term(world).0 - self.crashed_in.0,
+                });
+            }
+        }
+        None
+    }
+
+    /// Runs the trial to its end.
+    ///
+    /// # Panics
+    ///
+    /// As [`Trial::advance`].
+    pub fn finish(&mut self) -> Outcome {
+        self.advance(u64::MAX).expect("a trial has a deadline")
+    }
+
+    /// The recording of the trial. It opens shortly before the crash.
+    #[must_use]
+    pub fn code(&self) -> Code {
+        self.cluster.code()
+    }
+}
+
+/// Whether all running servers follow the leader of the highest term.
+fn everybody_follows(world: &World) -> bool {
+    let Some(leader) = world.leader().and_then(|id| world.server(id)?.node()) else {
+        return false;
+    };
+    nodes(world).all(|node| node.leader() == Some(leader.id()) && node.current_term() == leader.current_term())
+}
+
+fn highest_term(world: &World) -> Term {
+    nodes(world).map(Node::current_term).max().expect("servers are running")
+}
+
+fn nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> {
+    world.servers().iter().filter_map(Server::node)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn without_randomness_there_is_no_leader() {
+        let settings = Settings {
+            timeout_us_max: 150_000,
+            ..Settings::PAPER
+        };
+        let outcome = Trial::new(settings, 1, 15_000_000).finish();
+        assert_eq!((outcome.downtime_us, outcome.terms), (None, 100));
+    }
+
+    /// The corners of what the element offers, with timeouts far below the latency among them.
+    #[test]
+    fn every_trial_ends_and_its_code_replays_it() {
+        let timeouts_ms = [(10, 10), (10, 20), (150, 300), (1_000, 2_000)];
+        for (seed, (min, max)) in (0..).zip(timeouts_ms) {
+            for (latency_ms, servers) in [(1, 3), (1, 9), (3, 5), (100, 4), (100, 9)] {
+                let settings = Settings {
+                    timeout_us_min: min * 1_000,
+                    timeout_us_max: max * 1_000,
+                    latency_us: latency_ms * 1_000,
+                    servers,
+                };
+                let mut trial = Trial::new(settings, seed, (max + latency_ms) * 10_000);
+                let outcome = trial.finish();
+                assert!(outcome.terms > 0, "{settings:?}");
+                let lead_us = trial.crashed_at.since_us(trial.cluster.assert_replays());
+                assert!((1..=setup::LEAD_US).contains(&lead_us), "{settings:?}: {lead_us}");
+            }
+        }
+    }
+}

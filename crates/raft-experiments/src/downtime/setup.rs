@@ -1,0 +1,240 @@
+//! Brings a new cluster into the worst case of the paper, and crashes its leader.
+//!
+//! The setup uses only commands, so the page can replay it:
+//!
+//! 1. A leader is elected with the paper's timeouts of 150–300 ms, or with a multiple of them if the next step needs it.
+//! 2. After a heartbeat the leader no longer receives replies, so it cannot repair any log. Clients write, and each time
+//!    one more follower receives nothing. So all logs have different lengths. Among five servers, the follower with the
+//!    shortest log gets only its own vote, the next one too few, and the two others can win. All this takes less than
+//!    a heartbeat interval, so no server times out.
+//! 3. All servers get the timeouts of the trial. The next heartbeat has the mean latency, and arrives at all servers in
+//!    the same microsecond. Servers with shorter logs reject it, but it restarts their timers, too (§5.2).
+//! 4. The leader crashes at a random time before its next heartbeat.
+
+use std::sync::Arc;
+
+use raft_core::{Node, Random};
+use raft_sim::{
+    ClientId, Command, Config, DiskConfig, Index, Instant, Links, NetworkConfig, NodeId, Server, World, kv,
+};
+
+use super::{Settings, WAIT_US_MAX, everybody_follows, nodes};
+use crate::recorder::Recorder;
+
+/// The time of a disk write, in microseconds.
+const WRITE_US: u64 = 3_000;
+
+/// The longest setup, in microseconds. It is much longer than electing the first leader takes.
+const SET_UP_US_MAX: u64 = 600_000_000;
+
+/// How long before the crash the recording opens, in microseconds.
+pub(super) const LEAD_US: u64 = 20_000;
+
+/// The cluster right after the crash.
+pub(super) fn crash_leader(settings: Settings, seed: u64) -> Recorder {
+    let mut random = Random::new(seed);
+    let mut setup = Setup::elect_leader(settings, seed, &mut random);
+    setup.make_logs_differ();
+    let after_heartbeat_us = random.between(0, settings.heartbeat_interval_us() - 1);
+    let crash_at = setup.next_heartbeat_at().after_us(after_heartbeat_us);
+    setup.cluster.open_at(Instant(crash_at.0.saturating_sub(LEAD_US)));
+    setup.synchronize_heartbeat();
+    setup.cluster.advance_to(crash_at);
+    setup.cluster.command(Command::Crash { server: setup.leader });
+    setup.cluster
+}
+
+impl Settings {
+    fn heartbeat_interval_us(self) -> u64 {
+        self.timeout_us_min / 2
+    }
+
+    /// The shortest and the longest latency.
+    fn latencies_us(self) -> (u64, u64) {
+        (self.latency_us / 5, self.latency_us * 9 / 5)
+    }
+
+    /// The cluster before it gets the timeouts of the trial.
+    fn config(self) -> Config {
+        let (latency_us_min, latency_us_max) = self.latencies_us();
+        let usual = raft_core::Settings::default();
+        // A heartbeat arrives. Then each write goes from its client to the leader, and on to the followers' disks.
+        let writes = self.servers - 2;
+        let needed_us = latency_us_max + writes * (2 * latency_us_max + WRITE_US);
+        let factor = needed_us / usual.heartbeat_interval_us + 1;
+        Config {
+            servers: self.servers,
+            raft: raft_core::Settings {
+                election_timeout_us_min: factor * usual.election_timeout_us_min,
+                election_timeout_us_max: factor * usual.election_timeout_us_max,
+                heartbeat_interval_us: factor * usual.heartbeat_interval_us,
+                ..usual
+            },
+            network: NetworkConfig {
+                latency_us_min,
+                latency_us_max,
+                loss_ppm: 0,
+                duplication_ppm: 0,
+                reordering_ppm: 0,
+            },
+            disk: DiskConfig {
+                write_us_min: WRITE_US,
+                write_us_max: WRITE_US,
+            },
+            // The clients that make the logs different get no answer. They must not retry after the crash.
+            client_timeout_us: SET_UP_US_MAX + 2 * WAIT_US_MAX,
+            ..Config::default()
+        }
+    }
+}
+
+struct Setup {
+    cluster: Recorder,
+    settings: Settings,
+    seed: u64,
+    /// The server that will crash.
+    leader: NodeId,
+    /// The other servers, by the length that their logs will have. The order is random.
+    followers: Vec<NodeId>,
+}
+
+impl Setup {
+    fn elect_leader(settings: Settings, seed: u64, random: &mut Random) -> Setup {
+        let mut setup = Setup {
+            cluster: Recorder::new(settings.config(), random.next_u64()),
+            settings,
+            seed,
+            leader: NodeId(0),
+            followers: Vec::new(),
+        };
+        setup.advance_until("a leader and agreement", everybody_agrees);
+        let world = setup.cluster.world();
+        setup.leader = world.leader().expect("there is agreement");
+        let servers = world.servers().iter().map(Server::id);
+        setup.followers = servers.filter(|&id| id != setup.leader).collect();
+        shuffle(&mut setup.followers, random);
+        setup
+    }
+
+    fn make_logs_differ(&mut self) {
+        let (leader, followers) = (self.leader, self.followers.clone());
+        let (_, latency_us_max) = self.settings.latencies_us();
+        let arrived_at = self.next_heartbeat_at().after_us(latency_us_max);
+        self.cluster.advance_to(arrived_at);
+        for &from in &followers {
+            self.cluster.command(Command::Cut { from, to: leader });
+        }
+        let agreed = last_index(self.cluster.world(), leader);
+        for written in 1..followers.len() {
+            let to = followers[written - 1];
+            self.cluster.command(Command::Cut { from: leader, to });
+            let client = ClientId(written as u64);
+            self.cluster.command(Command::put(client, "x", "y").to(leader));
+            let end = Index(agreed.0 + written as u64);
+            let have_it = |world: &World| followers[written..].iter().all(|&id| last_index(world, id) == end);
+            self.advance_until("a longer log", have_it);
+        }
+        for &to in &followers {
+            self.cluster.command(Command::Heal { from: leader, to });
+        }
+    }
+
+    /// Gives the leader's next heartbeat the same latency to all servers. It starts the first timers of the trial.
+    fn synchronize_heartbeat(&mut self) {
+        let heartbeat_at = self.next_heartbeat_at();
+        let is_in_time = self.cluster.world().now() < heartbeat_at;
+        assert!(is_in_time, "seed {}: a heartbeat is missed", self.seed);
+        self.cluster.advance_to(Instant(heartbeat_at.0 - 1));
+        let timeouts = raft_core::Settings {
+            election_timeout_us_min: self.settings.timeout_us_min,
+            election_timeout_us_max: self.settings.timeout_us_max,
+            heartbeat_interval_us: self.settings.heartbeat_interval_us(),
+            ..raft_core::Settings::default()
+        };
+        timeouts.check().expect("the timeouts are in their ranges");
+        self.cluster.command(Command::SetSettings(Arc::new(timeouts)));
+        self.set_latency((self.settings.latency_us, self.settings.latency_us));
+        self.cluster.advance_to(heartbeat_at);
+        self.set_latency(self.settings.latencies_us());
+    }
+
+    fn next_heartbeat_at(&self) -> Instant {
+        let world = self.cluster.world();
+        let next = node(world, self.leader).and_then(Node::next_deadline);
+        time_of(world, self.leader, next.expect("a leader sends heartbeats"))
+    }
+
+    fn set_latency(&mut self, (us_min, us_max): (u64, u64)) {
+        let on = Links::All;
+        self.cluster.command(Command::SetLatency { on, us_min, us_max });
+    }
+
+    fn advance_until(&mut self, what: &str, is_so: impl Fn(&World) -> bool) {
+        while !is_so(self.cluster.world()) {
+            let is_in_time = self.cluster.step_until(Instant(SET_UP_US_MAX), &mut ());
+            assert!(is_in_time, "seed {}: timed out waiting for {what}", self.seed);
+        }
+    }
+}
+
+/// Whether all running servers follow a leader and have committed their whole logs.
+fn everybody_agrees(world: &World) -> bool {
+    everybody_follows(world) && nodes(world).all(|node| node.commit_index() == node.log().last_index())
+}
+
+fn node(world: &World, id: NodeId) -> Option<&Node<kv::Command>> {
+    world.server(id).and_then(Server::node)
+}
+
+/// The time at which the clock of a server shows `shown`.
+fn time_of(world: &World, id: NodeId, shown: Instant) -> Instant {
+    world.server(id).expect("it exists").clock().time_of(shown)
+}
+
+fn last_index(world: &World, id: NodeId) -> Index {
+    node(world, id).map_or(Index(0), |node| node.log().last_index())
+}
+
+/// Fisher–Yates.
+fn shuffle<T>(items: &mut [T], random: &mut Random) {
+    for last in (1..items.len()).rev() {
+        let other = random.between(0, last as u64);
+        items.swap(last, usize::try_from(other).expect("a place in a slice"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Checks what the module's documentation says, when the last heartbeat has arrived.
+    #[test]
+    fn logs_have_different_lengths_and_timers_start_together() {
+        for seed in 0..140 {
+            let settings = Settings {
+                servers: 3 + seed % 7,
+                latency_us: [1_000, 3_000, 20_000, 70_000][seed as usize % 4],
+                ..Settings::PAPER
+            };
+            let mut setup = Setup::elect_leader(settings, seed, &mut Random::new(seed));
+            setup.make_logs_differ();
+            let together = setup.next_heartbeat_at().after_us(settings.latency_us);
+            setup.synchronize_heartbeat();
+            setup.cluster.advance_to(together.after_us(WRITE_US));
+            let world = setup.cluster.world();
+            let shortest = last_index(world, setup.followers[0]).0;
+            let nodes = || setup.followers.iter().map(|&id| node(world, id).unwrap());
+            let ends = nodes().map(|node| node.log().last_index().0 - shortest);
+            assert!(ends.eq(0..settings.servers - 1), "{settings:?}");
+            assert!(nodes().all(|node| node.durable_index() == node.log().last_index()));
+            assert!(nodes().all(|node| node.leader() == Some(setup.leader)));
+            let mut started = nodes().map(|node| match node.role() {
+                raft_core::Role::Follower(follower) => {
+                    time_of(world, node.id(), follower.election_timer.unwrap().started)
+                }
+                role => panic!("{role:?}"),
+            });
+            assert!(started.all(|at| at == together));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! A run: all trials for one choice of settings, in slices that are short enough for a browser.
+//!
+//! A run reports in JSON, which `web/experiments/program.js` reads. Times are whole microseconds, or `null` for a trial
+//! that found no leader.
+
+use crate::{Curve, downtime, throughput};
+
+/// How long a trial waits for a leader, in microseconds. Only clusters that hardly ever elect one need longer.
+const WAIT_US: u64 = 60_000_000;
+
+/// A run ends early if so many trials find no leader, and none finds one: such trials take the longest.
+const HOPELESS_TRIALS: usize = 20;
+
+/// The shares of lost messages that a run tries, in percent.
+const LOSSES_PERCENT: [u64; 15] = [0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70];
+
+/// How many trials a run makes for each of them.
+const TRIALS_PER_LOSS: usize = 5;
+
+/// The most steps in a slice: about a millisecond.
+const SLICE_STEPS: u64 = 2_000;
+
+pub(crate) trait Run {
+    /// Works for one slice. Returns whether there is more to do.
+    fn advance(&mut self) -> bool;
+
+    /// The trials that have ended since the last report, and the figures of all trials so far.
+    fn report(&mut self) -> String;
+}
+
+/// Crashes with the seeds 0, 1, 2, and so on.
+pub(crate) struct Downtime {
+    settings: downtime::Settings,
+    crashes: usize,
+    trial: Option<downtime::Trial>,
+    downtimes_us: Vec<Option<u64>>,
+    unreported: Vec<String>,
+}
+
+impl Downtime {
+    pub(crate) fn new(settings: downtime::Settings, crashes: usize) -> Downtime {
+        Downtime {
+            settings,
+            crashes,
+            trial: None,
+            downtimes_us: Vec::new(),
+            unreported: Vec::new(),
+        }
+    }
+}
+
+impl Run for Downtime {
+    fn advance(&mut self) -> bool {
+        let seed = self.downtimes_us.len() as u64;
+        let start = || downtime::Trial::new(self.settings, seed, WAIT_US);
+        let trial = self.trial.get_or_insert_with(start);
+        let Some(downtime::Outcome { downtime_us, terms }) = trial.advance(SLICE_STEPS) else {
+            return true;
+        };
+        let (us, code) = (json(downtime_us), trial.code().encode());
+        let point = format!(r#"{{"seed":{seed},"us":{us},"terms":{terms},"code":"{code}"}}"#);
+        self.unreported.push(point);
+        self.downtimes_us.push(downtime_us);
+        self.trial = None;
+        let is_hopeless = self.downtimes_us == [None; HOPELESS_TRIALS];
+        self.downtimes_us.len() < self.crashes && !is_hopeless
+    }
+
+    fn report(&mut self) -> String {
+        let curve = (!self.downtimes_us.is_empty()).then(|| Curve::of_trials(self.downtimes_us.clone()));
+        let [median, p90, p99, longest] = [0.5, 0.9, 0.99, 1.0].map(|share| {
+            let ms = curve.as_ref().map(|curve| curve.quantile(share));
+            json(ms.filter(|ms| ms.is_finite()).map(|ms| (ms * 1e3).round() as u64))
+        });
+        let figures = format!(r#""medianUs":{median},"p90Us":{p90},"p99Us":{p99},"longestUs":{longest}"#);
+        report(&mut self.unreported, self.crashes, WAIT_US, &figures)
+    }
+}
+
+/// Rounds of one trial for each loss, so that the whole curve appears early. Each trial has the next seed.
+pub(crate) struct Throughput {
+    settings: throughput::Settings,
+    trial: Option<throughput::Trial>,
+    ended: usize,
+    unreported: Vec<String>,
+}
+
+impl Throughput {
+    const TRIALS: usize = LOSSES_PERCENT.len() * TRIALS_PER_LOSS;
+
+    pub(crate) fn new(settings: throughput::Settings) -> Throughput {
+        Throughput {
+            settings,
+            trial: None,
+            ended: 0,
+            unreported: Vec::new(),
+        }
+    }
+}
+
+impl Run for Throughput {
+    fn advance(&mut self) -> bool {
+        let (seed, loss) = (self.ended as u64, LOSSES_PERCENT[self.ended % LOSSES_PERCENT.len()]);
+        let start = || throughput::Trial::new(self.settings, loss, seed);
+        let trial = self.trial.get_or_insert_with(start);
+        let Some(throughput::Outcome { writes, terms }) = trial.advance(SLICE_STEPS) else {
+            return true;
+        };
+        let code = trial.code().encode();
+        let point = format!(r#"{{"seed":{seed},"loss":{loss},"writes":{writes},"terms":{terms},"code":"{code}"}}"#);
+        self.unreported.push(point);
+        self.ended += 1;
+        self.trial = None;
+        self.ended < Throughput::TRIALS
+    }
+
+    fn report(&mut self) -> String {
+        report(&mut self.unreported, Throughput::TRIALS, throughput::TRIAL_US, "")
+    }
+}
+
+fn report(unreported: &mut Vec<String>, planned: usize, trial_us_max: u64, figures: &str) -> String {
+    let trials = std::mem::take(unreported).join(",");
+    format!(r#"{{"trials":[{trials}],"planned":{planned},"trialUsMax":{trial_us_max},"figures":{{{figures}}}}}"#)
+}
+
+fn json(number: Option<u64>) -> String {
+    number.map_or_else(|| "null".to_owned(), |number| number.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `e2e/tests/experiments.spec.mjs` expects the same figures of the browser.
+    const FIGURES: &str = include_str!("../data/figures.json");
+
+    fn finished(mut run: impl Run) -> String {
+        while run.advance() {}
+        run.report()
+    }
+
+    fn assert_listed(what: &str) {
+        assert!(FIGURES.contains(what), "data/figures.json lacks {what}");
+    }
+
+    #[test]
+    fn downtimes_are_those_that_the_browser_must_find() {
+        let settings = downtime::Settings {
+            timeout_us_max: 155_000,
+            ..downtime::Settings::PAPER
+        };
+        let report = finished(Downtime::new(settings, 1_000));
+        let (_, figures) = report.split_once(r#""figures":"#).unwrap();
+        assert_listed(figures.strip_suffix('}').unwrap());
+    }
+
+    #[test]
+    fn writes_are_those_that_the_browser_must_find() {
+        let report = finished(Throughput::new(throughput::Settings {
+            clients: 1,
+            servers: 3,
+            latency_us: 20_000,
+            clients_lose: false,
+        }));
+        let mut sums = [0; LOSSES_PERCENT.len()];
+        for (place, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
+            sums[place % LOSSES_PERCENT.len()] += rest.split(',').next().unwrap().parse::<u64>().unwrap();
+        }
+        assert_listed(&format!("{sums:?}"));
+    }
+
+    #[test]
+    fn a_run_without_any_leader_ends_early() {
+        let settings = downtime::Settings {
+            timeout_us_min: 1_000_000,
+            timeout_us_max: 1_000_000,
+            ..downtime::Settings::PAPER
+        };
+        let report = finished(Downtime::new(settings, 1_000));
+        assert_eq!(report.matches(r#""us":null"#).count(), HOPELESS_TRIALS);
+        assert!(report.contains(r#""medianUs":null"#), "{report}");
+    }
+}

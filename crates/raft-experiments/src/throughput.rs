@@ -1,0 +1,200 @@
+//! How many writes a cluster commits while its network loses messages.
+//!
+//! Each client of a trial sends its next write as soon as the last one is answered. When all clients have found the
+//! leader, the network begins to lose messages, and the trial counts the answers that the clients receive.
+
+use raft_sim::{
+    Code, Command, Config, Event, EventKind, Instant, Links, NetworkConfig, NodeId, Observer, Server, Workload, World,
+};
+
+use crate::recorder::Recorder;
+
+/// How long a trial counts, in microseconds.
+pub const TRIAL_US: u64 = 10_000_000;
+
+/// How often an idle client starts a write, in microseconds: far more often than a write can be committed.
+const CALL_INTERVAL_US: u64 = 1_000;
+
+/// The longest time in which the clients look for the first leader, in microseconds.
+const WARM_UP_US_MAX: u64 = 10_000_000;
+
+/// The cluster of a trial. Its timeouts and disks are those of the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settings {
+    /// From 1 to 16.
+    pub clients: u64,
+    /// From 1 to 9.
+    pub servers: u64,
+    /// The mean one-way latency. A message takes up to 20 % more or less.
+    pub latency_us: u64,
+    /// Whether requests and answers of clients are lost too, and not only the messages between servers.
+    pub clients_lose: bool,
+}
+
+/// What a trial has measured in [`TRIAL_US`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// How many writes were answered.
+    pub writes: u64,
+    /// How many terms have begun: lost heartbeats cause elections.
+    pub terms: u64,
+}
+
+/// A busy cluster that loses messages.
+pub struct Trial {
+    cluster: Recorder,
+    seed: u64,
+    first_term: u64,
+    deadline: Instant,
+    answers: Answers,
+}
+
+impl Trial {
+    /// Starts a cluster, and makes its network lose so many of a hundred messages.
+    ///
+    /// # Panics
+    ///
+    /// If the settings are outside their ranges.
+    #[must_use]
+    pub fn new(settings: Settings, loss_percent: u64, seed: u64) -> Trial {
+        let mut cluster = Recorder::new(config(settings), seed);
+        let is_warm = |world: &World| {
+            let served = world.clients().iter().filter(|client| client.returned().is_some());
+            served.count() as u64 == settings.clients
+        };
+        while !is_warm(cluster.world()) && cluster.step_until(Instant(WARM_UP_US_MAX), &mut ()) {}
+        let ppm = loss_percent * 10_000;
+        for on in lossy_links(settings).into_iter().filter(|_| ppm > 0) {
+            cluster.command(Command::SetLoss { on, ppm });
+        }
+        let now = cluster.world().now();
+        cluster.open_at(now);
+        cluster.advance_to(now);
+        Trial {
+            seed,
+            first_term: highest_term(cluster.world()),
+            deadline: now.after_us(TRIAL_US),
+            answers: Answers(0),
+            cluster,
+        }
+    }
+
+    /// Executes at most so many steps. Returns the outcome if the trial is over.
+    ///
+    /// # Panics
+    ///
+    /// If a property is violated. The message has the seed.
+    pub fn advance(&mut self, steps: u64) -> Option<Outcome> {
+        if (0..steps).all(|_| self.cluster.step_until(self.deadline, &mut self.answers)) {
+            return None;
+        }
+        self.cluster.assert_correct(self.seed);
+        Some(Outcome {
+            writes: self.answers.0,
+            terms: highest_term(self.cluster.world()) - self.first_term,
+        })
+    }
+
+    /// The recording of the trial. It opens when the loss begins.
+    #[must_use]
+    pub fn code(&self) -> Code {
+        self.cluster.code()
+    }
+}
+
+fn config(settings: Settings) -> Config {
+    let usual = Config::default();
+    Config {
+        servers: settings.servers,
+        network: NetworkConfig {
+            latency_us_min: settings.latency_us * 4 / 5,
+            latency_us_max: settings.latency_us * 6 / 5,
+            ..usual.network
+        },
+        workload: Some(Workload {
+            clients: settings.clients,
+            ..Workload::puts(CALL_INTERVAL_US)
+        }),
+        ..usual
+    }
+}
+
+fn lossy_links(settings: Settings) -> Vec<Links> {
+    if settings.clients_lose {
+        return vec![Links::All];
+    }
+    let servers = || (1..=settings.servers).map(NodeId);
+    let links_from = |from| {
+        servers()
+            .filter(move |&to| to != from)
+            .map(move |to| Links::One { from, to })
+    };
+    servers().flat_map(links_from).collect()
+}
+
+fn highest_term(world: &World) -> u64 {
+    let nodes = world.servers().iter().filter_map(Server::node);
+    nodes.map(|node| node.current_term().0).max().unwrap_or(0)
+}
+
+/// Counts the calls that have returned.
+struct Answers(u64);
+
+impl Observer for Answers {
+    fn observe(&mut self, event: Event) {
+        self.0 += u64::from(matches!(event.kind, EventKind::Returned { .. }));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ONE_CLIENT: Settings = Settings {
+        clients: 1,
+        servers: 3,
+        latency_us: 10_000,
+        clients_lose: false,
+    };
+
+    fn outcome(settings: Settings, loss_percent: u64) -> Outcome {
+        let mut trial = Trial::new(settings, loss_percent, 1);
+        let outcome = trial.advance(u64::MAX).expect("a trial has a deadline");
+        assert_eq!(trial.cluster.assert_replays().after_us(TRIAL_US), trial.deadline);
+        outcome
+    }
+
+    #[test]
+    fn a_write_takes_four_messages_and_a_disk_write() {
+        let Outcome { writes, terms } = outcome(ONE_CLIENT, 0);
+        let write_us = TRIAL_US / writes;
+        assert!((41_000..44_500).contains(&write_us), "{write_us}");
+        assert_eq!(terms, 0);
+    }
+
+    #[test]
+    fn a_majority_hides_loss_but_a_client_waits_for_its_timeout() {
+        let all = Settings {
+            clients_lose: true,
+            ..ONE_CLIENT
+        };
+        let [none, servers, all] =
+            [(ONE_CLIENT, 0), (ONE_CLIENT, 10), (all, 10)].map(|(s, loss)| outcome(s, loss).writes);
+        assert!(servers < none && servers > none * 3 / 4, "{servers} of {none}");
+        assert!(all < none / 2, "{all} of {none}");
+    }
+
+    #[test]
+    fn a_trial_ends_if_nothing_arrives() {
+        let crowd = Settings {
+            clients: 16,
+            servers: 9,
+            latency_us: 50_000,
+            clients_lose: false,
+        };
+        let Outcome { writes, terms } = outcome(crowd, 100);
+        // Those that were under way when the loss began.
+        assert!(writes <= crowd.clients, "{writes}");
+        assert!(terms > 20, "{terms}");
+    }
+}
