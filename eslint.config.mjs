@@ -28,7 +28,7 @@ export default defineConfig([
     },
   },
   {
-    files: ['web/{element,learn,learn/worker,one-file,page}/*.js'],
+    files: ['web/{element,experiments,learn,learn/worker,one-file,page}/*.js'],
     languageOptions: { globals: globals.browser },
   },
   {

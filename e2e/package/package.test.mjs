@@ -49,7 +49,8 @@ test('the packed file has what it needs and nothing else', () => {
   const texts = files.filter((name) => !name.endsWith('.wasm')).map((name) => readFileSync(join(installed, name), 'utf8'));
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
   assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'frame.d.ts', 'index.d.ts', 'package.json']);
-  for (const name of files.filter((name) => name.endsWith('.wasm'))) {
+  // The experiments run only from the folder.
+  for (const name of files.filter((name) => name.endsWith('.wasm') && name !== 'experiments.wasm')) {
     assert.ok(texts.some((text) => text.includes(`import("./packed.${name}.js")`)), `no bundle would have ${name}`);
   }
   const licences = readFileSync(join(installed, 'LICENSES.txt'), 'utf8');

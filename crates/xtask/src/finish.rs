@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use crate::args::Flags;
+use crate::experiments;
 use crate::files;
 use crate::lesson;
 use crate::notices;
@@ -37,6 +38,7 @@ const STEPS: &[fn(&Path) -> Outcome] = &[
     write_examples,
     write_scripts,
     join_program_scripts,
+    experiments::write,
     lesson::write,
     notices::write,
     lesson::write_worker,

@@ -8,6 +8,7 @@ mod bench;
 mod browser;
 mod campaign;
 mod check;
+mod experiments;
 mod figure16;
 mod files;
 mod finish;

@@ -12,6 +12,11 @@ pub(crate) const FILE: &str = "LICENSES.txt";
 /// Cargo does not list the standard library.
 const STANDARD_LIBRARY: &str = include_str!("notices/standard-library.txt");
 
+/// The experiments draw these measurements.
+const PUBLISHED_CURVES: &str = "The published curves in experiments-published.js and experiment-downtime.*.svg:\n\n\
+    By Diego Ongaro, from https://github.com/ongardie/dissertation, digitised from the figure and thinned out.\n\
+    Under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
+
 /// How the names of files with licences begin.
 const NAMES: &[&str] = &["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 
@@ -43,6 +48,8 @@ pub(crate) fn write(page: &Path) -> Outcome {
         add(&name, &texts, &mut notices);
     }
     let mut file = notices.iter().map(Notice::to_string).collect::<Vec<_>>().join(LINE);
+    file += LINE;
+    file += PUBLISHED_CURVES;
     file += LINE;
     file += STANDARD_LIBRARY;
     fs::write(page.join(FILE), file).map_err(|error| format!("cannot write {FILE}: {error}"))

@@ -6,6 +6,7 @@
 use base64::prelude::{BASE64_STANDARD, Engine};
 
 use crate::args::Flags;
+use crate::experiments;
 use crate::files::{self, Files};
 use crate::page;
 use crate::process::{self, Outcome};
@@ -52,9 +53,11 @@ pub(crate) fn make(address: Option<&str>) -> Outcome {
     files::write(&process::root().join("target/npm"), &files)
 }
 
-/// Each WebAssembly file as a script, which `fetchProgram` in `web/element/program.js` unpacks.
+/// Each WebAssembly file of the playground as a script, which `fetchProgram` in `web/element/program.js` unpacks.
 pub(crate) fn packed_programs(page: &Files) -> Files {
-    let programs = page.iter().filter(|(name, _)| name.ends_with(".wasm"));
+    let programs = page
+        .iter()
+        .filter(|(name, _)| name.ends_with(".wasm") && *name != experiments::PROGRAM);
     let packed = programs.map(|(name, program)| {
         let script = format!("export default \"{}\";\n", BASE64_STANDARD.encode(files::gzip(program)));
         (format!("packed.{name}.js"), script.into_bytes())

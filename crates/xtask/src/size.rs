@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::args::Flags;
+use crate::experiments;
 use crate::files::{self, Files};
 use crate::page;
 use crate::process::Outcome;
@@ -42,6 +43,13 @@ const LESSON: Visit = Visit {
     what: "the text of the article",
     first: "learn.zh.html",
     budget: 16_000,
+};
+
+/// Until its first run has ended.
+const EXPERIMENTS: Visit = Visit {
+    what: "an experiment",
+    first: experiments::DOWNLOADS[0],
+    budget: 130_000,
 };
 
 /// Comes unasked when a playground stands, for readers who print.
@@ -88,7 +96,12 @@ pub(crate) fn run(_: &Flags) -> Outcome {
     say::step("loaded later, in bytes");
     let is_counted = |name: &String| page.iter().any(|size| size.name == *name);
     let later = files.keys().filter(|name| is_loaded_later(name) && !is_counted(name));
+    let later = later.filter(|name| *name != experiments::PROGRAM);
     say::line(&lines(&later.cloned().map(measure).collect::<Vec<_>>()));
+    say::step(&format!("all that {} downloads, in bytes", EXPERIMENTS.what));
+    let experiments = experiments::DOWNLOADS.map(|name| measure(name.to_owned()));
+    say::line(&table(&experiments, EXPERIMENTS.budget));
+    verdict(&experiments, &EXPERIMENTS)?;
     verdict(&page, &PAGE)?;
     verdict(&lesson, &LESSON)?;
     verdict(&ring, &RING)

@@ -1,0 +1,100 @@
+// <raft-experiment>: the browser measures what the native code does, and a point of the chart opens as that very trial.
+
+import { readFileSync } from 'node:fs';
+
+import AxeBuilder from '@axe-core/playwright';
+
+import { expect, isolated } from './playground.mjs';
+
+// The tests of crates/raft-experiments find the same.
+const native = JSON.parse(readFileSync(new URL('../../crates/raft-experiments/data/figures.json', import.meta.url), 'utf8'));
+
+/** Adds an experiment to the example page, in the place of all but its first playground. */
+async function open(page, address, attributes) {
+  await page.goto(address);
+  await page.evaluate(async (attributes) => {
+    const element = document.createElement('raft-experiment');
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+    const named = attributes.for ? [document.getElementById(attributes.for)] : [];
+    document.querySelector('main').replaceChildren(element, ...named);
+    window.results = [];
+    window.Worker = class extends Worker {
+      constructor(...all) {
+        super(...all);
+        this.addEventListener('message', ({ data }) => (window.hasWorkerFinished = data.isLast));
+      }
+    };
+    addEventListener('raft-result', ({ detail }) => window.results.push(detail));
+    await import(new URL('experiments.js', location.href).href);
+  }, attributes);
+  return page.locator('raft-experiment');
+}
+
+async function run(experiment, name) {
+  await experiment.getByRole('button', { name, exact: true }).click();
+  await experiment.page().waitForFunction(() => window.results.length > 0);
+  return experiment.page().evaluate(() => window.results.pop());
+}
+
+isolated('a worker finds the native downtimes, and the longest one replays', async ({ page, watch }) => {
+  const experiment = await open(page, 'example.html', { name: 'downtime', 'timeout-max': '155' });
+  const chart = experiment.locator('.chart');
+  await expect(chart).toContainText('150–300');
+  await expect(experiment.locator('.legend')).toContainText('Diego Ongaro, CC BY 4.0');
+  const boxes = () => Promise.all([experiment.boundingBox(), chart.boundingBox()]);
+  const before = await boxes();
+  expect(watch.requests.join()).not.toContain('experiments.wasm');
+
+  const { medianUs, p90Us, p99Us, longestUs } = native.downtime;
+  expect(await run(experiment, 'Run')).toEqual({
+    name: 'downtime',
+    settings: { timeoutMin: 150, timeoutMax: 155, latency: 3, servers: 5, crashes: 1000 },
+    trials: 1000,
+    withoutLeader: 0,
+    medianMs: medianUs / 1000,
+    p90Ms: p90Us / 1000,
+    p99Ms: p99Us / 1000,
+    longestMs: longestUs / 1000,
+  });
+  expect(await page.evaluate(() => window.hasWorkerFinished)).toBe(true);
+  await expect(experiment.getByRole('status')).toContainText('Published median: 287 ms');
+  expect(await boxes()).toEqual(before);
+
+  await chart.press('End');
+  await chart.press('Enter');
+  const replayedUs = await experiment.locator('raft-playground').evaluate(async (playground, longestUs) => {
+    await playground.ready;
+    playground.reset();
+    playground.pause();
+    const stepUntil = (isSo) => {
+      while (!isSo(playground.snapshot())) playground.step();
+      return playground.snapshot().nowUs;
+    };
+    const crashedUs = stepUntil(({ leader }) => leader === null);
+    playground.seek(crashedUs + longestUs - 20_000);
+    return stepUntil(({ leader, servers }) => leader && servers.every((one) => one.role === 'crashed' || one.leader === leader)) - crashedUs;
+  }, longestUs);
+  expect(replayedUs).toBe(longestUs);
+});
+
+isolated('under a strict policy the page finds the native writes, and Stop keeps what is measured @chromium', async ({ page, watch }) => {
+  watch.expects(/trusted-?types?/i);
+  const experiment = await open(page, 'strict/example.html', { name: 'throughput', lang: 'zh', for: 'first', clients: '1', servers: '3', latency: '20' });
+  const { writesPerSecond } = await run(experiment, '运行');
+  // Five trials of ten seconds.
+  expect(Object.values(writesPerSecond)).toEqual(native.writes.map((writes) => writes / 50));
+  await experiment.getByRole('button', { name: '看回放' }).click();
+  await expect(page.locator('#first [data-server]')).toHaveCount(3);
+
+  await experiment.getByRole('slider', { name: '客户端数' }).press('End');
+  await experiment.getByRole('slider', { name: '网络延迟' }).press('Home');
+  await experiment.getByRole('button', { name: '运行' }).click();
+  await expect(experiment.locator('.chart')).toContainText('16 个客户端');
+  await experiment.getByRole('button', { name: '停止' }).click();
+  await expect(experiment.getByRole('status')).toContainText('已停止。不丢包时');
+  await experiment.getByRole('button', { name: '数据表' }).click();
+  await expect(experiment.getByRole('columnheader')).toHaveCount(3);
+  expect(await page.evaluate(() => window.results)).toEqual([]);
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
+  expect((await axe.include('raft-experiment').analyze()).violations).toEqual([]);
+});

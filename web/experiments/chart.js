@@ -1,0 +1,150 @@
+// Draws a plot as SVG shapes, in pixels. It knows no browser, so the build draws the same charts.
+
+import { FONT_PX, LINE_PX, placeLabels } from "./labels.js";
+
+/** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
+
+// One for each run. Mixed with 30 % of the page's text colour, each can be read on light and on dark.
+export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
+
+// Below this width a plot has fewer labels.
+export const NARROW_PX = 480;
+
+const MARGIN = { left: 46, right: 18, top: 34, bottom: 42 };
+const BESIDE_LABELS = { "clip-path": "url(#beside-labels)" };
+
+export class Chart {
+  #plot;
+  #area;
+
+  /**
+   * @param {Plot} plot
+   * @param {number} width
+   * @param {number} height
+   */
+  constructor(plot, width, height) {
+    this.#plot = plot;
+    this.#area = { left: MARGIN.left, right: width - MARGIN.right, top: MARGIN.top, bottom: height - MARGIN.bottom };
+  }
+
+  /**
+   * Where a pair of values is drawn.
+   * @param {Pair} values
+   * @returns {Pair}
+   */
+  pixel([x, y]) {
+    const { left, right, top, bottom } = this.#area;
+    return [round(left + share(this.#plot.x, x) * (right - left)), round(bottom - share(this.#plot.y, y) * (bottom - top))];
+  }
+
+  /**
+   * @param {Map<string, number>} places where the labels stood the last time; it is updated
+   * @returns {Shape[]}
+   */
+  shapes(places = new Map()) {
+    const { series } = this.#plot;
+    const curves = series.map((one) => ({
+      ...one,
+      line: this.#visible(one.line),
+      dots: one.dots?.map((dot) => this.pixel(dot)),
+      marked: one.marked && this.pixel(one.marked),
+    }));
+    const labels = placeLabels(curves, this.#area, places);
+    // A chart has no background that could hide the grid behind a label.
+    const holes = labels.flatMap((box) => (box ? [`M${round(box.left)} ${round(box.top)}H${round(box.right)}V${round(box.bottom)}H${round(box.left)}Z`] : []));
+    const d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z${holes.join("")}`;
+    return [["clipPath", { id: "beside-labels" }, ["path", { d, "clip-rule": "evenodd" }]], this.#axes(), ...curves.map((curve, nth) => drawSeries(curve, labels[nth]))];
+  }
+
+  /**
+   * Marks a chosen point, with lines to both axes.
+   * @param {Pair} values
+   * @param {number} colour
+   * @returns {Shape}
+   */
+  marker(values, colour) {
+    const [x, y] = this.pixel(values);
+    return [
+      "g",
+      { class: `run-${colour}`, stroke: "currentColor" },
+      ["path", { d: `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`, fill: "none", opacity: 0.45, ...BESIDE_LABELS }],
+      ["circle", { cx: x, cy: y, r: 9, fill: "currentColor", "fill-opacity": 0.15 }],
+      ["circle", { cx: x, cy: y, r: 4, fill: "currentColor" }],
+    ];
+  }
+
+  /** @returns {Shape} */
+  #axes() {
+    const { x, y } = this.#plot;
+    const { left, right, top, bottom } = this.#area;
+    /** @type {(d: string, opacity: number) => Shape} */
+    const line = (d, opacity) => ["path", { d, stroke: "currentColor", opacity, "shape-rendering": "crispEdges" }];
+    /** @type {(x: number, y: number, anchor: string, words: string) => Shape} */
+    const tick = (x, y, anchor, words) => ["text", { x, y, "text-anchor": anchor, "font-size": FONT_PX - 1, opacity: 0.75 }, words];
+    const columns = x.ticks.flatMap(([value, label]) => {
+      const [at] = this.pixel([value, y.min]);
+      return label ? [line(`M${at} ${top}V${bottom + 5}`, 0.12), tick(at, bottom + 18, "middle", label)] : [line(`M${at} ${bottom}v4`, 0.35)];
+    });
+    const rows = y.ticks.flatMap(([value, label]) => {
+      const [, at] = this.pixel([x.min, value]);
+      return [line(`M${left} ${at}H${right}`, value === y.min ? 0.55 : 0.12), tick(left - 6, at + 4, "end", label)];
+    });
+    return [
+      "g",
+      { fill: "currentColor", "font-size": FONT_PX },
+      ["g", BESIDE_LABELS, ...columns, ...rows],
+      ["text", { x: 0, y: top - 15 }, y.title],
+      ["text", { x: (left + right) / 2, y: bottom + 37, "text-anchor": "middle" }, x.title],
+    ];
+  }
+
+  /**
+   * The pixels of a line up to the end of the axis, without those that are too close to be seen.
+   * @param {Pair[]} line
+   */
+  #visible(line) {
+    const { right } = this.#area;
+    /** @type {Pair[]} */
+    const kept = [];
+    for (const [nth, values] of line.entries()) {
+      const [x, y] = this.pixel(values);
+      const last = kept.at(-1);
+      if (last && x > right) return [...kept, /** @type {Pair} */ ([right, round(last[1] + ((y - last[1]) * (right - last[0])) / (x - last[0]))])];
+      if (!last || nth === line.length - 1 || Math.hypot(x - last[0], y - last[1]) >= 1) kept.push([x, y]);
+    }
+    return kept;
+  }
+}
+
+/**
+ * @param {Series} curve in pixels
+ * @param {import("./labels.js").Place | undefined} place
+ * @returns {Shape}
+ */
+function drawSeries({ line, dots = [], colour, isDashed }, place) {
+  /** @type {Shape[1]} */
+  const style = isDashed ? { "stroke-width": 1.4, "stroke-dasharray": "4 3" } : { "stroke-width": 2.4 };
+  /** @type {Shape[]} */
+  const shapes = [
+    ...dots.map(([cx, cy]) => /** @type {Shape} */ (["circle", { cx, cy, r: 2.6, opacity: 0.45 }])),
+    ["path", { d: `M${line.join(" ")}`, fill: "none", stroke: "currentColor", "stroke-linejoin": "round", ...style }],
+  ];
+  if (place?.pointer) shapes.push(["path", { d: `M${place.pointer.map((end) => end.map(round)).join(" ")}`, stroke: "currentColor", "stroke-width": 0.8 }]);
+  if (place) {
+    for (const [nth, words] of place.lines.entries()) {
+      const [x, y] = [round(place.x), round(place.top + nth * LINE_PX + FONT_PX - 1)];
+      shapes.push(["text", { x, y, "text-anchor": place.anchor, "font-weight": nth === 0 && !isDashed ? 600 : 400 }, words]);
+    }
+  }
+  return ["g", { fill: "currentColor", "font-size": FONT_PX, ...(colour === undefined ? { opacity: 0.7 } : { class: `run-${colour}` }) }, ...shapes];
+}
+
+/**
+ * How far along an axis a value is, from 0 to 1.
+ * @param {Axis} axis
+ * @param {number} value
+ */
+const share = ({ min, max, isLog }, value) => (isLog ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min));
+
+/** @param {number} pixels */
+const round = (pixels) => Math.round(pixels * 10) / 10;

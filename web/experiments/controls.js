@@ -1,0 +1,99 @@
+// The settings of an experiment: their sliders, and the attributes that set them.
+
+import { html } from "./dom.js";
+import { count, time } from "./texts.js";
+
+/** @import { Control, Settings, Texts } from "./types.js" */
+
+/** @param {Control} control */
+export const attributeOf = ({ name }) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+
+export class Controls {
+  /**
+   * Each change makes a new object, so a run can keep its own.
+   * @type {Settings}
+   */
+  settings;
+  /** @type {HTMLElement[]} */
+  elements;
+  #controls;
+  #onChange;
+  /** @type {(() => void)[]} */
+  #updates = [];
+
+  /**
+   * @param {Control[]} controls
+   * @param {Texts} texts
+   * @param {() => void} onChange
+   */
+  constructor(controls, texts, onChange) {
+    this.#controls = controls;
+    this.#onChange = onChange;
+    this.settings = Object.fromEntries(controls.map(({ name, initial }) => [name, initial]));
+    this.elements = controls.map((control) => (control.stops ? this.#slider(control, control.stops, texts) : this.#switch(control, texts)));
+    for (const update of this.#updates) update();
+  }
+
+  /**
+   * Takes the value of an attribute. Returns what is wrong with it, if anything; then the setting stays as it is.
+   * @param {Control} control
+   * @param {string | null} text
+   */
+  read(control, text) {
+    const stops = control.stops?.(this.settings) ?? [0, 1];
+    const [min, max] = [stops[0], stops[stops.length - 1]];
+    const initial = Math.min(Math.max(control.initial, min), max);
+    const value = text === null ? initial : control.stops ? Number(text.replace(/ms\s*$/, "")) : 1;
+    if (!Number.isInteger(value) || value < min || value > max) {
+      return `${attributeOf(control)}="${text}": expected a whole number from ${min} to ${max}.`;
+    }
+    this.#set(control.name, value);
+    return undefined;
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} value
+   */
+  #set(name, value) {
+    const settings = { ...this.settings, [name]: value };
+    for (const other of this.#controls) if (other.follows === name) settings[other.name] += value - this.settings[name];
+    this.settings = settings;
+    for (const update of this.#updates) update();
+    this.#onChange();
+  }
+
+  /**
+   * @param {Control} control
+   * @param {(settings: Settings) => number[]} stopsFor
+   * @param {Texts} texts
+   */
+  #slider({ name, isMs }, stopsFor, texts) {
+    const input = html("input", { type: "range", name, "aria-label": texts.controls[name] });
+    const shown = html("b", { "aria-hidden": "true" });
+    /** @type {number[]} */
+    let stops = [];
+    input.addEventListener("input", () => this.#set(name, stops[input.valueAsNumber]));
+    this.#updates.push(() => {
+      const value = this.settings[name];
+      // An attribute can name a value between two stops.
+      stops = [...new Set([...stopsFor(this.settings), value])].sort((one, other) => one - other);
+      input.max = String(stops.length - 1);
+      input.value = String(stops.indexOf(value));
+      shown.textContent = isMs ? time(value) : count(value);
+      input.setAttribute("aria-valuetext", shown.textContent);
+    });
+    return html("label", { class: "slider" }, html("span", {}, texts.controls[name]), shown, input);
+  }
+
+  /**
+   * @param {Control} control
+   * @param {Texts} texts
+   */
+  #switch({ name }, texts) {
+    const input = html("input", { type: "checkbox", name });
+    input.addEventListener("input", () => this.#set(name, Number(input.checked)));
+    this.#updates.push(() => (input.checked = Boolean(this.settings[name])));
+    return html("label", { class: "switch" }, input, texts.controls[name]);
+  }
+}

@@ -1,0 +1,42 @@
+// Makes elements without `innerHTML` and without `style` attributes, which strict policies forbid.
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Record<string, string>} attributes
+ * @param {(Node | string)[]} children
+ */
+export function html(tag, attributes = {}, ...children) {
+  const element = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  element.append(...children);
+  return element;
+}
+
+/**
+ * @param {import("./types.js").Shape} shape
+ * @returns {SVGElement}
+ */
+export function svg([tag, attributes, ...children]) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  element.append(...children.map((child) => (typeof child === "string" ? child : svg(child))));
+  return element;
+}
+
+/**
+ * @param {string} className
+ * @param {string} words
+ * @param {() => void} act
+ */
+export function button(className, words, act) {
+  const element = html("button", { type: "button", class: className }, words);
+  element.addEventListener("click", act);
+  return element;
+}
+
+/** A text in which `*` surrounds what is bold. */
+export const marked = (/** @type {string} */ text) => text.split("*").map((part, nth) => (nth % 2 ? html("b", {}, part) : part));
+
+/** The same text for a screen reader. */
+export const plain = (/** @type {string} */ text) => text.replaceAll("*", "");

@@ -1,0 +1,188 @@
+// The first experiment: the time without a leader after a crash, as a cumulative distribution beside the published ones.
+
+import { differs } from "./runs.js";
+import { count, time } from "./texts.js";
+
+/** @import { Axis, Experiment, Pair, Point, Published, Run, Series, Settings, Texts } from "./types.js" */
+
+// The cluster of the published curves.
+const PAPER = { latency: 3, servers: 5 };
+// The other two lie almost on top of 150–300 ms, so they are drawn only for a reader who chooses their timeouts.
+const ALWAYS_PUBLISHED = [150, 151, 155, 300];
+// As long as a trial waits.
+const AXIS_MS_MAX = 60_000;
+const RANDOMNESS_MS = [0, 1, 2, 5, 10, 25, 50, 100, 150, 300, 500, 1_000];
+
+/** @type {Experiment} */
+export const downtime = {
+  name: "downtime",
+  controls: [
+    { name: "timeoutMin", initial: 150, isMs: true, stops: () => [10, 12, 15, 20, 25, 30, 50, 75, 100, 150, 200, 300, 500, 1_000] },
+    { name: "timeoutMax", initial: 300, isMs: true, follows: "timeoutMin", stops: ({ timeoutMin }) => RANDOMNESS_MS.map((ms) => timeoutMin + ms) },
+    { name: "latency", initial: PAPER.latency, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50, 75, 100] },
+    { name: "servers", initial: PAPER.servers, stops: () => [3, 4, 5, 6, 7, 8, 9] },
+    { name: "crashes", initial: 1_000, stops: () => [10, 30, 100, 300, 1_000, 3_000, 10_000] },
+  ],
+
+  job: ({ timeoutMin, timeoutMax, latency, servers, crashes }) =>
+    ["start_downtime", timeoutMin * 1_000, timeoutMax * 1_000, latency * 1_000, servers, crashes],
+
+  plot(runs, { texts, isNarrow, settings, published }) {
+    const chosen = [settings, ...runs.map((run) => run.settings)];
+    const shown = published.filter((curve) => ALWAYS_PUBLISHED.includes(curve.timeoutMax) || chosen.some((one) => hasTimeouts(one, curve)));
+    const name = (/** @type {Settings | Published} */ range) => (isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : timeouts(range));
+    /** @type {Series[]} */
+    const theirs = shown.map((curve) => {
+      // A run of the same cluster lends it its colour and its label.
+      const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
+      const label = run ? [] : [name(curve)];
+      return { id: timeouts(curve), line: curve.line, isDashed: true, colour: run?.colour, label };
+    });
+    /** @type {Series[]} */
+    const ours = runs.map((run) => ({
+      id: `run ${run.colour}`,
+      line: steps(run),
+      colour: run.colour,
+      marked: downtime.typical(points(run)).at,
+      label: [name(run.settings), ...particulars(run, runs, texts)],
+      note: run.figures.medianUs && !isNarrow ? texts.downtime.median(figure(run, "medianUs", texts)) : undefined,
+    }));
+    /** @type {Axis["ticks"]} */
+    const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, texts.percent(count(percent))]);
+    return { x: timeAxis(runs, texts, isNarrow), y: { title: texts.downtime.y, min: 0, max: 1, ticks }, series: [...theirs, ...ours] };
+  },
+
+  points,
+
+  typical: (points) => points[Math.floor(points.length / 2)],
+
+  sentence(run, texts, published) {
+    const { downtime: words } = texts;
+    const { timeoutMin, timeoutMax, latency } = run.settings;
+    const [crashes, failed, wait] = [count(run.trials.length), withoutLeader(run), time(run.trialUsMax / 1_000)];
+    if (failed === run.trials.length) {
+      const reason = timeoutMin === timeoutMax ? words.noRandomness : timeoutMin < 4 * latency ? words.tooShort : "";
+      return words.none(crashes, wait) + reason;
+    }
+    const [median, p99, longest] = ["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, texts));
+    const theirs = publishedFor(run, published);
+    const result = failed ? words.some(crashes, count(failed), wait, median) : words.result(crashes, median, p99, longest);
+    return result + (theirs ? words.comparison(time(theirs.medianMs)) : "");
+  },
+
+  describe({ trial: { seed, us, terms } }, run, { downtime: words }) {
+    return (us === null ? words.notElected : words.elected)(count(seed + 1), time((us ?? run.trialUsMax) / 1_000), count(terms));
+  },
+
+  // About ten seconds for the whole trial, but never so fast that the elections blur.
+  slowdown: ({ at: [ms] }, { settings }) => Math.round(Math.min(Math.max(10_000 / ms, 1_500 / settings.timeoutMin), 200)),
+
+  table: (runs, texts, published) => [
+    texts.downtime.columns,
+    ...runs.map((run) => {
+      const theirs = publishedFor(run, published);
+      return [
+        [timeouts(run.settings), ...particulars(run, runs, texts)].join(texts.comma),
+        count(run.trials.length),
+        ...["medianUs", "p99Us", "longestUs"].map((name) => figure(run, name, texts)),
+        theirs ? time(theirs.medianMs) : "–",
+      ];
+    }),
+  ],
+
+  figures(run) {
+    const [medianMs, p90Ms, p99Ms, longestMs] = ["medianUs", "p90Us", "p99Us", "longestUs"].map((name) => (run.figures[name] ?? Infinity) / 1_000);
+    return { medianMs, p90Ms, p99Ms, longestMs, withoutLeader: withoutLeader(run) };
+  },
+};
+
+/** @param {Settings | Published} range */
+const timeouts = ({ timeoutMin, timeoutMax }) => `${timeoutMin}–${timeoutMax}\u00a0ms`;
+
+/** @type {(settings: Settings, curve: Published) => boolean} */
+const hasTimeouts = (settings, curve) => timeouts(settings) === timeouts(curve);
+
+/** @param {Run} run */
+const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).length;
+
+/**
+ * The settings besides the timeouts that tell a run from the others, or from the paper.
+ * @param {Run} run
+ * @param {Run[]} runs
+ * @param {Texts} texts
+ */
+function particulars({ settings: { servers, latency } }, runs, texts) {
+  return [
+    ...(differs(runs, "servers") || servers !== PAPER.servers ? [texts.servers(count(servers))] : []),
+    ...(differs(runs, "latency") || latency !== PAPER.latency ? [texts.latency(time(latency))] : []),
+  ];
+}
+
+/**
+ * The published curve of the same cluster, if there is one.
+ * @param {Run} run
+ * @param {Published[]} published
+ */
+function publishedFor({ settings }, published) {
+  const isSame = settings.servers === PAPER.servers && settings.latency === PAPER.latency;
+  return published.find((curve) => isSame && hasTimeouts(settings, curve));
+}
+
+/**
+ * @param {Run} run
+ * @param {string} name
+ * @param {Texts} texts
+ */
+function figure(run, name, texts) {
+  const us = run.figures[name];
+  return us === null ? texts.downtime.over(time(run.trialUsMax / 1_000)) : time(us / 1_000);
+}
+
+/**
+ * From the shortest trial to the longest. Those without a leader stand at the end of the curve, and do not raise it.
+ * @param {Run} run
+ * @returns {Point[]}
+ */
+function points({ trials, trialUsMax }) {
+  const sorted = [...trials].sort((one, other) => (one.us ?? trialUsMax + 1) - (other.us ?? trialUsMax + 1));
+  let elected = 0;
+  return sorted.map((trial) => {
+    elected += Number(trial.us !== null);
+    return { trial, at: [(trial.us ?? trialUsMax) / 1_000, elected / trials.length] };
+  });
+}
+
+/**
+ * The curve rises at each trial.
+ * @param {Run} run
+ */
+function steps(run) {
+  const all = points(run);
+  /** @type {Pair[]} */
+  const line = all[0].trial.us === null ? [[run.settings.timeoutMin, 0]] : [];
+  for (const { at } of all) line.push([at[0], line.at(-1)?.[1] ?? 0], at);
+  return line;
+}
+
+/**
+ * It depends on the settings and not on the results, so it stands still while a curve grows.
+ * @param {Run[]} runs
+ * @param {Texts} texts
+ * @param {boolean} isNarrow
+ * @returns {Axis}
+ */
+function timeAxis(runs, texts, isNarrow) {
+  // The leader crashes at the latest half a timeout after its heartbeat.
+  const earliestMs = Math.min(75, ...runs.map((run) => run.settings.timeoutMin / 2));
+  const min = [20, 10].find((ms) => ms < earliestMs) ?? 5;
+  /** @type {Axis["ticks"]} */
+  const ticks = [];
+  for (let decade = 1; decade < AXIS_MS_MAX; decade *= 10) {
+    for (let digit = 1; digit <= 9; digit += 1) {
+      const ms = digit * decade;
+      const isNamed = digit === 1 || ms === AXIS_MS_MAX || (!isNarrow && digit === 3);
+      if (ms >= min && ms <= AXIS_MS_MAX) ticks.push([ms, !isNamed ? "" : ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`]);
+    }
+  }
+  return { title: texts.downtime.x, min, max: AXIS_MS_MAX, isLog: true, ticks };
+}

@@ -1,0 +1,247 @@
+// One <raft-experiment> once it has started: it owns the runs, and connects the controls, the chart and the words.
+
+import { Controls, attributeOf } from "./controls.js";
+import { button, html, marked, plain } from "./dom.js";
+import { downtime } from "./downtime.js";
+import { legend } from "./legend.js";
+import { Picker } from "./picker.js";
+import { runJob } from "./runner.js";
+import { addReport, withNewRun } from "./runs.js";
+import { sheet } from "./styles.js";
+import { en, zh } from "./texts.js";
+import { throughput } from "./throughput.js";
+import { Viewer } from "./viewer.js";
+
+/** @import { Published, Run } from "./types.js" */
+
+// How often a growing curve is drawn.
+const REDRAW_MS = 80;
+
+export class Figure {
+  #host;
+  #experiment;
+  #texts;
+  #words;
+  #published;
+  /** @type {Run[]} */
+  #runs = [];
+  /** @type {AbortController | undefined} */
+  #running;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #redraw;
+  #failure = "";
+
+  #controls;
+  #picker;
+  #viewer;
+  #figure;
+  #buttons;
+  #progress;
+  #result = html("p", { class: "result" });
+  #chosen = html("p");
+  #table = html("div", { class: "table", id: "table", tabindex: "0", role: "group" });
+  #announcement = html("p", { class: "unseen", role: "status" });
+
+  /**
+   * @param {HTMLElement} host
+   * @param {HTMLElement} place in its shadow root, with a fixed height
+   * @param {"en" | "zh"} lang
+   * @param {Published[]} published
+   */
+  constructor(host, place, lang, published) {
+    const name = host.getAttribute("name");
+    const experiment = [downtime, throughput].find((one) => one.name === name);
+    if (!experiment) throw new RangeError(`name="${name ?? ""}": expected "downtime" or "throughput".`);
+    const texts = { en, zh }[lang];
+    this.#host = host;
+    this.#experiment = experiment;
+    this.#texts = texts;
+    this.#words = texts[experiment.name];
+    this.#published = published;
+    const { title } = this.#words;
+
+    this.#controls = new Controls(experiment.controls, texts, () => this.#showSoon());
+    this.#viewer = new Viewer(host, texts);
+    this.#picker = new Picker({
+      plot: (isNarrow) => experiment.plot(this.#measured(), { texts, isNarrow, settings: this.#controls.settings, published }),
+      onChoice: () => this.#showChoice(),
+      onOpen: () => this.#watch(this.#picker.element),
+    });
+    this.#picker.element.setAttribute("aria-label", `${this.#words.y}${texts.comma}${this.#words.x}`);
+    this.#table.setAttribute("aria-label", texts.table);
+    this.#progress = html("progress", { "aria-label": texts.progress });
+    this.#buttons = {
+      run: button("run", texts.run, () => (this.#running ? this.stop() : this.run())),
+      clear: button("", texts.clear, () => this.#clear()),
+      watch: button("", texts.watch, () => this.#watch(this.#buttons.watch)),
+      table: button("quiet", texts.table, () => this.#showTable(!this.#table.classList.contains("open"))),
+    };
+    const { run, clear, watch, table } = this.#buttons;
+    table.setAttribute("aria-controls", "table");
+    this.#figure = html(
+      "div",
+      { class: `figure ${experiment.name}`, lang: texts.lang, role: "group", "aria-label": title },
+      html("div", { class: "controls" }, ...this.#controls.elements, html("div", { class: "actions" }, run, clear, this.#progress)),
+      this.#result,
+      this.#picker.element,
+      html("div", { class: "row key" }, legend(experiment.name, texts), table),
+      html("div", { class: "row chosen" }, this.#chosen, watch),
+      html("p", { id: "keys", hidden: "" }, texts.keys),
+      this.#announcement,
+    );
+    /** @type {ShadowRoot} */ (host.shadowRoot).adoptedStyleSheets.push(sheet);
+    place.append(this.#figure);
+    place.after(html("div", { class: "below", lang: texts.lang }, this.#table, this.#viewer.element));
+    for (const attribute of experiment.controls.map(attributeOf)) if (host.hasAttribute(attribute)) this.readAttribute(attribute);
+    this.#showTable(false);
+    this.#show();
+  }
+
+  /** @param {string} attribute */
+  readAttribute(attribute) {
+    const control = this.#experiment.controls.find((one) => attributeOf(one) === attribute);
+    const message = control && this.#controls.read(control, this.#host.getAttribute(attribute));
+    if (!message) return;
+    console.warn(`<raft-experiment> ${message}`);
+    this.#dispatch("error", { message });
+  }
+
+  /** Makes a run with the settings of the controls. Returns the detail of `raft-result`, if the run completes. */
+  async run() {
+    this.stop();
+    const { settings } = this.#controls;
+    this.#runs = withNewRun(this.#measured(), settings);
+    const run = this.#runs[this.#runs.length - 1];
+    const running = (this.#running = new AbortController());
+    this.#failure = "";
+    this.#announcement.textContent = this.#texts.starting;
+    this.#picker.choose(undefined);
+    this.#show();
+    const onReport = (/** @type {import("./types.js").Report} */ report) => {
+      addReport(run, report);
+      this.#showSoon();
+    };
+    await runJob(this.#experiment.job(settings), onReport, running.signal).catch((reason) => running.signal.aborted || this.#fail(reason));
+    if (running.signal.aborted) return null;
+    this.stop();
+    if (run.state !== "complete") return null;
+    const detail = { name: this.#experiment.name, settings: this.#publicSettings(run), trials: run.trials.length, ...this.#experiment.figures(run) };
+    this.#dispatch("result", detail);
+    return detail;
+  }
+
+  /** Ends the run, if there is one, and keeps what it has measured. */
+  stop() {
+    const run = this.#runs.at(-1);
+    if (!this.#running || !run) return;
+    this.#running.abort();
+    this.#running = undefined;
+    if (run.state === "running") run.state = "stopped";
+    this.#runs = this.#measured();
+    const curve = this.#show().find((one) => one.run === run);
+    if (curve && !this.#picker.choice) this.#picker.choose({ run, point: this.#experiment.typical(curve.points) });
+    this.#announcement.textContent = this.#result.textContent;
+  }
+
+  #clear() {
+    this.stop();
+    [this.#runs, this.#failure] = [[], ""];
+    this.#viewer.close();
+    this.#buttons.run.focus();
+    this.#showTable(false);
+    this.#show();
+  }
+
+  /** @param {HTMLElement} opener */
+  #watch(opener) {
+    if (!this.#picker.choice) return;
+    const { point, run } = this.#picker.choice;
+    const caption = `${this.#experiment.describe(point, run, this.#texts)}${this.#texts === zh ? "" : " "}${this.#words.watching}`;
+    const trial = { code: point.trial.code, slowdown: this.#experiment.slowdown(point, run), caption };
+    if (this.#failure) this.#showSoon();
+    this.#failure = "";
+    this.#viewer.open(trial, opener).catch((reason) => this.#fail(reason));
+  }
+
+  /** The runs that have something to show. */
+  #measured() {
+    return this.#runs.filter((run) => run.trials.length);
+  }
+
+  #showSoon() {
+    this.#redraw ??= setTimeout(() => this.#show(), REDRAW_MS);
+  }
+
+  /** Brings everything up to date, and returns the curves. */
+  #show() {
+    clearTimeout(this.#redraw);
+    this.#redraw = undefined;
+    const [runs, last] = [this.#measured(), this.#runs.at(-1)];
+    this.#figure.classList.toggle("has-runs", runs.length > 0);
+    this.#figure.classList.toggle("running", Boolean(this.#running));
+    this.#buttons.run.textContent = this.#running ? this.#texts.stop : this.#texts.run;
+    this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
+    this.#progress.value = last ? last.trials.length / last.planned : 0;
+    this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
+    this.#result.className = last ? `result run-${last.colour}` : "result";
+    this.#table.replaceChildren(...(runs.length ? [table(this.#experiment.table(runs, this.#texts, this.#published), this.#words.caption)] : []));
+    const curves = runs.map((run) => ({ run, points: this.#experiment.points(run) }));
+    this.#picker.show(curves);
+    return curves;
+  }
+
+  /** @param {Run | undefined} run */
+  #sentence(run) {
+    if (!run) return this.#words.invitation;
+    if (!run.trials.length) return this.#texts.starting;
+    return (run.state === "stopped" ? this.#texts.stopped : "") + this.#experiment.sentence(run, this.#texts, this.#published);
+  }
+
+  #showChoice() {
+    const { choice, element } = this.#picker;
+    const words = choice ? this.#experiment.describe(choice.point, choice.run, this.#texts) : this.#words.hint;
+    this.#chosen.replaceChildren(...marked(words));
+    this.#chosen.className = choice ? `run-${choice.run.colour}` : "";
+    this.#buttons.watch.disabled = !choice;
+    for (const [name, value] of Object.entries({ "aria-valuetext": plain(words), "aria-describedby": "keys" })) {
+      if (choice) element.setAttribute(name, value);
+      else element.removeAttribute(name);
+    }
+  }
+
+  /** @param {boolean} isOpen */
+  #showTable(isOpen) {
+    this.#table.classList.toggle("open", isOpen);
+    this.#buttons.table.setAttribute("aria-expanded", String(isOpen));
+  }
+
+  /** @param {Run} run */
+  #publicSettings({ settings }) {
+    return Object.fromEntries(this.#experiment.controls.map(({ name, stops }) => [name, stops ? settings[name] : Boolean(settings[name])]));
+  }
+
+  /** @param {unknown} reason */
+  #fail(reason) {
+    this.#announcement.textContent = this.#failure = this.#texts.failed(String(reason));
+    this.#show();
+    this.#dispatch("error", { message: String(reason) });
+  }
+
+  /**
+   * @param {string} event
+   * @param {object} detail
+   */
+  #dispatch(event, detail) {
+    this.#host.dispatchEvent(new CustomEvent(`raft-${event}`, { detail, bubbles: true, composed: true }));
+  }
+}
+
+/**
+ * @param {string[][]} rows
+ * @param {string} title
+ */
+function table([head, ...rows], title) {
+  const body = rows.map(([name, ...cells]) => html("tr", {}, html("th", { scope: "row" }, name), ...cells.map((cell) => html("td", {}, cell))));
+  const columns = html("tr", {}, ...head.map((name) => html("th", { scope: "col" }, name)));
+  return html("table", {}, html("caption", {}, title), html("thead", {}, columns), html("tbody", {}, ...body));
+}

@@ -1,0 +1,110 @@
+// Defines <raft-experiment>. This script only keeps the place of each element, and loads the rest when the reader comes near.
+
+/** @typedef {import("./experiments-figure.js").Figure} Figure */
+
+// The height follows from the width alone, so nothing moves when the figure comes. `docs/experiments.md` has the same heights.
+const FRAME = `
+  :host { display: block; margin-block: 1em }
+  :host([hidden]) { display: none }
+  .width { container-type: inline-size }
+  .place { height: 740px }
+  @container (min-width: 560px) { .place { height: 600px } }
+  .place > slot { display: grid; align-content: center; height: 100%; overflow: hidden }
+  @media screen { .place:has(.figure) > slot { display: none } }
+  @media print {
+    .place { height: auto; break-inside: avoid }
+    .place:has(.figure.has-runs) > slot, .figure:not(.has-runs), .failure { display: none !important }
+  }
+  .failure { margin: 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }`;
+
+const NOT_LOADED = {
+  en: ["The experiment could not be loaded.", "Try again"],
+  zh: ["实验加载失败。", "重试"],
+};
+
+// Some browsers never ask for an address again after a failure.
+let failures = 0;
+
+/** @param {string} name of a file beside this one */
+const beside = (name) => new URL(failures ? `${name}?again=${failures}` : name, import.meta.url).href;
+
+/** @param {string} className */
+const box = (className) => Object.assign(document.createElement("div"), { className });
+
+class RaftExperiment extends HTMLElement {
+  static observedAttributes = ["timeout-min", "timeout-max", "latency", "servers", "crashes", "clients", "clients-lose"];
+
+  #root = this.attachShadow({ mode: "open" });
+  #place = box("place");
+  #failure = Object.assign(document.createElement("p"), { className: "failure", role: "alert" });
+  #near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.#start().catch(() => {}), {
+    rootMargin: "100% 0px",
+  });
+  /** @type {Promise<Figure> | undefined} */
+  #starting;
+  /** @type {Figure | undefined} */
+  #figure;
+
+  constructor() {
+    super();
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(FRAME);
+    this.#root.adoptedStyleSheets = [sheet];
+    this.#place.append(document.createElement("slot"));
+    this.#root.appendChild(box("width")).append(this.#place);
+  }
+
+  connectedCallback() {
+    if (!this.#starting) this.#near.observe(this);
+  }
+
+  disconnectedCallback() {
+    this.#near.disconnect();
+    this.#figure?.stop();
+  }
+
+  /** @param {string} name */
+  attributeChangedCallback(name) {
+    this.#figure?.readAttribute(name);
+  }
+
+  /** Does what the button does. Is fulfilled with the detail of `raft-result`, or with null if the run is stopped or fails. */
+  async run() {
+    return (await this.#start()).run();
+  }
+
+  stop() {
+    this.#figure?.stop();
+  }
+
+  #start() {
+    this.#near.disconnect();
+    return (this.#starting ??= this.#load());
+  }
+
+  async #load() {
+    const lang = /^zh/i.test(this.closest("[lang]")?.getAttribute("lang") || navigator.language) ? "zh" : "en";
+    this.#failure.remove();
+    try {
+      /** @type {[typeof import("./experiments-figure.js"), { default: import("./types.js").Published[] } | false]} */
+      const [{ Figure }, published] = await Promise.all([
+        import(beside("experiments-figure.js")),
+        this.getAttribute("name") === "downtime" && import(beside("experiments-published.js")),
+      ]);
+      return (this.#figure = new Figure(this, this.#place, lang, published ? published.default : []));
+    } catch (reason) {
+      failures += 1;
+      this.#starting = undefined;
+      const [headline, again] = NOT_LOADED[lang];
+      const button = Object.assign(document.createElement("button"), { textContent: again });
+      button.addEventListener("click", () => this.#start().catch(() => {}));
+      this.#failure.replaceChildren(`${headline} ${reason} `, button);
+      this.#root.prepend(this.#failure);
+      const detail = { message: String(reason) };
+      this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
+      throw reason;
+    }
+  }
+}
+
+if (!customElements.get("raft-experiment")) customElements.define("raft-experiment", RaftExperiment);

@@ -1,0 +1,136 @@
+// The chart in the page: it fills its place, and lets the reader choose a trial with the pointer or the keys.
+
+import { Chart, NARROW_PX } from "./chart.js";
+import { html, svg } from "./dom.js";
+
+/** @import { Plot, Point, Run } from "./types.js" */
+/** @typedef {{ run: Run, points: Point[] }} Curve */
+/** @typedef {{ run: Run, point: Point }} Choice */
+
+// How near a pointer must come to a point.
+const REACH_PX = 40;
+
+export class Picker {
+  element;
+  /** @type {Choice | undefined} */
+  choice;
+  #drawing = svg(["svg", { "aria-hidden": "true" }]);
+  #marker = svg(["g", {}]);
+  /** @type {Chart | undefined} */
+  #chart;
+  /** @type {Curve[]} */
+  #curves = [];
+  /** @type {Map<string, number>} */
+  #labelPlaces = new Map();
+  #owner;
+
+  /**
+   * @param {object} owner
+   * @param {(isNarrow: boolean) => Plot} owner.plot
+   * @param {() => void} owner.onChoice
+   * @param {() => void} owner.onOpen
+   */
+  constructor(owner) {
+    this.#owner = owner;
+    this.element = html("div", { class: "chart" }, this.#drawing);
+    this.element.addEventListener("keydown", (event) => this.#onKey(event));
+    // The way from a point to the button must not choose another one, so a mouse only chooses what it is very near to.
+    this.element.addEventListener("pointermove", (event) => {
+      const isNear = this.#chooseNear(event, event.buttons ? REACH_PX : REACH_PX / 3);
+      this.element.classList.toggle("near", isNear);
+    });
+    let isMouse = false;
+    this.element.addEventListener("pointerdown", ({ pointerType }) => (isMouse = pointerType === "mouse"));
+    // A finger hides what it chooses, so it only chooses, and the button opens.
+    this.element.addEventListener("click", (event) => this.#chooseNear(event, REACH_PX) && isMouse && owner.onOpen());
+    new ResizeObserver(() => this.#draw()).observe(this.element);
+  }
+
+  /** @param {Curve[]} curves */
+  show(curves) {
+    this.#curves = curves;
+    // A point moves while its curve grows.
+    const curve = curves.find(({ run }) => run === this.choice?.run);
+    const point = curve?.points.find(({ trial }) => trial === this.choice?.point.trial);
+    this.choice = curve && point && { run: curve.run, point };
+    this.#draw();
+  }
+
+  /** @param {Choice | undefined} choice */
+  choose(choice) {
+    this.choice = choice;
+    this.#mark();
+  }
+
+  #draw() {
+    const { clientWidth: width, clientHeight: height } = this.element;
+    if (width && height) {
+      this.#chart = new Chart(this.#owner.plot(width < NARROW_PX), width, height);
+      this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);
+      this.#drawing.replaceChildren(...this.#chart.shapes(this.#labelPlaces).map(svg), this.#marker);
+    }
+    this.#mark();
+  }
+
+  #mark() {
+    const { element, choice } = this;
+    this.#marker.replaceChildren(...(choice && this.#chart ? [svg(this.#chart.marker(choice.point.at, choice.run.colour))] : []));
+    const { points } = this.#chosenCurve() ?? {};
+    const slider = { tabindex: 0, "aria-valuemin": 1, "aria-valuemax": points?.length, "aria-valuenow": this.#chosenPlace() + 1 || 1 };
+    element.setAttribute("role", points ? "slider" : "img");
+    for (const [name, value] of Object.entries(slider)) {
+      if (points) element.setAttribute(name, String(value));
+      else element.removeAttribute(name);
+    }
+    this.#owner.onChoice();
+  }
+
+  #chosenCurve() {
+    return this.#curves.find(({ run }) => run === this.choice?.run) ?? this.#curves.at(-1);
+  }
+
+  #chosenPlace() {
+    return this.#chosenCurve()?.points.findIndex((point) => point === this.choice?.point) ?? -1;
+  }
+
+  /**
+   * Tells whether a point is within reach.
+   * @param {MouseEvent} event
+   * @param {number} reachPx
+   */
+  #chooseNear({ clientX, clientY }, reachPx) {
+    const { left, top } = this.element.getBoundingClientRect();
+    let [nearest, distancePx] = [/** @type {Choice | undefined} */ (undefined), reachPx];
+    for (const { run, points } of this.#curves) {
+      for (const point of points) {
+        const [x, y] = this.#chart?.pixel(point.at) ?? [Infinity, Infinity];
+        const px = Math.hypot(left + x - clientX, top + y - clientY);
+        if (px <= distancePx) [nearest, distancePx] = [{ run, point }, px];
+      }
+    }
+    if (nearest && nearest.point !== this.choice?.point) this.choose(nearest);
+    return Boolean(nearest);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const curve = this.#chosenCurve();
+    if (!curve || event.altKey || event.ctrlKey || event.metaKey) return;
+    const [place, last] = [this.#chosenPlace(), curve.points.length - 1];
+    const [step, page] = [event.shiftKey ? 1 : Math.ceil(last / 100), Math.ceil(last / 10)];
+    /** @type {Record<string, number | undefined>} */
+    const places = { ArrowLeft: place - step, ArrowRight: place + step, PageDown: place - page, PageUp: place + page, Home: 0, End: last };
+    /** @type {(curve: Curve, place: number) => void} */
+    const go = ({ run, points }, to) => this.choose({ run, point: points[Math.min(Math.max(Math.round(to), 0), points.length - 1)] });
+    const to = places[event.key];
+    if (to !== undefined) go(curve, to);
+    else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
+      const next = this.#curves.at((this.#curves.indexOf(curve) + (event.key === "ArrowUp" ? -1 : 1)) % this.#curves.length) ?? curve;
+      go(next, (place / Math.max(last, 1)) * (next.points.length - 1));
+    } else if (event.key === "Enter" || event.key === " ") this.#owner.onOpen();
+    else return;
+    event.preventDefault();
+    // Documentation systems turn their pages with the arrow keys.
+    event.stopPropagation();
+  }
+}

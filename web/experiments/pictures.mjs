@@ -1,0 +1,78 @@
+// Runs each experiment, and draws its chart as an SVG file for readers without JavaScript.
+
+import { Chart, HUES } from "./chart.js";
+import { downtime } from "./downtime.js";
+import { entries } from "./legend.js";
+import { reports } from "./program.js";
+import { addReport, withNewRun } from "./runs.js";
+import { en, zh } from "./texts.js";
+import { throughput } from "./throughput.js";
+
+// Each experiment, and how its runs differ from the initial settings.
+const PICTURES = [
+  [downtime, [{}, { timeoutMax: 155 }, { timeoutMax: 151 }]],
+  [throughput, [{}, { clientsLose: 1 }]],
+];
+
+// Small, so that the words can still be read on a phone.
+const [WIDTH, CHART_HEIGHT, PADDING, LEGEND_LINE] = [440, 300, 10, 18];
+const ZOOM = 1.25;
+
+// A picture cannot see the colours of its page, so it has a background.
+const LIGHT = { paper: "#ffffff", ink: "#1a1d24" };
+const DARK = { paper: "#1b1e24", ink: "#eceff3" };
+
+/** Yields the name and the content of each file. */
+export async function* pictures(program, published) {
+  for (const [experiment, changes] of PICTURES) {
+    const initial = Object.fromEntries(experiment.controls.map(({ name, initial }) => [name, initial]));
+    let runs = [];
+    for (const change of changes) {
+      runs = withNewRun(runs, { ...initial, ...change });
+      for await (const report of reports(program, experiment.job(runs.at(-1).settings), Infinity)) addReport(runs.at(-1), report);
+    }
+    for (const [lang, texts] of Object.entries({ en, zh })) {
+      const plot = experiment.plot(runs, { texts, isNarrow: false, settings: initial, published });
+      yield [`experiment-${experiment.name}.${lang}.svg`, `${serialize(picture(experiment.name, plot, texts))}\n`];
+    }
+  }
+}
+
+function picture(name, plot, texts) {
+  const legend = entries(name, texts).map(([sign, words, licence = ""], nth) => [
+    "g",
+    { transform: `translate(0 ${CHART_HEIGHT + 8 + nth * LEGEND_LINE})` },
+    sign,
+    ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, words + licence],
+  ]);
+  const [width, height] = [WIDTH + 2 * PADDING, CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING];
+  // The light colours are attributes, because a strict policy may block the style sheet.
+  const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
+    const hue = HUES[attributes.class?.at(-1)];
+    return [tag, { ...attributes, ...(hue && { color: tinted(hue, LIGHT) }) }, ...children];
+  });
+  const dark = `svg{color:${DARK.ink}}rect{fill:${DARK.paper}}${HUES.map((hue, nth) => `.run-${nth}{color:${tinted(hue, DARK)}}`).join("")}`;
+  const size = { width: width * ZOOM, height: Math.round(height * ZOOM), viewBox: `0 0 ${width} ${height}` };
+  return [
+    "svg",
+    { xmlns: "http://www.w3.org/2000/svg", lang: texts.lang, role: "img", ...size, color: LIGHT.ink, "font-family": "system-ui, sans-serif" },
+    ["title", {}, texts[name].title],
+    ["style", {}, `@media (prefers-color-scheme:dark){${dark}}`],
+    ["rect", { width, height, rx: 8, fill: LIGHT.paper }],
+    ["g", { transform: `translate(${PADDING} ${PADDING})` }, ...curves, ...legend],
+  ];
+}
+
+/** The colour that the style sheet of the element mixes. */
+function tinted(hue, { ink }) {
+  const channel = (colour, at) => parseInt(colour.slice(at, at + 2), 16);
+  return `rgb(${[1, 3, 5].map((at) => Math.round(0.7 * channel(hue, at) + 0.3 * channel(ink, at)))})`;
+}
+
+function serialize(shape) {
+  const escaped = (text) => String(text).replace(/[&<"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+  if (typeof shape === "string") return escaped(shape);
+  const [tag, attributes, ...children] = shape;
+  const start = [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`)].join(" ");
+  return children.length ? `<${start}>${children.map(serialize).join("")}</${tag}>` : `<${start}/>`;
+}

@@ -1,0 +1,133 @@
+// The second experiment: writes per second by the share of lost messages, a dot for each trial and a line through their means.
+
+import { differs } from "./runs.js";
+import { count, rate, time } from "./texts.js";
+
+/** @import { Axis, Experiment, Pair, Point, Run, Texts } from "./types.js" */
+
+const LOSS_PERCENT_MAX = 70;
+// The loss that the sentence names.
+const NAMED_LOSS_PERCENT = 20;
+
+/** @type {Experiment} */
+export const throughput = {
+  name: "throughput",
+  controls: [
+    { name: "clients", initial: 4, stops: () => [1, 2, 4, 8, 16] },
+    { name: "servers", initial: 5, stops: () => [3, 4, 5, 6, 7, 8, 9] },
+    { name: "latency", initial: 10, isMs: true, stops: () => [1, 2, 3, 5, 10, 20, 30, 50] },
+    { name: "clientsLose", initial: 0 },
+  ],
+
+  job: ({ clients, servers, latency, clientsLose }) => ["start_throughput", clients, servers, latency * 1_000, clientsLose],
+
+  plot(runs, { texts, isNarrow, settings }) {
+    const series = runs.map((run) => {
+      const names = describeSettings(run, texts);
+      const different = Object.keys(names).filter((name) => differs(runs, name));
+      const label = (different.length ? different : ["clients", "servers"]).map((name) => names[name]);
+      const all = points(run);
+      const [dots, marked] = [all.map(({ at }) => at), throughput.typical(all).at];
+      return { id: `run ${run.colour}`, colour: run.colour, line: means(run), dots, marked, label };
+    });
+    // Before the first run: what the clients could write if each write took only its four messages.
+    const expected = (settings.clients * 1_000) / (4 * settings.latency);
+    const highest = runs.length ? Math.max(1, ...series.flatMap(({ dots }) => dots.map(([, writes]) => writes))) : expected;
+    /** @type {Axis["ticks"]} */
+    const ticks = [];
+    for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) ticks.push([loss, isNarrow && loss % 20 ? "" : texts.percent(count(loss))]);
+    return { x: { title: texts.throughput.x, min: 0, max: LOSS_PERCENT_MAX, ticks }, y: writesAxis(highest, texts), series };
+  },
+
+  points,
+
+  typical(points) {
+    const named = points.filter(({ trial }) => trial.loss === NAMED_LOSS_PERCENT);
+    return named[Math.floor(named.length / 2)] ?? points[0];
+  },
+
+  sentence(run, texts) {
+    const { throughput: words } = texts;
+    const line = means(run);
+    const [[, lossless]] = line;
+    const named = line.find(([loss]) => loss === NAMED_LOSS_PERCENT);
+    if (!named) return words.lossless(rate(lossless));
+    const halved = halvedAt(line);
+    const result = words.result(rate(lossless), texts.percent(count(NAMED_LOSS_PERCENT)), rate(named[1]));
+    return result + (halved === null ? "" : words.halved(texts.percent(count(halved))));
+  },
+
+  describe: ({ at: [loss, writes], trial }, _, texts) => texts.throughput.point(texts.percent(count(loss)), rate(writes), count(trial.terms)),
+
+  // A message is under way for about half a second.
+  slowdown: (_, { settings }) => Math.round(Math.min(500 / settings.latency, 200)),
+
+  table(runs, texts) {
+    const lines = runs.map((run) => new Map(means(run)));
+    const losses = [...new Set(lines.flatMap((line) => [...line.keys()]))];
+    const names = runs.map((run) => Object.values(describeSettings(run, texts)).join(texts.comma));
+    const cell = (/** @type {number | undefined} */ writes) => (writes === undefined ? "–" : rate(writes));
+    return [[texts.throughput.x, ...names], ...losses.map((loss) => [texts.percent(count(loss)), ...lines.map((line) => cell(line.get(loss)))])];
+  },
+
+  figures(run) {
+    const line = means(run);
+    return { writesPerSecond: Object.fromEntries(line), halvedAtPercent: halvedAt(line) };
+  },
+};
+
+/**
+ * @param {Run} run
+ * @param {Texts} texts
+ * @returns {Record<string, string>}
+ */
+function describeSettings({ settings }, texts) {
+  return {
+    clients: texts.throughput.clients(count(settings.clients)),
+    servers: texts.servers(count(settings.servers)),
+    latency: texts.latency(time(settings.latency)),
+    clientsLose: settings.clientsLose ? texts.throughput.clientsLose : texts.throughput.serversLose,
+  };
+}
+
+/**
+ * @param {Run} run
+ * @returns {Point[]}
+ */
+function points({ trials, trialUsMax }) {
+  const sorted = [...trials].sort((one, other) => one.loss - other.loss || other.writes - one.writes);
+  return sorted.map((trial) => ({ trial, at: [trial.loss, (trial.writes * 1e6) / trialUsMax] }));
+}
+
+/**
+ * The mean writes per second for each loss, from no loss on.
+ * @param {Run} run
+ * @returns {Pair[]}
+ */
+function means({ trials, trialUsMax }) {
+  return [...new Set(trials.map((trial) => trial.loss))].map((loss) => {
+    const same = trials.filter((trial) => trial.loss === loss);
+    return [loss, (same.reduce((sum, trial) => sum + trial.writes, 0) * 1e6) / (trialUsMax * same.length)];
+  });
+}
+
+/**
+ * The lowest loss at which less than half of the writes are left.
+ * @param {Pair[]} line
+ */
+const halvedAt = (line) => line.find(([, writes]) => writes < line[0][1] / 2)?.[0] ?? null;
+
+/**
+ * From zero to a round number, in at most six steps.
+ * @param {number} highest
+ * @param {Texts} texts
+ * @returns {Axis}
+ */
+function writesAxis(highest, texts) {
+  const decade = 10 ** Math.floor(Math.log10(highest / 6));
+  const step = decade * ([1, 2, 5].find((digit) => 6 * digit * decade >= highest) ?? 10);
+  const steps = Math.ceil(highest / step);
+  /** @type {Axis["ticks"]} */
+  const ticks = Array.from({ length: steps + 1 }, (_, nth) => [nth * step, count(nth * step)]);
+  return { title: texts.throughput.y, min: 0, max: steps * step, ticks };
+}

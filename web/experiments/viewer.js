@@ -1,0 +1,92 @@
+// Opens a trial as a cluster to watch: in the <raft-playground> that `for` names, or in one of its own below the chart.
+
+import { button, html, marked } from "./dom.js";
+
+// These would count more than `state`, or lead away from its moment.
+const OTHER_HISTORIES = ["example", "puzzle", "scenario", "trace", "at"];
+
+// Some browsers never ask for an address again after a failure.
+let failures = 0;
+
+export class Viewer {
+  element = html("div", { class: "viewer" });
+  #host;
+  #texts;
+  /**
+   * Gets the focus back when the cluster is closed.
+   * @type {HTMLElement | undefined}
+   */
+  #opener;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {import("./types.js").Texts} texts
+   */
+  constructor(host, texts) {
+    this.#host = host;
+    this.#texts = texts;
+    // The page listens to its own playgrounds.
+    for (const name of ["raft-ready", "raft-change"]) this.element.addEventListener(name, (event) => event.stopPropagation());
+  }
+
+  /**
+   * @param {{ code: string, slowdown: number, caption: string }} trial
+   * @param {HTMLElement} opener
+   */
+  async open({ code, slowdown, caption }, opener) {
+    if (!customElements.get("raft-playground")) {
+      const address = new URL(failures ? `raft-playground.js?again=${failures}` : "raft-playground.js", import.meta.url);
+      await import(address.href).catch((reason) => {
+        failures += 1;
+        throw reason;
+      });
+    }
+    this.#opener = opener;
+    const named = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode()).getElementById(this.#host.getAttribute("for") ?? "");
+    if (named?.localName === "raft-playground") {
+      // Without it first, so that the same trial begins again.
+      for (const name of [...OTHER_HISTORIES, "state"]) named.removeAttribute(name);
+      named.setAttribute("speed", String(slowdown));
+      named.setAttribute("state", code);
+      reveal(named);
+      return;
+    }
+    const playground = document.createElement("raft-playground");
+    const attributes = { state: code, speed: String(slowdown), lang: this.#texts.lang.slice(0, 2), loading: "eager" };
+    for (const [name, value] of Object.entries(attributes)) playground.setAttribute(name, value);
+    const words = html("p", { tabindex: "-1" }, ...marked(caption));
+    this.element.replaceChildren(html("div", { class: "row" }, words, button("", this.#texts.close, () => this.close())), playground);
+    words.focus({ preventScroll: true });
+    reveal(this.element);
+    playInSight(playground);
+  }
+
+  close() {
+    if (this.element.matches(":focus-within")) this.#opener?.focus();
+    this.element.replaceChildren();
+  }
+}
+
+/**
+ * A playground that is told to play out of sight would never wait for its reader again.
+ * @param {HTMLElement} element
+ */
+function playInSight(element) {
+  const playground = /** @type {HTMLElement & { ready: Promise<unknown>, play(): void }} */ (element);
+  const sight = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some((entry) => entry.isIntersecting)) return;
+      sight.disconnect();
+      playground.play();
+    },
+    { threshold: 0.4 },
+  );
+  // It shows its own failure.
+  playground.ready.then(() => sight.observe(playground), () => {});
+}
+
+/** @param {Element} element */
+function reveal(element) {
+  const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  element.scrollIntoView({ block: "nearest", behavior: isCalm ? "instant" : "smooth" });
+}
