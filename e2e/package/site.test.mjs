@@ -86,4 +86,6 @@ test('the article runs from the folder on a disk', async () => {
   await page.getByRole('button', { name: 'It has to wait for a third server' }).click();
   await page.locator('#break').evaluate((element) => (element.speed = 1));
   await page.locator('[data-verdict=right]').waitFor();
+  const { trials } = await page.locator('raft-experiment').first().evaluate((element) => element.run());
+  assert.equal(trials, 1_000);
 });

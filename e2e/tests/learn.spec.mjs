@@ -72,7 +72,16 @@ for (const [file, words] of Object.entries(ARTICLES)) {
       await playground.button(words.play).click();
       await expect(exercise, id).toHaveAttribute('data-verdict', 'solved');
     }
-    //EXPERIMENT
+    const experiment = page.locator('raft-experiment[name=downtime]');
+    for (const [timeout, verdict] of [[150, 'not-yet'], [50, 'solved']]) {
+      await experiment.evaluate((element, timeout) => {
+        for (const [name, value] of [['crashes', 50], ['timeout-min', timeout], ['timeout-max', 2 * timeout]]) element.setAttribute(name, value);
+        return element.run();
+      }, timeout);
+      await expect(page.locator('[data-event=raft-result]')).toHaveAttribute('data-verdict', verdict);
+    }
+    await page.locator('raft-experiment[name=throughput]').scrollIntoViewIfNeeded();
+    await expect(page.locator('raft-experiment[name=throughput] .chart')).toBeVisible();
   });
 }
 
@@ -128,7 +137,7 @@ isolated.describe('without JavaScript', () => {
     for (const file of Object.keys(ARTICLES)) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);
-      expect(await page.locator('figure > img:visible').count()).toBeGreaterThanOrEqual(13);
+      expect(await page.locator('figure img:visible').count()).toBeGreaterThanOrEqual(13);
       expect(await page.locator('img').evaluateAll((all) => all.filter(({ naturalWidth }) => !naturalWidth).length)).toBe(0);
       expect(await page.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(320);
     }

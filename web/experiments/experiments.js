@@ -28,6 +28,9 @@ let failures = 0;
 /** @param {string} name of a file beside this one */
 const beside = (name) => new URL(failures ? `${name}?again=${failures}` : name, import.meta.url).href;
 
+/** @param {string} name of a script beside this one */
+const load = (name) => globalThis.raftExperimentFiles?.[name]() ?? import(beside(name));
+
 /** @param {string} className */
 const box = (className) => Object.assign(document.createElement("div"), { className });
 
@@ -88,8 +91,8 @@ class RaftExperiment extends HTMLElement {
     try {
       /** @type {[typeof import("./experiments-figure.js"), { default: import("./types.js").Published[] } | false]} */
       const [{ Figure }, published] = await Promise.all([
-        import(beside("experiments-figure.js")),
-        this.getAttribute("name") === "downtime" && import(beside("experiments-published.js")),
+        load("experiments-figure.js"),
+        this.getAttribute("name") === "downtime" && load("experiments-published.js"),
       ]);
       return (this.#figure = new Figure(this, this.#place, lang, published ? published.default : []));
     } catch (reason) {

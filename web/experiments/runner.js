@@ -36,7 +36,7 @@ export async function runJob(job, onReport, signal) {
 
 async function compile() {
   const address = new URL("experiments.wasm", import.meta.url);
-  const answer = await fetch(address);
+  const answer = await (globalThis.raftExperimentFiles?.["experiments.wasm"]() ?? fetch(address));
   if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
   // Streaming would fail where a server sends the wrong MIME type.
   return WebAssembly.compile(await answer.arrayBuffer());

@@ -29,7 +29,7 @@ crate::macros::texts! {
     votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
     writing_own_vote = "writing its own vote", "自己的选票正在落盘";
     /// What a crashed server still has.
-    kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘上保留 {kept}/{had} 个条目";
+    kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
     empty_log = "empty log", "日志为空";
 
