@@ -163,7 +163,7 @@ async function faults(element) {
   const isArticle = root.querySelector('.article') !== null;
   for (const [part, width, height] of [
     ['.ring', 200, 150], ['.actions', 200, 24], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24], ['.play', 24, 24], ['.clock', 24, 10],
-    ['.first-steps, .story, .logs, .diagram', 200, 60],
+    ['.first-steps, .story, .figure, .logs, .diagram', 200, 60],
   ]) {
     const box = all(part)[0]?.getBoundingClientRect();
     if (!box || !isInside(box, frame) || box.width < width || box.height < height) {

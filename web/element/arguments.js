@@ -1,5 +1,16 @@
 // Checks what scripts pass to the methods of the element.
 
+import { RULES } from "./rules.js";
+
+/**
+ * @param {string} id
+ * @param {boolean} on
+ */
+export function checkRule(id, on) {
+  if (typeof id !== "string" || typeof on !== "boolean") throw new TypeError("setRule(id, on): id must be a string, and on a boolean.");
+  if (!RULES.includes(id)) throw new RangeError(`setRule(id, on): there is no rule "${id}". These exist: ${RULES.join(", ")}.`);
+}
+
 /**
  * @param {string} name
  * @param {string} text

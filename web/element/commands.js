@@ -1,6 +1,7 @@
 // The commands of buttons and links, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
 
 import { BadPhrase, ask, playUntil } from "./phrases.js";
+import { RULES } from "./rules.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -51,6 +52,8 @@ const CHANGES = {
     const [, key, value] = /^([^=]*)=(.*)/.exec(pair) ?? [];
     element.write(key, value);
   },
+  "switch-off": (element, ids) => rules(ids).forEach((id) => element.setRule(id, false)),
+  "switch-on": (element, ids) => rules(ids).forEach((id) => element.setRule(id, true)),
 };
 
 /**
@@ -61,6 +64,14 @@ const chains = new WeakMap();
 
 class NoLeader extends Error {}
 
+class NoRule extends RangeError {
+  /** @param {string} id */
+  constructor(id) {
+    super(`There is no rule "${id}".`);
+    this.id = id;
+  }
+}
+
 // The events of a jump hide what else happens at the same time.
 const afterEvents = () => new Promise((done) => setTimeout(done));
 
@@ -68,6 +79,17 @@ const afterEvents = () => new Promise((done) => setTimeout(done));
 const numbers = (list) => list.split(",").map((server) => Number(server.trim().replace(/^s/i, "")));
 /** @param {Element} element */
 const servers = (element) => element.snapshot().servers.map(({ id }) => id);
+
+/**
+ * All of them or, if one is unknown, none.
+ * @param {string} list As in `majority,persist-vote`.
+ */
+function rules(list) {
+  const ids = list.split(",").map((id) => id.trim());
+  const unknown = ids.find((id) => !RULES.includes(id));
+  if (unknown !== undefined) throw new NoRule(unknown);
+  return ids;
+}
 
 /**
  * Lets time pass until a server leads.
@@ -134,7 +156,8 @@ export async function run(life, words) {
       }
     } catch (reason) {
       if (signal.aborted || reason instanceof BadPhrase) throw reason;
-      life.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
+      if (reason instanceof NoRule) life.playground?.report("rule", reason.id);
+      else life.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
       throw reason;
     }
     if (hasFailed) throw new Error(`"${command}" has failed.`);

@@ -98,6 +98,15 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     this.#life.do((playground) => playground.partition(Int32Array.from(of)));
   }
   heal() { this.#life.do((playground) => playground.heal()); }
+  /**
+   * @param {string} id
+   * @param {boolean} on
+   */
+  setRule(id, on) {
+    if (!this.#life.kept) this.#life.running();
+    steering.checkRule(id, on);
+    this.#life.do((playground) => playground.setRule(id, on));
+  }
   /** Begins again, as the attributes say. */
   reset() { this.#life.do((playground) => this.#life.opener.reset(playground)); }
   /**

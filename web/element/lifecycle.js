@@ -283,7 +283,7 @@ export class Lifecycle {
 
   /** Whether its first picture would be incomplete, or of another time, without the rest of the program. */
   #needsAll() {
-    return /all|logs|guarantees/.test(this.element.getAttribute("show") ?? "") || this.element.hasAttribute("at");
+    return /all|logs|rules|guarantees/.test(this.element.getAttribute("show") ?? "") || this.element.hasAttribute("at");
   }
 
   #attributes() {

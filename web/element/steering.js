@@ -3,7 +3,7 @@
 
 import { lessonLink, link, texts, traceLink } from "./links.js";
 
-export { checkGroups, checkServer, checkText } from "./arguments.js";
+export { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
 export { attend } from "./classroom.js";
 export { openFigure, run } from "./commands.js";
 export { ask } from "./phrases.js";

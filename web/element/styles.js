@@ -23,6 +23,10 @@ const FRAME = `
   @container (min-width: 520px) {
     .place { height: calc(var(--top) * clamp(340px, 52cqw, 420px) + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
   }
+  :host([show~="rules"]) .place { height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
+  @container (min-width: 680px) {
+    :host([show~="rules"]) .place { height: calc(654px + var(--controls) * 50px + var(--rest)) }
+  }
   :host([show~="all"]) .place { height: 620px }
   @container (min-width: 600px) {
     :host([show~="all"]) .place { height: clamp(500px, 62cqw, 760px) }

@@ -37,6 +37,7 @@ export class Playground {
   /** The group of each server; -1 for who is alone. */
   partition(groups: Int32Array): void;
   heal(): void;
+  setRule(id: string, on: boolean): void;
   seek(us: number): void;
   crash(server: number): void;
   restart(server: number): void;
@@ -48,7 +49,7 @@ export class Playground {
   /** Returns whether the value is valid. */
   change(name: string, value: string): boolean;
   /** Shows what has gone wrong, and sends the notice `error`. Without a kind, it takes that away. */
-  report(kind: "" | "missing" | "command" | "no-leader" | "png", detail: string): void;
+  report(kind: "" | "missing" | "command" | "rule" | "no-leader" | "png", detail: string): void;
   /** What moves in the ring, as shapes of SVG. */
   stillMotion(): Element | undefined;
   /** Answers the notice `texts`. */

@@ -1,7 +1,7 @@
 import type { RaftPlaygroundElement, RaftPlaygroundEvents } from "./index.js";
 
 type Method =
-  | "play" | "pause" | "step" | "seek" | "reset" | "crash" | "restart" | "partition" | "heal" | "write" | "command" | "holds"
+  | "play" | "pause" | "step" | "seek" | "reset" | "crash" | "restart" | "partition" | "heal" | "write" | "setRule" | "command" | "holds"
   | "snapshot" | "getState" | "setState" | "shareUrl" | "toSVG" | "setAttribute" | "removeAttribute";
 
 /** A playground in a frame. It has the events of the element, and its methods, each of which gives a promise. */

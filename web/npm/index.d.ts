@@ -77,6 +77,8 @@ export interface RaftPlaygroundElement extends HTMLElement {
    * @returns whether there is a leader
    */
   write(key: string, value: string): boolean;
+  /** Switches a rule of Raft on or off, on all servers. Throws a `RangeError` if there is no such rule. */
+  setRule(id: Rule, on: boolean): void;
   /** Does what a button with this `command` does, as in `--crash-leader` or `--heal --write=x=1`. It waits for `ready`. */
   command(words: string): Promise<void>;
 
@@ -98,7 +100,16 @@ export interface RaftPlaygroundElement extends HTMLElement {
   toSVG(): Promise<string>;
 }
 
-export type Part = "ring" | "logs" | "guide" | "guarantees" | "time" | "controls";
+export type Part = "ring" | "logs" | "guide" | "rules" | "guarantees" | "time" | "controls";
+/** The rules of Raft that can be switched off. */
+export type Rule =
+  | "one-vote-per-term" | "persist-vote" | "record-own-vote" | "match-vote-term" | "distinct-votes" | "majority"
+  | "log-up-to-date" | "compare-term-first" | "commit-own-term-only" | "adopt-higher-term" | "refuse-lower-term"
+  | "check-previous-entry" | "truncate-only-on-conflict" | "bound-commit-by-match" | "acknowledge-only-the-request"
+  | "hint-is-not-match" | "persist-before-acknowledge" | "write-term-with-entries" | "confirm-leadership-for-reads"
+  | "own-term-before-reads" | "lease-margin" | "own-term-before-membership" | "overlapping-majorities" | "only-voters-count"
+  | "keep-matching-suffix" | "configuration-when-appended" | "deduplicate-retries" | "randomized-timeouts"
+  | "equal-logs-may-win" | "keep-timer-on-denied-vote" | "no-op-per-term" | "answer-stale-leaders";
 export type Theme = "auto" | "light" | "dark";
 export type Loading = "lazy" | "eager";
 
@@ -151,6 +162,8 @@ export interface Snapshot {
   servers: Server[];
   /** The directions of links that are cut. */
   cut: [from: number, to: number][];
+  /** The rules that are switched off. */
+  rulesOff: Rule[];
   /** The open example, until the reader changes its cluster. Steps count from 1. */
   example: { id: string; step: number; steps: number } | null;
   /** While homework is open: what a link needs at its end to keep the task. `shareUrl()` has it already. */

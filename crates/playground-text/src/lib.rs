@@ -58,6 +58,7 @@ macros::topics! {
     cluster,
     rules,
     rule_off,
+    figure,
     properties,
     help,
     undo,

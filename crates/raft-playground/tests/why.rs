@@ -1,5 +1,7 @@
 //! Why: causes of events, stages of a write, and what stops time.
 
+mod figure;
+
 use playground_text::Lang;
 use playground_text::{Text, events, story, write};
 use raft_core::{Index, NodeId, Reason, Rule, VoteDenial};

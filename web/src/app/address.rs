@@ -8,6 +8,7 @@ use super::{App, late};
 /// What the address has now.
 pub(super) struct Address {
     pub(super) seed: String,
+    /// None until the second file is loaded.
     pub(super) options: Vec<(&'static str, String)>,
     /// The open example and its step.
     pub(super) example: String,

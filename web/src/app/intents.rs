@@ -59,6 +59,9 @@ impl App {
             Intent::Classroom(wish) => self.update_examples(ctx, examples::Msg::Classroom(wish)),
             Intent::Tab(tab) => {
                 self.panels.tab = tab;
+                if tab == Tab::Rules {
+                    late::load();
+                }
                 let shows_diagram = self.drawing.scene.diagram.is_some();
                 if self.appearance.frame.has_diagram_tab() && (tab == Tab::Time) != shows_diagram {
                     self.ui.send(Action::TogglePanel(TimePanel::Diagram));
@@ -97,6 +100,7 @@ impl App {
                 return std::mem::replace(&mut self.panels.lines, seen) != seen;
             }
             Intent::Point(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
+            Intent::PointAtClause(clause) => self.panels.clause = clause,
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
             Intent::OpenExample(id, step) => {
@@ -158,7 +162,7 @@ impl App {
             // What is shown is no longer what the link shows, so the address no longer says so.
             host.chosen("state", "");
         }
-        self.keep_options(host);
+        late::keep_options(self, host);
         self.show(ctx, pace)
     }
 

@@ -21,6 +21,7 @@ use yew::html::Scope;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::host::Host;
 use super::job::Worker;
 use super::phrases::Request;
 use super::{App, Msg, examples, script, traces};
@@ -57,6 +58,8 @@ struct Second {
     lacks_referee: fn(&Action) -> bool,
     proof: fn(&Session) -> Option<String>,
     ask: fn(Scope<App>, Request),
+    options: fn(&Session) -> Vec<(&'static str, String)>,
+    keep_options: fn(&mut App, &Host),
 }
 
 /// When the panels keep their focus and their scroll positions.
@@ -178,6 +181,18 @@ pub(super) fn lacks_referee(action: &Action) -> bool {
 /// The code of the user's attempt at the open puzzle.
 pub(super) fn proof(session: &Session) -> Option<String> {
     (SECOND.get()?.proof)(session)
+}
+
+/// The options of the cluster, as in an address. None until the file is loaded.
+pub(super) fn options(session: &Session) -> Vec<(&'static str, String)> {
+    SECOND.get().map_or_else(Vec::new, |second| (second.options)(session))
+}
+
+/// Keeps them in the address. Until the file is loaded, actions wait and change none.
+pub(super) fn keep_options(app: &mut App, host: &Host) {
+    if let Some(second) = SECOND.get() {
+        (second.keep_options)(app, host);
+    }
 }
 
 /// Calls a playground when the state changes, for as long as the playground keeps this callback.

@@ -6,6 +6,7 @@ mod announcer;
 mod classroom;
 mod drawing;
 pub(crate) mod examples;
+mod figure;
 mod frames;
 pub(crate) mod host;
 mod intents;
@@ -208,7 +209,7 @@ impl Component for App {
         App {
             address: Address {
                 seed: session.seed().to_string(),
-                options: session.options(),
+                options: late::options(&session),
                 example: String::new(),
             },
             session: RefCell::new(session),
@@ -378,6 +379,8 @@ impl App {
                 self.complain(ctx, Rc::new([problems::language_not_loaded()]));
             }
             Msg::Late => {
+                // Until now, nothing could change them.
+                self.address.options = late::options(self.session.get_mut());
                 self.session.get_mut().refresh();
                 if late::is_loaded() {
                     host.tell("complete", &());
@@ -431,6 +434,7 @@ impl App {
         session.needs_on_demand_code()
             || session.is_playing() && !late::is_loaded()
             || !self.drawing.scene.clients.is_empty()
+            || self.panels.tab == Tab::Rules
             || !self.examples.waiting.is_empty()
             || root.is_some_and(|root| late::is_pending_in(&root))
     }

@@ -19,6 +19,7 @@ impl App {
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
         let has_reached = self.session.get_mut().take_reached();
         let has_lesson_changed = self.follow_scene();
+        let has_new_lights = self.update_lights();
         let mut spoken = self.player().announcements();
         let notices = self.player().notices();
         let now_us = self.now().us;
@@ -54,11 +55,15 @@ impl App {
         let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
         let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
         let has_new_signs = has_legend && late::add_signs(&mut self.panels.signs, scene, &[]);
-        self.announcer.say(&spoken, lang) || has_new_signs || has_lesson_changed
+        self.announcer.say(&spoken, lang) || has_new_signs || has_lesson_changed || has_new_lights
     }
 
     /// See [`late::arrange`].
     pub(super) fn arrange(&mut self, root: &Element, moment: Moment) -> bool {
+        if matches!(moment, Moment::BeforeRender) {
+            // A tab may have been chosen.
+            self.update_lights();
+        }
         let (panels, scene) = (&mut self.panels, &self.drawing.scene);
         match moment {
             Moment::BeforeRender => panels.focus.before_render(Some(root)),

@@ -32,6 +32,7 @@ struct Snapshot {
     servers: Vec<ServerSnapshot>,
     /// The directions of links that are cut: from, to.
     cut: Vec<[u64; 2]>,
+    rules_off: Vec<&'static str>,
     example: Option<ExampleSnapshot>,
     /// What a link to the cluster needs at its end to keep the task that is open.
     task: Option<String>,
@@ -132,6 +133,7 @@ impl Snapshot {
             playing: scene.playing,
             waiting: scene.playing && is_stopped,
             cut: scene.links.iter().flat_map(directions).flatten().collect(),
+            rules_off: scene.cluster.off.iter().map(|rule| rule.id()).collect(),
             task: None,
             example: example.map(|open| ExampleSnapshot {
                 id: open.example.id.to_string(),

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use playground_text::{Lang, problems};
-use raft_playground::session::{Action, Command, Config, NodeId, SLOWDOWN_MILLI_DEFAULT};
+use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};
@@ -178,6 +178,14 @@ impl Playground {
         self.act(Action::Do(Command::HealAll));
     }
 
+    /// Switches a rule on or off. The script has checked its ID.
+    #[wasm_bindgen(js_name = setRule)]
+    pub fn set_rule(&self, id: &str, on: bool) {
+        if let Some(rule) = Rule::from_id(id) {
+            self.act(Action::Do(Command::SetRule { rule, on }));
+        }
+    }
+
     /// Goes to a time, in microseconds of the cluster.
     pub fn seek(&self, us: f64) {
         self.act(Action::SeekTo { us: us as u64 });
@@ -229,6 +237,7 @@ impl Playground {
         self.send(Msg::Change(match kind {
             "missing" => Change::Problem(problems::missing(detail)),
             "command" => Change::Problem(problems::bad_command(detail, SOME_COMMANDS)),
+            "rule" => Change::Problem(problems::bad_rule(detail)),
             "no-leader" => Change::Problem(problems::no_leader()),
             "png" => Change::Problem(problems::no_png(detail)),
             _ => Change::Done,

@@ -3,6 +3,7 @@
 pub(crate) mod class;
 pub(crate) mod details;
 pub(crate) mod example;
+pub(crate) mod figure;
 pub(crate) mod first_steps;
 pub(crate) mod goals;
 pub(crate) mod guarantees;

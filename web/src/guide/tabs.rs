@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, controls, properties as words};
+use playground_text::{Text, controls, properties as words, rules};
 use raft_playground::layout::Frame;
 use raft_playground::model::{Property, Selection};
 use raft_playground::session::Action;
@@ -18,12 +18,16 @@ pub(crate) struct Props {
     pub(crate) has_first_steps: bool,
     /// The name of its tab, if an example or a trace is open.
     pub(crate) example: Option<Text>,
+    /// Whether the cluster follows our rules: a trace does not.
+    pub(crate) has_rules: bool,
     pub(crate) verdict: Part,
     pub(crate) ui: Ui,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { frame, ui, .. } = props;
+    // There is room for only one of the last two. The menu "Rules" always leads to the figure.
+    let has_time = frame.has_diagram_tab() && props.tab != Tab::Rules;
     let tabs = [
         (
             Tab::Start,
@@ -37,7 +41,8 @@ pub(crate) fn view(props: &Props) -> Html {
         ),
         (Tab::Story, controls::what_happened(), true),
         (Tab::Logs, controls::logs(), !frame.has_logs),
-        (Tab::Time, controls::timeline(), frame.has_diagram_tab()),
+        (Tab::Time, controls::timeline(), has_time),
+        (Tab::Rules, rules::rules(), props.has_rules && !has_time),
     ];
     let tabs = tabs
         .into_iter()

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, cluster as words, examples as example_words, rules};
+use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules};
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::cluster::{Cluster, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::Setting;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::menus::network_sliders;
 use crate::ui::limited::limited;
-use crate::ui::{Intent, Ui};
+use crate::ui::{Intent, Tab, Ui};
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Props {
@@ -137,9 +137,13 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
             }) }
         </div>
     };
-    limited(
-        props.practice.as_ref().and_then(|it| it.no_switches.as_ref()),
-        ui.lang,
-        rules,
-    )
+    let why_not = props.practice.as_ref().and_then(|it| it.no_switches.as_ref());
+    html! {
+        <>
+            <button class="to-figure" popovertarget="rules" popovertargetaction="hide" onclick={ui.click(Intent::Tab(Tab::Rules))}>
+                { figure::open().text(ui.lang) }
+            </button>
+            { limited(why_not, ui.lang, rules) }
+        </>
+    }
 }

@@ -29,10 +29,12 @@ pub(crate) fn view(page: &Page) -> Html {
     html! {
         <>
             if show.has(Show::RING) { { page.stage(Html::default()) } }
-            if show.has(Show::GUARANTEES) {
+            // Whoever can switch a rule off must see what breaks.
+            if show.has(Show::GUARANTEES) || show.has(Show::RULES) {
                 <div class="tabs">{ page.late(Late::Verdict).html() }</div>
             }
             if show.has(Show::GUIDE) { { page.guide(tab).html() } }
+            if show.has(Show::RULES) { { page.guide(Tab::Rules).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }
             if show.has(Show::LOGS) { { page.late(Late::Logs).html() } }
             { page.opened(tab) }

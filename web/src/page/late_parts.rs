@@ -11,9 +11,10 @@ use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 use yew::{Callback, Html};
 
 use super::Page;
+use super::options::Show;
 use crate::guide::first_steps::{self, Words};
 use crate::guide::panel_focus::has_details;
-use crate::guide::{class, details, example, guarantees, lesson, prediction, progress, puzzle, story, tabs};
+use crate::guide::{class, details, example, figure, guarantees, lesson, prediction, progress, puzzle, story, tabs};
 use crate::logs;
 use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line, pointer};
@@ -59,6 +60,15 @@ late_parts! { |page, scene, ui|
         query: page.panels.query.clone(),
         open: scene.example.as_ref().map(|open| open.example.id.clone()),
         solved: solved(page),
+        ui,
+    };
+    Figure => figure::view, figure::Props {
+        lights: page.panels.lights.clone()?,
+        cluster: scene.cluster.clone(),
+        pointed: page.panels.clause,
+        refusal: scene.practice.as_ref().and_then(|practice| practice.no_switches.clone()),
+        is_readonly: page.appearance.is_readonly,
+        is_in_tab: page.appearance.show == Show::ALL,
         ui,
     };
     FirstSteps => first_steps::view, page.first_steps(Words::of(scene, page.appearance.frame.has_logs));

@@ -129,6 +129,7 @@ impl Page<'_> {
                     _ => words::example(),
                 }),
             },
+            has_rules: scene.trace.is_none(),
             verdict: self.late(Late::Verdict),
             ui: self.ui.clone(),
         };
@@ -204,6 +205,7 @@ impl Page<'_> {
             Tab::Story => self.late(Late::Story),
             Tab::Example if let Some(open) = &self.scene.trace => self.of_trace(trace::Panel::Broken(open.clone())),
             Tab::Example => self.late(Late::Example),
+            Tab::Rules => self.late(Late::Figure),
             Tab::Logs | Tab::Time => Part::default(),
         }
     }

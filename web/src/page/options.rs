@@ -77,15 +77,17 @@ impl Show {
     pub(crate) const GUARANTEES: Show = Show(8);
     pub(crate) const TIME: Show = Show(16);
     pub(crate) const CONTROLS: Show = Show(32);
+    pub(crate) const RULES: Show = Show(64);
     /// The whole page, with its menus.
-    pub(crate) const ALL: Show = Show(127);
+    pub(crate) const ALL: Show = Show(255);
     /// What an article shows if it does not choose.
     pub(crate) const ARTICLE: Show = Show(Show::RING.0 | Show::GUIDE.0 | Show::CONTROLS.0);
 
-    const NAMES: [(&str, Show); 7] = [
+    const NAMES: [(&str, Show); 8] = [
         ("ring", Show::RING),
         ("logs", Show::LOGS),
         ("guide", Show::GUIDE),
+        ("rules", Show::RULES),
         ("guarantees", Show::GUARANTEES),
         ("time", Show::TIME),
         ("controls", Show::CONTROLS),

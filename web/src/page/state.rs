@@ -6,6 +6,7 @@ use std::rc::Rc;
 use playground_text::Lang;
 use raft_playground::layout::{Frame, RingRoom};
 use raft_playground::model::details::Details;
+use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::opaque::Opaque;
 use raft_playground::model::{Scene, Sign};
 use web_sys::Element;
@@ -69,6 +70,11 @@ impl Appearance {
         }
     }
 
+    /// Whether the figure of the rules has a place while this tab is chosen.
+    pub(crate) fn shows_figure(&self, tab: Tab) -> bool {
+        self.show.has(Show::RULES) && (self.show != Show::ALL || tab == Tab::Rules)
+    }
+
     /// Whether the logs stand beside the guide.
     pub(super) fn shows_logs(&self) -> bool {
         self.show.has(Show::LOGS) && (self.show != Show::ALL || self.frame.has_logs)
@@ -93,6 +99,10 @@ pub(crate) struct Panels {
     pub(crate) log_scroll: LogScroll,
     /// The index of the logs under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
+    /// What is lit in the figure of the rules, while that is shown.
+    pub(crate) lights: Option<Opaque<Lights>>,
+    /// Its clause under the pointer or the focus.
+    pub(crate) clause: Option<Clause>,
     /// How much of the list of events is rendered.
     pub(crate) lines: story::Window,
     pub(super) line_keys: Cell<RecycledKeys>,

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use raft_playground::layout::{Frame, Point};
+use raft_playground::model::figure::Clause;
 use raft_playground::session::Action;
 use web_sys::Element;
 
@@ -33,6 +34,8 @@ pub(crate) enum Intent {
     StoryScrolled(Element),
     /// The pointer or the focus is on an index of the logs, or on none.
     Point(Option<u64>),
+    /// The same for a clause of the figure of the rules.
+    PointAtClause(Option<Clause>),
     LoadExamples,
     Search(Rc<str>),
     /// Opens the example with this name, at a step from 1 on.
@@ -78,6 +81,8 @@ pub(crate) enum Tab {
     Logs,
     /// The space-time diagram, on a phone.
     Time,
+    /// The figure of the rules.
+    Rules,
 }
 
 impl Tab {

@@ -2,6 +2,7 @@
 //!
 //! Everything here reads a [`history::History`] and does not depend on the simulator's `Timeline`.
 
+pub(crate) mod acts;
 pub(crate) mod decision;
 pub(crate) mod event;
 pub(crate) mod flight;

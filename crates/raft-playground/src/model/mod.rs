@@ -13,6 +13,7 @@ pub mod details;
 pub mod diagram;
 pub mod example;
 pub mod example_search;
+pub mod figure;
 pub mod first_steps;
 pub(crate) mod label;
 mod lane;
@@ -28,6 +29,7 @@ pub mod rules;
 mod scene;
 mod server;
 mod signs;
+pub mod source;
 mod story;
 pub mod trace;
 

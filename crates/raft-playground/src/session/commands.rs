@@ -105,6 +105,7 @@ impl Session {
             Command::Crash { server } | Command::Pause { server } | Command::TimeOut { server } => self.is_up(*server),
             Command::Restart { server } => self.exists(server.0) && !self.is_up(*server),
             Command::HealAll => self.world().network().cuts().next().is_some(),
+            Command::SetRule { rule, on } => self.world().rules().has(*rule) != *on,
             Command::Drop { message } | Command::Delay { message, .. } | Command::Duplicate { message } => {
                 self.world().in_flight().any(|in_flight| in_flight.id == *message)
             }

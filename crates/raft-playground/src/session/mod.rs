@@ -61,9 +61,10 @@ pub use crate::model::Action;
 use crate::explain::event::select_vote;
 use crate::explain::story::Narrator;
 use crate::model::branches::Comparison;
+use crate::model::figure::Lights;
 use crate::model::opaque::Opaque;
 use crate::model::{MessageKind, Selection, TimePanel};
-use crate::view::{Builder, DiagramView, latest_kinds, menu};
+use crate::view::{Builder, DiagramView, latest_kinds, lights, menu};
 use first_steps::FirstSteps;
 use scene_cache::SceneCache;
 use undo::Changes;
@@ -354,6 +355,12 @@ impl Session {
     #[must_use]
     pub fn latest_messages(&self) -> Vec<MessageKind> {
         latest_kinds(&self.timeline)
+    }
+
+    /// What is lit in the figure of the rules.
+    #[must_use]
+    pub fn lights(&self) -> Lights {
+        lights(&self.timeline)
     }
 
     #[must_use]

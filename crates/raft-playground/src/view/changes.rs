@@ -95,6 +95,7 @@ fn differ(before: &Scene, after: &Scene) -> bool {
     let mut servers = before.servers.iter().zip(after.servers.iter());
     before.servers.len() != after.servers.len()
         || servers.any(|(before, after)| !before.differs_in_motion_only(after))
+        || before.cluster.off != after.cluster.off
         || !are_equal(&before.logs, &after.logs)
         || !are_equal(&before.clients, &after.clients)
         || !are_equal(&before.properties, &after.properties)

@@ -14,6 +14,7 @@ mod history;
 mod in_flight;
 pub(crate) mod lanes;
 mod library;
+mod lights;
 pub(crate) mod link_list;
 pub(crate) mod links;
 mod logs;
@@ -42,6 +43,7 @@ pub use file::File;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
+pub use lights::lights;
 pub use on_demand::{install as install_on_demand, read_library, search};
 pub(crate) use script::in_language;
 pub use script::{Played, Script};

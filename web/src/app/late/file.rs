@@ -36,6 +36,8 @@ pub(super) fn second() -> Result<Second, SplitLoaderError> {
         lacks_referee: practice::lacks_referee,
         proof: Session::proof,
         ask: super::load_and_answer,
+        options: Session::options,
+        keep_options: App::keep_options,
     })
 }
 

@@ -1,0 +1,134 @@
+//! Which clauses of the figure of the rules an event carries out, and which one it lacks.
+
+use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
+use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};
+use raft_sim::{Event, EventKind};
+
+use crate::model::figure::{Act, Clause};
+use crate::model::source::{self, Source};
+
+/// The acts of an event. `before` is the event before it. In a two-stage election a vote may leave the timer running.
+///
+/// A clause counts as carried out even if its rule is off, unless that has changed the decision.
+pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) -> Vec<Act> {
+    let mut acts = Vec::new();
+    let mut add = |clause: Clause, source: Option<&'static Source>| {
+        acts.push(Act {
+            clause,
+            missing: None,
+            source: source.unwrap_or(clause.source()),
+        });
+    };
+    let has_granted = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VoteGranted { .. }));
+    match &event.kind {
+        EventKind::Applied { .. } => add(Clause::Apply, None),
+        // A server that repeats its vote writes nothing, and keeps its timer.
+        EventKind::WriteIssued { .. } if before.is_some_and(has_granted) => {
+            add(Clause::SaveVote, None);
+            if !is_two_stage {
+                add(Clause::ResetTimer, Some(source::RESET_TIMER));
+            }
+        }
+        EventKind::Because(reason) => {
+            carried_out(reason, add);
+            if let Some(lacking) = event.missing_rule.and_then(|rule| lacking(rule, reason)) {
+                acts.retain(|act| act.clause != lacking.clause);
+                acts.push(lacking);
+            }
+        }
+        _ => {}
+    }
+    acts
+}
+
+/// Calls `add` with each clause behind a decision, and with its lines if they are not the usual ones.
+fn carried_out(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Source>)) {
+    use Clause::*;
+    match *reason {
+        Reason::HigherTerm { .. } => add(AdoptTerm, None),
+        Reason::PreVoteBegan { .. } | Reason::ElectionDelayEnded { own_vote: false, .. } => add(TimeOut, None),
+        Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => {
+            add(TimeOut, None);
+            add(Campaign, None);
+        }
+        TimeoutNowReceived { .. } => add(Campaign, None),
+        Reason::Elected { .. } => add(Win, None),
+        Reason::LeaderHeard {
+            was_candidate: true, ..
+        } => add(GiveWay, None),
+        Reason::HeartbeatDue => add(Heartbeat, None),
+        Reason::Appended { .. } => add(Append, None),
+        NextIndexDecreased { .. } => add(GoBack, None),
+        Reason::CommitHeld { .. } => add(OwnTermOnly, None),
+        Reason::MajorityMatched { .. } => add(Commit, None),
+        Reason::VoteGranted { .. } => {
+            add(OneVote, Some(source::GRANT_VOTE));
+            add(UpToDate, None);
+        }
+        Reason::VoteDenied { by, .. } => match by {
+            VoteDenial::LowerTerm { .. } => add(DenyOldCandidate, None),
+            VoteDenial::AlreadyVoted { .. } => add(OneVote, None),
+            VoteDenial::LogBehind { .. } => add(UpToDate, None),
+            VoteDenial::LeaderAlive { .. } => {}
+        },
+        Reason::EntriesRejected { by, .. } => {
+            let lines = match by {
+                EntriesRejection::LowerTerm { .. } => return add(RejectOldLeader, None),
+                EntriesRejection::PreviousMissing { .. } => source::PREVIOUS_MISSING,
+                EntriesRejection::PreviousDiffers { .. } => source::PREVIOUS_DIFFERS,
+            };
+            add(ResetTimer, None);
+            add(CheckPrevious, Some(lines));
+        }
+        Reason::EntriesAccepted { appended, .. } => {
+            add(ResetTimer, None);
+            if appended > 0 {
+                add(CheckPrevious, Some(source::CHECK_PREVIOUS));
+                add(Store, None);
+                add(SaveEntries, None);
+            }
+        }
+        Reason::CommitLearned { .. } => add(LearnCommit, None),
+        // PreVote, reads, members and snapshots are not in the figure.
+        _ => {}
+    }
+}
+
+/// The clause that a decision lacks because a rule is off. None if the figure does not have that rule.
+fn lacking(rule: Rule, reason: &Reason) -> Option<Act> {
+    use Clause::*;
+    let counting = match reason {
+        Reason::Elected { .. } => Some(Win),
+        Reason::MajorityMatched { .. } => Some(Commit),
+        _ => None,
+    };
+    let (clause, source) = match rule {
+        Rule::AdoptHigherTerm => (AdoptTerm, source::READS_ADOPT_HIGHER_TERM),
+        Rule::RandomizedTimeouts => (TimeOut, source::RANDOM_TIMEOUT),
+        Rule::RecordOwnVote => (Campaign, source::VOTE_FOR_SELF),
+        Rule::MatchVoteTerm => (Win, source::READS_MATCH_VOTE_TERM),
+        Rule::DistinctVotes => (Win, source::READS_DISTINCT_VOTES),
+        Rule::Majority => (counting?, source::READS_MAJORITY),
+        Rule::OnlyVotersCount => (counting?, source::READS_ONLY_VOTERS_COUNT),
+        Rule::OverlappingMajorities => (counting?, source::READS_OVERLAPPING_MAJORITIES),
+        Rule::HintIsNotMatch => (GoBack, source::READS_HINT_IS_NOT_MATCH),
+        Rule::CommitOwnTermOnly => (OwnTermOnly, source::OWN_TERM_ONLY),
+        Rule::OneVotePerTerm => (OneVote, source::ALREADY_VOTED),
+        Rule::LogUpToDate => (UpToDate, source::COMPARE_LOGS),
+        Rule::CompareTermFirst => (UpToDate, source::READS_COMPARE_TERM_FIRST),
+        Rule::EqualLogsMayWin => (UpToDate, source::READS_EQUAL_LOGS_MAY_WIN),
+        Rule::RefuseLowerTerm => (RejectOldLeader, source::REJECT_OLD_LEADER),
+        Rule::CheckPreviousEntry => (CheckPrevious, source::PREVIOUS_DIFFERS),
+        Rule::TruncateOnlyOnConflict => (Store, source::READS_TRUNCATE_ONLY_ON_CONFLICT),
+        Rule::BoundCommitByMatch => (LearnCommit, source::READS_BOUND_COMMIT_BY_MATCH),
+        Rule::PersistVote => (SaveVote, source::READS_PERSIST_VOTE),
+        Rule::PersistBeforeAcknowledge => (SaveEntries, source::READS_PERSIST_BEFORE_ACKNOWLEDGE),
+        Rule::WriteTermWithEntries => (SaveEntries, source::READS_WRITE_TERM_WITH_ENTRIES),
+        _ => return None,
+    };
+    Some(Act {
+        clause,
+        missing: Some(rule),
+        source,
+    })
+}

@@ -1,0 +1,182 @@
+//! The figure of the rules: the paper's figure 2 in our words, and which of its clauses are lit.
+//!
+//! A [`Clause`] is one line of the figure. Some of them have a [`Rule`] of the core, which can be switched off.
+
+use playground_text::{Text, figure as words};
+use raft_core::Rule;
+
+use super::Section;
+use super::rules::Heading;
+use super::source::{self, Source};
+
+/// One line of the figure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Clause {
+    AdoptTerm,
+    Apply,
+    ResetTimer,
+    TimeOut,
+    Campaign,
+    Win,
+    GiveWay,
+    Heartbeat,
+    Append,
+    GoBack,
+    Commit,
+    OwnTermOnly,
+    DenyOldCandidate,
+    OneVote,
+    UpToDate,
+    RejectOldLeader,
+    CheckPrevious,
+    Store,
+    LearnCommit,
+    SaveVote,
+    SaveEntries,
+}
+
+/// The clauses by whom they are for.
+pub const FIGURE: [(Heading, &[Clause]); 7] = {
+    use Clause::*;
+    [
+        (words::every_server, &[AdoptTerm, Apply]),
+        (words::follower, &[ResetTimer, TimeOut]),
+        (words::candidate, &[Campaign, Win, GiveWay]),
+        (words::leader, &[Heartbeat, Append, GoBack, Commit, OwnTermOnly]),
+        (words::on_request_vote, &[DenyOldCandidate, OneVote, UpToDate]),
+        (
+            words::on_append_entries,
+            &[RejectOldLeader, CheckPrevious, Store, LearnCommit],
+        ),
+        (words::on_disk, &[SaveVote, SaveEntries]),
+    ]
+};
+
+impl Clause {
+    #[must_use]
+    pub fn text(self) -> Text {
+        match self {
+            Clause::AdoptTerm => words::adopt_term(),
+            Clause::Apply => words::apply(),
+            Clause::ResetTimer => words::reset_timer(),
+            Clause::TimeOut => words::time_out(),
+            Clause::Campaign => words::campaign(),
+            Clause::Win => words::win(),
+            Clause::GiveWay => words::give_way(),
+            Clause::Heartbeat => words::heartbeat(),
+            Clause::Append => words::append(),
+            Clause::GoBack => words::go_back(),
+            Clause::Commit => words::commit(),
+            Clause::OwnTermOnly => words::own_term_only(),
+            Clause::DenyOldCandidate => words::deny_old_candidate(),
+            Clause::OneVote => words::one_vote(),
+            Clause::UpToDate => words::up_to_date(),
+            Clause::RejectOldLeader => words::reject_old_leader(),
+            Clause::CheckPrevious => words::check_previous(),
+            Clause::Store => words::store(),
+            Clause::LearnCommit => words::learn_commit(),
+            Clause::SaveVote => words::save_vote(),
+            Clause::SaveEntries => words::save_entries(),
+        }
+    }
+
+    /// Where the paper has it.
+    #[must_use]
+    pub fn section(self) -> Text {
+        use Clause::*;
+        let section = match self {
+            AdoptTerm | DenyOldCandidate | RejectOldLeader => "5.1",
+            ResetTimer | TimeOut | Campaign | Win | GiveWay | Heartbeat | OneVote => "5.2",
+            Apply | Append | GoBack | Commit | CheckPrevious | Store | LearnCommit => "5.3",
+            UpToDate => "5.4.1",
+            OwnTermOnly => "5.4.2",
+            SaveVote | SaveEntries => return words::figure_2(),
+        };
+        Section::Paper(section).name()
+    }
+
+    /// The rule that its switch turns off. Elections and commits share what a majority is.
+    #[must_use]
+    pub fn rule(self) -> Option<Rule> {
+        use Clause::*;
+        Some(match self {
+            AdoptTerm => Rule::AdoptHigherTerm,
+            TimeOut => Rule::RandomizedTimeouts,
+            Campaign => Rule::RecordOwnVote,
+            Win | Commit => Rule::Majority,
+            OwnTermOnly => Rule::CommitOwnTermOnly,
+            OneVote => Rule::OneVotePerTerm,
+            UpToDate => Rule::LogUpToDate,
+            RejectOldLeader => Rule::RefuseLowerTerm,
+            CheckPrevious => Rule::CheckPreviousEntry,
+            Store => Rule::TruncateOnlyOnConflict,
+            LearnCommit => Rule::BoundCommitByMatch,
+            SaveVote => Rule::PersistVote,
+            SaveEntries => Rule::PersistBeforeAcknowledge,
+            Apply | ResetTimer | GiveWay | Heartbeat | Append | GoBack | DenyOldCandidate => return None,
+        })
+    }
+
+    /// The lines that usually carry it out.
+    #[must_use]
+    pub fn source(self) -> &'static Source {
+        match self {
+            Clause::AdoptTerm => source::ADOPT_TERM,
+            Clause::Apply => source::APPLY,
+            Clause::ResetTimer => source::HEAR_LEADER,
+            Clause::TimeOut => source::RANDOM_TIMEOUT,
+            Clause::Campaign => source::VOTE_FOR_SELF,
+            Clause::Win => source::WIN,
+            Clause::GiveWay => source::GIVE_WAY,
+            Clause::Heartbeat => source::SEND_HEARTBEAT,
+            Clause::Append => source::APPEND,
+            Clause::GoBack => source::GO_BACK,
+            Clause::Commit => source::COMMIT,
+            Clause::OwnTermOnly => source::OWN_TERM_ONLY,
+            Clause::DenyOldCandidate => source::DENY_OLD_CANDIDATE,
+            Clause::OneVote => source::ALREADY_VOTED,
+            Clause::UpToDate => source::COMPARE_LOGS,
+            Clause::RejectOldLeader => source::REJECT_OLD_LEADER,
+            Clause::CheckPrevious => source::PREVIOUS_DIFFERS,
+            Clause::Store => source::STORE_ENTRIES,
+            Clause::LearnCommit => source::LEARN_COMMIT,
+            Clause::SaveVote => source::SAVE_VOTE,
+            Clause::SaveEntries => source::SAVE_ENTRIES,
+        }
+    }
+}
+
+/// What a clause did on a server, or failed to do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Act {
+    pub clause: Clause,
+    /// The rule that was off, and would have changed the decision. It may be a detail of the clause that has its switch only
+    /// in the menu.
+    pub missing: Option<Rule>,
+    /// The lines that did it, or those that read the missing rule.
+    pub source: &'static Source,
+}
+
+/// The latest act of a clause.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Light {
+    pub act: Act,
+    /// The servers that have just done the same, by ascending number.
+    pub servers: Vec<u64>,
+}
+
+/// What is lit at one moment.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Lights {
+    /// At most one for each clause, in the order of the figure.
+    pub lit: Vec<Light>,
+    /// The one whose lines are shown: the most telling of `lit`, or else the last one that has gone out.
+    pub quoted: Option<Light>,
+}
+
+impl Lights {
+    #[must_use]
+    pub fn of(&self, clause: Clause) -> Option<&Light> {
+        self.lit.iter().find(|light| light.act.clause == clause)
+    }
+}

@@ -1,0 +1,83 @@
+//! Which clauses of the figure of the rules are lit at the cursor.
+//!
+//! It looks back only as far as a timeline always remembers, so the result does not depend on how the cursor got there.
+
+use raft_core::{ElectionStyle, Rules};
+use raft_sim::{Command, EventKind, Timeline};
+
+use crate::explain::acts::acts;
+use crate::model::figure::{Act, Clause, Light, Lights};
+
+/// How long a clause stays lit: a second at the default speed, and dark between two heartbeats.
+const LIT_US: u64 = 40_000;
+/// The same for a clause that was missing. The harm comes a few messages later.
+const MISSING_US: u64 = 120_000;
+/// How long its lines stay, if nothing else acts.
+const QUOTED_US: u64 = 500_000;
+/// In a busy cluster, only so many steps count.
+const STEPS_MAX: u64 = 1_000;
+
+#[must_use]
+pub fn lights(timeline: &Timeline) -> Lights {
+    let (world, events) = (timeline.world(), timeline.events());
+    let is_two_stage = world.settings().election_style != ElectionStyle::Standard;
+    // Without the rules that have been switched since the event at hand: what they did before is over.
+    let mut unswitched = Rules::ALL;
+    // Each with the step of its latest act.
+    let mut lit: Vec<(Light, u64)> = Vec::new();
+    let mut gone_out = None;
+    for (place, event) in events.iter().enumerate().rev() {
+        let age_us = world.now().since_us(event.at);
+        let has_any = !lit.is_empty() || gone_out.is_some();
+        if age_us >= if has_any { MISSING_US } else { QUOTED_US } || event.step + STEPS_MAX < world.steps() {
+            break;
+        }
+        if let EventKind::Commanded(Command::SetRule { rule, .. }) = event.kind {
+            unswitched = unswitched.without(rule);
+        }
+        let Some(server) = event.server else { continue };
+        for act in acts(event, events[..place].last(), is_two_stage) {
+            let counts = match (act.missing, act.clause.rule()) {
+                (Some(missing), _) => unswitched.has(missing),
+                (None, rule) => rule.is_none_or(|rule| unswitched.has(rule) && world.rules().has(rule)),
+            };
+            let servers = vec![server.0];
+            match counts {
+                true if age_us < LIT_US || act.missing.is_some() && age_us < MISSING_US => {
+                    add_earlier(&mut lit, Light { act, servers }, event.step);
+                }
+                true => _ = gone_out.get_or_insert(Light { act, servers }),
+                false => {}
+            }
+        }
+    }
+    lit.sort_unstable_by_key(|(light, _)| light.act.clause);
+    let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
+    Lights {
+        quoted: most_telling.map(|(light, _)| light.clone()).or(gone_out),
+        lit: lit.into_iter().map(|(light, _)| light).collect(),
+    }
+}
+
+/// Adds an act that came before all that are lit. Of two acts of a clause the later one is shown, unless only the earlier
+/// one lacked a rule.
+fn add_earlier(lit: &mut Vec<(Light, u64)>, earlier: Light, step: u64) {
+    match lit.iter_mut().find(|(light, _)| light.act.clause == earlier.act.clause) {
+        None => lit.push((earlier, step)),
+        Some((light, _)) if light.act == earlier.act => {
+            if let Err(place) = light.servers.binary_search(&earlier.servers[0]) {
+                light.servers.insert(place, earlier.servers[0]);
+            }
+        }
+        Some(later) if later.0.act.missing.is_none() && earlier.act.missing.is_some() => *later = (earlier, step),
+        Some(_) => {}
+    }
+}
+
+/// A missing rule comes first, and routine last. Otherwise the latest step counts, and in it the main decision.
+fn rank(act: Act, step: u64) -> (bool, bool, u64, bool) {
+    use Clause::*;
+    let is_routine = matches!(act.clause, Heartbeat | ResetTimer | Apply);
+    let is_main = matches!(act.clause, Campaign | Win | GiveWay | OneVote | Store);
+    (act.missing.is_some(), !is_routine, step, is_main)
+}

@@ -1,0 +1,160 @@
+//! The figure of the rules: what is lit, and which lines of the core it quotes.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use raft_core::{NodeId, Rule, Term};
+use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
+use raft_playground::model::source::Source;
+use raft_playground::session::{Action, Command, Session};
+use raft_playground::view::lights;
+use raft_sim::scenarios::all;
+use raft_sim::{Timeline, World};
+
+fn clauses() -> impl Iterator<Item = Clause> {
+    FIGURE.into_iter().flat_map(|(_, clauses)| clauses).copied()
+}
+
+#[track_caller]
+fn assert_is_quoted(source: &Source) {
+    let file = fs::read_to_string(format!("../raft-core/src/{}", source.file)).unwrap();
+    let there = file.lines().skip(source.line - 1).take(source.code.lines().count());
+    assert!(
+        there.map(str::trim).eq(source.code.lines().map(str::trim)),
+        "{source:?}"
+    );
+}
+
+/// Whether a server that has just been lit shows what the clause says, by its state before and after the step.
+fn is_borne_out(clause: Clause, id: NodeId, before: &World, after: &World) -> bool {
+    let [Some(before), Some(after)] = [before, after].map(|world| world.server(id)?.node()) else {
+        return false;
+    };
+    let leads = [before, after].map(|node| node.leader_state().is_some());
+    let has_committed = after.commit_index() > before.commit_index();
+    match clause {
+        Clause::AdoptTerm => after.current_term() > before.current_term() && !leads[1],
+        Clause::Campaign => after.voted_for() == Some(id),
+        Clause::Win => leads == [false, true],
+        Clause::GiveWay => before.leader().is_none() && after.leader().is_some_and(|leader| leader != id),
+        Clause::Heartbeat | Clause::GoBack => leads[1],
+        Clause::Append => after.log().last_index() > before.log().last_index(),
+        Clause::Commit => leads[0] && has_committed,
+        Clause::OwnTermOnly => leads[1] && !has_committed,
+        Clause::Apply => has_committed,
+        Clause::LearnCommit => !leads[1] && has_committed,
+        Clause::Store | Clause::SaveEntries => after.log().last_position() != before.log().last_position(),
+        Clause::SaveVote => after.voted_for().is_some_and(|candidate| candidate != id),
+        Clause::DenyOldCandidate | Clause::RejectOldLeader => {
+            after.current_term() > Term(1) && after.log().last_position() == before.log().last_position()
+        }
+        Clause::ResetTimer | Clause::TimeOut | Clause::CheckPrevious => !leads[1],
+        Clause::OneVote => after.voted_for().is_some(),
+        Clause::UpToDate => after.voted_for().is_some() || after.log().last_index().0 > 0,
+    }
+}
+
+#[test]
+fn each_clause_is_lit_and_each_switch_is_missed_in_some_example() {
+    let (mut followed, mut missed, mut quoted) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+    let of_rules = all().filter(|included| ["rules", "elections"].contains(&included.chapter));
+    for scenario in of_rules.flat_map(|included| [included.scenario(), included.scenario().with_all_rules()]) {
+        let play = scenario.play();
+        let mut timeline = Timeline::replay(play.recording);
+        let mut last = Lights::default();
+        // A little beyond the end, where wrongly elected leaders commit.
+        for _ in 0..play.end.step + 50 {
+            let before = timeline.world().clone();
+            timeline.step_forward();
+            let (world, lights) = (timeline.world(), lights(&timeline));
+            for Light { act, servers } in &lights.lit {
+                quoted.extend(Some(act.source).filter(|source| !quoted.contains(source)));
+                if let Some(rule) = act.missing {
+                    assert!(!world.rules().has(rule), "{act:?}");
+                    missed.insert((act.clause, rule));
+                    continue;
+                }
+                assert!(act.clause.rule().is_none_or(|rule| world.rules().has(rule)), "{act:?}");
+                followed.insert(act.clause);
+                if last.of(act.clause).is_none() {
+                    let id = NodeId(servers[0]);
+                    assert!(
+                        is_borne_out(act.clause, id, &before, world),
+                        "{act:?} in {:?}",
+                        scenario.title
+                    );
+                }
+            }
+            last = lights;
+        }
+    }
+    for clause in clauses() {
+        assert!(followed.contains(&clause), "{clause:?} is never lit");
+        let is_missed = |rule| missed.contains(&(clause, rule));
+        assert!(clause.rule().is_none_or(is_missed), "{clause:?} is never missed");
+        assert_is_quoted(clause.source());
+    }
+    quoted.into_iter().for_each(assert_is_quoted);
+}
+
+#[test]
+fn the_lights_depend_only_on_the_moment() {
+    let mut session = Session::new(7);
+    session.update(Action::SetWritesPerSecond { writes: 1_000 });
+    session.update(Action::Play);
+    let mut seen = Vec::new();
+    while session.now_us() < 900_000 {
+        session.tick(250_000);
+        seen.push((session.now_us(), session.lights()));
+    }
+    for (us, lights) in seen.into_iter().rev().step_by(7) {
+        session.update(Action::SeekTo { us });
+        assert_eq!(session.lights(), lights, "at {us}");
+    }
+}
+
+/// A cluster in which S1 has just timed out.
+fn campaigning() -> Session {
+    let mut session = Session::new(7);
+    session.update(Action::Do(Command::TimeOut { server: NodeId(1) }));
+    session
+}
+
+#[test]
+fn a_clause_names_its_server_and_stays_lit_for_a_second() {
+    let mut session = campaigning();
+    let lights = session.lights();
+    assert_eq!(lights.of(Clause::Campaign).unwrap().servers, [1]);
+    assert_eq!(lights.quoted.as_ref(), lights.of(Clause::Campaign));
+    session.update(Action::Play);
+    (0..9).for_each(|_| session.tick(100_000));
+    assert!(session.lights().of(Clause::Campaign).is_some());
+    (0..20).for_each(|_| session.tick(100_000));
+    assert_eq!(session.lights().of(Clause::Campaign), None);
+}
+
+#[test]
+fn a_switch_puts_the_light_out_and_is_recorded_once() {
+    let mut session = campaigning();
+    let (rule, on) = (Rule::RecordOwnVote, false);
+    let commands = session.recorded().0.commands.len();
+    (0..2).for_each(|_| session.update(Action::Do(Command::SetRule { rule, on })));
+    assert_eq!(session.recorded().0.commands.len(), commands + 1);
+    assert_eq!(session.lights().of(Clause::Campaign), None);
+    session.update(Action::Do(Command::TimeOut { server: NodeId(2) }));
+    let Light { act, servers } = session.lights().quoted.unwrap();
+    assert_eq!(
+        (act.clause, act.missing, servers),
+        (Clause::Campaign, Some(rule), vec![2])
+    );
+}
+
+#[test]
+fn the_element_and_its_types_know_all_rules() {
+    let ids: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
+    for (file, start) in [("element/rules.js", "const RULES ="), ("npm/index.d.ts", "type Rule =")] {
+        let text = fs::read_to_string(format!("../../web/{file}")).unwrap();
+        let list = text.split_once(start).unwrap().1.split_once(';').unwrap().0;
+        assert_eq!(list.split('"').skip(1).step_by(2).collect::<Vec<_>>(), ids, "{file}");
+    }
+}

@@ -1,0 +1,38 @@
+// The figure of the rules: on the page, and in somebody's article.
+
+import { expect, Playground, test } from './playground.mjs';
+
+const ONE_VOTE = /^Grant only one vote/;
+
+test('a rule is lit with its server and its code, and a click switches it off @chromium', async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.button('Rules').click();
+  await playground.button('Watch the rules at work').click();
+  await playground.shape(3).focus();
+  await page.keyboard.press('t');
+  await expect(playground.host.locator('.clause.lit', { hasText: 'vote for yourself' }).locator('b')).toHaveText('S3');
+  await expect(playground.host.locator('.quote')).toContainText(/S3: Raise the term.*node\/election\.rs:\d+.*Rule::RecordOwnVote/);
+  const rule = playground.host.getByRole('switch', { name: ONE_VOTE });
+  await rule.click();
+  await expect(rule).toHaveAttribute('aria-checked', 'false');
+  expect((await playground.snapshot()).rulesOff).toEqual(['one-vote-per-term']);
+  await page.keyboard.press('Control+z');
+  await expect(rule).toHaveAttribute('aria-checked', 'true');
+});
+
+test('in an article, words switch rules, and the reader sees what breaks @chromium', async ({ page }) => {
+  const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">
+    <script type="module" src="raft-playground.js"></script>
+    <raft-playground show="ring rules controls" seed="7" speed="1" readonly></raft-playground>`;
+  await page.route('**/own.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  const playground = await Playground.open(page, 'own.html');
+  await expect(playground.host.getByRole('switch', { name: ONE_VOTE })).toBeDisabled();
+  await expect(playground.call('setRule', 'gravity', false)).rejects.toThrow('there is no rule "gravity"');
+  await expect(playground.call('command', '--switch-off=majority,gravity')).rejects.toThrow();
+  await expect(playground.host.getByRole('alert')).toContainText('There is no rule “gravity”');
+  await playground.call('command', '--switch-off=majority,persist-vote --switch-on=persist-vote --partition=1,2/3,4,5');
+  expect((await playground.snapshot()).rulesOff).toEqual(['majority']);
+  await expect(playground.host.locator('.guarantees .violated')).toBeVisible();
+  await expect(playground.host.locator('.verdict.violated')).toBeVisible();
+  await expect(playground.host.locator('.quote')).toContainText(/broke the rule: A majority.*quorum\.rs/);
+});

@@ -1,0 +1,22 @@
+//! Keeps the lights of the figure of the rules up to date while it is shown. They are not part of the scene: they go out as
+//! time passes, and cost nothing while nobody looks. This code is in the second file.
+
+use raft_playground::model::opaque::Opaque;
+
+use super::App;
+
+impl App {
+    /// Returns whether the lights have changed.
+    pub(super) fn update_lights(&mut self) -> bool {
+        let is_shown = self.appearance.shows_figure(self.panels.tab) && self.drawing.scene.trace.is_none();
+        let lights = is_shown.then(|| self.session.get_mut().lights());
+        let has_changed = lights.as_ref() != self.panels.lights.as_deref();
+        if has_changed {
+            self.panels.lights = lights.map(Opaque::new);
+        }
+        if !is_shown {
+            self.panels.clause = None;
+        }
+        has_changed
+    }
+}

@@ -1,0 +1,161 @@
+//! The figure of the rules: each clause with its switch, lit while it acts, and below them the lines of `raft-core` that
+//! did it.
+//!
+//! Nothing here is a live region, and the names of the switches never change: the announcer tells what happens.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, figure as words, story};
+use raft_playground::model::cluster::Cluster;
+use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
+use raft_playground::model::opaque::Opaque;
+use raft_playground::model::rules::rule_texts;
+use raft_playground::model::source::Source;
+use raft_playground::session::{Action, Command};
+use yew::prelude::*;
+
+use crate::ui::{Intent, Part, Ui, dom};
+
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lights: Opaque<Lights>,
+    pub(crate) cluster: Rc<Cluster>,
+    /// The clause under the pointer or the focus. Its lines are shown instead of those that act.
+    pub(crate) pointed: Option<Clause>,
+    /// Why the open puzzle allows no switch.
+    pub(crate) refusal: Option<Text>,
+    pub(crate) is_readonly: bool,
+    /// Whether a tab shows it.
+    pub(crate) is_in_tab: bool,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    let lang = props.ui.lang;
+    let row = |&clause: &Clause| {
+        let row = Row {
+            clause,
+            light: props.lights.of(clause).cloned(),
+            is_quoted: props.lights.quoted.as_ref().is_some_and(|it| it.act.clause == clause),
+            is_on: clause.rule().is_none_or(|rule| !props.cluster.off.contains(&rule)),
+            refusal: props.refusal.clone(),
+            is_readonly: props.is_readonly,
+            ui: props.ui.clone(),
+        };
+        Part::new(self::row, row).html()
+    };
+    html! {
+        <section class="figure" role={props.is_in_tab.then_some("tabpanel")} aria-label={words::title().text(lang)}>
+            <div class="clauses scroller">
+                <div>
+                    { for FIGURE.iter().map(|(heading, clauses)| html! {
+                        <div role="group" aria-label={heading().text(lang)}>
+                            <h2 aria-hidden="true">{ heading().text(lang) }</h2>
+                            { for clauses.iter().map(row) }
+                        </div>
+                    }) }
+                </div>
+            </div>
+            <div class="quote scroller" tabindex="0" role="group" aria-label={words::code().text(lang)}>{ quote(props) }</div>
+        </section>
+    }
+}
+
+#[derive(PartialEq)]
+struct Row {
+    clause: Clause,
+    light: Option<Light>,
+    is_quoted: bool,
+    is_on: bool,
+    refusal: Option<Text>,
+    is_readonly: bool,
+    ui: Ui,
+}
+
+fn row(row: &Row) -> Html {
+    let Row { clause, is_on, .. } = *row;
+    let (ui, rule) = (&row.ui, clause.rule());
+    let switched = rule.filter(|_| row.refusal.is_none() && !row.is_readonly);
+    let about = match rule {
+        Some(rule) => row.refusal.clone().unwrap_or_else(|| rule_texts(rule)[1].clone()),
+        None => words::always_on(),
+    };
+    let point = move || Intent::PointAtClause(Some(clause));
+    let on_click =
+        ui.click(switched.map_or_else(point, |rule| Action::Do(Command::SetRule { rule, on: !is_on }).into()));
+    // After a click the focus stays, but the reader wants to see what acts.
+    let on_focus = ui.on_some(move |event: FocusEvent| dom::closest(&event, ".clause:focus-visible").map(|_| point()));
+    let class = classes!(
+        "clause",
+        row.is_quoted.then_some("quoted"),
+        row.light.as_ref().map(light_class)
+    );
+    html! {
+        <button {class} role="switch" aria-checked={is_on.to_string()} aria-disabled={switched.is_none().then_some("true")}
+            title={about.text(ui.lang)} onclick={on_click}
+            onpointerover={ui.on(move |_| point())} onpointerout={ui.on(|_| Intent::PointAtClause(None))}
+            onfocusin={on_focus} onfocusout={ui.on(|_| Intent::PointAtClause(None))}>
+            <svg viewBox="0 0 22 14" aria-hidden="true">
+                if rule.is_some() {
+                    <rect x="1" y="1" width="20" height="12" rx="6" /><circle cx={if is_on { "15" } else { "7" }} cy="7" r="4" />
+                } else {
+                    <circle cx="11" cy="7" r="2" />
+                }
+            </svg>
+            <span>{ clause.text().text(ui.lang) }</span>
+            <small>{ clause.section().text(ui.lang) }</small>
+            <b aria-hidden="true">{ row.light.as_ref().map(|light| short_names(light, ui.lang)) }</b>
+        </button>
+    }
+}
+
+fn light_class(light: &Light) -> &'static str {
+    if light.act.missing.is_some() { "lacked" } else { "lit" }
+}
+
+/// As in `S2`, `S2 S4`, or `S2 +3`.
+fn short_names(light: &Light, lang: Lang) -> String {
+    let name = |server| story::server(server).text(lang);
+    match light.servers[..] {
+        [] => String::new(),
+        [only] => name(only),
+        [one, other] => format!("{} {}", name(one), name(other)),
+        [first, ref others @ ..] => format!("{} +{}", name(first), others.len()),
+    }
+}
+
+/// Who has followed which clause, and the lines that did it.
+fn quote(props: &Props) -> Html {
+    let (lights, lang) = (&*props.lights, props.ui.lang);
+    let light = props.pointed.map_or(lights.quoted.as_ref(), |clause| lights.of(clause));
+    let Some(clause) = props.pointed.or(light.map(|light| light.act.clause)) else {
+        return html! { <p class="hint">{ words::hint().text(lang) }</p> };
+    };
+    let missing = light.and_then(|light| light.act.missing);
+    let text = match missing {
+        Some(detail) if missing != clause.rule() => rule_texts(detail)[0].clone(),
+        _ => clause.text(),
+    };
+    let who = light.map(|light| {
+        let servers = light.servers.iter().copied().map(story::server).collect();
+        let who = missing.map_or(words::followed as fn(_) -> _, |_| words::lacked)(servers);
+        html! { <b class={lights.of(clause).map(light_class)}>{ who.text(lang) }</b> }
+    });
+    html! {
+        <>
+            <p>{ who }{ text.text(lang) }</p>
+            { lines(light.map_or(clause.source(), |light| light.act.source)) }
+        </>
+    }
+}
+
+fn lines(source: &Source) -> Html {
+    html! {
+        <div class="lines" lang="en" translate="no">
+            <small>{ format!("raft-core/src/{}:{}", source.file, source.line) }</small>
+            { for (source.line..).zip(source.code.lines()).map(|(number, line)| html! {
+                <code data-line={number.to_string()}><span>{ line }</span></code>
+            }) }
+        </div>
+    }
+}
