@@ -33,12 +33,12 @@ crate::macros::texts! {
     commit = "Commit what a majority stores", "条目在过半节点上落盘，就提交";
     own_term_only = "Never commit older terms by counting", "旧任期的条目，不能靠数副本来提交";
 
-    on_request_vote = "On RequestVote", "收到 RequestVote";
+    on_request_vote = "On RequestVote", "收到投票请求";
     deny_old_candidate = "Deny candidates of older terms", "对方任期更低，不投";
     one_vote = "Grant only one vote per term", "一个任期只投一票";
     up_to_date = "Vote only if its log is not behind yours", "对方的日志不比自己旧，才投";
 
-    on_append_entries = "On AppendEntries", "收到 AppendEntries";
+    on_append_entries = "On AppendEntries", "收到复制请求";
     reject_old_leader = "Reject leaders of older terms", "对方任期更低，拒绝";
     check_previous = "Accept only if the entry before matches", "前一个条目对得上，才接受";
     store = "Add new entries; delete only conflicts", "追加新条目，有冲突才删除原有条目";
