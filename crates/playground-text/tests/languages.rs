@@ -36,6 +36,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "ring",
     "logs",
     "guide",
+    "rules",
     "guarantees",
     "time",
     "controls",
