@@ -1,6 +1,6 @@
 // The keyboard alone: everything that the help lists, where it acts, and where it keeps out of the way.
 
-import { expect, Playground, smallestLetter, test } from './playground.mjs';
+import { expect, isolated, Playground, smallestLetter, test } from './playground.mjs';
 
 /** Presses Tab until a part of the playground has the focus, from the end of the header on. */
 async function tabTo(page, playground, part) {
@@ -237,17 +237,18 @@ test('F shows the ring and the guide alone, in letters for the last row, and giv
   await expect(root).not.toHaveClass(/\blecture\b/);
   await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(false);
   for (const part of aside) await expect(part).toBeVisible();
-  await playground.button('Lecture mode').click();
-  await expect(root).toHaveClass(/\blecture\b/);
-  await playground.button('Lecture mode').click();
-  await expect(root).not.toHaveClass(/\blecture\b/);
-  await page.keyboard.press('f');
-  await expect(root).toHaveClass(/\blecture\b/);
+  for (const isOn of [true, false, true]) {
+    await playground.button('Lecture mode').click();
+    await expect(playground.host.locator('.lecture')).toHaveCount(Number(isOn));
+    await expect.poll(() => page.evaluate(() => Boolean(document.fullscreenElement))).toBe(isOn);
+  }
   await page.evaluate(() => document.exitFullscreen());
   await expect(root).not.toHaveClass(/\blecture\b/);
 });
 
-test('lecture mode shares an upright screen between the ring and the guide, and cuts nothing on a phone @chromium', async ({ page }) => {
+isolated('lecture mode shares an upright screen between the ring and the guide, and cuts nothing on a phone @chromium', async ({ page }) => {
+  // As on an iPhone. A window that has the whole screen cannot be resized.
+  await page.addInitScript(() => delete Element.prototype.requestFullscreen);
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const height = async (part) => (await playground.host.locator(part).boundingBox()).height;

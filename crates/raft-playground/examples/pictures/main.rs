@@ -36,6 +36,9 @@ fn main() -> Result<(), String> {
 }
 
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
+    if figure.parts.contains("rules") {
+        return Ok(svg::draw_rules(lang));
+    }
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
     let mut right = 0;
     for choice in &figure.choices {
@@ -48,7 +51,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         session = play(figure, Some(commands), lang)?;
     }
     let now_us = session.now_us();
-    Ok(svg::draw(&session.scene(), now_us, figure.has_logs, lang))
+    Ok(svg::draw(&session.scene(), now_us, figure.parts.contains("logs"), lang))
 }
 
 /// The figure at its start, or after commands.

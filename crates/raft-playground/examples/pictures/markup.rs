@@ -5,7 +5,8 @@ pub(crate) struct Figure {
     pub(crate) id: String,
     pub(crate) scenario: String,
     pub(crate) at_us: Option<u64>,
-    pub(crate) has_logs: bool,
+    /// As in the attribute `show`.
+    pub(crate) parts: String,
     /// The commands that lead to the moment of the picture.
     pub(crate) picture: Option<String>,
     /// The commands that answer the question.
@@ -29,7 +30,7 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
                 .unwrap_or_default()
                 .to_owned(),
             at_us: attribute(tag, "at").and_then(|at| Some(at.strip_suffix(" ms")?.parse::<u64>().ok()? * 1_000)),
-            has_logs: attribute(tag, "show").is_some_and(|parts| parts.contains("logs")),
+            parts: attribute(tag, "show").unwrap_or_default(),
             picture: attribute(tag, "data-picture"),
             exercise: attribute(exercise, "data-run"),
             choices: choices.collect(),

@@ -1,9 +1,10 @@
-//! Draws a scene that stands still, with the shapes and colours of the page, for light and dark.
+//! Draws a scene that stands still, or the rules, with the shapes and colours of the page, for light and dark.
 
 use std::fmt::Write;
 
 use playground_text::{Lang, controls, ring as words};
 use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon};
+use raft_playground::model::figure::FIGURE;
 use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, Server, VoteState};
 use raft_playground::palette::{Theme, custom_properties, term_class, term_rules};
 
@@ -14,7 +15,7 @@ const COLUMN: f64 = 116.0;
 const NAMES: f64 = 60.0;
 
 const STYLE: &str = "text{font:20px system-ui,sans-serif;text-anchor:middle;fill:var(--ink)}\
-    .number{font-size:26px;font-weight:700}.small{font-size:16px;fill:var(--muted)}\
+    .line{text-anchor:start}.head{font-weight:700}.number{font-size:26px;font-weight:700}.small{font-size:16px;fill:var(--muted)}\
     line{stroke:var(--wire)}line.cut{stroke:var(--bad);stroke-dasharray:3 7;stroke-width:2}\
     .shape{fill:var(--term-fill);stroke:var(--term-line);stroke-width:2}\
     .open{fill:var(--stage);stroke-dasharray:5 4}.down{opacity:.55}\
@@ -23,14 +24,7 @@ const STYLE: &str = "text{font:20px system-ui,sans-serif;text-anchor:middle;fill
 pub(crate) fn draw(scene: &Scene, now_us: u64, has_logs: bool, lang: Lang) -> String {
     let ring = Ring::new(scene.servers.len());
     let rows = if has_logs { scene.logs.len() + 1 } else { 0 };
-    let height = RING_HEIGHT - TOP + ROW * rows as f64;
-    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
-    let mut svg = format!(
-        "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 {TOP} {RING_WIDTH} {height}' width='{RING_WIDTH}' height='{height}'>\
-         <style>svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}{}{STYLE}</style>\
-         <rect y='{TOP}' width='100%' height='100%' rx='12' fill='var(--stage)'/>",
-        term_rules()
-    );
+    let mut svg = begin(RING_WIDTH, RING_HEIGHT - TOP + ROW * rows as f64);
     for link in scene.links.iter() {
         let (a, b) = (ring.place(link.a), ring.place(link.b));
         let class = if link.is_cut() { "cut" } else { "" };
@@ -44,6 +38,43 @@ pub(crate) fn draw(scene: &Scene, now_us: u64, has_logs: bool, lang: Lang) -> St
         svg += &draw_logs(scene, lang);
     }
     svg + "</svg>\n"
+}
+
+/// The rules for servers, in two columns.
+pub(crate) fn draw_rules(lang: Lang) -> String {
+    const WIDTH: f64 = 540.0;
+    let (mut lines, mut bottom) = (String::new(), 0.0_f64);
+    for (groups, left) in [(&FIGURE[..4], 24.0), (&FIGURE[4..], WIDTH + 12.0)] {
+        let mut y = TOP;
+        for (heading, clauses) in groups {
+            y += ROW + 12.0;
+            let _ = write!(
+                lines,
+                "<text class='line head' x='{left}' y='{y}'>{}</text>",
+                heading().text(lang)
+            );
+            for clause in *clauses {
+                y += ROW;
+                let [text, section] = [clause.text(), clause.section()].map(|words| words.text(lang));
+                let _ = write!(
+                    lines,
+                    "<text class='line' x='{left}' y='{y}'>{text} <tspan class='small'>{section}</tspan></text>"
+                );
+            }
+        }
+        bottom = bottom.max(y);
+    }
+    begin(2.0 * WIDTH, bottom + 12.0) + &lines + "</svg>\n"
+}
+
+fn begin(width: f64, height: f64) -> String {
+    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
+    format!(
+        "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 {TOP} {width} {height}' width='{width}' height='{height}'>\
+         <style>svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}{}{STYLE}</style>\
+         <rect y='{TOP}' width='100%' height='100%' rx='12' fill='var(--stage)'/>",
+        term_rules()
+    )
 }
 
 fn draw_server(server: &Server, ring: &Ring, now_us: u64, lang: Lang) -> String {
