@@ -4,7 +4,15 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { expect, isolated, Playground } from './playground.mjs';
 
-const ARTICLES = { 'learn.html': { play: 'Play' }, 'learn.zh.html': { play: '播放' } };
+// With some of the points that the words have to lead to.
+const ARTICLES = {
+  'learn.html': {
+    play: 'Play',
+    points: ['S3 leads term 2', 'Two votes each', 'All five have applied', 'A leader lacks x=1', 'S1 cannot commit', 'has met a higher term',
+      'is now a new entry', 'C2 gets no answer', 'Four members', 'S1, S2 and S4', 'Now x=1 is committed', 'S3 erased', 'stepped down by itself'],
+  },
+  'learn.zh.html': { play: '播放', points: ['第二阶段', '各得两票', 'S1 提交不了', 'x=1 这才提交', 'S1 主动退位'] },
+};
 // The place of the right choice, as the explanation below it says.
 const RIGHT = { break: 1, timers: 3, tie: 2, write: 1, safe: 2, split: 1, read: 1, join: 1, old: 1, deaf: 2 };
 
@@ -12,6 +20,10 @@ async function openArticle(page, file) {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(file);
   await page.evaluate(() => document.addEventListener('raft-error', ({ detail }) => console.error(detail.message)));
+  // The test sets the speed.
+  await page.locator('[command], [data-run]').evaluateAll((all) => {
+    for (const attribute of all.flatMap((part) => [...part.attributes])) attribute.value = attribute.value.replace(/ ?--speed=\d+/g, '');
+  });
   await page.addStyleTag({ content: ':root { scroll-behavior: auto !important }' });
 }
 
@@ -30,6 +42,7 @@ for (const [file, words] of Object.entries(ARTICLES)) {
     await openArticle(page, file);
     await expect(page.locator('[data-run]')).toHaveCount(Object.keys(RIGHT).length);
     const ids = await page.locator('figure:has(figcaption) > raft-playground').evaluateAll((all) => all.map(({ id }) => id));
+    const said = [];
     for (const id of ids) {
       const { host, scene } = await figure(page, id);
       const [sentence, exercise] = [scene.locator('figcaption output'), scene.locator('[data-run]')];
@@ -37,7 +50,11 @@ for (const [file, words] of Object.entries(ARTICLES)) {
       const act = async (part) => {
         for (const word of await part.locator('[commandfor]').all()) {
           await host.evaluate((element, command) => element.command(command), await word.getAttribute('command'));
-          await expect(sentence, id).toHaveText(/^[^{}]{8,}$/);
+          const name = `${id}: ${await word.textContent()}`;
+          await expect(sentence, name).toHaveText(/^[^{}]{8,}$/);
+          said.push(await sentence.textContent());
+          const { nowUs, playing } = await host.evaluate((element) => element.snapshot());
+          if (!playing && id !== 'break') expect(nowUs, `${name} ends soon`).toBeLessThan(1_500_000);
         }
       };
       await act(scene.locator('.text'));
@@ -51,17 +68,19 @@ for (const [file, words] of Object.entries(ARTICLES)) {
       await expect(exercise.locator('details p').first()).toBeVisible();
       await act(exercise.locator('details'));
     }
+    for (const point of words.points) expect(said.join('\n')).toContain(point);
     await page.reload();
     await expect(page.locator('nav .tick')).toHaveCount(10);
   });
 
   isolated(`${file}: the other exercises count only when their goal is met @chromium`, async ({ page }) => {
     await openArticle(page, file);
+    const together = await page.locator('[data-goal] button').getAttribute('command');
     const ways = {
       next: ['--do=crash S3 --until=somebody leads', '--do=crash S1'],
       links: ['--do=heal S1 <-> S2 --do=heal S3 <-> S4 --until=c1 waits for 2 s', '--do=heal S1 <-> S2, S3'],
       gone: ['--write=x=1 --until=everybody has x=1', '--do=isolate S1 --write=x=1 --until=two servers lead --heal'],
-      all: ['--do=time out S2, S3 --until=the leader is past term 1', '--do=switch off one-vote-per-term --do=time out S2, S3'],
+      all: [`${together} --until=the leader is past term 1`, `--crash-leader --switch-off=one-vote-per-term ${together}`],
     };
     for (const [id, [wrong, right]] of Object.entries(ways)) {
       const playground = await figure(page, id);
@@ -88,17 +107,17 @@ for (const [file, words] of Object.entries(ARTICLES)) {
 isolated('words act on a figure, its sentence follows, and figures out of sight rest', async ({ page, watch }) => {
   await openArticle(page, 'learn.html');
   const { scene } = await figure(page, 'break');
-  await expect(scene.locator('figcaption')).toContainText('S1 leads. 5 of 5 servers are running, and x is 1.');
+  await expect(scene.locator('figcaption')).toContainText('S1 leads. 5 of 5 servers are running, and x is 7.');
   await scene.getByRole('button', { name: 'Crash the leader' }).first().click();
-  await scene.getByRole('button', { name: 'write x=2' }).click();
-  await expect(scene.locator('figcaption')).toContainText(/S[2-5] leads. 4 of 5 servers are running, and x is 2./);
+  await scene.getByRole('button', { name: 'write x=8' }).click();
+  await expect(scene.locator('figcaption')).toContainText(/S[2-5] leads. 4 of 5 servers are running, and x is 8./);
   await expect(page.locator('#deaf .playground')).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
   await figure(page, 'deaf');
   await expect.poll(() => page.locator('#break').evaluate((element) => element.snapshot().waiting)).toBe(true);
 });
 
-isolated('a later command ends one that waits, and a mistake is named @chromium', async ({ page, watch }) => {
+isolated('a later command or a click ends one that waits, and a mistake is named @chromium', async ({ page, watch }) => {
   watch.expects(/crsh/);
   await openArticle(page, 'learn.html');
   const playground = await figure(page, 'break');
@@ -109,6 +128,11 @@ isolated('a later command ends one that waits, and a mistake is named @chromium'
     return [await waiting, await element.holds('somebody logged y=1')];
   });
   expect(ended).toEqual(['AbortError', false]);
+  await playground.set('speed', '1000');
+  await playground.scene.locator('[data-run] > button').first().click();
+  await expect(playground.scene.locator('figcaption')).toContainText('Too few servers');
+  await playground.shape(4).click();
+  await expect(playground.scene.locator('[data-run]')).toHaveAttribute('data-verdict', 'unclear');
   await expect(playground.call('command', '--do=crsh S1')).rejects.toThrow(/crash/);
   await expect(playground.host.getByRole('alert')).toContainText('“crsh S1” does not work');
   await expect(playground.call('holds', 'S1 dances')).rejects.toThrow(/column 4/);
@@ -117,7 +141,7 @@ isolated('a later command ends one that waits, and a mistake is named @chromium'
 isolated('the page leads to it, and after one visit it needs no network @chromium', async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, 'index.html');
-  await expect(host.locator('dialog .to-lesson')).toHaveAttribute('href', 'learn.html');
+  await expect(host.locator('dialog .to-article')).toHaveAttribute('href', 'learn.html');
   await host.getByRole('link', { name: 'Raft in 30 minutes' }).click();
   await expect(page.locator('#offline')).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).analyze();

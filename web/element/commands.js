@@ -19,6 +19,7 @@ const MOVES = {
   pause: ({ element }) => element.pause(),
   step: ({ element }) => element.step(),
   seek: ({ playground }, time) => playground?.change("at", time),
+  speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   until: (life, goal) => wait(life, goal),
   do: (life, instruction) => ask(life, "do", instruction).then(() => life.element.play()),
   reset({ element, opener }) {
@@ -122,11 +123,11 @@ async function wait(life, goal) {
  * Ends the commands of an earlier call. Gives the signal for those of this one.
  * @param {Lifecycle} life
  */
-function takeOver(life) {
+async function takeOver(life) {
   const [before, controller] = [chains.get(life), new AbortController()];
   chains.set(life, { controller, isWaiting: false });
   before?.controller.abort();
-  if (before?.isWaiting) ask(life, "forget", "").catch(() => {});
+  if (before?.isWaiting) await ask(life, "forget", "").catch(() => {});
   return controller.signal;
 }
 
@@ -137,7 +138,7 @@ function takeOver(life) {
  */
 export async function run(life, words) {
   const commands = words.trim().split(/\s*(?=--[a-z])/);
-  const signal = takeOver(life);
+  const signal = await takeOver(life);
   life.playground?.report("", "");
   for (const command of commands) {
     signal.throwIfAborted();
@@ -148,14 +149,14 @@ export async function run(life, words) {
       if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is no command.`);
       if (name in MOVES) {
         hasFailed = (await MOVES[name](life, value)) === false;
-        // A frame would let time pass between two instructions.
-        if (name !== "do") await afterEvents();
+        // A frame would let time pass between two of these.
+        if (name !== "do" && name !== "speed") await afterEvents();
       } else {
         await CHANGES[name](life.element, value);
         life.element.play();
       }
     } catch (reason) {
-      if (signal.aborted || reason instanceof BadPhrase) throw reason;
+      if (reason instanceof BadPhrase || (reason instanceof DOMException && reason.name === "AbortError")) throw reason;
       if (reason instanceof NoRule) life.playground?.report("rule", reason.id);
       else life.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
       throw reason;

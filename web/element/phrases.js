@@ -28,7 +28,11 @@ export async function playUntil(life, goal, signal) {
     await new Promise((resolve, reject) => {
       signal.throwIfAborted();
       signal.addEventListener("abort", () => reject(signal.reason), { signal: over.signal });
-      const look = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail.kind === "reached" && resolve(true);
+      const look = (/** @type {Event} */ event) => {
+        const { kind } = /** @type {CustomEvent} */ (event).detail;
+        if (kind === "reached") resolve(true);
+        if (kind === "interrupted") reject(new DOMException("The cluster was changed.", "AbortError"));
+      };
       life.element.addEventListener("raft-change", look, { signal: over.signal });
       life.element.play();
     });

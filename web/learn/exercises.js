@@ -52,7 +52,7 @@ async function guess(exercise, choices, chosen) {
     answer.classList.add("true");
     say(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
   } catch (reason) {
-    // Other commands have taken over: those of another guess, or words of the text.
+    // Another guess has taken over, or words of the text, or the reader has changed the cluster.
     if (exercise.dataset.turn !== turn) return;
     const wasStopped = reason instanceof DOMException && reason.name === "AbortError";
     say(exercise, wasStopped ? "unclear" : "failed");
@@ -71,9 +71,9 @@ async function guess(exercise, choices, chosen) {
  */
 function judgeEvent(exercise, detail) {
   const { figure, atMost } = exercise.dataset;
-  const value = figure ? Number(detail[figure] ?? Infinity) : 0;
+  const value = figure ? Math.round(Number(detail[figure] ?? Infinity)) : 0;
   if (!figure || value <= Number(atMost)) say(exercise, "solved");
-  else if (exercise.dataset.verdict !== "solved") say(exercise, "not-yet", { value: Number.isFinite(value) ? Math.ceil(value) : "∞" });
+  else if (exercise.dataset.verdict !== "solved") say(exercise, "not-yet", { value: Number.isFinite(value) ? value : "∞" });
 }
 
 /**

@@ -37,8 +37,8 @@ async function describe(playground) {
 function values({ servers, leader: id }) {
   const running = servers.filter(({ role }) => role !== "crashed");
   const leader = servers.find((server) => server.id === id);
-  const list = new Intl.ListFormat(document.documentElement.lang);
-  const names = (/** @type {string} */ role) => list.format(running.filter((it) => it.role === role && it !== leader).map(({ name }) => name));
+  const comma = document.documentElement.lang.startsWith("zh") ? "、" : ", ";
+  const names = (/** @type {string} */ role) => running.filter((it) => it.role === role && it !== leader).map(({ name }) => name).join(comma);
   const write = leader?.log.find(({ label }) => label === "x=1");
   return {
     leader: leader?.name,

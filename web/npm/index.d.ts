@@ -133,6 +133,7 @@ export interface RaftPlaygroundEvents {
       | "played"
       | "paused"
       | "reached"
+      | "interrupted"
       | "changed";
     /** `null` if it concerns the cluster as a whole. */
     server: number | null;

@@ -3,6 +3,7 @@
 
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
+use raft_playground::session::Wait;
 use raft_playground::view::{Change, changes};
 use web_sys::Element;
 use yew::prelude::*;
@@ -17,7 +18,10 @@ impl App {
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
-        let has_reached = self.session.get_mut().take_reached();
+        let wait = self.session.get_mut().take_wait().map(|wait| match wait {
+            Wait::Reached => Change::reached(),
+            Wait::Interrupted => Change::interrupted(),
+        });
         let has_lesson_changed = self.follow_scene();
         let has_new_lights = self.update_lights();
         let mut spoken = self.player().announcements();
@@ -44,11 +48,8 @@ impl App {
         {
             host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
         }
-        if has_reached {
-            host.tell(
-                "change",
-                &plain(&Changed::between_scenes(&Change::reached(), now_us, lang)),
-            );
+        if let Some(change) = wait {
+            host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
         }
         let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(said.map(|notice| notice.text));

@@ -119,7 +119,7 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
         Outcome::Solved { .. } if attempt.is_from_link => vec![again(Some("primary"), words::solve_yourself())],
         Outcome::Solved { .. } => {
             let open = |example| Action::OpenExample { example, stop: 0 }.into();
-            let next = next(props).map(|next| button(Some("primary"), words::next_puzzle(), open(next)));
+            let next = next(props).map(|next| button(Some("primary next"), words::next_puzzle(), open(next)));
             let copy = button(None, words::copy_solution(), Intent::Share("link"));
             next.into_iter()
                 .chain([copy, again(None, words::start_again())])

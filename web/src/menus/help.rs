@@ -75,7 +75,7 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
 
 /// Leads to the article that lies beside the page.
 pub(crate) fn lesson_link(lang: Lang) -> Html {
-    html! { <a class="to-lesson" href={first_steps::lesson_address().text(lang)}>{ first_steps::read_the_lesson().text(lang) }</a> }
+    html! { <a class="to-article" href={first_steps::lesson_address().text(lang)}>{ first_steps::read_the_lesson().text(lang) }</a> }
 }
 
 /// Whether a control has nothing to do in a trace.

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use std::{env, fs};
 
 use playground_text::Lang;
-use raft_playground::session::{Action, Session};
+use raft_playground::session::{Action, Session, Wait};
 use raft_playground::view::Script;
 
 use markup::Figure;
@@ -77,10 +77,11 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
                 session.stop_when(goal, lang).map_err(|why| why.text(lang))?;
                 session.update(Action::Play);
                 (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
-                if !session.take_reached() {
+                if session.take_wait() != Some(Wait::Reached) {
                     return Err(format!("`{goal}` does not come true in time"));
                 }
             }
+            Some(("speed", _)) => {}
             None if matches!(command, "" | "reset") => {}
             _ => return Err(format!("only the browser knows the command `--{command}`")),
         }

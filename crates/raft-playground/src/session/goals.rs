@@ -10,14 +10,14 @@ use raft_sim::scenario::Verdict;
 use raft_sim::{Moment, Recording};
 
 use super::Session;
-use super::phrases::Awaited;
+use super::phrases::{Awaited, Wait};
 use super::referee::{self, Referee};
 use crate::model::Selection;
 use crate::model::opaque::Opaque;
 use crate::model::practice::{Exercise, Hint, Practice, Reply};
 
-/// Another way to a goal may take an election longer than the known one.
-const PATIENCE_US: u64 = 300_000;
+/// Another way to a goal may take two elections longer than the known one.
+const PATIENCE_US: u64 = 600_000;
 
 /// The reader's work on the goals of a caption.
 #[derive(Debug)]
@@ -82,7 +82,7 @@ impl Session {
             self.arrive_at_stop();
         }
         if awaited == Some(stop) {
-            self.awaited = Awaited::Reached;
+            self.awaited = Awaited::Over(Wait::Reached);
         }
         self.scene_cache.invalidate_all();
         true

@@ -45,6 +45,7 @@ pub use engine::install as install_engine;
 pub use later::install as install_later;
 pub use notices::Notice;
 pub use options::{OPTIONS, parse_nodes, parse_seed, parse_writes, read_options};
+pub use phrases::Wait;
 pub use player::Player;
 pub use puzzles::{Solution, check_solution};
 pub use referee::{install as install_referee, is_installed as has_referee};
@@ -214,6 +215,7 @@ impl Session {
         if action.changes_cluster() || action.moves_time() {
             self.work_mut().into_iter().for_each(|work| work.refusal = None);
         }
+        let ends_wait = self.awaited.is_goal() && (action.changes_cluster() || action.begins_anew());
         self.is_held_by_write &= !action.moves_time();
         match action {
             _ if is_early => {}
@@ -303,6 +305,9 @@ impl Session {
                 self.playing &= place.is_none();
                 self.compared = place;
             }
+        }
+        if ends_wait {
+            self.awaited = phrases::Awaited::Over(Wait::Interrupted);
         }
         self.go_on_after_write(was_at);
         self.settle_example();

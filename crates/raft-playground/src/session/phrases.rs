@@ -17,8 +17,23 @@ pub(super) enum Awaited {
     #[default]
     Nothing,
     Goal(Box<dyn Referee>),
-    /// Time has stopped for it, and the page has not been told.
+    /// The page has not been told yet.
+    Over(Wait),
+}
+
+/// How the wait for a goal has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Wait {
+    /// Time has stopped there.
     Reached,
+    /// Somebody has changed the cluster, so the goal may never come, or mean something else.
+    Interrupted,
+}
+
+impl Awaited {
+    pub(super) fn is_goal(&self) -> bool {
+        matches!(self, Awaited::Goal(_))
+    }
 }
 
 impl Session {
@@ -44,7 +59,7 @@ impl Session {
         holds.map_err(|error| problem(condition, &error, lang))
     }
 
-    /// Makes time stop at the first moment from now on at which a goal is met, whatever the user does until then.
+    /// Makes time stop at the first moment from now on at which a goal is met, and not at a violation before that.
     ///
     /// # Errors
     ///
@@ -60,13 +75,11 @@ impl Session {
         self.awaited = Awaited::Nothing;
     }
 
-    /// Whether time has stopped for that goal since the last call.
-    pub fn take_reached(&mut self) -> bool {
-        let is_reached = matches!(self.awaited, Awaited::Reached);
-        if is_reached {
-            self.forget_stop();
-        }
-        is_reached
+    /// How that wait has ended, if it has since the last call.
+    pub fn take_wait(&mut self) -> Option<Wait> {
+        let Awaited::Over(wait) = self.awaited else { return None };
+        self.forget_stop();
+        Some(wait)
     }
 
     pub(super) fn awaited_before(&mut self, us: u64) -> Option<Moment> {
@@ -102,7 +115,8 @@ mod tests {
         assert!(session.stop_when(goal, Lang::En).is_ok());
         session.update(Action::Play);
         (0..100_000).for_each(|_| session.tick(frame_us));
-        assert!(session.take_reached() && !session.take_reached() && !session.is_playing());
+        assert_eq!([session.take_wait(), session.take_wait()], [Some(Wait::Reached), None]);
+        assert!(!session.is_playing());
     }
 
     #[test]
@@ -129,6 +143,19 @@ mod tests {
         let elected_us = session.now_us();
         play_until(&mut session, "two servers lead for 1 s", 16_000);
         assert_eq!(session.now_us(), elected_us + 1_000_000);
+    }
+
+    #[test]
+    fn a_change_ends_the_wait_and_a_violation_does_not() {
+        let mut session = Session::new(7);
+        assert!(session.stop_when("S1 is down", Lang::En).is_ok());
+        session.update(Action::Crash { server: 2 });
+        assert_eq!(session.take_wait(), Some(Wait::Interrupted));
+        for instruction in ["switch off majority", "partition S1, S3 | S4, S5"] {
+            assert_eq!(perform(&mut session, instruction), Ok(()));
+        }
+        assert_eq!(perform(&mut session, "time out S1, S4"), Ok(()));
+        play_until(&mut session, "violated election-safety for 100 ms", 16_000);
     }
 
     #[test]

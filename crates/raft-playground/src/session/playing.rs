@@ -56,8 +56,9 @@ impl Session {
     /// Simulates one step. If it violates a property, selects the guarantees and returns true.
     pub(super) fn step_and_check(&mut self) -> bool {
         self.step();
-        // An example says itself what has been violated.
-        let violated = self.violated_just_now().filter(|_| self.end_of_run().is_none());
+        // An example says itself what has been violated, and so does a text that waits for a goal.
+        let is_told = self.end_of_run().is_some() || self.awaited.is_goal();
+        let violated = self.violated_just_now().filter(|_| !is_told);
         if violated.is_some() {
             self.select(Selection::Guarantees);
         }

@@ -26,6 +26,12 @@ impl Change {
         Change::of_cluster("reached", words::reached())
     }
 
+    /// It will not stop there.
+    #[must_use]
+    pub fn interrupted() -> Change {
+        Change::of_cluster("interrupted", words::changed())
+    }
+
     fn of_cluster(kind: &'static str, text: Text) -> Change {
         Change {
             kind,
