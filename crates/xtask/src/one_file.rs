@@ -4,9 +4,10 @@
 
 use std::fs;
 
+use crate::experiments;
 use crate::files::{self, Files};
 use crate::notices;
-use crate::package::{PAGE, packed_programs};
+use crate::package::{PAGE, packed, packed_programs};
 use crate::process;
 use crate::tools;
 
@@ -33,7 +34,10 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
 }
 
 pub(crate) fn make_for_lesson(page: &Files) -> Result<Vec<u8>, String> {
-    join(page, "lesson.js", &format!("{NAME:?}")).map(String::into_bytes)
+    let program = page.get(experiments::PROGRAM).ok_or("the page has no experiments")?;
+    let mut page = page.clone();
+    page.extend([packed(experiments::PROGRAM, program)]);
+    join(&page, "lesson.js", &format!("{NAME:?}")).map(String::into_bytes)
 }
 
 /// One script of a file in `web/one-file/` and all that it imports. `address` is an expression for where its links lead.

@@ -58,11 +58,13 @@ pub(crate) fn packed_programs(page: &Files) -> Files {
     let programs = page
         .iter()
         .filter(|(name, _)| name.ends_with(".wasm") && *name != experiments::PROGRAM);
-    let packed = programs.map(|(name, program)| {
-        let script = format!("export default \"{}\";\n", BASE64_STANDARD.encode(files::gzip(program)));
-        (format!("packed.{name}.js"), script.into_bytes())
-    });
-    packed.collect()
+    programs.map(|(name, program)| packed(name, program)).collect()
+}
+
+/// The name and the content of the script for one WebAssembly file.
+pub(crate) fn packed(name: &str, program: &[u8]) -> (String, Vec<u8>) {
+    let script = format!("export default \"{}\";\n", BASE64_STANDARD.encode(files::gzip(program)));
+    (format!("packed.{name}.js"), script.into_bytes())
 }
 
 /// Marks the imports of addresses that only the browser knows.

@@ -2,7 +2,10 @@
 //!
 //! What comes next follows from the cluster, so that it does not matter how the user does it.
 
+use std::sync::Arc;
+
 use raft_core::{Index, Node, NodeId, Payload, Term};
+use raft_sim::scenario::{ClientState, Condition, ServerState, Who};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links};
@@ -15,11 +18,15 @@ const CRASH_LEADER: usize = 1;
 const CUT_LEADER_OFF: usize = 2;
 const GO_BACK: usize = 3;
 
+/// So many of the user's writes count for the goals.
+const WRITES_MAX: usize = 16;
+
 /// Which of the first steps the user has done, and what is needed to notice the next one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FirstSteps {
     done: [bool; 4],
-    has_written: bool,
+    /// The latest ones of the user.
+    writes: Vec<Write>,
     /// The leader that the user crashed last, and its term.
     crashed: Option<(NodeId, Term)>,
     /// The step that the user has asked for while nobody led.
@@ -28,6 +35,13 @@ pub(super) struct FirstSteps {
     has_restarted: bool,
     /// What the leader that was cut off could not commit before the user healed the network.
     uncommitted: Option<Uncommitted>,
+}
+
+#[derive(Clone, Debug)]
+struct Write {
+    client: ClientId,
+    key: Arc<str>,
+    value: Arc<str>,
 }
 
 /// A write in the log of a leader without a majority.
@@ -79,9 +93,14 @@ impl Session {
                 }
             }
             Command::Ask {
-                operation: Operation::Write(_),
+                client,
+                operation: Operation::Write(kv::Write::Put { key, value } | kv::Write::CompareAndSet { key, value, .. }),
                 ..
-            } => steps.has_written = true,
+            } => {
+                let (client, key, value) = (*client, key.clone(), value.clone());
+                steps.writes.insert(0, Write { client, key, value });
+                steps.writes.truncate(WRITES_MAX);
+            }
             Command::Ask { .. } => {}
             Command::Heal { .. } | Command::HealAll => {
                 let now = self.timeline.moment();
@@ -94,23 +113,39 @@ impl Session {
     /// The steps as they are at the cursor. Those that the cluster shows now are done from now on.
     pub(super) fn show_first_steps(&mut self) -> [FirstStep; 4] {
         let stages = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(|place| self.stage(place));
-        let world = self.timeline.world();
-        let steps = &mut self.first_steps;
-        steps.done[WRITE] |= steps.has_written && {
-            // A session begins when the first write of a client is applied.
-            let states = world.servers().iter().filter_map(Server::state);
-            let mut clients = states.flat_map(|state| state.sessions().iter());
-            clients.any(|(client, ..)| client.0 > clients_of_workload(world))
-        };
-        let newest = world.leader().and_then(|leader| world.server(leader)?.node());
-        let is_newer = |(_, term)| newest.is_some_and(|leader| leader.current_term() > term);
-        steps.done[CRASH_LEADER] |= steps.crashed.is_some_and(is_newer);
-        steps.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
+        for place in [WRITE, CRASH_LEADER, CUT_LEADER_OFF] {
+            let is_met = |goal: Condition| goal.holds_in(self.world());
+            self.first_steps.done[place] = self.first_steps.done[place] || self.goal(place).is_some_and(is_met);
+        }
+        let steps = &self.first_steps;
         let step = |place| FirstStep {
             is_done: steps.done[place],
             stage: stages[place],
         };
         [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(step)
+    }
+
+    /// The goal of a step as a condition of scenarios, like those of the tour and the puzzles. None: the user has not begun it.
+    fn goal(&self, place: usize) -> Option<Condition> {
+        let writes = self.first_steps.writes.iter();
+        let has = |who, write: &Write| {
+            Condition::Server(who, ServerState::Value(write.key.clone(), Some(write.value.clone())))
+        };
+        Some(match place {
+            // somebody has x=1
+            WRITE => Condition::Either(writes.map(|write| vec![has(Who::Anybody, write)]).collect()),
+            // the leader is past term 1
+            CRASH_LEADER => Condition::Server(Who::Leader, ServerState::PastTerm(self.first_steps.crashed?.1)),
+            // the leader has x=1 and not S1 has x=1 and two servers lead and c2 waits
+            _ => {
+                let old = Who::Server(leader_in_minority(self.world())?.id());
+                let lacks = |write| Condition::Not(Box::new(has(old.clone(), write)));
+                let committed = writes.clone().map(|write| vec![has(Who::Leader, write), lacks(write)]);
+                let waits = writes.map(|write| vec![Condition::Client(write.client, ClientState::Waits)]);
+                let [committed, waits] = [committed.collect(), waits.collect()].map(Condition::Either);
+                Condition::Either(vec![vec![committed, Condition::TwoLead, waits]])
+            }
+        })
     }
 
     /// Does what comes next in a step.

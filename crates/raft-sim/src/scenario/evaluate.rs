@@ -17,6 +17,16 @@ pub(super) struct View<'a> {
 }
 
 impl Condition {
+    /// Whether it is true of a cluster whose past is not known: nothing counts as having happened.
+    #[must_use]
+    pub fn holds_in(&self, world: &World) -> bool {
+        self.holds(View {
+            world,
+            happened: &Happened::default(),
+            since: Part::FIRST,
+        })
+    }
+
     pub(super) fn holds(&self, view: View<'_>) -> bool {
         let View { world, happened, since } = view;
         happened.add_work(1);
