@@ -122,7 +122,11 @@ export class Playground {
   }
 
   ready() {
-    return this.host.evaluate((element) => element.ready.then(() => undefined));
+    return this.host.evaluate(async (element) => {
+      // Its script may still be on its way.
+      if (!element.ready) await customElements.whenDefined('raft-playground');
+      await element.ready;
+    });
   }
 
   /** Calls a method of the element. */
