@@ -73,7 +73,8 @@ async function reading() {
   const play = (selector) => (page) =>
     page.evaluate(async (selector) => {
       for (const element of [...document.querySelectorAll(selector)].reverse()) {
-        element.scrollIntoView({ block: 'center', behavior: 'instant' });
+        // At the lower edge, so that the next one is out of sight.
+        element.scrollIntoView({ block: 'end', behavior: 'instant' });
         await element.ready;
         await new Promise((seen) => setTimeout(seen, 100));
         element.play();
