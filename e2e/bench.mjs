@@ -87,7 +87,7 @@ async function reading() {
   }
   note('main thread, the article with one figure playing', median(rounds.one) * 1000, 'ms a second');
   note('main thread, the article with all figures playing', median(rounds.all) * 1000, 'ms a second');
-  // A tenth is the noise between two runs of the same.
+  // They should cost the same. The budget leaves a tenth for noise.
   note('main thread, all figures to one', median(rounds.all) / median(rounds.one), 'times', ['at most', 1.1]);
 }
 
