@@ -30,8 +30,8 @@ public final class RaftTrace {
         if (value == null || value instanceof Number || value instanceof Boolean) {
             return String.valueOf(value);
         }
-        if (value instanceof Collection<?> items) {
-            return items.stream().map(RaftTrace::json).collect(Collectors.joining(",", "[", "]"));
+        if (value instanceof Collection) {
+            return ((Collection<?>) value).stream().map(RaftTrace::json).collect(Collectors.joining(",", "[", "]"));
         }
         return value.toString().chars()
             .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? String.format("\\u%04x", c) : String.valueOf((char) c))

@@ -201,6 +201,21 @@ func (r *Raft) call(in Input) {
 	}
 }
 
+// Go has min and max built in only from version 1.21.
+func min(a, b int) int {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func max(a, b int) int {
+	if a > b {
+		return a
+	}
+	return b
+}
+
 func main() {
 	inputs, answers := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	var r *Raft

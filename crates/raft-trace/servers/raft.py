@@ -1,5 +1,7 @@
 """A whole Raft server to copy. Test it with: raft-trace run -- python3 raft.py"""
 
+from __future__ import annotations
+
 import json
 import random
 import sys

@@ -4,6 +4,8 @@ The node runs until it would wait: in sleep, select, an event loop, or for its i
 the node has written, and the next call tells the time.
 """
 
+from __future__ import annotations
+
 import io
 import json
 import math

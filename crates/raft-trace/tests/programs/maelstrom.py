@@ -1,5 +1,7 @@
 """A Raft node for Maelstrom's lin-kv with one key, on asyncio. It knows nothing of the shim."""
 
+from __future__ import annotations
+
 import asyncio
 import json
 import random

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-nodejs';
 
 const FOLDER = 'crates/raft-trace';
-const settings = { 'line-length': 120, 'target-version': 'py310', lint: { select: ['E', 'W', 'F', 'B', 'UP', 'C4', 'RET'] } };
+// macOS ships Python 3.9.
+const settings = { 'line-length': 120, 'target-version': 'py39', lint: { select: ['E', 'W', 'F', 'B', 'UP', 'C4', 'RET', 'FA'] } };
 const ruff = new Workspace(settings, PositionEncoding.Utf16);
 
 for (const name of readdirSync(FOLDER, { recursive: true }).filter((name) => name.endsWith('.py'))) {
