@@ -61,10 +61,15 @@ fn main() {
                 println!("cargo::error=scenarios/contents.txt names `{file}`, and there is no such scenario");
                 continue;
             };
-            let mut source = fs::read_to_string(path).expect("a scenario is a text");
+            // An editor or a checkout on Windows may have given it CRLF line endings.
+            let source = fs::read_to_string(path).expect("a scenario is a text");
+            let mut source = source.replace("\r\n", "\n");
             if let Some(setting) = setting.as_ref().filter(|it| !source.lines().any(|line| line == **it)) {
                 // In place of the empty line after the head, so that errors still name the right line.
-                source = source.replacen("\n\n", &format!("\n{setting}\n"), 1);
+                match source.split_once("\n\n") {
+                    Some((head, script)) => source = format!("{head}\n{setting}\n{script}"),
+                    None => println!("cargo::error=`{file}` needs an empty line after its head, for `{setting}`"),
+                }
             }
             let id = if is_course { format!("{name}-{file}") } else { file };
             let _ = writeln!(
@@ -112,9 +117,10 @@ impl Chapter {
     }
 }
 
-/// What a folder contains, by name.
+/// What a folder contains, by name, without hidden files such as `.DS_Store`.
 fn paths_in(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let entries = entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.sort();
     paths

@@ -11,7 +11,7 @@ fn the_package_has_its_licences_and_its_readme() {
     let output = cargo.current_dir(env!("CARGO_MANIFEST_DIR")).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 
-    let files = String::from_utf8(output.stdout).unwrap();
+    let files = String::from_utf8(output.stdout).unwrap().replace('\\', "/");
     for file in ["LICENSE-APACHE", "LICENSE-MIT", "README.md", "src/lib.rs"] {
         assert!(files.lines().any(|line| line == file), "{file} is missing in:\n{files}");
     }

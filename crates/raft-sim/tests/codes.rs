@@ -67,7 +67,8 @@ fn golden_codes_keep_their_meaning() {
         return std::fs::write(path, retold).expect("the file can be written");
     }
     assert_eq!(
-        retold, GOLDEN,
+        retold,
+        GOLDEN.replace("\r\n", "\n"),
         "links that people have mean something else than they did"
     );
 }
@@ -616,7 +617,11 @@ fn codes_that_cannot_be_replayed_are_rejected() {
         check(|c| c.recording.commands[4].0.step = 0),
         command(5, Problem::OutOfOrder)
     );
-    assert!(check(|c| c.recording.commands[4].0.at = Instant(0)).is_err());
+    // A code stores the time since the previous command, which cannot be negative.
+    assert_eq!(
+        check(|c| c.recording.commands[4].0.at = Instant(0)),
+        command(5, Problem::NumberTooLarge)
+    );
     assert_eq!(
         check(|c| c.recording.commands[0].1 = Command::Partition {
             groups: vec![vec![]; 65]

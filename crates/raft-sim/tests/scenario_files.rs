@@ -386,7 +386,7 @@ fn other_file_formats_get_a_hint() {
 
 #[test]
 fn the_example_of_the_readme_is_as_it_says() {
-    let readme = include_str!("../../../README.md");
+    let readme = include_str!("../../../README.md").replace("\r\n", "\n");
     let (_, example) = readme
         .split_once("```text\n")
         .expect("the first text in the file is a scenario");

@@ -237,7 +237,7 @@ fn states_and_events_of_servers_can_be_asked_for() {
 /// The code in the tables of a section of the manual. What has an ellipsis, or is a part of another example, is left
 /// out.
 fn examples(heading: &str) -> Vec<String> {
-    let manual = include_str!("../../../docs/scenarios.md");
+    let manual = include_str!("../../../docs/scenarios.md").replace("\r\n", "\n");
     let (_, section) = manual
         .split_once(&format!("\n## {heading}\n"))
         .expect("the manual has the section");

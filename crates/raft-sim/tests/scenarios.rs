@@ -817,3 +817,11 @@ fn random_edits_never_panic_and_errors_point_into_the_text() {
         }
     }
 }
+
+#[test]
+fn a_course_plays_its_scenarios_with_its_setting() {
+    let style = |name| named(name).unwrap().scenario().config.raft.election_style;
+    assert_eq!(style("split-vote"), ElectionStyle::Standard);
+    assert_eq!(style("course-split-vote"), ElectionStyle::TWO_STAGE);
+    assert_eq!(all().find(|included| included.source.contains('\r')), None);
+}

@@ -485,6 +485,7 @@ mod tests {
     }
 
     fn read(file: &str) -> String {
-        std::fs::read_to_string(process::root().join(file)).expect("a file of the repository")
+        let text = std::fs::read_to_string(process::root().join(file));
+        text.expect("a file of the repository").replace("\r\n", "\n")
     }
 }

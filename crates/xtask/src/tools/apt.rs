@@ -158,6 +158,7 @@ mod tests {
         assert_eq!(package.name_on(""), "chromium");
     }
 
+    #[cfg(unix)]
     #[test]
     fn a_script_without_its_snap_is_not_installed() {
         let folder = process::root().join("target/test-stub");
