@@ -2,7 +2,7 @@
 //!
 //! Trunk builds, watches and serves. This module chooses the port, and prints the address when the page is ready.
 
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, TcpListener, TcpStream};
 use std::process::Child;
 use std::thread;
 use std::time::{Duration, SystemTime};
@@ -71,32 +71,59 @@ fn choose_port(wanted: Option<u16>) -> Result<u16, String> {
             )),
         };
     }
-    (DEFAULT_PORT..=DEFAULT_PORT + OTHER_PORTS)
-        .find(|port| is_free(*port))
+    first_free(DEFAULT_PORT..=DEFAULT_PORT + OTHER_PORTS)
         .ok_or_else(|| format!("no port from {DEFAULT_PORT} on is free; name one with `--port N`"))
 }
 
+fn first_free(ports: impl IntoIterator<Item = u16>) -> Option<u16> {
+    ports.into_iter().find(|port| is_free(*port))
+}
+
+/// Binding alone proves too little. On macOS and Windows it succeeds while another program listens on `0.0.0.0` or `[::]`.
+/// Everywhere it succeeds beside a listener on `[::1]`, which a browser then finds first under `localhost`.
 fn is_free(port: u16) -> bool {
-    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
+    !has_listener(port) && TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
+}
+
+fn has_listener(port: u16) -> bool {
+    // Windows takes two seconds to report a refused connection.
+    const TIMEOUT: Duration = Duration::from_millis(250);
+    let addresses: [IpAddr; 2] = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into()];
+    let answers = |address| TcpStream::connect_timeout(&(address, port).into(), TIMEOUT).is_ok();
+    addresses.into_iter().any(answers)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_busy_port_is_refused_when_it_was_asked_for() {
-        let busy = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("some port is free");
-        let port = busy.local_addr().expect("it is bound").port();
-        let reason = choose_port(Some(port)).expect_err("the port is busy");
-        assert!(reason.contains(&port.to_string()), "{reason}");
-        drop(busy);
-        assert_eq!(choose_port(Some(port)), Ok(port));
+    fn listen(address: &str) -> std::io::Result<(TcpListener, u16)> {
+        let listener = TcpListener::bind((address, 0))?;
+        let port = listener.local_addr()?.port();
+        Ok((listener, port))
     }
 
     #[test]
-    fn without_a_wish_a_free_port_is_found() {
-        let port = choose_port(None).expect("one of them is free");
-        assert!((DEFAULT_PORT..=DEFAULT_PORT + OTHER_PORTS).contains(&port));
+    fn a_port_is_busy_whichever_local_address_its_listener_has() {
+        let ipv4 = ["127.0.0.1", "0.0.0.0"].map(|address| listen(address).expect("some port is free"));
+        // A machine without IPv6 cannot have such listeners.
+        let ipv6 = listen("::1")
+            .into_iter()
+            .flat_map(|local| [local, listen("::").expect("IPv6 works")]);
+        for (listener, port) in ipv4.into_iter().chain(ipv6) {
+            assert!(has_listener(port), "{listener:?}");
+            let reason = choose_port(Some(port)).expect_err("the port is busy");
+            assert!(reason.contains(&format!("port {port} cannot be used")), "{reason}");
+        }
+    }
+
+    #[test]
+    fn the_search_passes_over_busy_ports() {
+        let (_listener, busy) = listen("0.0.0.0").expect("some port is free");
+        assert_eq!(first_free([busy]), None);
+        // Several, because another program may take a port as soon as it is released.
+        let released = [(); 5].map(|()| listen("127.0.0.1").expect("some port is free").1);
+        let found = first_free([busy].into_iter().chain(released));
+        assert!(found.is_some_and(|port| released.contains(&port)), "{found:?}");
     }
 }
