@@ -1,11 +1,15 @@
 //! Edge cases that no short script reaches.
 
+mod limit;
+
 use std::collections::VecDeque;
 
 use raft_core::{
     AppendEntries, Body, Change, Command, Configuration, Effect, Effects, Entry, Index, Input, InstallSnapshot,
     Instant, Message, Node, NodeId, Payload, Position, Round, Rule, Rules, Seq, Settings, Sink, Stable, Term,
 };
+
+use crate::limit::Limit;
 
 /// A command with this size in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -89,7 +93,9 @@ fn cluster(count: u64) -> Vec<Server> {
 /// Delivers all messages until there are none.
 fn deliver(servers: &mut [Server], sent: Vec<Message<Sized>>) {
     let mut in_flight = VecDeque::from(sent);
+    let mut limit = Limit::default();
     while let Some(message) = in_flight.pop_front() {
+        limit.count();
         if let Some(to) = servers.iter_mut().find(|server| server.node.id() == message.to) {
             in_flight.extend(to.step(Input::Message(message)));
         }
@@ -131,7 +137,9 @@ fn a_leader_steps_down_after_one_election_timeout() {
     let timeout_us = Settings::default().election_timeout_us_max;
     let time_as_leader_us = |leader: &mut Server| {
         let since = leader.now;
+        let mut limit = Limit::default();
         while leader.is_leader() {
+            limit.count();
             leader.next();
         }
         leader.now.since_us(since)

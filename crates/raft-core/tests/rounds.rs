@@ -1,8 +1,12 @@
 //! The number of rounds that a leader remembers is limited, whether followers answer or not.
 
+mod limit;
+
 use raft_core::{
     Configuration, Effect, Effects, Input, Instant, Message, Node, NodeId, ReadId, ReadMode, Settings, Stable,
 };
+
+use crate::limit::Limit;
 
 fn settings() -> Settings {
     Settings {
@@ -58,7 +62,9 @@ fn an_isolated_leader_has_few_open_rounds() {
     let [mut leader, mut voter, _] = nodes;
     let mut effects = Effects::new();
     // Deliver only vote requests and their replies.
+    let mut limit = Limit::default();
     while leader.leader_state().is_none() {
+        limit.count();
         let now = leader.next_deadline().unwrap();
         leader.tick(now, &mut effects);
         for request in carry_out(&mut leader, now, &mut effects) {

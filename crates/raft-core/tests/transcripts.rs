@@ -279,6 +279,7 @@ fn every_script_is_a_test() {
     let files = fs::read_dir(folder()).unwrap();
     let mut files: Vec<String> = files
         .map(|file| file.unwrap().file_name().into_string().unwrap())
+        .filter(|name| !name.starts_with('.'))
         .collect();
     files.sort_unstable();
     assert_eq!(files, TRANSCRIPTS);
@@ -296,8 +297,7 @@ fn every_script_begins_with_what_it_shows() {
 fn every_kind_of_reason_is_shown() {
     let mut player = Player::default();
     for name in TRANSCRIPTS {
-        let script = fs::read_to_string(folder().join(name)).unwrap();
-        goldenscript::generate(&mut player, &script).unwrap();
+        goldenscript::generate(&mut player, &read(name)).unwrap();
     }
     let all: BTreeSet<&str> = REASONS.iter().chain(REFUSALS).copied().collect();
     let missing: Vec<_> = all.difference(&player.shown).collect();
@@ -314,11 +314,14 @@ fn every_rule_that_is_off_changes_what_happens() {
         let off = read(name);
         let on = off.replace(&format!(" without={}", rule.id()), "");
         assert_ne!(on, off, "{name} does not switch its rule off");
-        // With the rule on, the rest of the script may fail.
-        let played = goldenscript::generate(&mut Player::default(), &on);
-        assert!(
-            played.is_err() || played.unwrap() != on,
-            "{name} shows nothing that the rule prevents"
-        );
+        // After the first difference the script may fail, so play it one more block at a time. An error before that
+        // proves nothing.
+        let ends = on.match_indices("\n\n").map(|(place, _)| place + 1).chain([on.len()]);
+        let mut beginnings = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
+        let differs = |text: &str| match goldenscript::generate(&mut Player::default(), text) {
+            Ok(played) => played != text,
+            Err(error) => panic!("{name} fails with its rule on, before it shows a difference: {error}"),
+        };
+        assert!(beginnings.any(differs), "{name} shows nothing that the rule prevents");
     }
 }

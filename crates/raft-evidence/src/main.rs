@@ -220,8 +220,11 @@ mod tests {
             let sentence = format!("`--jobs` needs a number from 1 to 256, not `{refused}`");
             assert_eq!(jobs(&["--jobs", refused]), Err(sentence));
         }
-        assert!(jobs(&["--seeds", "0"]).is_err());
-        assert!(jobs(&["--jobs"]).is_err());
-        assert!(jobs(&["--threads", "2"]).is_err());
+        assert!(jobs(&["--seeds", "0"]).is_err_and(|why| why.starts_with("`--seeds` needs a number from 1")));
+        assert_eq!(jobs(&["--jobs"]), Err("`--jobs` needs a number".to_owned()));
+        assert_eq!(
+            jobs(&["--threads", "2"]),
+            Err("there is no flag `--threads`".to_owned())
+        );
     }
 }

@@ -1,11 +1,16 @@
 //! Messages and clients as the page shows them: what can be done to them, and what is said of them.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use playground_text::Lang;
 use playground_text::details as words;
 use raft_playground::model::details::{ClientDetails, Details, MessageDetails};
 use raft_playground::model::{Answer, MessageKind, Scene, Selection, TimePanel, Who};
 use raft_playground::session::{Action, Command, Links, MessageId, Session};
 use raft_playground::view::{DrawScheduler, Turn};
+
+use crate::limit::Limit;
 
 /// A cluster with a leader, and heartbeats in flight.
 fn session() -> Session {
@@ -130,7 +135,9 @@ fn the_messages_in_flight_can_be_gone_through_one_by_one() {
 #[test]
 fn where_no_message_is_in_flight_the_next_to_leave_is_opened() {
     let mut session = session();
+    let mut limit = Limit::default();
     while session.scene().in_flight().count() > 0 {
+        limit.count();
         session.update(Action::StepForward);
     }
     let before_us = session.now_us();
@@ -151,7 +158,9 @@ fn where_no_message_is_in_flight_the_next_to_leave_is_opened() {
     alone.update(Action::SetServers { servers: 1 });
     alone.update(Action::SeekTo { us: 2_000_000 });
     for mut session in [session, alone] {
+        let mut limit = Limit::default();
         while session.scene().in_flight().count() > 0 {
+            limit.count();
             session.update(Action::StepForward);
         }
         session.update(Action::Select(Selection::Nothing));
@@ -247,7 +256,7 @@ fn what_a_client_asks_and_is_told_is_seen_on_its_way() {
     // Before it asked there was nothing of it, and afterwards it is as it was.
     let now_us = session.now_us();
     session.update(Action::SeekTo { us: 1_000_000 });
-    assert!(session.scene().clients.iter().all(|client| client.answer.is_none()));
+    assert!(session.scene().clients.is_empty());
     session.update(Action::SeekTo { us: now_us });
     assert_eq!(session.scene().clients[0].answer, Some(Answer::Written("x=1".into())));
 }

@@ -1,5 +1,8 @@
 //! Puzzles and predictions as a reader meets them: by the actions of the page.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use std::rc::Rc;
 
 use playground_text::Lang;
@@ -10,6 +13,8 @@ use raft_playground::model::{Role, Selection};
 use raft_playground::session::{Action, Change, ClassList, Command, NodeId, ReadMode, Session, check_solution};
 use raft_playground::view::{Script, library};
 use raft_sim::{Code, Instant};
+
+use crate::limit::Limit;
 
 const FRAME_US: u64 = 16_667;
 
@@ -331,7 +336,9 @@ fn a_list_of_links_is_checked_row_by_row() {
         D #puzzle={easier}&{unfinished}\n#puzzle=none&{code}\nF #puzzle=a-tie\nG was ill"
     ));
     let library = library(Lang::En);
+    let mut limit = Limit::default();
     while list.waiting() > 0 {
+        limit.count();
         list.check_next(&library, Lang::En);
     }
     let expected = [

@@ -1,5 +1,8 @@
 //! What can be done to a server, what its inspector says, how it came to its role, and the options of the cluster.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use playground_text::Lang;
 use playground_text::{Text, cluster, reasons, rules, server as words, story};
 use raft_playground::model::cluster::Switch;
@@ -8,6 +11,8 @@ use raft_playground::model::menu::{Item, Row};
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::model::{Role, Section, Selection};
 use raft_playground::session::{Action, Command, NodeId, Rule, Session};
+
+use crate::limit::Limit;
 
 fn led() -> (Session, u64) {
     let mut session = Session::new(7);
@@ -477,7 +482,9 @@ fn each_write_on_its_way_says_what_is_in_it_and_when_it_is_done() {
     let name = "pending writes";
     assert_eq!(field(&mut session, leader, name).as_deref(), Some("0"));
     session.update(Action::WriteNext);
+    let mut limit = Limit::default();
     while field(&mut session, leader, name).as_deref() == Some("0") {
+        limit.count();
         session.update(Action::StepForward);
     }
     let write = field(&mut session, leader, name).unwrap();

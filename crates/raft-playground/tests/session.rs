@@ -1,5 +1,8 @@
 //! What a reader can do, from the outside: actions in, scenes out.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -9,6 +12,8 @@ use raft_core::{ElectionStyle, NodeId, Settings};
 use raft_playground::model::{LogRow, MarkKind, MessageKind, Role, Scene, Selection, Story, TimerKind, VoteState, Who};
 use raft_playground::session::{Action, Notice, Replay, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, Session};
 use raft_sim::{Code, Command, Config, DiskConfig, NetworkConfig, Operation, Workload, kv};
+
+use crate::limit::Limit;
 
 const SECOND_US: u64 = 1_000_000;
 
@@ -36,9 +41,11 @@ fn playing_with(raft: Settings, seed: u64) -> Session {
 
 /// Plays, in frames, until the scene is as wanted; at most ten seconds of the cluster.
 fn play_until(session: &mut Session, wanted: impl Fn(&Scene) -> bool) -> Rc<Scene> {
-    let limit = session.now_us() + 10 * SECOND_US;
+    let end_us = session.now_us() + 10 * SECOND_US;
+    let mut limit = Limit::default();
     while !wanted(&session.scene()) {
-        assert!(session.now_us() < limit, "not within ten seconds");
+        limit.count();
+        assert!(session.now_us() < end_us, "not within ten seconds");
         session.tick(1_000);
     }
     session.scene()
@@ -65,7 +72,9 @@ fn write_next(session: &mut Session) -> Rc<Scene> {
     let entries = |scene: &Scene| leader(scene).map(|leader| scene.logs[leader as usize - 1].entries.len());
     let before = entries(&session.scene());
     session.update(Action::WriteNext);
+    let mut limit = Limit::default();
     while entries(&session.scene()) == before {
+        limit.count();
         session.update(Action::StepForward);
     }
     session.update(Action::Play);

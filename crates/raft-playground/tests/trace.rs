@@ -1,5 +1,8 @@
 //! A trace of another program: what is shown at each moment, and what can be done with it.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use std::fmt::Write as _;
 
 use playground_text::Lang;
@@ -8,6 +11,8 @@ use raft_playground::model::{Action, Membership, Role, Scene};
 use raft_playground::session::Player;
 use raft_playground::trace::{Opening, Viewer};
 use raft_sim::scenarios;
+
+use crate::limit::Limit;
 
 fn open(text: &str) -> Result<Viewer, String> {
     let mut opening = Opening::new("my.jsonl", Some(text.len() as u64)).map_err(|why| why.text(Lang::En))?;
@@ -131,7 +136,9 @@ fn it_plays_at_a_speed_that_fits_its_length() {
         viewer.update(Action::Play);
         let mut frames = 0;
         let mut was_leader = false;
+        let mut limit = Limit::default();
         while viewer.scene_while_playing().playing {
+            limit.count();
             viewer.tick(16_667);
             was_leader |= viewer.ring_scene().servers[0].role == Role::Leader;
             frames += 1;

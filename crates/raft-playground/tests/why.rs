@@ -1,6 +1,8 @@
 //! Why: causes of events, stages of a write, and what stops time.
 
 mod figure;
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
 
 use playground_text::Lang;
 use playground_text::{Text, events, story, write};
@@ -13,6 +15,8 @@ use raft_playground::model::rules::rule_texts;
 use raft_playground::model::{MessageKind, Role, Scene, Selection, StoryKind, TimePanel, VoteState, Who};
 use raft_playground::session::{Action, Command, Links, Session};
 use raft_sim::{ClientId, Event, EventKind, InFlight, Milestone, MilestoneKind, Packet};
+
+use crate::limit::Limit;
 
 const SECOND_US: u64 = 1_000_000;
 
@@ -131,7 +135,9 @@ fn a_write_goes_through_all_stages_in_their_order() {
     let mut session = led(7);
     session.update(Action::WriteAndFollow);
     let mut seen = Vec::new();
+    let mut limit = Limit::default();
     while write_of(&mut session).can_progress {
+        limit.count();
         let now_us = session.now_us();
         session.update(Action::NextStage);
         assert!(session.now_us() > now_us, "it goes on");
@@ -161,7 +167,9 @@ fn a_write_that_waits_says_so_and_one_that_is_asked_for_again_stops_time() {
         let to = NodeId(leader);
         session.update(Action::Do(Command::Cut { from, to }));
     }
+    let mut limit = Limit::default();
     let asked = loop {
+        limit.count();
         session.update(Action::NextStage);
         let details = write_of(&mut session);
         if let Some(tries) = details.stages[0].notes.get(1).filter(|it| it.is_like(&write::tries(0))) {
@@ -176,7 +184,9 @@ fn a_write_that_waits_says_so_and_one_that_is_asked_for_again_stops_time() {
     let server = leader % 5 + 1;
     session.update(Action::Crash { server });
     session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
     let now_us = loop {
+        limit.count();
         let now_us = session.now_us();
         session.update(Action::NextStage);
         if matches!(session.scene().details.as_deref(), Some(Details::Write(details)) if details.is_stuck) {
@@ -195,13 +205,17 @@ fn a_write_that_waits_says_so_and_one_that_is_asked_for_again_stops_time() {
 fn a_write_to_a_new_leader_comes_to_its_end() {
     for seed in 0..8 {
         let mut session = Session::new(seed);
+        let mut limit = Limit::default();
         while session.scene().leader.is_none() {
+            limit.count();
             session.update(Action::StepForward);
         }
         session.update(Action::Play);
         session.update(Action::WriteAndFollow);
         assert!(!session.is_playing());
+        let mut limit = Limit::default();
         while write_of(&mut session).can_progress {
+            limit.count();
             let now_us = session.now_us();
             session.update(Action::NextStage);
             assert!(session.now_us() > now_us, "seed {seed}: {:?}", write_of(&mut session));
@@ -221,7 +235,9 @@ fn what_took_the_place_of_a_write_is_not_counted_and_who_hears_of_it_is_told_of_
     let others = (1..=5).map(NodeId).filter(|id| !of_leader.contains(id)).collect();
     let groups = vec![of_leader, others];
     session.update(Action::Do(Command::Partition { groups }));
+    let mut limit = Limit::default();
     while !matches!(write_of(&mut session).outcome, WriteOutcome::Overwritten(_)) {
+        limit.count();
         session.update(Action::StepForward);
     }
     let details = write_of(&mut session);
@@ -401,7 +417,9 @@ fn whoever_asks_again_is_told_what_kept_the_answer_away() {
 fn an_answer_that_was_lost_is_why_whatever_happens_to_its_sender_then() {
     let mut session = led(7);
     session.update(Action::Do(Command::put(ClientId(1), "x", "1").to(NodeId(2))));
+    let mut limit = Limit::default();
     let answer = loop {
+        limit.count();
         session.update(Action::StepForward);
         let is_it = |it: &&InFlight| matches!(it.packet, Packet::Reply(_));
         if let Some(answer) = session.world().in_flight().find(is_it) {
@@ -549,7 +567,9 @@ fn whoever_starts_again_or_is_alone_does_not_confuse_the_stages() {
     let mut session = led(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
     while write_of(&mut session).can_progress {
+        limit.count();
         session.update(Action::NextStage);
     }
     // It applies everything again.
@@ -581,7 +601,9 @@ fn whoever_starts_again_or_is_alone_does_not_confuse_the_stages() {
     session.update(Action::SetServers { servers: 1 });
     session.update(Action::SeekTo { us: SECOND_US });
     session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
     while write_of(&mut session).can_progress {
+        limit.count();
         let now_us = session.now_us();
         session.update(Action::NextStage);
         assert!(session.now_us() > now_us);
@@ -620,7 +642,9 @@ fn what_becomes_of_a_write_when_the_leader_crashes() {
         let mut session = led(7);
         let leader = session.scene().leader.unwrap();
         session.update(Action::WriteNext);
+        let mut limit = Limit::default();
         while stages_done(&write_of(&mut session)) < stages {
+            limit.count();
             session.update(Action::NextStage);
         }
         session.update(Action::Crash { server: leader });
@@ -1147,10 +1171,10 @@ fn time_stops_where_a_property_is_violated() {
         );
         assert_eq!(scene.selection, Selection::Guarantees);
         assert!(event_of(&mut session, broken.event).causes.len() > 1);
-        assert_eq!(
-            session.world().server(NodeId(1)).map(raft_sim::Server::id),
-            Some(NodeId(1))
-        );
+        let leaders = scene.servers.iter().filter(|server| server.role == Role::Leader);
+        let terms: Vec<u64> = leaders.map(|server| server.term).collect();
+        let is_shared = |term: &u64| terms.iter().filter(|other| *other == term).count() > 1;
+        assert!(terms.iter().any(is_shared), "the ring shows both leaders: {terms:?}");
         return;
     }
     panic!("no seed of fifty shows two leaders of a term");
@@ -1369,7 +1393,9 @@ fn the_stages_of_a_write_claim_no_majority_that_it_lacks() {
     let rule = Rule::Majority;
     session.update(Action::Do(Command::SetRule { rule, on: false }));
     session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
     while write_of(&mut session).can_progress {
+        limit.count();
         session.update(Action::NextStage);
     }
     let commit = &write_of(&mut session).stages[4];

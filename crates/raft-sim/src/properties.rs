@@ -396,11 +396,13 @@ mod tests {
             },
             1,
         );
+        let mut rounds = 0..20_000;
         while later
             .leader()
             .and_then(|id| later.server(id)?.node())
             .is_none_or(|node| node.current_term() < Term(3))
         {
+            rounds.next().expect("the loop ends");
             // Elect new leaders until the third term, without any write.
             if let Some(server) = later.leader() {
                 later.command(&Command::Crash { server }, &mut ());

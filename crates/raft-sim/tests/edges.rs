@@ -1,5 +1,8 @@
 //! Edge cases of faults: what is in progress when they begin, and what happens while they last.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use std::collections::BTreeSet;
 
 use raft_core::session::ClientId;
@@ -8,6 +11,8 @@ use raft_sim::{
     Command, Config, DiskConfig, Event, EventId, EventKind, Links, MessageId, Property, Server, Timeline, Workload,
     World, kv,
 };
+
+use crate::limit::Limit;
 
 const SECOND: u64 = 1_000_000;
 
@@ -44,7 +49,9 @@ impl Watched {
     /// Continues until an event happens, and returns it.
     fn await_event(&mut self, is_it: impl Fn(&EventKind) -> bool) -> Event {
         let mut seen = self.events.len();
+        let mut limit = Limit::default();
         loop {
+            limit.count();
             assert!(self.world.step(&mut self.events));
             if let Some(event) = self.events[seen..].iter().find(|event| is_it(&event.kind)) {
                 return event.clone();
@@ -143,25 +150,26 @@ fn a_doubled_message_may_arrive_though_the_first_is_lost() {
     let mut config = three_servers();
     config.network.loss_ppm = 500_000;
     let mut watched = Watched::new(config, 3);
-    loop {
+    let mut limit = Limit::default();
+    let message = loop {
+        limit.count();
         watched.world.step(&mut watched.events);
-        let doomed = watched.world.in_flight().find(|message| message.lost);
-        let Some(message) = doomed.map(|message| message.id) else {
-            continue;
-        };
-        watched.command(&Command::Duplicate { message });
-        let EventKind::Duplicated { message: duplicate, .. } = watched.events.last().unwrap().kind else {
-            unreachable!("that is all that this does")
-        };
-        let arrives = |kind: &EventKind| match kind {
-            EventKind::Delivered { message, .. }
-            | EventKind::RequestDelivered { message, .. }
-            | EventKind::Undeliverable { message, .. } => *message == duplicate,
-            _ => false,
-        };
-        watched.await_event(arrives);
-        return;
-    }
+        if let Some(doomed) = watched.world.in_flight().find(|message| message.lost) {
+            break doomed.id;
+        }
+    };
+    watched.command(&Command::Duplicate { message });
+    let EventKind::Duplicated { message: duplicate, .. } = watched.events.last().unwrap().kind else {
+        unreachable!("that is all that this does")
+    };
+    let end = watched.await_event(|kind| match kind {
+        EventKind::Delivered { message, .. }
+        | EventKind::RequestDelivered { message, .. }
+        | EventKind::Undeliverable { message, .. }
+        | EventKind::Lost { message, .. } => *message == duplicate,
+        _ => false,
+    });
+    assert!(!matches!(end.kind, EventKind::Lost { .. }), "{end:?}");
 }
 
 #[test]

@@ -1,7 +1,12 @@
 //! What the world does to its servers, and the events that it emits.
 
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+
 use raft_core::{Body, Reason, Refusal, Role};
 use raft_sim::{ClientId, Command, Config, Event, EventId, EventKind, Instant, Links, NodeId, Packet, Server, World};
+
+use crate::limit::Limit;
 
 const SECOND: u64 = 1_000_000;
 
@@ -60,7 +65,9 @@ fn a_crash_loses_writes_that_are_not_durable() {
     let leader = world.leader().unwrap();
     let before = world.server(leader).unwrap().node().unwrap().log().last_index();
     world.command(&write_to(leader, 1, "1"), &mut events);
+    let mut limit = Limit::default();
     while world.server(leader).unwrap().node().unwrap().log().last_index() == before {
+        limit.count();
         assert!(world.step(&mut events));
     }
     let had = world.server(leader).unwrap().node().unwrap().log().last_index();
@@ -242,7 +249,9 @@ fn a_crash_before_a_cut_is_durable_brings_the_old_entries_back() {
         );
         cut && event.server == Some(old)
     };
+    let mut limit = Limit::default();
     while !events.iter().any(is_cut) {
+        limit.count();
         assert!(world.step(&mut events));
     }
     world.command(&Command::Crash { server: old }, &mut events);

@@ -104,6 +104,6 @@ mod tests {
         let (short, _) = shorten(&program(&names), "").unwrap();
         let expected: Vec<String> = (0..300).map(|number| format!("f{number}")).collect();
         assert_eq!(short, program(&expected.iter().map(String::as_str).collect::<Vec<_>>()));
-        assert!(shorten(b"no program", "").is_err());
+        assert!(shorten(b"no program", "").is_err_and(|why| why.contains("magic")));
     }
 }

@@ -223,7 +223,9 @@ impl Cluster {
 
     /// Makes writes of these servers durable and delivers messages between them, until there are none.
     pub(crate) fn stabilize(&mut self, ids: &[NodeId]) -> Result<()> {
+        let mut rounds = 0..20_000;
         loop {
+            rounds.next().expect("the loop ends");
             let mut is_stable = true;
             for &id in ids {
                 if self.server(id)?.writes() > 0 {

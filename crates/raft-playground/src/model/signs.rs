@@ -235,7 +235,9 @@ mod tests {
             signs(&mut session),
             (vec![Sign::Role(Role::Follower), Sign::Term, Sign::Timer], vec![])
         );
+        let mut rounds = 0..20_000;
         while session.scene().servers.iter().all(|server| server.votes.is_empty()) {
+            rounds.next().expect("the loop ends");
             session.update(Action::StepForward);
         }
         session.update(Action::SeekTo {
@@ -266,7 +268,9 @@ mod tests {
     fn between_two_heartbeats_the_last_one_is_named() {
         let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
+        let mut rounds = 0..20_000;
         while session.scene().in_flight().next().is_some() {
+            rounds.next().expect("the loop ends");
             session.update(Action::StepForward);
         }
         let heartbeat = [MessageKind::Heartbeat, MessageKind::Accepted].map(Sign::Message);

@@ -486,7 +486,9 @@ mod tests {
         let leader = session.scene().leader.unwrap();
         session.update(Action::Partition(Preset::LeaderInMinority));
         session.update(Action::WriteNextTo { server: leader });
+        let mut rounds = 0..20_000;
         while session.scene().leaders.len() < 2 {
+            rounds.next().expect("the loop ends");
             after(&mut session, 10_000);
         }
         let leaders = session.scene().leaders.clone();

@@ -242,7 +242,9 @@ mod tests {
         let mut session = Session::new(1);
         let example = tour.clone();
         session.update(Action::OpenExample { example, stop: 0 });
+        let mut rounds = 0..20_000;
         while session.is_playing() {
+            rounds.next().expect("the loop ends");
             session.tick(FRAME_US);
         }
         session

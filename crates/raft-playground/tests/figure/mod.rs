@@ -103,7 +103,9 @@ fn the_lights_depend_only_on_the_moment() {
     session.update(Action::SetWritesPerSecond { writes: 1_000 });
     session.update(Action::Play);
     let mut seen = Vec::new();
+    let mut rounds = 0..20_000;
     while session.now_us() < 900_000 {
+        rounds.next().expect("the loop ends");
         session.tick(250_000);
         seen.push((session.now_us(), session.lights()));
     }

@@ -218,7 +218,9 @@ mod tests {
     #[test]
     fn an_entry_stays_committed_when_only_a_crashed_leader_knew_it() {
         let mut world = Timeline::new(Config::default(), 7).world().clone();
+        let mut rounds = 0..20_000;
         while world.properties().unwrap().committed().last_index() == Index(0) {
+            rounds.next().expect("the loop ends");
             world.step(&mut ());
         }
         let term = world.properties().unwrap().committed().last_position().term;
