@@ -8,6 +8,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 
 import playwright from 'playwright-core';
 
@@ -17,11 +18,17 @@ import { serve } from './server.mjs';
 const SECOND_US = 1_000_000;
 const RECORDING_US = 600 * SECOND_US;
 const WRITE_EVERY_US = 100_000;
+// Each client waits for its answer, so even the highest rate of writes keeps only about 40 messages in flight. Duplicates add more.
+const CROWDED = 'index.html?nodes=9&writes-per-second=1000&duplication=10&seed=7';
 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
-const measurements = { playing, crowded, reading, seeking, turning, opening };
+const measurements = { playing, load, crowded, reading, seeking, turning, opening };
+
+const asked = process.argv.slice(2);
+const unknown = asked.find((name) => !(name in measurements));
+if (unknown) throw new Error(`There is no measurement "${unknown}". Choose from: ${Object.keys(measurements).join(', ')}`);
 
 const rows = [];
 
@@ -33,12 +40,11 @@ function note(name, figure, unit, budget) {
   rows.push({ name, kept });
 }
 
-const dist = await serve(new URL('../dist', import.meta.url).pathname, 0);
-const yardsticks = await serve(new URL('bench', import.meta.url).pathname, 0);
+const dist = await serve(fileURLToPath(new URL('../dist', import.meta.url)), 0);
+const yardsticks = await serve(fileURLToPath(new URL('bench', import.meta.url)), 0);
 const at = (server, path) => `http://127.0.0.1:${server.address().port}/${path}`;
 
 const browser = await playwright.chromium.launch(chromium.launchOptions);
-const asked = process.argv.slice(2);
 try {
   for (const [name, measure] of Object.entries(measurements)) {
     if (asked.length && !asked.includes(name)) continue;
@@ -58,12 +64,16 @@ async function playing() {
   await compare('5 servers', 30, (round) => `index.html?seed=${round + 1}`, async () => {});
 }
 
-/** Nine servers and 50 to 100 messages on their way, beside 109 circles. */
+/** Nine servers with many messages in flight, beside 109 circles. */
 async function crowded() {
-  let inFlight;
-  await compare('9 servers', 109, () => 'index.html', async (page) => {
-    inFlight = await crowd(page);
-  });
+  await compare('9 servers', 109, () => CROWDED, crowd);
+}
+
+/** Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it. */
+async function load() {
+  const page = await open(at(dist, CROWDED));
+  const inFlight = await crowd(page);
+  await page.context().close();
   note('messages in flight among 9 servers, at least', inFlight, 'on average', ['at least', 50]);
   note('messages in flight among 9 servers, at most', inFlight, 'on average', ['at most', 100]);
 }
@@ -132,13 +142,10 @@ function clock(page) {
   return page.evaluate(() => document.querySelector('raft-playground')?.shadowRoot.querySelector('.clock').textContent);
 }
 
-/** Makes the page show nine servers and about a hundred messages; gives how many. */
+/** Plays the crowded cluster from a busy moment; gives the average number of messages in flight before it. */
 function crowd(page) {
   return page.locator('raft-playground').evaluate(async (element) => {
-    element.setAttribute('nodes', '9');
-    element.setAttribute('writes-per-second', '1000');
-    element.setAttribute('seed', '7');
-    if (element.snapshot().servers.length !== 9) throw new Error('the attribute `nodes` does nothing');
+    if (element.snapshot().servers.length !== 9) throw new Error('the option `nodes` does nothing');
     element.seek(1_000_000);
     const counts = [];
     for (let us = 1_000_000; us < 1_200_000; us += 1_000) {

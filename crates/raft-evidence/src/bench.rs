@@ -64,7 +64,7 @@ impl std::fmt::Display for Row {
     }
 }
 
-/// Runs all measurements. `wasm` is the example `turn` of `raft-sim` as WebAssembly.
+/// Runs all measurements. `wasm` is the example `turn` of `raft-experiments` as WebAssembly.
 ///
 /// # Errors
 ///

@@ -1,5 +1,5 @@
-// Runs the example `turn` of raft-sim as WebAssembly, and prints how many seconds of the processor a run takes, in the
-// median. The first runs are compiled on the way, and are not the median.
+// Runs the example `turn` of raft-experiments as WebAssembly, and prints the median processor time of a run, in seconds.
+// The median leaves out the first runs, which include compilation.
 import { readFileSync } from 'node:fs';
 
 const module = await WebAssembly.compile(readFileSync(process.argv[1]));

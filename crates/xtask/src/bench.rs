@@ -16,6 +16,10 @@ use crate::tools;
 /// The comparison with the crate `raft`, in its own workspace because that crate needs `protoc`.
 pub(crate) const PEER: &str = "crates/raft-evidence/peer/Cargo.toml";
 
+/// Selects the simulation that is measured as WebAssembly.
+pub(crate) const TURN: &str =
+    "--locked --profile page --target wasm32-unknown-unknown --package raft-experiments --example turn";
+
 pub(crate) fn run(flags: &Flags) -> Outcome {
     if flags.get_flag("browser") {
         return in_browser();
@@ -37,8 +41,8 @@ fn simulation() -> Outcome {
 
 /// Builds the simulation as WebAssembly with the profile and the optimisations of the page.
 fn world_as_wasm() -> Result<PathBuf, String> {
-    let build = "build --profile page --locked --target wasm32-unknown-unknown --package raft-sim --example turn";
-    let messages = process::read(process::cargo(build).arg("--message-format=json-render-diagnostics"))?;
+    let build = format!("build {TURN} --message-format=json-render-diagnostics");
+    let messages = process::read(process::cargo(&build))?;
     // Only the JSON message about this artifact contains its path, between quotes.
     let built = messages.split('"').find(|word| word.ends_with("turn.wasm"));
     let built = PathBuf::from(built.ok_or("cargo did not report the path of turn.wasm")?);
@@ -61,5 +65,10 @@ fn in_browser() -> Outcome {
     tools::require(tools::FOR_PAGE)?;
     tools::require(tools::FOR_BROWSERS)?;
     page::build()?;
-    browser::script("bench", "about 2 minutes")
+    browser::script("bench", "about 10 minutes")
+}
+
+/// Checks that the browser benchmark still gets the load that it asks for. It times nothing, and needs the built page.
+pub(crate) fn check_load() -> Outcome {
+    process::run(browser::command("bench", "a few seconds")?.args(["--", "load"]))
 }

@@ -1,5 +1,7 @@
 //! Simulates a thousand seconds of a cluster and checks all properties. `cargo xtask bench` runs this as WebAssembly.
 //! The cluster has five servers and one client with ten writes per second.
+//!
+//! It is not an example of `raft-sim`, because that crate's dev-dependencies do not compile to WebAssembly.
 
 use raft_sim::{Config, Instant, Workload, World};
 
