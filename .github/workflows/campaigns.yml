@@ -41,4 +41,19 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       # The runner has Python, Node.js and Go.
-      - run: cargo xtask servers --from $((GITHUB_RUN_NUMBER * 10000))
+      - run: cargo xtask servers --no-skip --from $((GITHUB_RUN_NUMBER * 10000))
+
+  fuzzers:
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install nightly --profile minimal
+      - run: cargo xtask fuzz core --seconds 600
+      - if: ${{ !cancelled() }}
+        run: cargo xtask fuzz code --seconds 600
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: inputs
+          path: crates/*/fuzz/artifacts

@@ -30,15 +30,19 @@ jobs:
         with:
           path: ~/.cache/raft-playground
           key: tools-${{ hashFiles('crates/xtask/src/tools.rs') }}
+      # It also checks the size budgets, and builds and tests the package and the site.
       - run: .ci/run
-      - run: cargo xtask size
-      # The links that readers share lead to the published page.
-      - run: cargo xtask package --page "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
-      - run: cargo xtask site
-      - uses: actions/upload-pages-artifact@v5
+      - if: github.ref == 'refs/heads/main'
+        name: Build them again, with the public address and the commit
+        run: |
+          cargo xtask package --page "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+          cargo xtask site
+      - if: github.ref == 'refs/heads/main'
+        uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
-      - uses: actions/upload-artifact@v7
+      - if: github.ref == 'refs/heads/main'
+        uses: actions/upload-artifact@v7
         with:
           name: npm
           path: target/npm

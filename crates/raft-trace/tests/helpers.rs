@@ -1,8 +1,8 @@
-//! Each helper writes a run that can be read, if its toolchain is on the machine. `cargo xtask libraries` runs the one
-//! for openraft.
+//! Each helper writes a run that can be read. `cargo xtask libraries` runs the one for openraft.
+
+mod toolchains;
 
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -12,45 +12,34 @@ use raft_trace::Role;
 #[allow(unreachable_pub, reason = "it is written for other programs")]
 mod helper;
 
-fn files(folder: &str) -> impl Iterator<Item = PathBuf> {
+/// The source files in a folder, without what Python or Finder leave there.
+fn files(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-    fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path())
+    let paths = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path());
+    let files: Vec<PathBuf> = paths.filter(|path| path.extension().is_some()).collect();
+    assert!(!files.is_empty(), "{} is empty", folder.display());
+    files
 }
 
-/// Whether a toolchain answers. If not, says so past the capture of the test's output.
-fn has(program: &str, version: &str) -> bool {
-    let has = Command::new(program)
-        .arg(version)
-        .output()
-        .is_ok_and(|output| output.status.success());
-    if !has {
-        let _ = writeln!(
-            std::io::stderr(),
-            "{program} is not installed: its helper is not tested"
-        );
-    }
-    has
-}
-
-/// Runs commands beside the helpers. They write so many events, and in the second one server 7 leads term 3.
-fn check(name: &str, commands: &[&[&str]], events: usize) {
+/// A folder with the helpers and the programs that use them.
+fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("helpers").join(name);
     fs::create_dir_all(&folder).unwrap();
-    for file in files("helpers").chain(files("tests/programs")) {
-        fs::copy(&file, folder.join(file.file_name().unwrap())).unwrap();
+    for file in [files("helpers"), files("tests/programs")].concat() {
+        let text = fs::read_to_string(&file).unwrap();
+        toolchains::write_source(&folder.join(file.file_name().unwrap()), &text);
     }
+    folder
+}
+
+/// Runs a program that writes so many events. In the second one, server 7 leads term 3.
+fn check(folder: &Path, words: &[&str], events: usize) {
     let file = folder.join("trace.jsonl");
     fs::write(&file, "").unwrap();
-    for words in commands {
-        let mut command = Command::new(words[0]);
-        let output = command
-            .args(&words[1..])
-            .current_dir(&folder)
-            .env("RAFT_TRACE", &file)
-            .output()
-            .unwrap();
-        assert!(output.status.success(), "{output:?}");
-    }
+    let mut command = Command::new(words[0]);
+    command.args(&words[1..]).current_dir(folder).env("RAFT_TRACE", &file);
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{output:?}");
     let text = fs::read_to_string(file).unwrap();
     assert!(text.lines().last().unwrap().starts_with(r#"{"end":"#), "{text}");
     let trace = raft_trace::read(text.as_bytes()).unwrap();
@@ -79,38 +68,55 @@ fn helpers_are_short_and_in_the_manual() {
 }
 
 #[test]
-fn rust() {
-    // Set for a child, because this process has other threads.
-    if std::env::var_os("RAFT_TRACE").is_some() {
+fn helper_in_rust() {
+    // The test starts itself as a child with this variable: setting it here would race with other threads.
+    if std::env::var_os("RAFT_TRACE").is_some_and(|file| Path::new(&file).starts_with(env!("CARGO_TARGET_TMPDIR"))) {
         let _run = helper::Run::begin("my test");
         helper::trace(7, r#""event":"start""#);
         return helper::trace(7, r#""role":"leader","term":3,"log":[1,1,3]"#);
     }
     let program = std::env::current_exe().unwrap();
-    check("rust", &[&[program.to_str().unwrap(), "--exact", "rust"]], 2);
+    check(
+        &folder("rust"),
+        &[program.to_str().unwrap(), "--exact", "helper_in_rust"],
+        2,
+    );
 }
 
 #[test]
-fn go() {
-    if has("go", "version") {
-        for (test, events) in [("Mutex", 3), ("Tracer", 2)] {
-            let command = format!("go test -count=1 -run={test} trace.go etcd.go helpers_test.go");
-            check("go", &[&command.split(' ').collect::<Vec<_>>()], events);
-        }
+#[ignore = "needs Go"]
+fn helpers_in_go() {
+    let (folder, files) = (folder("go"), ["trace.go", "etcd.go", "helpers_test.go"]);
+    toolchains::lint_go(&folder, &files);
+    for (test, events) in [("-run=Mutex", 3), ("-run=Tracer", 2)] {
+        check(
+            &folder,
+            &[&["go", "test", "-count=1", test], &files[..]].concat(),
+            events,
+        );
     }
 }
 
 #[test]
-fn python() {
-    if has("python3", "--version") {
-        check("python", &[&["python3", "-Werror", "main.py"]], 2);
-    }
+#[ignore = "needs Python"]
+fn helper_in_python() {
+    check(&folder("python"), &[&toolchains::INTERPRETER, "-Werror", "main.py"], 2);
 }
 
 #[test]
-fn java() {
-    if has("javac", "-version") {
-        let compile = ["javac", "-Xlint:all", "-Werror", "RaftTrace.java", "Main.java"];
-        check("java", &[&compile, &["java", "-cp", ".", "Main"]], 2);
-    }
+#[ignore = "needs Java"]
+fn helper_in_java() {
+    let folder = folder("java");
+    toolchains::run(
+        &folder,
+        &[
+            "javac",
+            "--release=11",
+            "-Xlint:all",
+            "-Werror",
+            "RaftTrace.java",
+            "Main.java",
+        ],
+    );
+    check(&folder, &["java", "-cp", ".", "Main"], 2);
 }

@@ -33,12 +33,14 @@ fn commands() -> Vec<(Command, Run)> {
             Command::new("test")
                 .about("Run all tests, native and in browsers")
                 .arg(switch("native", "Run only the tests that need no browser"))
-                .arg(switch("browser", "Build the page and run only the browser tests")),
+                .arg(switch("browser", "Build the page and run only the browser tests"))
+                .arg(no_skip()),
             test::run,
         ),
         (
             Command::new("check")
-                .about("Check format, lints, docs, spelling, dependencies and licences; run this before each commit"),
+                .about("Check format, lints, docs, spelling, dependencies and licences; run this before each commit")
+                .arg(switch("all", "Also compile the fuzz targets and the comparisons with other crates; needs protoc")),
             check::run,
         ),
         (
@@ -146,7 +148,8 @@ fn commands() -> Vec<(Command, Run)> {
             Command::new("servers")
                 .about("Try `raft-trace run` on correct servers and on planted bugs, with many seeds")
                 .arg(number("seeds", "How many seeds for each correct server [default: 10000]").value_parser(value_parser!(u64).range(1..)))
-                .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64))),
+                .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64)))
+                .arg(no_skip()),
             servers::run,
         ),
         (
@@ -197,6 +200,13 @@ fn fuzz() -> Command {
 
 fn switch(name: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).action(ArgAction::SetTrue).help(help)
+}
+
+fn no_skip() -> Arg {
+    switch(
+        "no-skip",
+        "Fail instead of skipping tests whose toolchain is not installed",
+    )
 }
 
 fn quick() -> Arg {
@@ -302,6 +312,42 @@ pub(crate) mod tests {
     #[test]
     fn declarations_are_consistent() {
         command_line().debug_assert();
+    }
+
+    /// The commands that these files of the repository give, each without `cargo xtask`.
+    fn commands_in(folder: &str) -> Vec<String> {
+        let files = crate::files::read(&crate::process::root().join(folder)).expect("a folder of the repository");
+        let texts = files
+            .into_values()
+            .filter_map(|content| String::from_utf8(content).ok());
+        let text: String = texts.collect();
+        let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
+        let rests = lines.flat_map(|line| line.split("cargo xtask ").skip(1));
+        let command = |rest: &str| rest.split(['`', '#']).next().unwrap_or_default().trim().to_owned();
+        rests.map(command).collect()
+    }
+
+    #[test]
+    fn a_workflow_runs_every_command() {
+        let run = [commands_in(".github/workflows"), commands_in(".ci")].concat();
+        let listed = commands().into_iter().filter(|(command, _)| !command.is_hide_set());
+        let names = listed.map(|(command, _)| command.get_name().to_owned());
+        for name in names.chain(["bench --browser", "fuzz core", "fuzz code"].map(str::to_owned)) {
+            let is_it = |line: &String| format!("{line} ").starts_with(&format!("{name} "));
+            assert!(run.iter().any(is_it), "no workflow runs `cargo xtask {name}`");
+        }
+    }
+
+    #[test]
+    fn every_command_in_the_manual_is_accepted() {
+        let documented = commands_in("docs");
+        assert!(documented.len() > 30, "{documented:?}");
+        for line in documented.iter().filter(|line| !line.starts_with("COMMAND")) {
+            // Running text names a command without its file.
+            if let Err(error) = parse(line) {
+                assert_eq!(error.kind(), clap::error::ErrorKind::MissingRequiredArgument, "{line}");
+            }
+        }
     }
 
     #[test]

@@ -33,6 +33,7 @@ mod size;
 mod split;
 mod systems;
 mod test;
+mod toolchains;
 mod tools;
 mod trace;
 mod verify;

@@ -2,12 +2,28 @@
 
 use crate::args::Flags;
 use crate::process::{self, Outcome};
-use crate::say;
+use crate::{say, toolchains};
 
 pub(crate) fn run(flags: &Flags) -> Outcome {
     let number = |name: &str, default: u64| flags.get_one(name).copied().unwrap_or(default);
     let (from, seeds) = (number("from", 1), number("seeds", 10_000));
     say::step("running the servers: up to an hour for 10,000 seeds");
-    let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test run -- --show-output");
-    process::run(command.env("RAFT_SEEDS", format!("{from}..{}", from.saturating_add(seeds))))
+    let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test run");
+    command.args(["--", "--show-output", "--include-ignored"]);
+    let mut skipped = Vec::new();
+    for toolchain in [toolchains::PYTHON, toolchains::GO] {
+        match toolchain.absence() {
+            Some(reason) if flags.get_flag("no-skip") => return Err(reason),
+            Some(reason) => {
+                command.args(["--skip", toolchain.suffix]);
+                skipped.push(reason);
+            }
+            None => {}
+        }
+    }
+    let outcome = process::run(command.env("RAFT_SEEDS", format!("{from}..{}", from.saturating_add(seeds))));
+    for reason in skipped {
+        say::line(&format!("SKIPPED  {reason}, so its servers did not run"));
+    }
+    outcome
 }

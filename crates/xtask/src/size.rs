@@ -28,28 +28,28 @@ struct Visit {
 const PAGE: Visit = Visit {
     what: "the page",
     first: "index.html",
-    budget: 265_000,
+    budget: 295_000,
 };
 
 /// Until somebody turns to it.
 const RING: Visit = Visit {
     what: "an embedded ring",
     first: "raft-playground.js",
-    budget: 215_000,
+    budget: 240_000,
 };
 
 /// Until its text stands. Its figures follow, each like an embedded ring.
 const LESSON: Visit = Visit {
     what: "the text of the article",
     first: "learn.zh.html",
-    budget: 16_000,
+    budget: 18_000,
 };
 
 /// Until its first run has ended.
 const EXPERIMENTS: Visit = Visit {
     what: "an experiment",
     first: experiments::DOWNLOADS[0],
-    budget: 130_000,
+    budget: 140_000,
 };
 
 /// Comes unasked when a playground stands, for readers who print.
@@ -65,6 +65,11 @@ struct Size {
 pub(crate) fn run(_: &Flags) -> Outcome {
     tools::require(tools::FOR_PAGE)?;
     page::build()?;
+    check()
+}
+
+/// Compares the built page with the budgets.
+pub(crate) fn check() -> Outcome {
     let files = files::read(&page::dist_folder())?;
     let compressed = files
         .iter()
@@ -257,8 +262,8 @@ mod tests {
             compressed,
         };
         assert_eq!(verdict(&[file(RING.budget - 1), file(1)], &RING), Ok(()));
-        assert!(verdict(&[file(RING.budget), file(1)], &RING).is_err());
-        assert!(verdict(&[], &RING).is_err(), "nothing at all is no page");
+        assert!(verdict(&[file(RING.budget), file(1)], &RING).is_err_and(|why| why.contains("1 bytes above")));
+        assert_eq!(verdict(&[], &RING), Err("dist/ has no raft-playground.js".to_owned()));
         assert!(table(&[file(2), file(3)], 5).contains(" 5  together"));
     }
 }

@@ -1,25 +1,30 @@
 //! `cargo xtask test`: runs all tests, and prints a summary.
 //!
 //! After a failure the other stages still run, so that one run shows everything that is wrong. A stage
-//! does not run if its tools cannot be installed or if the stage that it needs has failed.
+//! does not run if its tools cannot be installed or if the stage that it needs has failed. Both count as failures. A
+//! stage that needs another language's toolchain is skipped without it, which is a failure only with `--no-skip`.
 
 use std::fmt;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::args::Flags;
+use crate::bench;
 use crate::browser;
 use crate::package;
 use crate::page;
 use crate::process::{self, Outcome};
 use crate::say;
 use crate::site;
+use crate::size;
+use crate::toolchains::{GO, JAVA, PYTHON, Toolchain};
 use crate::tools::{self, Missing, Tool};
 
 struct Stage {
     name: &'static str,
     half: Half,
     needs: &'static [&'static [&'static Tool]],
+    toolchain: Option<&'static Toolchain>,
     /// The stage that has to pass first.
     after: Option<&'static str>,
     run: fn() -> Outcome,
@@ -39,13 +44,39 @@ const STAGES: &[Stage] = &[
         name: "native tests",
         half: Half::Native,
         needs: &[],
+        toolchain: None,
         after: None,
         run: native,
+    },
+    Stage {
+        name: "Python tests",
+        half: Half::Native,
+        needs: &[],
+        toolchain: Some(&PYTHON),
+        after: None,
+        run: || PYTHON.test(),
+    },
+    Stage {
+        name: "Go tests",
+        half: Half::Native,
+        needs: &[],
+        toolchain: Some(&GO),
+        after: None,
+        run: || GO.test(),
+    },
+    Stage {
+        name: "Java tests",
+        half: Half::Native,
+        needs: &[],
+        toolchain: Some(&JAVA),
+        after: None,
+        run: || JAVA.test(),
     },
     Stage {
         name: "no_std build",
         half: Half::Native,
         needs: &[&[&tools::BARE_METAL_TARGET]],
+        toolchain: None,
         after: None,
         run: bare_metal,
     },
@@ -53,6 +84,7 @@ const STAGES: &[Stage] = &[
         name: "packaged core",
         half: Half::Native,
         needs: &[],
+        toolchain: None,
         after: None,
         run: packaged,
     },
@@ -60,13 +92,31 @@ const STAGES: &[Stage] = &[
         name: PAGE_BUILD,
         half: Half::Browser,
         needs: &[tools::FOR_PAGE],
+        toolchain: None,
         after: None,
         run: page::build,
+    },
+    Stage {
+        name: "size budgets",
+        half: Half::Browser,
+        needs: &[],
+        toolchain: None,
+        after: Some(PAGE_BUILD),
+        run: size::check,
+    },
+    Stage {
+        name: "benchmark load",
+        half: Half::Browser,
+        needs: &[tools::FOR_BROWSERS],
+        toolchain: None,
+        after: Some(PAGE_BUILD),
+        run: bench::check_load,
     },
     Stage {
         name: "browser tests",
         half: Half::Browser,
         needs: &[tools::FOR_BROWSERS],
+        toolchain: None,
         after: Some(PAGE_BUILD),
         run: in_browsers,
     },
@@ -74,6 +124,7 @@ const STAGES: &[Stage] = &[
         name: "npm package",
         half: Half::Browser,
         needs: &[tools::FOR_BROWSERS, &[&tools::JAVASCRIPT_CHECKS, &tools::PACKAGE_TESTS]],
+        toolchain: None,
         after: Some(PAGE_BUILD),
         run: published,
     },
@@ -83,11 +134,13 @@ const STAGES: &[Stage] = &[
         name: "WebKit test",
         half: Half::Browser,
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
+        toolchain: None,
         after: Some(PAGE_BUILD),
         run: || browser::script("webkit", "about 10 seconds"),
     },
 ];
 
+/// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
 fn native() -> Outcome {
     say::step("native tests of all crates: about 5 minutes with a cold build");
     process::run(process::cargo("test --locked --no-fail-fast --workspace --exclude web"))
@@ -135,7 +188,10 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     let stages: Vec<&Stage> = STAGES.iter().filter(|stage| is_chosen(stage.half, flags)).collect();
     let needs: Vec<&Tool> = stages.iter().flat_map(|stage| stage.needs.concat()).collect();
     let missing = tools::install(&needs);
-    let mut report = Report::default();
+    let mut report = Report {
+        forbids_skips: flags.get_flag("no-skip"),
+        ..Report::default()
+    };
     let can_begin = |stage: &&&Stage| stage.name == PAGE_BUILD && report.obstacle(stage, &missing).is_none();
     let mut begun = stages
         .iter()
@@ -170,6 +226,7 @@ const NEXT_LINE: &str = "\n                        ";
 #[derive(Default)]
 struct Report {
     lines: Vec<Line>,
+    forbids_skips: bool,
 }
 
 struct Line {
@@ -181,13 +238,17 @@ enum Verdict {
     Passed(Duration),
     Failed(Duration, String),
     NotRun(String),
+    Skipped(String),
 }
 
 impl Report {
     fn add(&mut self, stage: &Stage, missing: &[Missing]) {
-        let verdict = match self.obstacle(stage, missing) {
-            Some(obstacle) => Verdict::NotRun(obstacle),
-            None => timed(stage.run),
+        let absence = stage.toolchain.and_then(Toolchain::absence);
+        let verdict = match (self.obstacle(stage, missing), absence) {
+            (Some(obstacle), _) => Verdict::NotRun(obstacle),
+            (None, Some(absence)) if self.forbids_skips => Verdict::NotRun(absence),
+            (None, Some(absence)) => Verdict::Skipped(absence),
+            (None, None) => timed(stage.run),
         };
         self.lines.push(Line {
             stage: stage.name,
@@ -211,12 +272,17 @@ impl Report {
     fn summary(&self) -> String {
         let lines: String = self.lines.iter().map(|line| format!("{line}\n")).collect();
         let failures = self.failures();
-        let passes = self.lines.len() - failures;
-        format!("{lines}\nstages: {passes} passed, {failures} failed")
+        let passes = self.lines.iter().filter(|line| line.verdict.is_pass()).count();
+        let skips = match self.lines.len() - passes - failures {
+            0 => String::new(),
+            skips => format!(", {skips} skipped"),
+        };
+        format!("{lines}\nstages: {passes} passed, {failures} failed{skips}")
     }
 
     fn failures(&self) -> usize {
-        self.lines.iter().filter(|line| !line.verdict.is_pass()).count()
+        let has_failed = |line: &&Line| matches!(line.verdict, Verdict::Failed(..) | Verdict::NotRun(_));
+        self.lines.iter().filter(has_failed).count()
     }
 
     fn outcome(&self) -> Outcome {
@@ -237,6 +303,7 @@ impl fmt::Display for Line {
                 write!(f, "FAILED   {stage:<14} {}: {reason}", say::duration(*took))
             }
             Verdict::NotRun(reason) => write!(f, "NOT RUN  {stage:<14} {reason}"),
+            Verdict::Skipped(reason) => write!(f, "SKIPPED  {stage:<14} {reason}"),
         }
     }
 }
@@ -263,6 +330,7 @@ mod tests {
         name: "passes",
         half: Half::Native,
         needs: &[],
+        toolchain: None,
         after: None,
         run: || Ok(()),
     };
@@ -281,8 +349,23 @@ mod tests {
     #[test]
     fn one_failure_fails_the_run() {
         assert_eq!(report(&[&PASSES, &PASSES]).outcome(), Ok(()));
-        assert!(report(&[&PASSES, &FAILS]).outcome().is_err());
-        assert!(report(&[&FAILS, &PASSES]).outcome().is_err());
+        let failure = Err("one stage did not pass".to_owned());
+        assert_eq!(report(&[&PASSES, &FAILS]).outcome(), failure);
+        assert_eq!(report(&[&FAILS, &PASSES]).outcome(), failure);
+    }
+
+    #[test]
+    fn a_stage_without_its_toolchain_is_skipped_and_never_passes() {
+        let stage = Stage {
+            toolchain: Some(&crate::toolchains::ABSENT),
+            ..PASSES
+        };
+        let mut report = report(&[&stage]);
+        let summary = "SKIPPED  passes         Cobol is not installed\n\nstages: 0 passed, 0 failed, 1 skipped";
+        assert_eq!((report.summary().as_str(), report.outcome()), (summary, Ok(())));
+        report.forbids_skips = true;
+        report.add(&stage, &[]);
+        assert_eq!(report.outcome(), Err("one stage did not pass".to_owned()));
     }
 
     #[test]
@@ -302,6 +385,7 @@ mod tests {
             "{summary}"
         );
         assert!(summary.ends_with("\nstages: 0 passed, 2 failed"), "{summary}");
-        assert!(report(&[&FAILS, &after("fails")]).outcome().is_err());
+        let outcome = report(&[&FAILS, &after("fails")]).outcome();
+        assert_eq!(outcome, Err("2 stages did not pass".to_owned()));
     }
 }

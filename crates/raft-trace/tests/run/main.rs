@@ -3,6 +3,8 @@
 mod planted;
 mod programs;
 mod server;
+#[path = "../toolchains/mod.rs"]
+mod toolchains;
 
 use std::ops::Range;
 
@@ -12,5 +14,7 @@ fn seeds(usual: u64) -> Range<u64> {
         return 1..usual + 1;
     };
     let (first, end) = asked.split_once("..").expect("RAFT_SEEDS is FIRST..END");
-    first.parse().unwrap()..end.parse().unwrap()
+    let seeds = first.parse().unwrap()..end.parse().unwrap();
+    assert!(!Range::is_empty(&seeds), "RAFT_SEEDS names no seed");
+    seeds
 }

@@ -1,47 +1,22 @@
-//! The command, with the servers to copy, with Maelstrom nodes, and with programs that cannot be tested. A language whose
-//! toolchain is not on the machine is left out.
+//! The command, with the servers to copy, with Maelstrom nodes, and with programs that cannot be tested.
 
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::LazyLock;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use crate::seeds;
+use crate::toolchains::{self, INTERPRETER};
 
 const PYTHON: &str = include_str!("../../servers/raft.py");
-
-/// `python3` can be a script of pyenv, which takes ten times as long to start as Python itself.
-static INTERPRETER: LazyLock<String> = LazyLock::new(|| {
-    let output = Command::new("python3")
-        .args(["-c", "import sys; print(sys.executable)"])
-        .output();
-    String::from_utf8(output.unwrap().stdout).unwrap().trim().to_string()
-});
-
-/// Whether a toolchain answers. If not, says so past the capture of the test's output.
-fn has(program: &str, version: &str) -> bool {
-    let has = Command::new(program)
-        .arg(version)
-        .output()
-        .is_ok_and(|output| output.status.success());
-    if !has {
-        let _ = writeln!(
-            std::io::stderr(),
-            "{program} is not installed: its server is not tested"
-        );
-    }
-    has
-}
 
 /// A folder with one file.
 fn folder(name: &str, file: &str, text: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("run").join(name);
     fs::create_dir_all(&folder).unwrap();
-    fs::write(folder.join(file), text).unwrap();
+    toolchains::write_source(&folder.join(file), text);
     folder
 }
 
@@ -80,42 +55,28 @@ fn check_correct(folder: &Path, program: &str) {
 }
 
 #[test]
-fn the_server_in_python_is_short_and_correct() {
+fn the_python_server_is_short() {
     assert!(PYTHON.lines().count() < 100);
-    if has("python3", "--version") {
-        check_correct(&folder("python", "raft.py", PYTHON), "python3 raft.py");
-    }
 }
 
 #[test]
-fn the_server_in_go_is_correct() {
-    if has("go", "version") {
-        let folder = folder("go", "raft.go", include_str!("../../servers/raft.go"));
-        for words in [["vet", "raft.go"], ["build", "raft.go"]] {
-            assert!(
-                Command::new("go")
-                    .args(words)
-                    .current_dir(&folder)
-                    .status()
-                    .unwrap()
-                    .success()
-            );
-        }
-        let unformatted = Command::new("gofmt")
-            .args(["-l", "raft.go"])
-            .current_dir(&folder)
-            .output()
-            .unwrap();
-        assert_eq!(unformatted.stdout, b"");
-        check_correct(&folder, "./raft");
-    }
+#[ignore = "needs Python"]
+fn correct_server_in_python() {
+    check_correct(&folder("python", "raft.py", PYTHON), "python3 raft.py");
 }
 
 #[test]
-fn a_finding_has_its_seed_its_trace_and_a_link() {
-    if !has("python3", "--version") {
-        return;
-    }
+#[ignore = "needs Go"]
+fn correct_server_in_go() {
+    let folder = folder("go", "raft.go", include_str!("../../servers/raft.go"));
+    toolchains::lint_go(&folder, &["raft.go"]);
+    toolchains::run(&folder, &["go", "build", "raft.go"]);
+    check_correct(&folder, "./raft");
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_finding_has_its_seed_its_trace_and_a_link_in_python() {
     let folder = folder(
         "finding",
         "raft.py",
@@ -146,7 +107,16 @@ fn a_long_trace_needs_its_file() {
 }
 
 #[test]
-fn a_program_that_cannot_be_tested_is_told_why() {
+fn a_program_that_cannot_be_started_is_explained() {
+    let nowhere = folder("nowhere", "empty", "");
+    expect(&nowhere, "run -- ./no-such-program", 2, "cannot be started");
+    expect(&nowhere, "run --maelstrom -- ./node", 2, ".py or .js");
+    expect(&nowhere, "run --servers 0 -- ./node", 2, "--servers");
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_program_that_cannot_be_tested_is_explained_in_python() {
     let answer = |fields: &str| format!("print(json.dumps({{{fields}}}))");
     let send = r#""send": [{"to": "S2"}] * (len(line) == 1)"#;
     let wake = r#""wake": line["us"] + 9000"#;
@@ -157,7 +127,7 @@ fn a_program_that_cannot_be_tested_is_told_why() {
             "seems to read the real clock",
         ),
         (
-            answer(&format!("{send}, {wake} + (time.time() - began) * 1e6")),
+            answer(&format!("{send}, {wake} + (time.perf_counter() - began) * 1e6")),
             2,
             "reads the real clock",
         ),
@@ -199,16 +169,10 @@ fn a_program_that_cannot_be_tested_is_told_why() {
         ("1 / 0".to_string(), 2, "| ZeroDivisionError"),
     ];
     let nowhere = folder("unusable", "mute.py", "input(); input()");
-    expect(&nowhere, "run -- ./no-such-program", 2, "cannot be started");
-    expect(&nowhere, "run --maelstrom -- ./node", 2, ".py or .js");
-    expect(&nowhere, "run --servers 0 -- ./node", 2, "--servers");
-    if !has("python3", "--version") {
-        return;
-    }
     expect(&nowhere, "run --wait 1 -- python3 mute.py", 2, "hangs");
     for (body, code, expected) in cases {
         let program = format!(
-            "import json, random, sys, time\nbegan = time.time()\nfor line in map(json.loads, sys.stdin):\n    {body}\n"
+            "import json, random, sys, time\nbegan = time.perf_counter()\nfor line in map(json.loads, sys.stdin):\n    {body}\n"
         );
         let folder = folder("unusable", "server.py", &program);
         expect(
@@ -222,9 +186,6 @@ fn a_program_that_cannot_be_tested_is_told_why() {
 
 /// The node is correct, and it is not if it lacks the check of a candidate's log.
 fn check_maelstrom(program: &str, file: &str, text: &str, check: [&str; 2]) {
-    if !has(program, "--version") {
-        return;
-    }
     let (seeds, folder) = (seeds(1), folder(file, file, text));
     let words = format!(
         "run --maelstrom --servers 3 --timeout-ms 300 --jobs 1 --from {}",
@@ -256,7 +217,10 @@ fn maelstrom_node_in_javascript() {
     );
 }
 
+// The shim selects on pipes, which Python cannot do on Windows.
+#[cfg(unix)]
 #[test]
+#[ignore = "needs Python"]
 fn maelstrom_node_in_python() {
     check_maelstrom(
         "python3",
@@ -267,15 +231,14 @@ fn maelstrom_node_in_python() {
 }
 
 #[test]
-fn a_follower_that_cuts_its_log_is_blamed_and_not_its_leader() {
-    if has("python3", "--version") {
-        let server = changed(PYTHON, r#"self.log[m["index"] : last] != m["entries"]"#, "True");
-        let words = "run --from 4 --seeds 1 -- python3 raft.py";
-        expect(
-            &folder("cut", "raft.py", &server),
-            words,
-            1,
-            "rule truncate-only-on-conflict",
-        );
-    }
+#[ignore = "needs Python"]
+fn a_follower_that_cuts_its_log_is_blamed_in_python() {
+    let server = changed(PYTHON, r#"self.log[m["index"] : last] != m["entries"]"#, "True");
+    let words = "run --from 4 --seeds 1 -- python3 raft.py";
+    expect(
+        &folder("cut", "raft.py", &server),
+        words,
+        1,
+        "rule truncate-only-on-conflict",
+    );
 }

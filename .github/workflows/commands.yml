@@ -1,0 +1,71 @@
+# Every night, runs the documented commands that no other workflow runs. A test of `xtask` fails if one of its commands is
+# in no workflow.
+
+name: commands
+
+on:
+  schedule:
+    - cron: "7 3 * * *"
+  workflow_dispatch:
+
+jobs:
+  command:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: bench
+            run: cargo xtask bench
+          - name: bench in the browser
+            run: cargo xtask bench --browser
+          - name: verify
+            run: cargo xtask verify
+          - name: rules and figure 16
+            run: |
+              cargo xtask rules
+              cargo xtask figure16
+          - name: page
+            run: |
+              cargo xtask build --quick
+              cargo xtask size
+              cargo xtask screenshots
+              cargo xtask package
+              npm pack ./target/npm
+          - name: serve
+            run: |
+              cargo xtask serve --port 8080 &
+              until curl --silent --fail --output /dev/null http://127.0.0.1:8080/learn.html; do
+                kill -0 $!
+                sleep 5
+              done
+          - name: scenarios and traces
+            run: |
+              cargo xtask play crates/raft-sim/scenarios/puzzles/not-yet.raft --search 2000
+              cargo xtask play crates/raft-sim/scenarios/elections/split-vote.raft --events --trace my.jsonl
+              cargo xtask trace my.jsonl
+              cargo install --locked --path crates/raft-trace
+              raft-trace link my.jsonl --page https://example.org/raft/
+              raft-trace run --seeds 100 -- python3 crates/raft-trace/servers/raft.py
+          - name: examples
+            run: |
+              cargo run -p raft-core --example threads
+              cargo run --release -p raft-trace --example measure
+              mkdir crates/playground-text/languages/de
+              cargo run -p playground-text --example missing de
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    timeout-minutes: 120
+    env:
+      # Firefox starts only in a home of its own user.
+      HOME: /root
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - uses: actions/cache/restore@v5
+        with:
+          path: ~/.cache/raft-playground
+          key: tools-${{ hashFiles('crates/xtask/src/tools.rs') }}
+      - run: ${{ matrix.run }}

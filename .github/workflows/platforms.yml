@@ -1,0 +1,52 @@
+# Runs the native tests of each commit on every supported system, with the oldest supported toolchains. No test may be skipped.
+
+name: platforms
+
+on:
+  push:
+    branches-ignore: [npm]
+  pull_request:
+
+concurrency:
+  group: platforms-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  native:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, go: "1.19" }
+          - { os: windows-latest, go: "1.19" }
+          # Current macOS refuses to start programs that older versions of Go have linked.
+          - { os: macos-latest, go: stable }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      RUSTUP_TOOLCHAIN: "1.95"
+    steps:
+      - uses: actions/checkout@v6
+      - if: runner.os == 'Linux'
+        name: Convert to CRLF, despite .gitattributes
+        run: |
+          echo '* text=auto eol=crlf' > .git/info/attributes
+          git rm --quiet -r --cached .
+          git reset --quiet --hard
+          grep --quiet $'\r' README.md
+      - run: rustup toolchain install 1.95 --profile minimal
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "20.19"
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.9"
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ matrix.go }}
+          cache: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 11
+      - run: cargo xtask test --native --no-skip

@@ -1,0 +1,90 @@
+//! The toolchains that the tests of `raft-trace` need for its helpers and servers in other languages. No command installs
+//! them.
+//!
+//! Those tests are marked `#[ignore]`, so they never pass without running. The end of a test's name says which toolchain it
+//! needs.
+
+use crate::process::{self, Outcome};
+use crate::say;
+
+pub(crate) struct Toolchain {
+    name: &'static str,
+    /// It is installed if one of these commands succeeds.
+    probes: &'static [[&'static str; 2]],
+    /// How the names of its tests end.
+    pub(crate) suffix: &'static str,
+}
+
+pub(crate) const PYTHON: Toolchain = Toolchain {
+    name: "Python",
+    probes: &[["python3", "--version"], ["python", "--version"]],
+    suffix: "_in_python",
+};
+
+pub(crate) const GO: Toolchain = Toolchain {
+    name: "Go",
+    probes: &[["go", "version"]],
+    suffix: "_in_go",
+};
+
+pub(crate) const JAVA: Toolchain = Toolchain {
+    name: "Java",
+    probes: &[["javac", "-version"]],
+    suffix: "_in_java",
+};
+
+#[cfg(test)]
+pub(crate) const ABSENT: Toolchain = Toolchain {
+    name: "Cobol",
+    probes: &[["no-such-program", "--version"]],
+    suffix: "_in_cobol",
+};
+
+/// With the same packages as the native tests, so that cargo compiles nothing again.
+const TEST: &str =
+    "test --quiet --locked --no-fail-fast --workspace --exclude web --test helpers --test run -- --ignored";
+
+impl Toolchain {
+    /// Why its tests cannot run, if they cannot.
+    pub(crate) fn absence(&self) -> Option<String> {
+        let answers = |[program, word]: &[&str; 2]| process::try_read(process::program(program).arg(word)).is_some();
+        (!self.probes.iter().any(answers)).then(|| format!("{} is not installed", self.name))
+    }
+
+    pub(crate) fn test(&self) -> Outcome {
+        say::step(&format!("tests that need {}: about 10 seconds", self.name));
+        let list = process::read(process::cargo(TEST).args(["--list", "--format=terse"]))?;
+        process::run(process::cargo(TEST).arg("--exact").args(self.tests_in(&list)?))
+    }
+
+    /// Selects its tests from a list of the ignored tests. No test may be left without a toolchain.
+    fn tests_in<'a>(&self, list: &'a str) -> Result<Vec<&'a str>, String> {
+        let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
+        let has_toolchain = |name: &&str| [PYTHON, GO, JAVA].iter().any(|it| name.ends_with(it.suffix));
+        if let Some(name) = names.clone().find(|name| !has_toolchain(name)) {
+            return Err(format!("`{name}` is ignored, but its name ends in no toolchain"));
+        }
+        let own: Vec<&str> = names.filter(|name| name.ends_with(self.suffix)).collect();
+        match own.is_empty() {
+            true => Err(format!("no ignored test ends in `{}`", self.suffix)),
+            false => Ok(own),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_toolchain_has_tests_and_each_ignored_test_has_a_toolchain() {
+        let list = "helper_in_go: test\nprograms::server_in_python: test\n";
+        assert_eq!(GO.tests_in(list), Ok(vec!["helper_in_go"]));
+        assert_eq!(
+            JAVA.tests_in(list),
+            Err("no ignored test ends in `_in_java`".to_owned())
+        );
+        let reason = GO.tests_in("helper_in_go: test\nslow: test\n").unwrap_err();
+        assert!(reason.starts_with("`slow` is ignored"), "{reason}");
+    }
+}
