@@ -11,7 +11,7 @@ mod tidy;
 use std::time::Instant;
 
 use crate::args::Flags;
-use crate::bench::PEER;
+use crate::bench::{PEER, TURN};
 use crate::fuzz::{TARGETS, Target};
 use crate::metadata::Metadata;
 use crate::process::{self, Outcome};
@@ -78,7 +78,13 @@ const CHECKS: &[Check] = &[
     },
 ];
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+/// Only with `--all`, because it needs `protoc` and compiles many crates that nothing else needs.
+const OTHER_WORKSPACES: Check = Check {
+    name: "lints of the other workspaces",
+    run: other_workspaces,
+};
+
+pub(crate) fn run(flags: &Flags) -> Outcome {
     tools::require(&[
         &tools::RUSTFMT,
         &tools::CLIPPY,
@@ -88,7 +94,7 @@ pub(crate) fn run(_: &Flags) -> Outcome {
         &tools::JAVASCRIPT_CHECKS,
     ])?;
     let mut failed = Vec::new();
-    for check in CHECKS {
+    for check in CHECKS.iter().chain(flags.get_flag("all").then_some(&OTHER_WORKSPACES)) {
         say::step(check.name);
         let started = Instant::now();
         match (check.run)() {
@@ -150,7 +156,22 @@ fn lints() -> Outcome {
 fn web_lints() -> Outcome {
     process::run(process::cargo(
         "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",
-    ))
+    ))?;
+    process::run(process::cargo(&format!("clippy -q {TURN} -- --deny warnings")))
+}
+
+/// Compiles what `bench`, `libraries`, `fuzz core` and `fuzz code` run.
+fn other_workspaces() -> Outcome {
+    tools::require(&[&tools::PROTOC])?;
+    let fuzz = TARGETS.iter().map(Target::manifest);
+    for manifest in fuzz.chain([PEER.to_owned()]) {
+        let mut clippy = process::cargo(&format!(
+            "clippy -q --locked --workspace --manifest-path {manifest} --target-dir target/peer -- --deny warnings"
+        ));
+        // Nothing is linked, so libFuzzer's C++ need not be compiled.
+        process::run(clippy.env("CUSTOM_LIBFUZZER_PATH", "unused/libfuzzer.a"))?;
+    }
+    Ok(())
 }
 
 fn docs() -> Outcome {
