@@ -1,20 +1,11 @@
-// The article “Raft, understood in 30 minutes”: every figure, every word that acts, and every exercise, right and wrong.
+// The article “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without JavaScript.
+// journeys/tutorial.spec.mjs has its words, guesses and exercises.
 
 import AxeBuilder from '@axe-core/playwright';
 
 import { expect, isolated, Playground } from './playground.mjs';
 
-// With some of the points that the words have to lead to.
-const ARTICLES = {
-  'learn.html': {
-    play: 'Play',
-    points: ['S3 leads term 2', 'Two votes each', 'All five have applied', 'A leader lacks x=1', 'S1 cannot commit', 'has met a higher term',
-      'is now a new entry', 'C2 gets no answer', 'Four members', 'S1, S2 and S4', 'Now x=1 is committed', 'S3 erased', 'stepped down by itself'],
-  },
-  'learn.zh.html': { play: '播放', points: ['第二阶段', '各得两票', 'S1 提交不了', 'x=1 这才提交', 'S1 主动退位'] },
-};
-// The place of the right choice, as the explanation below it says.
-const RIGHT = { break: 1, timers: 3, tie: 2, write: 1, safe: 2, split: 1, read: 1, join: 1, old: 1, deaf: 2 };
+const ARTICLES = ['learn.html', 'learn.zh.html'];
 
 async function openArticle(page, file) {
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -36,81 +27,36 @@ async function figure(page, id) {
   return Object.assign(playground, { scene: page.locator('.scene').filter({ has: playground.host }) });
 }
 
-for (const [file, words] of Object.entries(ARTICLES)) {
-  isolated(`${file}: each guess is judged by its cluster, and all words act @chromium`, async ({ page }) => {
-    isolated.slow();
-    await openArticle(page, file);
-    await expect(page.locator('[data-run]')).toHaveCount(Object.keys(RIGHT).length);
-    const ids = await page.locator('figure:has(figcaption) > raft-playground').evaluateAll((all) => all.map(({ id }) => id));
-    const said = [];
-    for (const id of ids) {
-      const { host, scene } = await figure(page, id);
-      const [sentence, exercise] = [scene.locator('figcaption output'), scene.locator('[data-run]')];
-      // In the order of reading: what the explanation offers follows the guess.
-      const act = async (part) => {
-        for (const word of await part.locator('[commandfor]').all()) {
-          await host.evaluate((element, command) => element.command(command), await word.getAttribute('command'));
-          const name = `${id}: ${await word.textContent()}`;
-          await expect(sentence, name).toHaveText(/^[^{}]{8,}$/);
-          said.push(await sentence.textContent());
-          const { nowUs, playing } = await host.evaluate((element) => element.snapshot());
-          if (!playing && id !== 'break') expect(nowUs, `${name} ends soon`).toBeLessThan(1_500_000);
-        }
-      };
-      await act(scene.locator('.text'));
-      if (!(id in RIGHT)) continue;
-      const choices = exercise.locator('> button');
-      for (const [place, verdict] of [[RIGHT[id] ? 0 : 1, 'wrong'], [RIGHT[id], 'right']]) {
-        await choices.nth(place).click();
-        await expect(exercise, id).toHaveAttribute('data-verdict', verdict);
-        await expect(choices.nth(RIGHT[id]), id).toHaveClass('true');
-      }
-      await expect(exercise.locator('details p').first()).toBeVisible();
-      await act(exercise.locator('details'));
+isolated('a sentence names each server with its own term, at every moment of a split vote @chromium', async ({ page }) => {
+  await openArticle(page, 'learn.html');
+  const { host, scene } = await figure(page, 'tie');
+  const moments = await host.evaluate(async (element, output) => {
+    const { nowUs: startUs } = element.snapshot();
+    await element.command('--do=time out S1, S2 --until=somebody leads');
+    const { nowUs: endUs } = element.snapshot();
+    const moments = [];
+    for (let us = startUs; us <= endUs; us += 4_000) {
+      await element.command(`--seek=${us}`);
+      moments.push({ sentence: output.textContent, servers: element.snapshot().servers });
     }
-    for (const point of words.points) expect(said.join('\n')).toContain(point);
-    await page.reload();
-    await expect(page.locator('nav .tick')).toHaveCount(10);
-  });
+    return moments;
+  }, await scene.locator('figcaption output').elementHandle());
+  const elections = moments.filter(({ sentence }) => sentence.includes('Asking for votes'));
+  for (const { sentence, servers } of elections) {
+    const [, term, names] = /Asking for votes in term (\d+): (.*)\./.exec(sentence);
+    for (const name of names.split(', ')) {
+      expect(servers.find((server) => server.name === name), sentence).toMatchObject({ role: 'candidate', term: Number(term) });
+    }
+  }
+  const termsOfCandidates = ({ servers }) => new Set(servers.filter(({ role }) => role === 'candidate').map(({ term }) => term));
+  expect(elections.some((moment) => termsOfCandidates(moment).size > 1), 'candidates were in different terms').toBe(true);
+});
 
-  isolated(`${file}: the other exercises count only when their goal is met @chromium`, async ({ page }) => {
-    await openArticle(page, file);
-    const together = await page.locator('[data-goal] button').getAttribute('command');
-    const ways = {
-      next: ['--do=crash S3 --until=somebody leads', '--do=crash S1'],
-      links: ['--do=heal S1 <-> S2 --do=heal S3 <-> S4 --until=c1 waits for 2 s', '--do=heal S1 <-> S2, S3'],
-      gone: ['--write=x=1 --until=everybody has x=1', '--do=isolate S1 --write=x=1 --until=two servers lead --heal'],
-      all: [`${together} --until=the leader is past term 1`, `--crash-leader --switch-off=one-vote-per-term ${together}`],
-    };
-    for (const [id, [wrong, right]] of Object.entries(ways)) {
-      const playground = await figure(page, id);
-      const exercise = playground.scene.locator('.exercise');
-      await playground.call('command', wrong);
-      await expect(exercise, id).not.toHaveAttribute('data-verdict');
-      await playground.call('command', `--reset ${right} --pause`);
-      await playground.button(words.play).click();
-      await expect(exercise, id).toHaveAttribute('data-verdict', 'solved');
-    }
-    const experiment = page.locator('raft-experiment[name=downtime]');
-    for (const [timeout, verdict] of [[150, 'not-yet'], [50, 'solved']]) {
-      await experiment.evaluate((element, timeout) => {
-        for (const [name, value] of [['crashes', 50], ['timeout-min', timeout], ['timeout-max', 2 * timeout]]) element.setAttribute(name, value);
-        return element.run();
-      }, timeout);
-      await expect(page.locator('[data-event=raft-result]')).toHaveAttribute('data-verdict', verdict);
-    }
-    await page.locator('raft-experiment[name=throughput]').scrollIntoViewIfNeeded();
-    await expect(page.locator('raft-experiment[name=throughput] .chart')).toBeVisible();
-  });
-}
-
-isolated('words act on a figure, its sentence follows, and figures out of sight rest', async ({ page, watch }) => {
+isolated('figures load when the reader comes near, and rest out of sight', async ({ page, watch }) => {
   await openArticle(page, 'learn.html');
   const { scene } = await figure(page, 'break');
   await expect(scene.locator('figcaption')).toContainText('S1 leads. 5 of 5 servers are running, and x is 7.');
-  await scene.getByRole('button', { name: 'Crash the leader' }).first().click();
-  await scene.getByRole('button', { name: 'write x=8' }).click();
-  await expect(scene.locator('figcaption')).toContainText(/S[2-5] leads. 4 of 5 servers are running, and x is 8./);
+  await scene.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('#deaf .playground')).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
   await figure(page, 'deaf');
@@ -158,7 +104,7 @@ isolated.describe('without JavaScript', () => {
   isolated.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
 
   isolated('it is a text with pictures, also on the narrowest phone @chromium', async ({ page }) => {
-    for (const file of Object.keys(ARTICLES)) {
+    for (const file of ARTICLES) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);
       expect(await page.locator('figure img:visible').count()).toBeGreaterThanOrEqual(13);

@@ -38,13 +38,17 @@ function values({ servers, leader: id }) {
   const running = servers.filter(({ role }) => role !== "crashed");
   const leader = servers.find((server) => server.id === id);
   const comma = document.documentElement.lang.startsWith("zh") ? "、" : ", ";
-  const names = (/** @type {string} */ role) => running.filter((it) => it.role === role && it !== leader).map(({ name }) => name).join(comma);
+  const names = (/** @type {typeof servers} */ some) => some.map(({ name }) => name).join(comma);
+  // Candidates can be in different terms. A sentence names one term, and so only those of the latest election.
+  const candidates = running.filter(({ role }) => role === "candidate");
+  const election = Math.max(0, ...candidates.map(({ term }) => term));
   const write = leader?.log.find(({ label }) => label === "x=1");
   return {
     leader: leader?.name,
-    old: names("leader"),
-    candidates: names("candidate"),
-    term: leader?.term ?? Math.max(0, ...running.map(({ term }) => term)),
+    term: leader?.term,
+    old: names(running.filter((server) => server.role === "leader" && server !== leader)),
+    election,
+    candidates: names(candidates.filter(({ term }) => term === election)),
     up: running.length,
     x: leader?.state.x,
     copies: servers.filter(({ log }) => log.some(({ index, term, durable }) => durable && index === write?.index && term === write.term)).length,

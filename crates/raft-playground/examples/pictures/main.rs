@@ -1,7 +1,7 @@
 //! Writes the pictures of the article `web/learn/` into a folder: they stand for its figures without JavaScript, and on paper.
 //!
 //! A picture shows its figure after the commands in `data-picture`, or else after those of its exercise. It fails if an
-//! exercise does not have exactly one right choice.
+//! exercise does not have exactly one right choice, or if a marked word depends on what the reader did before.
 
 mod markup;
 mod svg;
@@ -39,6 +39,9 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
         return Ok(svg::draw_rules(lang));
     }
+    for commands in &figure.words {
+        check_word(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
+    }
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
     let mut right = 0;
     for choice in &figure.choices {
@@ -52,6 +55,14 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     }
     let now_us = session.now_us();
     Ok(svg::draw(&session.scene(), now_us, figure.parts.contains("logs"), lang))
+}
+
+/// Readers press words in any order. So each must start over, set its own speed, and get to its end.
+fn check_word(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
+    if !commands.starts_with("--reset --speed=") {
+        return Err("a marked word must begin with `--reset --speed=`".to_owned());
+    }
+    play(figure, Some(commands), lang).map(drop)
 }
 
 /// The figure at its start, or after commands.

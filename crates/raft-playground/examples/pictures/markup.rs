@@ -13,6 +13,8 @@ pub(crate) struct Figure {
     pub(crate) exercise: Option<String>,
     /// The condition of each choice.
     pub(crate) choices: Vec<String>,
+    /// The commands of each marked word that acts on the figure.
+    pub(crate) words: Vec<String>,
 }
 
 pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
@@ -20,12 +22,18 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
     // A puzzle makes no sense as a picture.
     elements.filter(|rest| attribute(rest, "puzzle").is_none()).map(|rest| {
         let tag = between(rest, "", ">").unwrap_or_default();
+        let id = attribute(tag, "id").unwrap_or_default();
+        let words = html
+            .split("<button")
+            .filter(|button| button.starts_with(&format!(" commandfor=\"{id}\"")))
+            .filter_map(|button| attribute(button, "command"))
+            .collect();
         let exercise = between(rest, "<fieldset", "</fieldset>").unwrap_or_default();
         let choices = exercise
             .split("<button")
             .filter_map(|button| attribute(button, "data-if"));
         Figure {
-            id: attribute(tag, "id").unwrap_or_default(),
+            id,
             scenario: between(rest, "text/x-raft\">", "</script>")
                 .unwrap_or_default()
                 .to_owned(),
@@ -34,6 +42,7 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
             picture: attribute(tag, "data-picture"),
             exercise: attribute(exercise, "data-run"),
             choices: choices.collect(),
+            words,
         }
     })
 }
