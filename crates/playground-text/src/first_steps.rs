@@ -39,7 +39,7 @@ crate::macros::texts! {
         "S{old} 仍在旧任期里接受写入，但联系不到过半节点，无法提交。";
     /// The network is healed, but the old leader has not heard of the new one.
     heading_healed(new, old) = "S{new} leads. S{old} has not heard of it yet.", "S{new} 是新的 Leader，S{old} 还没收到消息。";
-    intro_healed(old) = "Then S{old} will follow, and what it could not commit is overwritten.", "收到后，S{old} 会成为 Follower，未提交的条目会被覆盖。";
+    intro_healed(old) = "Then S{old} will follow, and its conflicting entries are overwritten.", "收到后，S{old} 会成为 Follower，有冲突的条目会被覆盖。";
     heading_overwritten(new, old) = "S{new} leads. S{old}’s entry was overwritten.", "S{new} 是 Leader，S{old} 的条目已被覆盖。";
     will_ask_again = "Its client has no answer, and will ask again.", "客户端没有收到响应，会重发请求。";
     has_asked_again = "Its client sent it again: now it is committed.", "客户端重发了请求，这次提交了。";

@@ -75,10 +75,10 @@ crate::macros::texts! {
     of_earlier_term(term) =
         "Not committed, although a majority stores it: it is of an earlier term, and commits only together with an entry of term {term} (§5.4.2).",
         "虽已在过半节点上落盘，仍未提交：它属于更早的任期，要等任期 {term} 的条目提交，才随之提交（§5.4.2）。";
-    not_acknowledged = "A majority stores it, but the leader has not received all acknowledgements yet.",
-        "已在过半节点上落盘，但 Leader 还没有收到全部确认。";
-    no_leader = "Not committed, and there is no leader: it stays only if the next leader has it.",
-        "尚未提交，且没有 Leader：只有下一任 Leader 也有它，它才会保留。";
+    not_acknowledged = "A majority stores it, but the leader has not received enough acknowledgements yet.",
+        "已在过半节点上落盘，但 Leader 还没有收到足够的确认。";
+    no_leader = "Not committed, and there is no leader: a later leader may keep it or overwrite it.",
+        "尚未提交，且没有 Leader：之后的 Leader 可能保留它，也可能覆盖它。";
 
     // What became of an entry that a server does not have.
 

@@ -189,8 +189,8 @@ crate::macros::texts! {
     members_change(index) = "A change of the members is replicated like a write: the leader appends it to its own log, here as entry {index}.",
         "成员变更和写入一样要复制：Leader 先把它追加到自己的日志（条目 {index}）。";
     /// Explains a joint configuration.
-    joint_consensus(index) = "Until the change in entry {index} is complete, every decision needs a majority of the old voters and a majority of the new ones.",
-        "条目 {index} 的成员变更完成之前，每个决定都要旧配置和新配置分别过半同意。";
+    joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
+        "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains another configuration.
     latest_configuration(index) = "A server uses the latest configuration in its log, committed or not, here as of entry {index}.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
@@ -263,7 +263,7 @@ crate::macros::texts! {
     /// Explains a read.
     anybody_reads = "Any server can answer a local read, but the value may be outdated.", "本地读可以由任何节点响应，但可能读到旧值。";
     /// Explains a request to the wrong server.
-    only_leaders_answer = "A server that does not lead rejects the request and names the leader.", "不是 Leader 的节点会拒绝请求，并告知当前 Leader。";
+    only_leaders_answer = "A server that does not lead rejects the request, and names the leader if it knows one.", "不是 Leader 的节点会拒绝请求；如果知道谁是 Leader，就告诉客户端。";
     /// Explains a request that has to wait.
     one_request_at_a_time = "A client makes one request at a time, and this one still waits for an answer.",
         "客户端一次只发一个请求，它还在等待上一个请求的响应。";
@@ -322,8 +322,8 @@ crate::macros::texts! {
     /// Explains a clock that was set forward.
     timers_run_out_early = "Timers that would have run out in between run out now.", "其间本该到期的定时器，现在立即到期。";
     /// Explains a clock that was set back.
-    timers_run_out_late = "Its timers run out late, and so does its lease. Raft relies on clocks that are never set back.",
-        "它的定时器会晚到期，租约也一样。Raft 要求时钟绝不能往回拨。";
+    timers_run_out_late = "Its timers run out late, and so does its lease. Lease reads are safe only if clocks are never set back.",
+        "它的定时器会晚到期，租约也一样。时钟不往回拨，租约读才是安全的。";
     /// Explains a clock that drifts.
     clocks_differ = "No two clocks run at the same speed, and its timers follow its own.", "各节点的时钟快慢不一，定时器以自己的时钟为准。";
     /// Explains an erased disk.

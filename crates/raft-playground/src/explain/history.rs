@@ -102,6 +102,9 @@ pub(crate) trait History {
 
     fn is_paused(&self, server: NodeId) -> bool;
 
+    /// Whether a follower is in the random wait of a two-stage election.
+    fn waits_to_campaign(&self, server: NodeId) -> bool;
+
     /// The length of a follower's election timer, in microseconds.
     fn election_timeout_us(&self, server: NodeId) -> Option<u64>;
 

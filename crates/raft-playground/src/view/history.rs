@@ -180,6 +180,10 @@ impl History for Timeline {
         self.world().server(server).is_some_and(Server::is_paused)
     }
 
+    fn waits_to_campaign(&self, server: NodeId) -> bool {
+        matches!(node(self, server).map(Node::role), Some(CoreRole::Follower(follower)) if follower.waits_to_stand)
+    }
+
     fn election_timeout_us(&self, server: NodeId) -> Option<u64> {
         let CoreRole::Follower(follower) = node(self, server)?.role() else {
             return None;

@@ -49,6 +49,10 @@ impl<H: History> Step<'_, H> {
             Reason::HigherTerm { theirs, .. } => self.moved_to_term(id, theirs, line)?,
             // A repeated vote, for which the server wrote nothing to disk, gets no line.
             Reason::VoteGranted { .. } if !self.has_written(id) => return None,
+            // A vote does not restart the random wait of a two-stage election.
+            Reason::VoteGranted { to, .. } if self.history.waits_to_campaign(id) => {
+                line.because(reasons::vote_free(to.0)).of_kind(Consequence)
+            }
             Reason::VoteGranted { to, .. } => line
                 .because(reasons::vote_restarts_timer(reasons::vote_free(to.0)))
                 .of_kind(Consequence),

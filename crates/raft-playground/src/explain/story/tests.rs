@@ -97,8 +97,8 @@ fn a_change_of_the_members_is_in_the_story() {
     );
     check(
         in_force(true),
-        "S1 entered joint consensus, on the way to 4 voters / Until the change in entry 19 is complete, every decision \
-         needs a majority of the old voters and a majority of the new ones. / §6",
+        "S1 entered joint consensus, on the way to 4 voters / While the joint configuration in entry 19 is in force, \
+         every decision needs a majority of the old voters and a majority of the new ones. / §6",
     );
     let cut_off = Reason::EntriesAccepted {
         from: OTHER,
@@ -262,8 +262,8 @@ fn a_write_goes_from_server_to_server_until_it_is_answered() {
         lines,
         [
             format!(
-                "Client 1 asked S{follower_says} to write x=1 / A server that does not lead rejects the request \
-                 and names the leader."
+                "Client 1 asked S{follower_says} to write x=1 / A server that does not lead rejects the request, \
+                 and names the leader if it knows one."
             ),
             format!(
                 "S{follower_says} rejected the write x=1 / It is not the leader; as far as it knows, S{leader} is."
@@ -451,8 +451,8 @@ fn what_is_done_to_servers_is_in_the_story() {
         ),
         (
             Command::SetClock { server, by_us: -1_500 },
-            "had its clock set back by 1.5 ms / Its timers run out late, and so does its lease. Raft relies on clocks that \
-             are never set back.",
+            "had its clock set back by 1.5 ms / Its timers run out late, and so does its lease. Lease reads are safe only \
+             if clocks are never set back.",
         ),
         (Command::FailWrite { server }, "has a disk whose next write will fail"),
         (Command::Pause { server: NodeId(9) }, ""),

@@ -55,7 +55,9 @@ impl Past {
         Some(match reason {
             Reason::VoteGranted { to, term } => {
                 let is_second = self.votes.iter().any(|it| (it.0, it.2) == (id, term) && it.1 != to);
+                let waits = matches!(new.role(), raft_core::Role::Follower(it) if it.waits_to_stand);
                 vec![
+                    ("restarts its election timer", !waits),
                     ("no other vote", !is_second),
                     ("it has already voted", is_second),
                     ("at least as up-to-date", compare(to)?.is_le()),
@@ -176,12 +178,14 @@ fn the_last_heartbeats_of_a_crashed_leader_tell_who_times_out_first() {
         .last()
         .is_some_and(|it| timeline.reason(it.id) == Some(Reason::HeartbeatDue))
     {
+        assert!(timeline.moment().at < Instant(2_000_000), "no heartbeat is due");
         timeline.step_forward();
     }
     let server = timeline.world().leader().unwrap();
     timeline.record(Command::Crash { server });
     let mut narrator = Narrator::new(&timeline);
     while narrator.lines.len() < 5 {
+        assert!(timeline.moment().at < Instant(3_000_000), "too little is told");
         timeline.step_forward();
         narrator.update(&timeline);
     }
