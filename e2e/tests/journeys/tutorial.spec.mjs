@@ -1,0 +1,300 @@
+// A reader goes through “Raft, understood in 30 minutes”: in English on a desktop, and in Chinese on a phone. Each marked word is
+// pressed before the guess in reverse order, and again in reading order after the guess and after the reader has crashed servers.
+
+import { expect, Playground } from '../playground.mjs';
+import { journey } from './journey.mjs';
+
+const LANGUAGES = {
+  en: { file: 'learn.html', play: 'Play', heal: 'Heal', run: 'Run', oneVote: /^Grant only one vote/ },
+  zh: { file: 'learn.zh.html', play: '播放', heal: '恢复网络', run: '运行', oneVote: /^一个任期只投一票/, partition: '网络分区', alone: '隔离 Leader S1' },
+};
+
+/**
+ * For each figure, the index of the right guess, and its marked words in reading order: a condition that the word makes true, and
+ * the sentence above the figure then.
+ */
+const FIGURES = {
+  break: {
+    right: 1,
+    words: [
+      { holds: 'S1 is down and the leader is past term 1', en: /leads\. 4 of 5 .* x is 7/, zh: /4 个在运行，x 等于 7/ },
+      { holds: 'S1 is down and c1 was told x=8', en: /leads\. 4 of 5 .* x is 8/, zh: /4 个在运行，x 等于 8/ },
+      { holds: 'S1 is down and S2 is down and S3 restarted and c2 was told x=8', en: /leads\. 3 of 5 .* x is 8/, zh: /3 个在运行，x 等于 8/ },
+    ],
+  },
+  timers: {
+    right: 3,
+    words: [
+      { holds: 'everybody is up and every follower got heartbeat', en: 'S1 leads term 1', zh: 'S1 是任期 1' },
+      { holds: 'S3 leads term 2', en: 'S3 leads term 2', zh: 'S3 是任期 2' },
+      { holds: 'everybody is up and everybody is in term 1', en: 'S1 leads term 1', zh: 'S1 是任期 1' },
+    ],
+  },
+  // Only the Chinese article has the two-stage election.
+  stages: {
+    words: [
+      { holds: 'S1 is down and every follower waits', zh: '第二阶段' },
+      { holds: 'S1 is down and the leader is in term 2', zh: '是任期 2 的 Leader' },
+    ],
+  },
+  tie: {
+    right: 2,
+    words: [
+      { holds: 'nobody leads and S1 has 2 votes and S2 has 2 votes', en: 'two votes each', zh: '各得两票' },
+      { holds: 'the leader is in term 2', en: 'leads term 2', zh: '是任期 2 的 Leader' },
+    ],
+  },
+  write: {
+    right: 1,
+    words: [
+      { holds: 'c1 was told x=1 and everybody has x=1', en: 'All five have applied', zh: '五个节点都应用了' },
+      { holds: 'S4 has entry 2 on disk and S5 has entry 2 on disk', en: 'All five have applied', zh: '五个节点都应用了' },
+    ],
+  },
+  safe: {
+    right: 2,
+    words: [
+      { holds: 'S2 leads and S5 has x=1', en: 'S2 leads, and has x=1', zh: 'S2 是 Leader，它有 x=1' },
+      { holds: 'S5 leads and S2 lacks entry 2 of term 1', en: 'A leader lacks x=1', zh: '缺少已提交的 x=1' },
+    ],
+  },
+  split: {
+    right: 1,
+    words: [
+      { holds: 'two servers lead and S1 cannot reach S3', en: 'S1 has not heard of it', zh: 'S1 还不知情' },
+      { holds: 'c1 waits and c2 was told x=2', en: 'S1 cannot commit x=1', zh: 'S1 提交不了 x=1' },
+      { holds: 'S1 can reach S3 and S1 removed 1 entries and S1 logged x=2', en: 'S1 has met a higher term', zh: 'S1 遇到更高的任期' },
+      { holds: 'c1 was told x=1 and the leader has x=1', en: 'is now a new entry', zh: '成了新的条目' },
+    ],
+  },
+  read: {
+    right: 1,
+    words: [
+      { holds: 'S3 sent answer to c2 and c2 was told x=1', en: 'S3 has answered by itself', zh: 'S3 自己回答了' },
+      { holds: 'S1 sent answer to c2 and c2 was told x=1', en: 'The leader, S1, has answered', zh: 'Leader S1 回答了' },
+      { holds: 'S1 is isolated and c2 waits', en: 'C2 gets no answer', zh: 'C2 得不到回答' },
+    ],
+  },
+  join: {
+    right: 1,
+    words: [
+      { holds: 'S4 is a voter and S4 has x=1', en: 'Four members', zh: '四个成员' },
+      { holds: 'the members are S1, S2, S4', en: 'S1, S2 and S4', zh: 'S1、S2、S4' },
+    ],
+  },
+  old: {
+    right: 1,
+    words: [{ holds: 'a majority has entry 3 of term 3 and S1 has x=1', en: 'Now x=1 is committed', zh: 'x=1 这才提交' }],
+  },
+  deaf: {
+    right: 2,
+    words: [
+      { holds: 'c1 was told x=1 and nobody logged x=1', en: 'S3 erased', zh: 'S3 的磁盘被清空' },
+      { holds: 'S1 lost its quorum and the leader has x=1', en: 'S1 stepped down by itself', zh: 'S1 主动退位' },
+    ],
+  },
+};
+
+journey('the tutorial, with its marked words in any order', async ({ page, stop, isPhone }) => {
+  const lang = isPhone ? 'zh' : 'en';
+  const labels = LANGUAGES[lang];
+  await open(page, labels.file);
+  await stop('the contents');
+
+  for (const [id, { right, words }] of Object.entries(FIGURES)) {
+    if (!words[0][lang]) continue;
+    const figure = await Figure.reach(page, id);
+    const marked = figure.scene.locator(':is(.text, .exercise) [commandfor]');
+    await expect(marked, id).toHaveCount(words.length);
+    const press = async (index, options) => {
+      const name = `${id}: ${await marked.nth(index).textContent()}`;
+      await figure.press(marked.nth(index), options);
+      await expect(figure.sentence, name).toContainText(words[index][lang]);
+      expect(await figure.call('holds', words[index].holds), name).toBe(true);
+      return (await figure.snapshot()).traceHash;
+    };
+
+    if (right !== undefined) await figure.exercise.locator('summary').click();
+    const histories = [];
+    for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
+
+    if (right !== undefined) {
+      await figure.guess(right ? 0 : 1, 'wrong');
+      await expect(figure.choices.nth(right), id).toHaveClass('true');
+      await figure.guess(right, 'right');
+    }
+    await stop(`the guess of ${id}`);
+    for (const index of words.keys()) {
+      if (index === 0) await figure.crashMajority();
+      expect(await press(index, { byKey: index % 2 === 1 }), `${id}: word ${index} shows the same history`).toBe(histories[index]);
+    }
+    if (id in PUZZLES) await solve(page, PUZZLES[id], { labels, isPhone, stop });
+  }
+
+  await breakTheRules(page, labels);
+  await stop('the rules');
+  await measure(page, labels);
+  await stop('the experiments');
+
+  const questions = page.locator('#questions details');
+  await expect(questions).toHaveCount(12);
+  for (const question of await questions.all()) await question.locator('summary').click();
+  await stop('the questions');
+  await questions.nth(9).getByRole('link').click();
+  await expect(page.locator('#members > h2')).toBeInViewport();
+
+  await page.reload();
+  await expect(page.locator('nav .tick')).toHaveCount(12);
+});
+
+/** The puzzle that follows a figure, and the moves that solve it. */
+const PUZZLES = {
+  timers: {
+    id: 'next',
+    async moves(figure, { labels }) {
+      await figure.shape(1).click();
+      await figure.button(labels.play).click();
+    },
+  },
+  write: {
+    id: 'links',
+    async moves(figure, { labels }) {
+      for (const link of ['1 2', '1 5']) {
+        await figure.host.locator('.ring').scrollIntoViewIfNeeded();
+        const { x, y, width, height } = await figure.host.locator(`[data-link="${link}"] .link-line`).boundingBox();
+        await figure.host.page().mouse.click(x + width / 2, y + height / 2);
+      }
+      await figure.button(labels.play).click();
+    },
+  },
+  split: {
+    id: 'gone',
+    async moves(figure, { labels, isPhone }) {
+      if (isPhone) {
+        await figure.button(labels.partition).click();
+        await figure.host.getByRole('button', { name: labels.alone }).click();
+      } else {
+        const { mouse } = figure.host.page();
+        const [top, next] = [await figure.shape(1).boundingBox(), await figure.shape(2).boundingBox()];
+        // A line below S1 and S2.
+        await mouse.move(top.x - 2 * top.width, top.y + top.height / 3);
+        await mouse.down();
+        await mouse.move(next.x + next.width, next.y + 1.5 * next.height, { steps: 5 });
+        await mouse.up();
+      }
+      await figure.writeButton().click();
+      await figure.button(labels.play).click();
+      await figure.expectSoon('two servers lead');
+      await figure.button(labels.heal).click();
+    },
+  },
+};
+
+async function solve(page, { id, moves }, context) {
+  const figure = await Figure.reach(page, id);
+  await expect(figure.host.locator('.example')).toBeVisible();
+  await expect(figure.exercise).not.toHaveAttribute('data-verdict');
+  await moves(figure, context);
+  await expect(figure.exercise, id).toHaveAttribute('data-verdict', 'solved');
+  await context.stop(`the solved puzzle ${id}`);
+}
+
+/** These words keep the reader's switches, so they repair the cluster instead of starting over. */
+async function breakTheRules(page, labels) {
+  const figure = await Figure.reach(page, 'all');
+  const [run, write, crash, timeOut] = await figure.scene.locator(':is(.text, .exercise) [commandfor]').all();
+  const term = async () => Math.max(...(await figure.snapshot()).servers.map(({ term }) => term));
+
+  await figure.crashMajority();
+  await figure.press(crash);
+  await figure.expectSoon('somebody is down and a majority is up and the leader is past term 1');
+  await figure.crashMajority();
+  await figure.press(write);
+  await figure.expectSoon('everybody has x=1');
+  const before = await term();
+  await figure.press(timeOut);
+  await figure.expectSoon(`the leader is past term ${before}`);
+  await expect(figure.exercise).not.toHaveAttribute('data-verdict');
+
+  await figure.press(figure.scene.locator('figcaption button'));
+  expect((await figure.snapshot()).playing).toBe(false);
+  await figure.press(run);
+  expect((await figure.snapshot()).playing).toBe(true);
+  await figure.host.getByRole('switch', { name: labels.oneVote }).click();
+  await figure.press(timeOut);
+  await expect(figure.exercise).toHaveAttribute('data-verdict', 'solved');
+}
+
+async function measure(page, labels) {
+  const [downtime, throughput] = await page.locator('raft-experiment').all();
+  const exercise = page.locator('[data-event=raft-result]');
+  const run = downtime.getByRole('button', { name: labels.run, exact: true });
+  await downtime.scrollIntoViewIfNeeded();
+  await downtime.locator('[name=crashes]').press('Home');
+  await run.click();
+  await expect(exercise).toHaveAttribute('data-verdict', 'not-yet');
+  const [shortest, longest] = [downtime.locator('[name=timeoutMin]'), downtime.locator('[name=timeoutMax]')];
+  for (const [slider, ms] of [[shortest, 50], [longest, 100]]) {
+    while (Number.parseInt(await slider.getAttribute('aria-valuetext')) > ms) await slider.press('ArrowLeft');
+  }
+  await run.click();
+  await expect(exercise).toHaveAttribute('data-verdict', 'solved');
+  await throughput.scrollIntoViewIfNeeded();
+  await expect(throughput.locator('.chart')).toBeVisible();
+}
+
+/** Opens the article with its stories sped up, and keeps the promise of each element's latest command. */
+async function open(page, file) {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(file);
+  await page.evaluate(async () => {
+    document.addEventListener('raft-error', ({ detail }) => console.error(detail.message));
+    for (const part of document.querySelectorAll('[command], [data-run]')) {
+      for (const attribute of part.attributes) attribute.value = attribute.value.replace(/--speed=\d+/g, '--speed=0.1');
+    }
+    const { prototype } = await customElements.whenDefined('raft-playground');
+    const { command } = prototype;
+    prototype.command = function (words) {
+      return (this.latestCommand = command.call(this, words));
+    };
+  });
+}
+
+/** A playground with the text and the exercise around it. */
+class Figure extends Playground {
+  static async reach(page, id) {
+    const figure = new Figure(page.locator(`#${id}`));
+    figure.scene = page.locator('.scene').filter({ has: figure.host });
+    figure.sentence = figure.scene.locator('figcaption output');
+    figure.exercise = figure.scene.locator('.exercise');
+    figure.choices = figure.exercise.locator('> button');
+    await figure.host.scrollIntoViewIfNeeded();
+    await figure.ready();
+    await figure.hurry();
+    return figure;
+  }
+
+  /** Presses a marked word, and waits until its commands have run with the figure in sight. */
+  async press(word, { byKey = false } = {}) {
+    await (byKey ? word.press('Enter') : word.click());
+    await this.host.evaluate((element) => element.latestCommand);
+    await expect(this.host).toBeInViewport({ ratio: 0.5 });
+  }
+
+  async guess(index, verdict) {
+    await this.choices.nth(index).click();
+    await expect(this.exercise).toHaveAttribute('data-verdict', verdict);
+  }
+
+  async crashMajority() {
+    const { servers } = await this.snapshot();
+    for (const { id } of servers.filter(({ role }) => role !== 'crashed')) {
+      if (await this.call('holds', 'a majority is up')) await this.shape(id).click();
+    }
+    await this.expectSoon('not a majority is up');
+  }
+
+  expectSoon(condition) {
+    return expect.poll(() => this.call('holds', condition), { message: condition, intervals: [20] }).toBe(true);
+  }
+}
