@@ -2,7 +2,7 @@
 
 // The height follows from the width and from the parts that are shown, so that nothing on the page moves when the
 // playground starts. An author can give the element another height.
-const FRAME = `
+export const FRAME = `
   :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0 }
   :host([hidden]) { display: none }
   :host([show]) { --top: 0; --ring: 0; --guide: 0; --controls: 0 }

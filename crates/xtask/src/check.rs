@@ -65,6 +65,10 @@ const CHECKS: &[Check] = &[
         run: || process::run(process::npm(".", "run --silent lint")),
     },
     Check {
+        name: "scopes of the style sheets",
+        run: || process::run(process::npm(".", "run --silent styles")),
+    },
+    Check {
         name: "types of the element",
         run: || process::run(process::npm(".", "run --silent types")),
     },

@@ -100,7 +100,7 @@ fn hand_in(props: &Props) -> Html {
         <div class="foot">
             <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.lang) }</button>
             <button class="plain" onclick={ui.click(Request::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
-            <div class="lesson-status" role="status">{ share::result(&props.shared, ui) }</div>
+            <div class="shared lesson-status" role="status">{ share::result(&props.shared, ui) }</div>
         </div>
     }
 }

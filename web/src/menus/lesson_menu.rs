@@ -60,7 +60,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 { button(ui, None, &words::save(), Request::Save) }
                 { button(ui, Some("plain"), &words::clear(), Request::Edit(Edit::Clear)) }
             </div>
-            <div class="lesson-status" role="status">{ status(props) }</div>
+            <div class="shared lesson-status" role="status">{ status(props) }</div>
             { others(props) }
         </div>
     }

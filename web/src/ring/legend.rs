@@ -57,10 +57,10 @@ fn picture(sign: Sign) -> Html {
     match sign {
         Sign::Role(role) => outline(role, "", Html::default()),
         Sign::Timer => small(html! {
-            <>
+            <g class="server">
                 <circle class="timer-track" r="9" />
                 <path class="timer-arc" d="M0 -9A9 9 0 1 1 -9 0" />
-            </>
+            </g>
         }),
         Sign::Term => small(html! { <text class="term">{ "2" }</text> }),
         Sign::VotedFor => small(html! {
@@ -83,7 +83,9 @@ fn picture(sign: Sign) -> Html {
         Sign::Clock => badge(server::clock(true)),
         Sign::Learner => outline(Role::Follower, "learner", Html::default()),
         Sign::NotAMember => outline(Role::Follower, "outside", Html::default()),
-        Sign::NotOnDisk => small(html! { <>{ server::volatile(-9.0, 9.0, 10.0) }<text class="term">{ "2" }</text></> }),
+        Sign::NotOnDisk => small(html! {
+            <g class="server">{ server::volatile(-9.0, 9.0, 10.0) }<text class="term">{ "2" }</text></g>
+        }),
         Sign::Committed => cell("committed", Html::default()),
         Sign::Uncommitted => cell("uncommitted", Html::default()),
         Sign::NotDurable => cell("not-durable", Html::default()),

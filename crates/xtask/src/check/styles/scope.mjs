@@ -1,0 +1,118 @@
+// Finds the rules of a style sheet that can leak into other parts of the playground, which all share one shadow root.
+//
+// A sheet owns the class, the ID or the tag that it is named after: `role_diagram.css` owns `.role-diagram`. Each of its
+// selectors must select that element or something inside it. `:where(.logs) .next` does so without adding specificity.
+//
+// The sheets in `page/` arrange the parts, so they can use what any sheet owns, and the children of the frame's boxes.
+
+import { basename } from 'node:path';
+
+import postcss from 'postcss';
+import selectorParser from 'postcss-selector-parser';
+
+/** The one sheet for what all parts share: buttons, headings, and a few classes. */
+const SHARED = 'ui/base.css';
+
+/** The boxes around the parts. Everything is inside them, so being inside one does not scope a rule. */
+const FRAME = ['mount', 'playground', 'body'];
+
+/** @typedef {{ path: string, css: string }} Sheet the path is relative to `web/src`, with forward slashes */
+/** @typedef {import('postcss-selector-parser').Node} Node */
+/** @typedef {import('postcss-selector-parser').Selector} Selector */
+/**
+ * @typedef {object} Scope
+ * @property {string[]} roots a rule can select these and anything inside them
+ * @property {string[]} boxes a rule can select these and their children
+ */
+
+/**
+ * One message for each selector that can leak, and for each name that two sheets have.
+ * @param {Sheet[]} sheets
+ * @returns {string[]}
+ */
+export function leaks(sheets) {
+  const parts = sheets.filter(({ path }) => path !== SHARED && !isLayout(path));
+  const names = parts.map(({ path }) => nameOf(path));
+  const twins = parts.filter((_, at) => names.indexOf(names[at]) !== at);
+  /** @type {(path: string) => Scope} */
+  const scopeOf = (path) => (isLayout(path) ? { roots: names, boxes: FRAME } : { roots: [nameOf(path)], boxes: [] });
+  return [
+    ...twins.map(({ path }) => `${path}: another sheet has the same name, so both would own \`.${nameOf(path)}\``),
+    ...sheets.filter(({ path }) => path !== SHARED).flatMap((sheet) => leaksOf(sheet, scopeOf(sheet.path))),
+  ];
+}
+
+/** @param {string} path */
+const isLayout = (path) => path.startsWith('page/');
+
+/** @param {string} path */
+const nameOf = (path) => basename(path, '.css').replaceAll('_', '-');
+
+/**
+ * @param {Sheet} sheet
+ * @param {Scope} scope
+ */
+export function leaksOf({ path, css }, scope) {
+  const advice = `put it inside ${scope.roots.length === 1 ? `\`.${scope.roots[0]}\`` : 'the class of a part'}`;
+  /** @type {string[]} */
+  const found = [];
+  postcss.parse(css, { from: path }).walkRules((rule) => {
+    if (rule.parent && 'name' in rule.parent && rule.parent.name === 'keyframes') return;
+    for (const text of rule.selectors) {
+      const [selector] = selectorParser().astSync(unnested(text, rule)).nodes;
+      if (isScoped(selector, scope)) continue;
+      found.push(`${path}:${rule.source?.start?.line}: \`${text}\` can match in other parts: ${advice}`);
+    }
+  });
+  return found;
+}
+
+/**
+ * Writes a selector of a nested rule as it would be at the top level.
+ * @param {string} text
+ * @param {import('postcss').Rule} rule
+ * @returns {string}
+ */
+function unnested(text, rule) {
+  /** @type {import('postcss').Node | undefined} */
+  let outer = rule.parent;
+  while (outer && !(outer instanceof postcss.Rule)) outer = outer.parent;
+  if (!outer) return text;
+  const parents = outer.selectors.map((parent) => unnested(parent, outer));
+  return (text.includes('&') ? text : `& ${text}`).replaceAll('&', `:is(${parents.join(', ')})`);
+}
+
+/**
+ * Walks from the selected element up through its ancestors, looking for one that the sheet owns.
+ * @param {Selector} selector
+ * @param {Scope} scope
+ * @returns {boolean}
+ */
+function isScoped(selector, scope) {
+  let isSibling = false;
+  // The selected element and its parent can be a box of the frame.
+  let boxes = scope.boxes;
+  let depth = 0;
+  for (const node of [...selector.nodes].reverse()) {
+    if (node.type === 'combinator') {
+      const combinator = node.value.trim();
+      isSibling = ['+', '~'].includes(combinator);
+      if (!isSibling && (combinator !== '>' || ++depth > 1)) boxes = [];
+    } else if (!isSibling && isAnchor(node, { ...scope, boxes })) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/**
+ * `:not()` and `:has()` never scope a rule. `:is()` and `:where()` do if each of their alternatives does.
+ * @param {Node} node
+ * @param {Scope} scope
+ */
+function isAnchor(node, scope) {
+  if (node.type === 'pseudo' && [':is', ':where'].includes(node.value)) {
+    return node.nodes.every((alternative) => isScoped(alternative, scope));
+  }
+  return ['class', 'id', 'tag', 'pseudo'].includes(node.type) && [...scope.roots, ...scope.boxes].includes(node.value ?? '');
+}

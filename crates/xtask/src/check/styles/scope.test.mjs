@@ -1,0 +1,41 @@
+// Which selectors the check of the style sheets accepts.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { leaks } from './scope.mjs';
+
+const check = (path, css) => leaks([{ path: 'guide/puzzle.css', css: '' }, { path, css }]);
+
+const CASES = {
+  'logs/logs.css': {
+    scoped: ['.logs', '.logs .next', ':where(.logs) .next', '.tall .logs > td + td', '#logs p', ':is(.logs a, .logs b)'],
+    leaking: [
+      '.next', 'td', '.logs a, .next', '.logs + .next', '.logs-in-tab .next', '.puzzle .next', ':not(.logs) .next',
+      '.body:has(.logs) .next', ':is(.logs, .puzzle) .next', '.playground .next', '.body > .next',
+    ],
+  },
+  'page/frame.css': {
+    scoped: ['.playground', '.wide > .body', '.body > *', '.article .puzzle .next'],
+    leaking: ['.next', '.article .next', '.body .next', '.body > * > .next', '.playground .next', '.frame .next'],
+  },
+};
+
+for (const [path, { scoped, leaking }] of Object.entries(CASES)) {
+  test(`${path} accepts scoped selectors and rejects the others`, () => {
+    for (const selector of scoped) assert.deepEqual(check(path, `${selector} { top: 0 }`), []);
+    for (const selector of leaking) assert.equal(check(path, `${selector} { top: 0 }`).length, 1, selector);
+  });
+}
+
+test('a leak is reported with its line, also inside a query or a nested rule', () => {
+  const css = '@media print {\n.next { top: 0 }\n}\n.logs {\n.next { top: 0 }\n& + p { top: 0 }\n}';
+  assert.deepEqual(check('logs/logs.css', css), [
+    'logs/logs.css:2: `.next` can match in other parts: put it inside `.logs`',
+    'logs/logs.css:6: `& + p` can match in other parts: put it inside `.logs`',
+  ]);
+});
+
+test('two sheets cannot own the same class', () => {
+  assert.match(check('menus/puzzle.css', '').join(), /same name/);
+});
