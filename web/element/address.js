@@ -51,6 +51,19 @@ export function linkedFigure(element) {
   return Boolean(figure) && document.querySelectorAll("raft-playground")[Number(figure) - 1] === element;
 }
 
+/**
+ * The origin of an address, unless it is invalid. Older browsers have no `URL.canParse`.
+ * @param {string} address
+ * @param {string} [base]
+ */
+export function originOf(address, base) {
+  try {
+    return new URL(address, base).origin;
+  } catch {
+    return undefined;
+  }
+}
+
 // The folder that the page has named for the files of the playground, if any.
 export function namedFolder() {
   const named = document.querySelector("meta[name=raft-playground]")?.getAttribute("content");

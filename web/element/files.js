@@ -1,6 +1,8 @@
 // Opens files: those that the reader chooses, drops or pastes, and the trace that the address names. Loaded after the first
 // picture.
 
+import { originOf } from "./address.js";
+
 /**
  * `traceCode` is the open trace as a link has it; it is empty if the trace is too long for that.
  * @typedef {import("./opener.js").Opener & { traceCode?: string }} Opener
@@ -10,7 +12,7 @@
 const SHORT_BYTES = 2_000_000;
 // A trace in a link is the base64url of its gzip. `crates/raft-trace/src/link.rs` writes the same, with the same limit.
 const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
-const CODE_LEN_MAX = 16_000;
+export const CODE_LEN_MAX = 16_000;
 
 /**
  * Something that gives its bytes piece by piece.
@@ -133,7 +135,7 @@ export function attend(opener, asked) {
 export function openAddress(asked, opener) {
   if (openLink(asked, opener)) return;
   const name = asked.split(/[?#]/)[0].split("/").pop() || asked;
-  const isElsewhere = URL.canParse(asked, document.baseURI) && new URL(asked, document.baseURI).origin !== location.origin;
+  const isElsewhere = (originOf(asked, document.baseURI) ?? location.origin) !== location.origin;
   opener.trace({ ...source(name, opener, open), isElsewhere });
 
   async function open() {

@@ -28,6 +28,7 @@ async function through(content, change) {
  * @param {string} text
  */
 export async function pack(text) {
+  if (new Blob([text]).size > BYTES_MAX) throw new RangeError("The scenario is too long.");
   const packed = new Uint8Array(await (await through(text, new CompressionStream("deflate-raw"))).arrayBuffer());
   const letters = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
   return VERSION + letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
@@ -42,7 +43,8 @@ export async function unpack(name) {
   try {
     const letters = atob(name.slice(VERSION.length).replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
-    return await (await through(packed, new DecompressionStream("deflate-raw"))).text();
+    const bytes = await (await through(packed, new DecompressionStream("deflate-raw"))).arrayBuffer();
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     return undefined;
   }

@@ -1,6 +1,7 @@
 // The playground in a frame: takes its options from the address, tells the page around how high it is, and lets that page
 // steer it. `web/element/frame.js` is the other end.
 
+import { originOf } from "./address.js";
 import { METHODS } from "./methods.js";
 
 const element = /** @type {import("./element.js").RaftPlayground} */ (document.createElement("raft-playground"));
@@ -27,7 +28,7 @@ new ResizeObserver(() => {
  * @param {string} origin
  */
 function maySteer(origin) {
-  const named = asked.getAll("origin").some((address) => URL.canParse(address) && new URL(address).origin === origin);
+  const named = asked.getAll("origin").some((address) => originOf(address) === origin);
   return origin === "null" ? location.protocol === "file:" : named || origin === location.origin;
 }
 

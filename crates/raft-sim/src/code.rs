@@ -265,18 +265,3 @@ fn moment_before(commands: &[(Moment, Command)], count: usize) -> Moment {
     let last = count.checked_sub(1).and_then(|last| commands.get(last));
     last.map_or(Moment::default(), |(moment, _)| *moment)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn any_decoder_reads_the_name_of_an_example() {
-        let scenario = "title: My crash\n标题: 我的宕机\nat 0 ms: crash S1\n";
-        let name = example_name(scenario);
-        let packed = base64url::decode(name.strip_prefix("s1.").unwrap(), 0).unwrap();
-        let text = miniz_oxide::inflate::decompress_to_vec(&packed).unwrap();
-        assert_eq!(String::from_utf8(text).unwrap(), scenario);
-        assert_eq!(example_text(&name).as_deref(), Some(scenario));
-    }
-}

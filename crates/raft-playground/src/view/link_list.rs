@@ -41,11 +41,7 @@ pub(crate) fn read_links(list: &str) -> Vec<Handed> {
 
 /// What stands beside the links of a line, and the links.
 fn read_line(line: &str) -> (String, Vec<(String, String)>) {
-    // Mail programs and chats do this to links.
-    let escapes = [("&amp;", "&"), ("%23", "#"), ("%26", "&"), ("%3D", "=")];
-    let line = escapes
-        .iter()
-        .fold(line.to_owned(), |line, (from, to)| line.replace(from, to));
+    let line = restored(line);
     let is_of_code = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
     let is_of_address = |letter: char| is_of_code(letter) || ":/?=&%~+".contains(letter);
     let take = |text: &str| -> String { text.chars().take_while(|&letter| is_of_code(letter)).collect() };
@@ -67,6 +63,26 @@ fn read_line(line: &str) -> (String, Vec<(String, String)>) {
         words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" "),
         links,
     )
+}
+
+/// Undoes what mail programs and chats do to a link, like `restored` in `web/element/address.js`.
+fn restored(line: &str) -> String {
+    let changes = [
+        ("%25", "%"),
+        ("%23", "#"),
+        ("%26", "&"),
+        ("%3d", "="),
+        ("&amp;amp;", "&"),
+        ("&amp;", "&"),
+        (MARK, MARK),
+    ];
+    changes.iter().fold(line.to_owned(), |mut line, (from, to)| {
+        // From the end, so that the other positions stay valid.
+        for (at, _) in line.to_ascii_lowercase().rmatch_indices(from) {
+            line.replace_range(at..at + from.len(), to);
+        }
+        line
+    })
 }
 
 #[cfg(test)]

@@ -1,11 +1,14 @@
-//! The part of deflate (RFC 1951) that codes need: one block, with the fixed Huffman codes.
+//! Deflate (RFC 1951), for codes and links.
 //!
-//! Any decoder can read what is written here, but only data that was written here can be read. The crate `miniz_oxide`
-//! can do everything, but it would add 17 KB to the page's download for a few percent shorter codes; the tests use it
-//! as the reference.
+//! Reading is the job of `miniz_oxide`, because browsers write links too, with any kind of block. Writing is our own: one
+//! block with the fixed Huffman codes. A recording must keep its letters, and a library's output can change with its version.
+
+use miniz_oxide::inflate::TINFLStatus;
+use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
+use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 use super::CodeError;
-use super::bits::{BitReader, BitWriter};
+use super::bits::BitWriter;
 
 /// The symbol for the end of a block.
 const END: u16 = 256;
@@ -118,56 +121,25 @@ fn put_huffman(writer: &mut BitWriter, code: u16, len: u32) {
     }
 }
 
-/// Inflates at most `max` bytes.
-pub(super) fn inflate(deflated: &[u8], max: usize) -> Result<Vec<u8>, CodeError> {
-    let mut reader = BitReader::new(deflated);
+/// Inflates at most `max` bytes. Like a browser, it rejects anything after the last block.
+pub(super) fn inflate(mut deflated: &[u8], max: usize) -> Result<Vec<u8>, CodeError> {
+    let mut inflater = Box::<DecompressorOxide>::default();
     let mut bytes = Vec::new();
-    if reader.bits(3) != 0b011 {
-        return Err(CodeError::Damaged);
-    }
-    // This ends for any input: after its last bit the reader returns zeros, which stand for the end of the block.
     loop {
-        match take_symbol(&mut reader) {
-            END => break,
-            length @ LENGTHS.. => {
-                let (length, distance) = take_match(&mut reader, length - LENGTHS);
-                let from = bytes.len().checked_sub(distance).ok_or(CodeError::Damaged)?;
-                // Byte by byte, because a match can repeat bytes that it has written itself.
-                (from..from + length).for_each(|place| bytes.push(bytes[place]));
-            }
-            byte => bytes.push(byte as u8),
-        }
-        if bytes.len() > max {
-            return Err(CodeError::TooMuch);
+        let len = bytes.len();
+        // One byte beyond the limit shows that there is too much.
+        bytes.resize((2 * len).max(4096).min(max.saturating_add(1)), 0);
+        let flags = TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
+        let (status, read, written) = decompress(&mut inflater, deflated, &mut bytes, len, flags);
+        deflated = &deflated[read..];
+        bytes.truncate(len + written);
+        match status {
+            _ if bytes.len() > max => return Err(CodeError::TooMuch),
+            TINFLStatus::HasMoreOutput => {}
+            TINFLStatus::Done if deflated.is_empty() => return Ok(bytes),
+            _ => return Err(CodeError::Damaged),
         }
     }
-    reader.end().map_err(|_| CodeError::Damaged)?;
-    Ok(bytes)
-}
-
-/// The length and the distance of a match. A symbol that does not exist has an impossible distance.
-fn take_match(reader: &mut BitReader<'_>, symbol: u16) -> (usize, usize) {
-    let (length, extra) = length_from(symbol);
-    let length = length + reader.bits(extra) as usize;
-    let (distance, extra) = match (symbol, take_huffman(reader, 0, 5)) {
-        (29.., _) | (_, 30..) => (usize::MAX, 0),
-        (_, symbol) => distance_from(symbol),
-    };
-    (length, distance.saturating_add(reader.bits(extra) as usize))
-}
-
-fn take_symbol(reader: &mut BitReader<'_>) -> u16 {
-    let seven = take_huffman(reader, 0, 7);
-    match seven {
-        0..0x18 => END + seven,
-        0x18..0x60 => take_huffman(reader, seven, 1) - 0x30,
-        0x60..0x64 => 280 + (take_huffman(reader, seven, 1) - 0xc0),
-        0x64.. => 144 + (take_huffman(reader, seven, 2) - 0x190),
-    }
-}
-
-fn take_huffman(reader: &mut BitReader<'_>, begun: u16, count: u32) -> u16 {
-    (0..count).fold(begun, |code, _| code << 1 | u16::from(reader.bit()))
 }
 
 #[cfg(test)]
@@ -175,12 +147,12 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Both the reference decoder and our own must restore the bytes.
+    /// Level 0 writes stored blocks, and the others choose between fixed and dynamic codes, as browsers do.
     fn check(bytes: &[u8]) {
-        let deflated = deflate(bytes);
-        let reference = miniz_oxide::inflate::decompress_to_vec(&deflated).ok();
-        assert_eq!(reference.as_deref(), Some(bytes));
-        assert_eq!(inflate(&deflated, bytes.len()).as_deref(), Ok(bytes));
+        let by_library = [0, 1, 9].map(|level| miniz_oxide::deflate::compress_to_vec(bytes, level));
+        for deflated in by_library.iter().chain([&deflate(bytes)]) {
+            assert_eq!(inflate(deflated, bytes.len()).as_deref(), Ok(bytes));
+        }
     }
 
     #[test]
@@ -217,7 +189,7 @@ mod tests {
         assert_eq!(inflate(&fine[..fine.len() - 1], 99), Err(CodeError::Damaged));
         let longer = [fine.as_slice(), &[0]].concat();
         assert_eq!(inflate(&longer, 99), Err(CodeError::Damaged));
-        // A match before the first byte; a stored block; no bytes.
+        // A match before the first byte; a stored block without its length; no bytes.
         let mut writer = BitWriter::default();
         writer.bits(0b011, 3);
         put_match(&mut writer, 3, 1);
@@ -234,13 +206,8 @@ mod tests {
         }
 
         #[test]
-        fn inflates_like_the_reference(mut bytes: Vec<u8>) {
-            if let Some(first) = bytes.first_mut() {
-                *first = *first & !7 | 0b011;
-            }
-            if let Ok(inflated) = inflate(&bytes, 10_000) {
-                prop_assert_eq!(miniz_oxide::inflate::decompress_to_vec(&bytes).ok(), Some(inflated));
-            }
+        fn any_input_stays_within_the_limit(bytes: Vec<u8>, max in 0..5_000usize) {
+            prop_assert!(inflate(&bytes, max).map_or(true, |inflated| inflated.len() <= max));
         }
     }
 }

@@ -1,0 +1,134 @@
+//! The Rust side of the links that one language writes and the other reads. `e2e/tests/formats.spec.mjs` runs the same
+//! table, `formats.json`, on the JavaScript side. Its links stay as they are: people keep theirs.
+
+use std::rc::Rc;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use playground_text::Lang;
+use raft_playground::lesson::{Lesson, Place};
+use raft_playground::model::practice::Outcome;
+use raft_playground::session::{CheckedLink, ClassList, Player};
+use raft_playground::trace::Opening;
+use raft_playground::view::library;
+use raft_sim::{example_name, example_text};
+use serde_json::Value;
+
+fn table(section: &str) -> Value {
+    let mut table: Value = serde_json::from_str(include_str!("formats.json")).expect("the table is JSON");
+    table[section].take()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+fn rows(value: &Value) -> &[Value] {
+    value.as_array().filter(|rows| !rows.is_empty()).expect("some rows")
+}
+
+fn check_class(list: &str) -> Vec<CheckedLink> {
+    let (mut class, library) = (ClassList::new(list), library(Lang::En));
+    for _ in 0..class.waiting() {
+        class.check_next(&library, Lang::En);
+    }
+    class.rows
+}
+
+#[test]
+fn scenarios_are_unpacked_whoever_packed_them() {
+    for case in rows(&table("scenarios")) {
+        let name = text(&case["name"]);
+        assert_eq!(
+            example_text(name).as_deref(),
+            case["text"].as_str(),
+            "{}",
+            case["about"]
+        );
+        if case["isByRust"] == true {
+            assert_eq!(example_name(text(&case["text"])), name);
+        }
+    }
+}
+
+#[test]
+fn places_are_written_as_the_page_reads_them() {
+    for case in rows(&table("places")) {
+        let (example, puzzle) = (&case["example"], &case["puzzle"]);
+        let place = if let Some(code) = case["code"].as_str() {
+            Place::Recording(code.into())
+        } else if let Some(step) = example["step"].as_u64() {
+            Place::Example {
+                id: text(&example["id"]).into(),
+                step: step as usize,
+                us: example["at"].as_u64(),
+            }
+        } else {
+            Place::Puzzle {
+                id: text(&puzzle["id"]).into(),
+                proof: puzzle["proof"].as_str().map(Rc::from),
+            }
+        };
+        assert_eq!(place.to_string(), text(&case["written"]));
+    }
+}
+
+#[test]
+fn a_class_list_reads_solutions_that_were_changed_on_their_way() {
+    let solutions = table("solutions");
+    let links: Vec<&str> = rows(&solutions["links"]).iter().map(text).collect();
+    let checked = check_class(&links.join("\n"));
+    assert_eq!(checked.len(), links.len());
+    let expected = format!("puzzle={}&{}", text(&solutions["id"]), text(&solutions["proof"]));
+    for (row, link) in checked.iter().zip(links) {
+        assert_eq!(row.link.as_ref(), Some(&expected), "{link}");
+        assert_eq!(row.outcome, Outcome::Solved { moves: 1 }, "{link}");
+    }
+}
+
+#[test]
+fn a_class_list_checks_a_puzzle_that_a_browser_packed() {
+    let puzzle = table("puzzle");
+    let checked = check_class(&format!("#puzzle={}&{}", text(&puzzle["name"]), text(&puzzle["proof"])));
+    assert_eq!(checked[0].outcome, Outcome::Solved { moves: 1 });
+    assert!(checked[0].puzzle.starts_with("Let S2 lead"), "{}", checked[0].puzzle);
+}
+
+#[test]
+fn a_lesson_is_read_from_its_link_and_written_again() {
+    let expected = table("lesson");
+    let link = text(&expected["link"]);
+    let lesson = Lesson::in_link(link).expect("a lesson").expect("it is whole");
+    assert_eq!(*lesson.title, *text(&expected["title"]));
+    assert_eq!(lesson.moments.len(), rows(&expected["moments"]).len());
+    for (moment, expected) in lesson.moments.iter().zip(rows(&expected["moments"])) {
+        let found = [&*moment.place.to_string(), &*moment.title, &*moment.note].map(str::to_owned);
+        assert_eq!(found, ["place", "title", "note"].map(|field| text(&expected[field])));
+    }
+    assert_eq!(lesson.link().as_deref(), Some(link));
+}
+
+#[test]
+fn traces_are_read_from_links_whoever_wrote_them() {
+    let traces = table("traces");
+    assert_eq!(traces["codeLengthMax"], raft_trace::link::LEN_MAX);
+    let fresh = raft_trace::link::to("", text(&traces["text"]).as_bytes()).expect("it is short");
+    let fresh = fresh.strip_prefix("#trace=").expect("the name of the field");
+    for code in [
+        text(&traces["codes"]["browser"]),
+        text(&traces["codes"]["command"]),
+        fresh,
+    ] {
+        let mut opening = Opening::new("trace.jsonl", None).expect("no size is too large");
+        let packed = URL_SAFE_NO_PAD.decode(code).expect("base64url");
+        opening.push(&packed).expect("gzip");
+        for _ in 0..100 {
+            if !opening.advance() {
+                break;
+            }
+        }
+        let scene = opening.finish().expect("a trace").scene();
+        let trace = scene.trace.as_ref().and_then(|it| it.open()).expect("it is shown");
+        assert_eq!(trace.broken[0].headline.text(Lang::En), text(&traces["headline"]));
+    }
+}

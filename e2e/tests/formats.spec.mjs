@@ -1,0 +1,47 @@
+// The JavaScript side of the links that one language writes and the other reads. `crates/raft-playground/tests/formats.rs` runs
+// the same table on the Rust side.
+
+import { readFileSync } from 'node:fs';
+
+import { kindOf, parseLink } from '../../web/element/address.js';
+import { CODE_LEN_MAX } from '../../web/element/files.js';
+import { expect, isolated as test, Playground } from './playground.mjs';
+
+const table = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
+
+test('scenarios are unpacked whoever packed them, and the program reads what this browser packs', async ({ page }) => {
+  const { host } = await Playground.open(page, 'index.html#class');
+  const call = (name, argument) => page.evaluate(async ([name, argument]) => (await import('./scenario.js'))[name](argument), [name, argument]);
+  for (const { about, name, text } of table.scenarios) expect((await call('unpack', name)) ?? null, about).toBe(text);
+
+  const { name, proof } = table.puzzle;
+  const packed = await call('pack', await call('unpack', name));
+  await host.getByRole('textbox').fill(`#puzzle=${packed}&${proof}`);
+  await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText('Solved in 1 move');
+});
+
+test('places and solutions are read as the program writes and reads them @chromium', () => {
+  for (const { written, code, example, puzzle } of table.places) {
+    expect(parseLink(`https://example.org/#${written}`), written).toEqual(code ? { code } : { example: example ?? { ...puzzle, step: 1 } });
+    if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf('=') + 1));
+  }
+  const { id, proof, links } = table.solutions;
+  for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
+});
+
+test('the link of a lesson opens each of its moments @chromium', async ({ page }) => {
+  const { host } = await Playground.open(page, `index.html#${table.lesson.link}`);
+  for (const [index, { title, shows }] of table.lesson.moments.entries()) {
+    await host.getByRole('button', { name: `Moment ${index + 1}` }).click();
+    await expect(host.locator('.lesson h2')).toHaveText(title);
+    await expect(host.locator('.example')).toContainText(shows);
+  }
+});
+
+for (const [writer, code] of Object.entries(table.traces.codes)) {
+  test(`the link of a trace opens if the ${writer} wrote it @chromium`, async ({ page }) => {
+    expect(CODE_LEN_MAX).toBe(table.traces.codeLengthMax);
+    const { host } = await Playground.open(page, `index.html#trace=${code}`);
+    await expect(host.locator('.broken h2')).toHaveText(table.traces.headline);
+  });
+}
