@@ -117,9 +117,11 @@ function beOneStop(element, mount) {
   mount.after(end);
   const root = () => /** @type {HTMLElement | null} */ (mount.querySelector(".playground"));
   const enter = () => {
-    const controls = [...mount.querySelectorAll("button, [href], input, [tabindex='0']")];
-    const first = controls.find((control) => control !== root() && control.checkVisibility());
-    /** @type {HTMLElement | undefined} */ (first)?.focus();
+    // The first control that takes the focus: hidden and disabled ones refuse it.
+    for (const control of mount.querySelectorAll(".playground :is(button, [href], input, [tabindex='0'])")) {
+      /** @type {HTMLElement} */ (control).focus();
+      if (element.shadowRoot?.activeElement === control) return;
+    }
   };
   let isInside = false;
   let isLeaving = false;
