@@ -57,7 +57,9 @@ impl Class {
                 }
             }
         }
+        let mut ticks = 0..20_000;
         while self.open().is_some_and(|open| open.is_running) {
+            ticks.next().expect("the example reaches its next caption");
             self.session.tick(250_000);
         }
         let open = self.open();

@@ -180,6 +180,9 @@ mod tests {
             assert!(problem.contains(instruction) && problem.contains(why), "{problem}");
         }
         assert!(session.recorded().0.commands.is_empty());
-        assert!(session.holds("S1 dances", Lang::En).is_err() && session.stop_when("", Lang::En).is_err());
+        let problem = session.holds("S1 dances", Lang::En).expect_err("no such condition");
+        assert!(problem.text(Lang::En).contains("dances"), "{problem:?}");
+        let problem = session.stop_when("", Lang::En).expect_err("an empty condition");
+        assert!(problem.text(Lang::En).contains("expected"), "{problem:?}");
     }
 }

@@ -268,6 +268,7 @@ mod tests {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
         let script =
             Script::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En).unwrap_or_else(|_| panic!("it is read"));
-        assert!(script.finish(Lang::En).is_err());
+        let problem = script.finish(Lang::En).err().expect("it is too long").text(Lang::En);
+        assert!(problem.contains("10000"), "{problem}");
     }
 }
