@@ -30,6 +30,13 @@ export default defineConfig([
   {
     files: ['web/{element,experiments,learn,learn/worker,one-file,page}/*.js'],
     languageOptions: { globals: globals.browser },
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { property: 'checkVisibility', message: 'Safari has it only since 17.4: use `getClientRects()`.' },
+        { object: 'URL', property: 'canParse', message: 'Chrome has it only since 120: use `originOf` or `new URL`.' },
+      ],
+    },
   },
   {
     // Node runs these files, but the functions that they give to `evaluate` run in the page.
@@ -43,13 +50,16 @@ export default defineConfig([
   {
     files: ['e2e/tests/**'],
     extends: [playwright.configs['flat/recommended']],
-    settings: { playwright: { globalAliases: { test: ['isolated'] } } },
+    settings: { playwright: { globalAliases: { test: ['isolated', 'journey'] } } },
     rules: {
       // One test covers several widths or servers, and what it expects depends on them.
       'playwright/no-conditional-expect': 'off',
       'playwright/no-conditional-in-test': 'off',
-      // Long presses and pauses between clicks are what some tests are about.
-      'playwright/no-wait-for-timeout': 'off',
+      'playwright/expect-expect': ['error', { assertFunctionNames: ['stop', 'walk'] }],
+      'no-restricted-syntax': [
+        'error',
+        { selector: "CallExpression[callee.name='setTimeout'][arguments.1.value>0]", message: 'Wait for a condition, not for a time.' },
+      ],
     },
   },
 ]);

@@ -50,6 +50,8 @@ export default defineConfig({
   reporter: [['list'], ['./failures.mjs']],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
+    // A control that cannot be pressed fails its test well before the test's own limit.
+    actionTimeout: 30_000,
     screenshot: 'only-on-failure',
   },
   projects: [

@@ -44,21 +44,29 @@ function run(code, ...args) {
   return ask('POST', `/session/${session}/execute/sync`, { script, args });
 }
 
-/** Waits until a function in the page gives something true, and gives that. */
-async function wait(code, ...args) {
-  for (let tries = 0; tries < 100; tries++) {
-    const found = await run(code, ...args);
+/** Calls a function until it returns something truthy, and returns that. */
+async function until(attempt, what = attempt) {
+  for (let tries = 0; tries < 300; tries++) {
+    const found = await attempt();
     if (found) return found;
-    await pause(200);
+    await pause(100);
   }
-  throw new Error(`this has not become true: ${code}`);
+  throw new Error(`this has not become true: ${what}`);
+}
+
+/** The same for a function in the page. */
+function wait(code, ...args) {
+  return until(() => run(code, ...args), code);
 }
 
 /** Clicks an element of the playground as a mouse does. */
 async function click(selector) {
-  const [x, y] = await run((playground, selector) => {
-    const { left, top, width, height } = playground.shadowRoot.querySelector(selector).getBoundingClientRect();
-    return [left + width / 2, top + height / 2].map(Math.round);
+  const [x, y] = await wait(({ shadowRoot }, selector) => {
+    const target = shadowRoot.querySelector(selector);
+    if (!target) return undefined;
+    const { left, top, width, height } = target.getBoundingClientRect();
+    const center = [left + width / 2, top + height / 2].map(Math.round);
+    return target.contains(shadowRoot.elementFromPoint(...center)) && center;
   }, selector);
   const actions = [
     { type: 'pointerMove', duration: 0, x, y },
@@ -88,14 +96,8 @@ before(async () => {
   const binary = folders.find((file) => existsSync(file));
   assert.ok(binary, `${BROWSER} is not below ${LIBRARIES}`);
   const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } } };
-  for (let tries = 0; !session; tries++) {
-    try {
-      ({ sessionId: session } = await ask('POST', '/session', { capabilities }));
-    } catch (error) {
-      if (tries === 20) throw error;
-      await pause(250);
-    }
-  }
+  await until(() => ask('GET', '/status').catch(() => undefined), 'the driver listens');
+  ({ sessionId: session } = await ask('POST', '/session', { capabilities }));
 });
 
 after(async () => {
@@ -124,30 +126,33 @@ test('in WebKit the page starts, plays, writes, and a click crashes the leader',
   await click('.write');
   await wait((playground) => playground.snapshot().servers.every(({ log }) => log.length > 1));
   await click('.play');
-  assert.equal(await run((playground) => playground.snapshot().playing), false);
+  await wait((playground) => !playground.snapshot().playing);
   await click(`[data-server="${leader}"]`);
-  assert.equal(await run((playground, leader) => playground.snapshot().servers[leader - 1].role, leader), 'crashed');
-  const [pixels, scrolls] = await run(({ shadowRoot }) => {
+  await wait((playground, leader) => playground.snapshot().servers[leader - 1].role === 'crashed', leader);
+  // Timers and messages are drawn.
+  await wait(({ shadowRoot }) => {
     const canvas = shadowRoot.querySelector('canvas');
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
     copy.drawImage(canvas, 0, 0);
     const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
-    const { scrollHeight, clientHeight } = document.documentElement;
-    return [data.filter((value) => value > 0).length, scrollHeight > clientHeight];
+    return data.filter((value) => value > 0).length > 1_000;
   });
-  assert.ok(pixels > 1_000, 'timers and messages are drawn');
-  assert.equal(scrolls, false);
+  assert.equal(await run(() => document.documentElement.scrollHeight > document.documentElement.clientHeight), false);
 });
 
 test('in WebKit a ring that stands shows its timers, and so does its picture', async () => {
   await open('example.html');
   await run((playground) => playground.scrollIntoView());
-  await pause(500);
-  // What is on the screen, beside the same without the canvas.
-  const screen = () => ask('GET', `/session/${session}/screenshot`);
-  const withTimers = await screen();
-  await run(({ shadowRoot }) => (shadowRoot.querySelector('canvas').style.visibility = 'hidden'));
-  assert.notEqual(await screen(), withTimers);
+  await wait(({ shadowRoot }) => Boolean(shadowRoot.querySelector('canvas')));
+  const screenshot = async (visibility) => {
+    await run(({ shadowRoot }, visibility) => void (shadowRoot.querySelector('canvas').style.visibility = visibility), visibility);
+    return ask('GET', `/session/${session}/screenshot`);
+  };
+  // The first and the last picture are equal, so only the canvas can make the second one differ.
+  await until(async () => {
+    const [before, without, after] = [await screenshot(''), await screenshot('hidden'), await screenshot('')];
+    return before === after && before !== without;
+  }, 'the timers are on the screen');
   await run((playground) => void playground.toSVG().then((svg) => (globalThis.svg = svg)));
   const svg = await wait(() => globalThis.svg);
   assert.equal(svg.match(/rotate\(-90\)/g).length, 5);
@@ -178,14 +183,10 @@ test('in WebKit what follows a press happens within it', async () => {
   await run((playground) => playground.scrollIntoView());
   await click('.full');
   assert.equal(await wait(() => globalThis.opened), 'click');
-  for (let tries = 0; (await ask('GET', `/session/${session}/window/handles`)).length < 2; tries++) {
-    assert.ok(tries < 50, 'no tab has opened');
-    await pause(100);
-  }
+  await until(async () => (await ask('GET', `/session/${session}/window/handles`)).length === 2, 'a tab has opened');
 });
 
 test('in WebKit an element opens an example at a step', async () => {
   await open('embed.html?example=split-vote%26step=2');
-  await pause(500);
-  assert.match(await run(({ shadowRoot }) => shadowRoot.querySelector('.example').textContent), /Two votes each/);
+  await wait(({ shadowRoot }) => shadowRoot.querySelector('.example')?.textContent.includes('Two votes each'));
 });

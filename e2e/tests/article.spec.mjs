@@ -1,6 +1,6 @@
 // The element in somebody's article: it fits in, loads when the reader comes near, and leaves nothing behind.
 
-import { expect, Playground, test } from './playground.mjs';
+import { expect, frames, Playground, test } from './playground.mjs';
 
 /** The example page with its first playground running. */
 async function openFirst(page) {
@@ -74,7 +74,7 @@ test('an example is open when it is ready @chromium', async ({ page }) => {
 test('far away it costs nothing until the reader comes near, or somebody asks @chromium', async ({ page }) => {
   await openFirst(page);
   const far = await add(page, { seed: '7' }, 9_000);
-  await page.waitForTimeout(500);
+  await frames(page, 30);
   await expect(far.host.locator('.playground')).toHaveCount(0);
   await far.host.scrollIntoViewIfNeeded();
   await expect(far.host.locator('.playground')).toBeVisible();
@@ -95,7 +95,7 @@ test('removed elements leave nothing behind @chromium', async ({ page }) => {
   const remaining = async () => {
     let [last, quiet] = [{ nodes: Infinity }, 0];
     while (quiet < 5) {
-      await page.waitForTimeout(200);
+      await frames(page, 12);
       await client.send('HeapProfiler.collectGarbage');
       const now = await client.send('Memory.getDOMCounters');
       quiet = now.nodes < last.nodes ? 0 : quiet + 1;
@@ -134,7 +134,7 @@ test('one that was removed goes on where it was when it comes back @chromium', a
   const [removed, back] = await first.host.evaluate(async (element) => {
     const parent = element.parentElement;
     element.remove();
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    while (element.shadowRoot.querySelector('.playground')) await new Promise(requestAnimationFrame);
     const removed = element.snapshot();
     element.seek(1_600_000);
     parent.prepend(element);
@@ -192,7 +192,7 @@ test('a failed download is told once, and tried again in a new place', async ({ 
     });
     document.querySelector('main').append(element);
     await element.ready.catch(() => {});
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
     return told;
   });
   expect(told).toBe(1);

@@ -1,6 +1,7 @@
 // Two playgrounds in somebody's page: each its own cluster, and neither in the way of the other or of the page.
 
-import { expect, isolated, others, Playground, test } from './playground.mjs';
+import { expect, frames, isolated, others, Playground, test } from './playground.mjs';
+import { VOTES_TWICE } from './traces.mjs';
 
 /** The example page with both of its playgrounds running, with all parts; time stands in them until somebody plays. */
 async function openBoth(page, address = 'example.html') {
@@ -104,7 +105,7 @@ test('a crash in one leaves the other as it was @chromium', async ({ page }) => 
   await expect(second.host.locator('.story .when').first()).toBeVisible();
   await expect(async () => {
     const before = await visible(second);
-    await page.waitForTimeout(300);
+    await frames(page, 20);
     expect(await visible(second)).toBe(before);
   }).toPass();
   const [shown, seen] = [await second.snapshot(), await visible(second)];
@@ -346,4 +347,18 @@ test('methods throw at wrong arguments, and nothing happens @chromium', async ({
     ['a long value', 'RangeError'],
   ]);
   expect(await first.snapshot()).toEqual(shown);
+});
+
+isolated('a browser without checkVisibility and URL.canParse enters an element, and opens its trace @chromium', async ({ page }) => {
+  await page.addInitScript(() => {
+    delete Element.prototype.checkVisibility;
+    delete URL.canParse;
+  });
+  await page.route('**/7.jsonl', (route) => route.fulfill({ body: VOTES_TWICE }));
+  const playground = await Playground.open(page, 'example.html');
+  const { host } = playground;
+  await playground.set('trace', '7.jsonl');
+  await expect(host.locator('.broken')).toContainText('S3 voted twice');
+  await host.locator('.playground').press('Enter');
+  await expect(host.locator('.playground :focus')).toHaveCount(1);
 });

@@ -55,7 +55,7 @@ isolated('a link to a moment between two captions keeps both @chromium', async (
   const { traceHash } = await playground.snapshot();
   await playground.button('Share').click();
   await playground.host.locator('#share').getByRole('button', { name: 'Copy a link' }).click();
-  await expect(playground.host.locator('.shared')).toHaveText('Copied.');
+  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
   await page.goto('about:blank');
@@ -97,24 +97,6 @@ test('each rule shows what breaks without it, and that it does not with it @chro
   await expect(playground.host.locator('.verdict')).not.toHaveClass(/violated/);
 });
 
-test('the tour sees what the visitor does, and can be left @chromium', async ({ page }) => {
-  const playground = await Playground.open(page, 'index.html');
-  await playground.hurry();
-  await playground.host.getByRole('button', { name: 'Take the tour' }).click();
-  await expect(guide(playground)).toContainText('Which one runs out first?');
-  await playground.button('Play').click();
-  await expect(guide(playground)).toContainText('is now a candidate');
-  await playground.button('Play').click();
-  await expect(guide(playground)).toContainText('Press Write');
-  await playground.host.locator('.write').click();
-  await playground.button('Play').click();
-  await expect(guide(playground)).toContainText('click the leader');
-  await guide(playground).getByRole('button', { name: 'Close the example' }).click();
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
-  await playground.host.getByRole('button', { name: 'tour: 4 of 8' }).click();
-  await expect(guide(playground)).toContainText('click the leader');
-});
-
 test('on a phone, the tour shows the entries that it speaks of @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const step of [3, 7, 8]) {
@@ -139,7 +121,7 @@ isolated('a moment can be shared as a link, a picture and a file @chromium', asy
   };
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await share('Copy a link');
-  await expect(playground.host.locator('.shared')).toHaveText('Copied.');
+  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
   const link = await copied();
   await share('Copy the element');
   await expect.poll(copied).toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
@@ -197,7 +179,7 @@ isolated('an example of somebody else is shared and saved with its captions @chr
   await expect(guide(playground)).toContainText('It is only late.');
   await expect(page).toHaveURL(/#example=s1\.[\w-]+&step=2$/);
   await share('Copy a link');
-  await expect(playground.host.locator('.shared')).toHaveText('Copied.');
+  await expect(playground.host.locator('#share .shared')).toHaveText('Copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const [download] = await Promise.all([page.waitForEvent('download'), share('Save to a file')]);
   const file = await readFile(await download.path());
@@ -233,7 +215,7 @@ isolated('what cannot be copied is shown @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Share').click();
   await playground.host.locator('#share').getByRole('button', { name: 'Copy a link' }).click();
-  await expect(playground.host.locator('.shared textarea')).toHaveValue(/#v1\./);
+  await expect(playground.host.locator('#share .shared textarea')).toHaveValue(/#v1\./);
 });
 
 isolated('examples that do not come are told, and the next try loads them @chromium', async ({ page, watch }) => {

@@ -2,57 +2,6 @@
 
 import { expect, isolated, Playground, test } from './playground.mjs';
 
-isolated('the first visit stands still, with four things to try, each ticked off once it is done @chromium', async ({ page, watch }) => {
-  await page.goto('');
-  const playground = new Playground(page.locator('raft-playground'));
-  await playground.ready();
-  await expect(page).toHaveTitle('Raft Playground');
-  const steps = playground.host.locator('.first-steps li button');
-  const done = playground.host.locator('.first-steps .done');
-  await expect(steps).toHaveCount(4);
-  await expect.poll(() => page.workers().length, 'a worker draws').toBe(1);
-  const start = await playground.clock().innerText();
-
-  await playground.hurry();
-  await playground.button('Play').click();
-  await expect(playground.clock()).not.toHaveText(start);
-  const leader = await playground.leader();
-  await expect(done).toHaveCount(0);
-  await playground.writeButton().click();
-  await expect(steps.nth(0)).toHaveClass('done');
-  await playground.button('Pause').click();
-  await playground.shape(leader).click();
-  await expect(steps.nth(1), 'nobody has been elected').not.toHaveClass('done');
-  await expect(steps.nth(1)).toContainText(`S${leader} is silent.`);
-  await playground.button('Play').click();
-  await expect(steps.nth(1)).toHaveClass('done');
-  // Each step can be taken by a click on it, too. It leads through its parts, and the page points at their buttons.
-  const next = await playground.leader(leader);
-  await steps.nth(2).click();
-  const newest = await playground.leader(next);
-  await expect(steps.nth(2)).toContainText(`S${newest} and S${next} both lead now.`);
-  for (const button of [playground.writeButton(), playground.button(`Write to S${next}`)]) {
-    await expect(button).toHaveCSS('outline-style', 'dashed');
-    await button.click();
-  }
-  await expect(steps.nth(2)).toHaveClass('done');
-  await expect(steps.nth(2)).toContainText('Now press Heal');
-  await expect(playground.button('Heal')).toHaveCSS('outline-style', 'dashed');
-  await steps.nth(2).click();
-  await expect(playground.host.locator('.link.cut')).toHaveCount(0);
-  // Both writes are in all logs in the end, so it has to say why.
-  const guide = playground.host.locator('.first-steps');
-  await expect(guide).toContainText(`S${next}’s entry was overwritten.`);
-  await expect(guide).toContainText('Its client sent it again: now it is committed.');
-  await steps.nth(3).click();
-  await expect(steps.nth(3)).toContainText('This is the past.');
-  await playground.writeButton().click();
-  await expect(done).toHaveCount(4);
-
-  // The watch would have found anything from elsewhere; this shows that it was looking.
-  expect(watch.requests.some((address) => address.endsWith('.wasm'))).toBe(true);
-});
-
 test('the first steps say what their click does, and name a key only if it does the same @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);

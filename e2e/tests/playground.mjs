@@ -63,8 +63,15 @@ class Watch {
   #expected = [];
   /** Addresses of everything that was asked for. */
   requests = [];
+  #origin;
 
   constructor(page, origin) {
+    this.#origin = origin;
+    this.add(page);
+  }
+
+  /** Watches another page as well. */
+  add(page) {
     page.on('pageerror', (error) => this.#all.push(`error: ${error.message}`));
     page.on('console', (line) => {
       if (['error', 'warning'].includes(line.type())) this.#all.push(`console: ${line.text()}`);
@@ -72,7 +79,7 @@ class Watch {
     page.on('request', (request) => {
       this.requests.push(request.url());
       const { protocol, origin: asked } = new URL(request.url());
-      if (asked !== origin && !['data:', 'blob:'].includes(protocol)) {
+      if (asked !== this.#origin && !['data:', 'blob:'].includes(protocol)) {
         this.#all.push(`left the origin: ${request.url()}`);
       }
     });
@@ -367,6 +374,13 @@ async function renew(page, address) {
   );
 }
 
+/** Lets the page draw so many frames, to show that something does not happen. To wait for something, use `expect`. */
+export function frames(page, count) {
+  return page.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
+  }, count);
+}
+
 /** The numbers of the servers, except some. */
 export function others(...except) {
   return [1, 2, 3, 4, 5].filter((server) => !except.includes(server));
@@ -381,7 +395,7 @@ export async function finger(page) {
     for (let step = 1; step <= steps; step++) {
       const at = (axis) => from[axis] + ((to[axis] - from[axis]) * step) / steps;
       await tell('touchMove', [{ x: at('x'), y: at('y') }]);
-      await page.waitForTimeout(20);
+      await frames(page, 1);
     }
     await tell('touchEnd', []);
   };

@@ -2,23 +2,10 @@
 
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 
 import { expect, isolated, Playground } from './playground.mjs';
-
-// S3 forgets its vote when it restarts, and votes again.
-const TRACE = [
-  { t: 0.1, server: 'S1', role: 'candidate', term: 1, vote: 'S1', log: [] },
-  { t: 0.11, server: 'S3', role: 'follower', term: 1, vote: 'S1', log: [] },
-  { t: 0.12, server: 'S1', role: 'leader' },
-  { t: 0.13, server: 'S1', log: [1, { term: 1, value: 'x=1' }], commit: 1 },
-  { t: 0.2, server: 'S3', event: 'start', vote: null },
-  { t: 0.3, server: 'S2', role: 'candidate', term: 1, vote: 'S2', log: [] },
-  { t: 0.31, server: 'S3', vote: 'S2' },
-  { t: 0.32, server: 'S2', role: 'leader' },
-]
-  .map((line) => `${JSON.stringify(line)}\n`)
-  .join('');
+import { VOTES_TWICE } from './traces.mjs';
 
 const panel = (playground) => playground.host.locator('.broken');
 
@@ -31,34 +18,8 @@ async function choose(page, playground, file) {
   await chooser.setFiles({ mimeType: 'application/octet-stream', ...file });
 }
 
-isolated('a trace is shown from the guarantee that it breaks, and closed again @chromium', async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await choose(page, playground, { name: 'run 7.jsonl', buffer: Buffer.from(TRACE) });
-  await expect(panel(playground).getByRole('heading', { level: 2 })).toHaveText('S3 voted twice in term 1');
-  await expect(panel(playground).getByRole('listitem')).toHaveText([/S3 voted for S1.*line 2/, /restarted.*line 5/, /S2.*line 7/]);
-  await expect(playground.host.getByText('3 servers · 8 events · 0.220 s')).toBeVisible();
-  await expect(playground.button('Write')).toHaveCount(0);
-  await expect(playground.button(/^Link /)).toHaveCount(0);
-  await expect(panel(playground)).toContainText('Broken as a consequence');
-  // What else is broken is large enough for a finger.
-  const { height } = await panel(playground).locator('summary').first().boundingBox();
-  expect(height).toBeGreaterThanOrEqual(24);
-  expect((await playground.snapshot()).nowUs).toBe(210_000);
-
-  // Each step leads to its moment, and keys step from there.
-  await panel(playground).getByRole('button', { name: /S3 voted for S1/ }).click();
-  expect((await playground.snapshot()).nowUs).toBe(10_000);
-  await page.keyboard.press('.');
-  const { servers, nowUs } = await playground.snapshot();
-  expect([nowUs, servers[0].role]).toEqual([20_000, 'leader']);
-
-  await playground.host.getByRole('button', { name: 'Close the trace' }).click();
-  await expect(playground.button(/^Write/)).toBeVisible();
-  await expect(panel(playground)).toHaveCount(0);
-});
-
 isolated('a trace can be compressed, dropped, pasted, and named by the address @chromium', async ({ page }) => {
-  await page.route('**/runs/7.jsonl.gz', (route) => route.fulfill({ body: gzipSync(TRACE) }));
+  await page.route('**/runs/7.jsonl.gz', (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, 'index.html?trace=runs/7.jsonl.gz');
   await expect(panel(playground)).toContainText('S3 voted twice');
   await expect(playground.host.getByText('7.jsonl.gz')).toBeVisible();
@@ -73,7 +34,7 @@ isolated('a trace can be compressed, dropped, pasted, and named by the address @
         document.body.dispatchEvent(Object.assign(event, {}));
         dispatchEvent(event);
       },
-      [type, name, TRACE],
+      [type, name, VOTES_TWICE],
     );
   for (const [type, name] of [
     ['drop', 'dropped.jsonl'],
@@ -86,7 +47,7 @@ isolated('a trace can be compressed, dropped, pasted, and named by the address @
 });
 
 isolated('an element shows the trace that its attribute names, and its cluster without it @chromium', async ({ page, watch }) => {
-  await page.route('**/runs/*.jsonl', (route) => route.fulfill({ body: TRACE }));
+  await page.route('**/runs/*.jsonl', (route) => route.fulfill({ body: VOTES_TWICE }));
   await page.goto('example.html');
   await page.evaluate(async () => {
     const element = Object.assign(document.createElement('raft-playground'), { id: 'traced', trace: 'runs/7.jsonl' });
@@ -102,7 +63,7 @@ isolated('an element shows the trace that its attribute names, and its cluster w
   await playground.call('seek', 20_000);
   await playground.host.evaluate(async (element) => {
     element.remove();
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    while (element.shadowRoot.querySelector('.playground')) await new Promise(requestAnimationFrame);
     document.querySelector('main').append(element);
     await element.ready;
   });
@@ -175,34 +136,12 @@ isolated('what the simulation saves as a trace can be opened @chromium', async (
   expect(opened.map(facts)).toEqual(servers.map(facts));
 });
 
-isolated('a short trace travels in a link, with its cut links; a long one needs its file @chromium', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const trace = `{"t":0.05,"server":"S1","cut":["S2"]}\n{"t":0.05,"server":"S2","cut":["S1"]}\n${TRACE}`;
+isolated('a trace that is too long for a link needs its file @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  const copyLink = async () => {
-    await playground.button('Share').click();
-    await playground.host.getByRole('button', { name: /^Copy a link to this trace/ }).click();
-  };
-  await page.goto(`${page.url().split('#')[0]}#trace=${gzipSync(trace).toString('base64url')}`);
-  await page.reload();
-  await expect(panel(playground).getByRole('heading', { level: 2 })).toHaveText('S3 voted twice in term 1');
-  await expect(playground.host.locator('.link.cut')).toHaveCount(1);
-
-  await playground.host.getByRole('button', { name: 'Close the trace' }).click();
-  await expect(page).not.toHaveURL(/#trace=/);
-
-  await choose(page, playground, { name: 'short.jsonl', buffer: Buffer.from(trace) });
-  await expect(playground.host.getByText('short.jsonl')).toBeVisible();
-  await copyLink();
-  await expect(playground.host.locator('#share').getByText('Copied.')).toBeVisible();
-  const [, code] = (await page.evaluate(() => navigator.clipboard.readText())).split('#trace=');
-  expect(String(gunzipSync(Buffer.from(code, 'base64url')))).toBe(trace);
-  await page.keyboard.press('Escape');
-
   const note = JSON.stringify({ t: 1, server: 'S1', event: randomBytes(20_000).toString('base64') });
-  await playground.host.getByRole('button', { name: 'Close the trace' }).click();
   await choose(page, playground, { name: 'long.jsonl', buffer: Buffer.from(`${note}\n`) });
   await expect(playground.host.getByText('long.jsonl')).toBeVisible();
-  await copyLink();
+  await playground.button('Share').click();
+  await playground.host.getByRole('button', { name: /^Copy a link to this trace/ }).click();
   await expect(playground.host.locator('#share').getByText('This trace is too long for a link.')).toBeVisible();
 });

@@ -1,0 +1,111 @@
+// A newcomer tries the four first steps, and then takes the tour.
+
+import { expect } from '../playground.mjs';
+import { journey, Visitor } from './journey.mjs';
+
+journey('a first visit, through the first steps and the tour', async ({ page, stop, watch }) => {
+  const visitor = await Visitor.arrive(page);
+  await expect(page).toHaveTitle('Raft Playground');
+  await expect.poll(() => page.workers().length, 'a worker draws').toBe(1);
+  expect((await visitor.snapshot()).playing, 'nothing moves until the visitor asks').toBe(false);
+  await stop('the first screen');
+  await takeFirstSteps(visitor, stop);
+  await takeTour(visitor, stop);
+  // The watch fails the test for a request to another origin. This shows that it was looking.
+  expect(watch.requests.some((address) => address.endsWith('.wasm'))).toBe(true);
+});
+
+async function takeFirstSteps(visitor, stop) {
+  const guide = visitor.host.locator('.first-steps');
+  const steps = guide.locator('li button');
+  await expect(steps).toHaveCount(4);
+  await visitor.speedUp();
+  await visitor.button('Play').click();
+  const first = await visitor.leader();
+  await expect(guide.locator('.done')).toHaveCount(0);
+  await visitor.writeButton().click();
+  await expect(steps.nth(0)).toHaveClass('done');
+  await stop('a committed write');
+
+  await visitor.button('Pause').click();
+  await visitor.shape(first).click();
+  await expect(steps.nth(1)).toContainText(`S${first} is silent.`);
+  await expect(steps.nth(1), 'nobody has been elected').not.toHaveClass('done');
+  await stop('a crashed leader');
+  await visitor.button('Play').click();
+  await expect(steps.nth(1)).toHaveClass('done');
+
+  // A click on a step takes it, too, and the page points at the buttons that come next.
+  const second = await visitor.leader(first);
+  await steps.nth(2).click();
+  const third = await visitor.leader(second);
+  await expect(steps.nth(2)).toContainText(`S${third} and S${second} both lead now.`);
+  await stop('two leaders');
+  for (const button of [visitor.writeButton(), visitor.button(`Write to S${second}`)]) {
+    await expect(button).toHaveCSS('outline-style', 'dashed');
+    await button.click();
+  }
+  await expect(steps.nth(2)).toContainText('Now press Heal');
+  await expect(visitor.button('Heal')).toHaveCSS('outline-style', 'dashed');
+  await steps.nth(2).click();
+  await expect(visitor.host.locator('.link.cut')).toHaveCount(0);
+  await expect(guide).toContainText(`S${second}’s entry was overwritten.`);
+  await expect(guide).toContainText('Its client sent it again: now it is committed.');
+  await stop('a healed network');
+
+  await steps.nth(3).click();
+  await expect(steps.nth(3)).toContainText('This is the past.');
+  await stop('the past');
+  await visitor.writeButton().click();
+  await expect(guide.locator('.done')).toHaveCount(4);
+  await stop('all first steps done');
+}
+
+async function takeTour(visitor, stop) {
+  const play = async () => {
+    if (!(await visitor.snapshot()).playing) await visitor.button('Play').click();
+  };
+  const reach = async (step, caption) => {
+    await expect(visitor.guide).toContainText(caption);
+    await stop(`step ${step} of the tour`);
+  };
+  await visitor.item('Take the tour').click();
+  await reach(1, 'Which one runs out first?');
+  await play();
+  await reach(2, 'is now a candidate');
+  await play();
+  await reach(3, 'Press Write');
+  await visitor.writeButton().click();
+  await play();
+  await reach(4, 'click the leader');
+
+  // The page remembers where the visitor has left the tour.
+  await visitor.button('Close the example').click();
+  await visitor.openTab('Start here');
+  await visitor.host.getByRole('button', { name: 'tour: 4 of 8' }).click();
+  await reach(4, 'click the leader');
+  const crashed = await visitor.leader();
+  await visitor.shape(crashed).click();
+  await play();
+  await reach(5, 'It survived.');
+  await visitor.shape(crashed).click();
+  await play();
+  await reach(6, 'Now choose Partition');
+
+  await visitor.button('Partition').click();
+  await stop('the partitions');
+  await visitor.item('Leader S\\d in a minority').click();
+  await visitor.writeButton().click();
+  await play();
+  await reach(7, 'Two leaders, in different terms!');
+  await visitor.writeButton().click();
+  await visitor.button('Heal').click();
+  await play();
+  await reach(8, 'crash one server after another');
+
+  const { servers } = await visitor.snapshot();
+  for (const { id } of servers.filter(({ role }) => role === 'follower').slice(0, 3)) await visitor.shape(id).click();
+  await visitor.writeButton().click();
+  await play();
+  await reach('after 8', 'That was Raft');
+}

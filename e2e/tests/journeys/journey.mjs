@@ -1,0 +1,125 @@
+// A journey is what one kind of user comes to do, from start to finish: by real clicks and keys, in a fresh browser context, on
+// a desktop and on a phone. At each stop, every control must be usable.
+
+import { expect, isolated, Playground } from '../playground.mjs';
+import { expectUsable } from '../usable.mjs';
+
+const SCREENS = {
+  desktop: { viewport: { width: 1280, height: 800 } },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
+};
+
+/**
+ * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name)`, `isPhone`, and
+ * `stranger()`, which opens a page in another fresh context: somebody who gets a link.
+ */
+export function journey(title, walk) {
+  for (const [screen, options] of Object.entries(SCREENS)) {
+    const test = isolated.extend({ ...options, permissions: [['clipboard-read', 'clipboard-write'], { option: true }] });
+
+    test(`${title}, on a ${screen} @chromium`, async ({ page, context, browser, watch }, info) => {
+      test.slow();
+      const others = [];
+      const stranger = async () => {
+        others.push(await browser.newContext());
+        const other = await others.at(-1).newPage();
+        watch.add(other);
+        return other;
+      };
+      let stops = 0;
+      const stop = async (name, where = page) => {
+        await expectUsable(where, name);
+        // For looking through a journey.
+        if (process.env.JOURNEY_PICTURES) await where.screenshot({ path: info.outputPath(`${String(++stops).padStart(2, '0')}.png`) });
+      };
+      try {
+        await walk({ page, context, watch, stop, stranger, isPhone: screen === 'phone' });
+      } finally {
+        await Promise.all(others.map((other) => other.close()));
+      }
+    });
+  }
+}
+
+/** The full page, with the ways to its menus, which differ on a phone. */
+export class Visitor extends Playground {
+  constructor(page) {
+    super(page.locator('raft-playground'));
+    this.page = page;
+    this.guide = this.host.locator('.example');
+  }
+
+  static async arrive(page, address = '') {
+    await page.goto(address);
+    const visitor = new Visitor(page);
+    await visitor.ready();
+    return visitor;
+  }
+
+  get isPhone() {
+    return this.page.viewportSize().width < 520;
+  }
+
+  /** A button whose name begins like this: many have a hint after their label. */
+  item(name) {
+    return this.host.getByRole('button', { name: new RegExp(`^${name}`) });
+  }
+
+  async openTab(name) {
+    await this.host.getByRole('tab', { name }).click();
+  }
+
+  async openShare() {
+    if (this.isPhone) await this.button('More').click();
+    await this.item('Share').filter({ visible: true }).click();
+    await expect(this.host.locator('#share')).toBeVisible();
+  }
+
+  async openLessonMenu() {
+    if (this.isPhone) await this.openShare();
+    await this.item(this.isPhone ? 'My lesson' : 'Lesson').filter({ visible: true }).click();
+    await expect(this.host.locator('#lesson')).toBeVisible();
+  }
+
+  async closeMenu() {
+    await this.page.keyboard.press('Escape');
+    await expect(this.host.locator(':popover-open')).toHaveCount(0);
+  }
+
+  /** Sets the speed slider to its fast end. */
+  async speedUp() {
+    await this.host.locator('.speed input').press('End');
+  }
+
+  async openFile(name, text) {
+    await this.openShare();
+    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.item('Open a file').click()]);
+    await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  }
+
+  /** Presses a button that copies something, and returns that. */
+  async copy(name) {
+    await this.page.evaluate(() => navigator.clipboard.writeText(''));
+    await this.item(name).filter({ visible: true }).first().click();
+    await expect(this.host.getByText('Copied.').filter({ visible: true }).first()).toBeVisible();
+    const copied = () => this.page.evaluate(() => navigator.clipboard.readText());
+    await expect.poll(copied).not.toBe('');
+    return copied();
+  }
+
+  /** Pastes a text into what has the focus. */
+  async paste(text) {
+    await this.page.evaluate((text) => navigator.clipboard.writeText(text), text);
+    await this.page.keyboard.press('ControlOrMeta+v');
+  }
+
+  async timeOut(server) {
+    await this.shape(server).click({ button: 'right' });
+    await this.host.locator('.menu').getByText(/^Time out/).click();
+  }
+
+  /** Identifies the history up to the moment shown. */
+  async history() {
+    return (await this.snapshot()).traceHash;
+  }
+}

@@ -1,0 +1,68 @@
+// A student solves the first three puzzles in a row, and sends a solution to somebody else.
+
+import { expect } from '../playground.mjs';
+import { journey, Visitor } from './journey.mjs';
+
+journey('three puzzles in a row', async ({ page, stop, stranger }) => {
+  const student = await Visitor.arrive(page);
+  const { guide } = student;
+  const solve = async (moves) => {
+    await student.button('Play').click();
+    await expect(guide).toContainText(`Solved in ${moves}`);
+    await stop(`solved in ${moves}`);
+  };
+  const next = async (title) => {
+    await guide.getByRole('button', { name: /^Next/ }).click();
+    await expect(guide).toContainText(title);
+    await stop(title);
+  };
+
+  await student.speedUp();
+  await student.button('Solve a puzzle').click();
+  await expect(page).toHaveURL(/#puzzle=next-in-line$/);
+  await expect(student.writeButton()).toHaveAttribute('aria-disabled', 'true');
+  await stop('the first puzzle');
+  await page.keyboard.press('w');
+  await expect(guide).toContainText('In this puzzle you may not write.');
+  await student.button('Hint').click();
+  await stop('a hint');
+  await student.shape(1).click();
+  // After a reload the move is still the student's own, not that of a link.
+  await page.reload();
+  await expect(guide).toContainText(/Moves: 1.*Make S3 the leader.*Now press Play/);
+  await solve('1 move');
+  await expect(guide.getByRole('img', { name: 'done' })).toBeAttached();
+  const link = await student.copy('Copy a link to your solution');
+  await stop('a copied solution');
+
+  await next('A tie');
+  await student.shape(1).click({ button: 'right' });
+  await stop('the menu of a server');
+  await student.closeMenu();
+  for (const server of [1, 2, 3]) await student.timeOut(server);
+  await solve('3 moves');
+
+  await next('Two links are enough');
+  for (const other of [2, 5]) await clickLink(student, 1, other);
+  await solve('2 moves');
+  await next('Puzzle 4 of 16');
+
+  const friend = await Visitor.arrive(await stranger(), link);
+  await expect(friend.guide).toContainText(/Solved in 1 move.*This link was checked/);
+  await expect(friend.page).toHaveURL(link);
+  await stop('a solution from a link', friend.page);
+  await friend.page.goto(link.replace('next-in-line', 'a-tie'));
+  await expect(friend.guide).toContainText('This link is no solution. The cluster does not start as the puzzle does.');
+
+  await student.button('Examples').click();
+  await student.host.getByText('3 of 16 solved').click();
+  await stop('the list of puzzles');
+  await student.button('Forget what I have solved').click();
+  await expect(student.host.getByText('0 of 16 solved')).toBeVisible();
+});
+
+/** Clicks halfway between two servers. */
+async function clickLink(visitor, ...servers) {
+  const [a, b] = await Promise.all(servers.map((server) => visitor.shape(server).locator('.halo').boundingBox()));
+  await visitor.page.mouse.click((a.x + b.x + a.width) / 2, (a.y + b.y + a.height) / 2);
+}

@@ -1,0 +1,137 @@
+// Checks that a reader can see and press every enabled control on the page, also inside shadow roots.
+
+import { expect } from '@playwright/test';
+
+/**
+ * Fails unless each enabled control is inside the viewport or its scroll area, is the top element at its own center, and shows
+ * its whole label. It retries, because parts of the page are drawn one after the other.
+ */
+export async function expectUsable(page, stop) {
+  await expect.poll(() => page.evaluate(unusableControls), { message: `controls at “${stop}”` }).toEqual([]);
+}
+
+/** One line for each control that cannot be used. Runs in the page, and leaves everything scrolled as it was. */
+export function unusableControls() {
+  const CONTROLS = `button, a[href], input, select, textarea, summary,
+    [role=button], [role=tab], [role=switch], [role=slider], [role^=menuitem]`;
+  // Boxes are rounded to whole pixels in different ways.
+  const SLACK = 1.5;
+
+  const parentOf = (element) => element.assignedSlot ?? element.parentElement ?? element.getRootNode().host;
+  const lineage = (element) => (element ? [element, ...lineage(parentOf(element))] : []);
+  const below = (root) => [...root.querySelectorAll('*')].flatMap((it) => [it, ...(it.shadowRoot ? below(it.shadowRoot) : [])]);
+  const everything = below(document);
+  const modal = everything.findLast((it) => it.matches('dialog:modal'));
+  const isOverlay = (element) => element.matches(':popover-open, dialog:modal, :fullscreen');
+
+  const controls = everything.filter(
+    (it) =>
+      it.matches(CONTROLS) &&
+      !it.matches(':disabled, [aria-disabled=true]') &&
+      it.checkVisibility({ visibilityProperty: true, contentVisibilityAuto: true }) &&
+      (!modal || lineage(it).includes(modal)),
+  );
+  if (controls.length === 0) return ['the page has no controls'];
+  return controls.flatMap((control) => {
+    const scrolled = lineage(control).map((it) => [it, it.scrollLeft, it.scrollTop]);
+    const problem = problemOf(control);
+    for (const [it, left, top] of scrolled) if (it.scrollLeft !== left || it.scrollTop !== top) it.scrollTo({ left, top, behavior: 'instant' });
+    const name = (control.getAttribute('aria-label') ?? control.textContent).trim().slice(0, 40);
+    return problem ? [`${nameOf(control)} “${name}” ${problem}`] : [];
+  });
+
+  function nameOf(element) {
+    return [element.localName, ...element.classList].join('.');
+  }
+
+  function problemOf(control) {
+    if (!control.checkVisibility({ opacityProperty: true })) return 'is transparent';
+    const problem = placementProblem(control) && (scrollTo(control), placementProblem(control));
+    return problem || labelProblem(control);
+  }
+
+  /** The elements that cut off what is inside them, from the inside out. Nothing cuts the top layer. */
+  function clippers(element) {
+    const all = lineage(element);
+    const overlay = all.findIndex(isOverlay);
+    return all.slice(0, overlay < 0 ? all.indexOf(document.body) : overlay + 1).filter((it) => {
+      const { overflowX, overflowY, display } = getComputedStyle(it);
+      return (overflowX !== 'visible' || overflowY !== 'visible') && !['contents', 'inline'].includes(display);
+    });
+  }
+
+  /** A control that wraps over several lines is represented by its first one. */
+  function boxOf(control) {
+    return control.getClientRects()[0] ?? control.getBoundingClientRect();
+  }
+
+  /** Scrolls as a reader can. `scrollIntoView` would also scroll what is only cut off. */
+  function scrollTo(control) {
+    const isFixed = lineage(control).some(isOverlay);
+    const isScrollable = (overflow) => ['auto', 'scroll'].includes(overflow);
+    const offset = (area) => {
+      const { x, y, width, height } = boxOf(control);
+      return [x + width / 2 - area.x - area.width / 2, y + height / 2 - area.y - area.height / 2];
+    };
+    for (const area of clippers(control).filter((it) => it !== control)) {
+      const { overflowX, overflowY } = getComputedStyle(area);
+      const [left, top] = offset(area.getBoundingClientRect()).map((distance) => distance / (area.currentCSSZoom ?? 1));
+      area.scrollBy({ left: isScrollable(overflowX) ? left : 0, top: isScrollable(overflowY) ? top : 0, behavior: 'instant' });
+    }
+    if (!isFixed) scrollBy({ top: offset(new DOMRect(0, 0, innerWidth, innerHeight))[1], behavior: 'instant' });
+  }
+
+  function isInside(box, area) {
+    return box.left >= area.left - SLACK && box.right <= area.right + SLACK && box.top >= area.top - SLACK && box.bottom <= area.bottom + SLACK;
+  }
+
+  function placementProblem(control) {
+    const box = boxOf(control);
+    // The box of a horizontal link has no height.
+    if (Math.max(box.width, box.height) < 2 || (control instanceof HTMLElement && Math.min(box.width, box.height) < 2)) return 'has no size';
+    if (!isInside(box, new DOMRect(0, 0, innerWidth, innerHeight))) return 'is outside the viewport';
+    const cutter = clippers(control).find((it) => !isInside(box, it.getBoundingClientRect()));
+    if (cutter) return `is cut off by ${nameOf(cutter)}`;
+    const tops = targets(control, box).map(({ x, y }) => topElement(x, y));
+    if (tops.some((top) => lineage(top).includes(control))) return undefined;
+    const [top] = tops;
+    const above = lineage(top);
+    // An open menu covers the page on purpose.
+    const menu = above.find((it) => it.matches(':popover-open'));
+    if (menu && !lineage(control).includes(menu)) return undefined;
+    return `is covered by ${top ? nameOf(top) : 'nothing that can be hit'}`;
+  }
+
+  /** Where to press a control: at its center. Links of the ring cross each other, so any point of their line will do. */
+  function targets(control, box) {
+    const line = control.querySelector(':scope > .link-hit');
+    if (!line) return [{ x: box.x + box.width / 2, y: box.y + box.height / 2 }];
+    const at = (share) => line.getPointAtLength(share * line.getTotalLength()).matrixTransform(line.getScreenCTM());
+    return [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(at);
+  }
+
+  function topElement(x, y) {
+    let top = document.elementFromPoint(x, y);
+    for (let inner; (inner = top?.shadowRoot?.elementFromPoint(x, y)) && inner !== top; ) top = inner;
+    return top;
+  }
+
+  /** Each line of text must be inside the control, and inside anything in the control that cuts text off. */
+  function labelProblem(control) {
+    if (control instanceof SVGElement || control.matches('input, select, textarea, [role=slider]')) return undefined;
+    const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    while (texts.nextNode()) {
+      const holder = texts.currentNode.parentElement;
+      if (holder.closest('.unseen, title') || !texts.currentNode.data.trim()) continue;
+      range.selectNode(texts.currentNode);
+      const areas = [control, ...clippers(holder).filter((it) => control.contains(it))].map((it) => it.getBoundingClientRect());
+      for (const line of range.getClientRects()) {
+        // A font's box is taller than its letters.
+        const letters = new DOMRect(line.x, line.y + line.height / 4, line.width, line.height / 2);
+        if (line.width > 0 && !areas.every((area) => isInside(letters, area))) return 'has a clipped label';
+      }
+    }
+    return undefined;
+  }
+}
