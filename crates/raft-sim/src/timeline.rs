@@ -8,6 +8,7 @@ mod causes;
 mod cursor;
 mod journal;
 mod milestones;
+mod queries;
 
 use raft_core::Instant;
 

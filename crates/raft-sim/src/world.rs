@@ -13,6 +13,7 @@ mod health;
 mod inspect;
 mod messages;
 mod nodes;
+mod queries;
 mod requests;
 mod workload;
 

@@ -5,12 +5,11 @@ mod retry;
 mod votes;
 mod words;
 
-use raft_sim::{EventId, EventKind};
+use raft_sim::{EventId, EventKind, Timeline};
 
 use self::causes::{Cause, causes, chain};
 pub(crate) use self::votes::select_vote;
 pub(crate) use self::words::{durable, generic_text};
-use super::history::History;
 use super::reason;
 use super::rule_off::rule_is_off;
 use super::story::Narrator;
@@ -18,26 +17,26 @@ use crate::model::details::{EventDetails, Statement};
 
 impl EventDetails {
     /// The details of any event of the current branch, also after the cursor.
-    pub(crate) fn of(history: &impl History, narrator: &Narrator, id: u64) -> Option<EventDetails> {
-        let chain = chain(history, narrator, EventId(id));
+    pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, id: u64) -> Option<EventDetails> {
+        let chain = chain(timeline, narrator, EventId(id));
         let (event, before) = chain.split_first()?;
         let told = narrator.line(id).map(|line| &line.story);
         let server = event.server.unwrap_or_default().0;
         let is_decision = matches!(event.kind, EventKind::Sent { .. } | EventKind::Because(_));
         let (why, section) = match told {
             Some(story) => (story.why.clone(), story.section),
-            None => match reason::why(history, id, server).filter(|_| is_decision) {
+            None => match reason::why(timeline, id, server).filter(|_| is_decision) {
                 Some((why, section)) => (Some(why), Some(section)),
                 None => (event.missing_rule.map(rule_is_off), None),
             },
         };
-        let (causes, root) = causes(history, narrator, event, before);
+        let (causes, root) = causes(timeline, narrator, event, before);
         Some(EventDetails {
             event: id,
             at_us: event.at.0,
             what: Statement::Plain(match told {
                 Some(story) => story.what.clone(),
-                None => words::event_text(history, event, before.first()),
+                None => words::event_text(timeline, event, before.first()),
             }),
             why: why.map(Statement::Plain),
             section,

@@ -1,12 +1,9 @@
 //! Explains what happened and why: turns events into sentences and causes.
-//!
-//! Everything here reads a [`history::History`] and does not depend on the simulator's `Timeline`.
 
 pub(crate) mod acts;
 pub(crate) mod decision;
 pub(crate) mod event;
 pub(crate) mod flight;
-pub(crate) mod history;
 pub(crate) mod reason;
 mod refusals;
 pub(crate) mod rule_off;

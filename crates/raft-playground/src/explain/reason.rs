@@ -3,15 +3,14 @@
 use playground_text::{Text, reasons};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{NodeId, Reason};
-use raft_sim::{EventId, EventKind};
+use raft_sim::{EventId, EventKind, Timeline};
 
 use super::decision::Decision;
-use super::history::History;
 use crate::model::Section::{self, Dissertation, Paper};
 
 /// The decision that led to an event as a sentence, and where to read about it.
-pub(crate) fn why(history: &impl History, event: u64, server: u64) -> Option<(Text, Section)> {
-    let decision = history.event(history.event(EventId(event))?.reason?)?;
+pub(crate) fn why(timeline: &Timeline, event: u64, server: u64) -> Option<(Text, Section)> {
+    let decision = timeline.event(timeline.event(EventId(event))?.reason?)?;
     let EventKind::Because(reason) = decision.kind else {
         return None;
     };

@@ -19,12 +19,12 @@ use std::ops::RangeInclusive;
 use playground_text::Text;
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Instant, NodeId, Reason};
-use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial};
+use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
 use self::network::notable_message;
 use self::step::Step;
 pub(crate) use self::step::is_made_to_time_out;
-use crate::explain::history::History;
+use crate::explain::flight;
 use crate::model::{Role, Story, Who};
 
 const LINES_SHOWN: usize = 50;
@@ -59,17 +59,23 @@ struct StateBefore {
 
 impl StateBefore {
     /// Runs after every step, so it reuses its memory and copies only new requests.
-    fn update(&mut self, history: &impl History) {
+    fn update(&mut self, timeline: &Timeline) {
         self.notable_messages.clear();
-        let in_flight = history.in_flight();
+        let in_flight = timeline.world().in_flight();
         self.notable_messages
             .extend(in_flight.filter_map(|in_flight| Some((in_flight.id, notable_message(in_flight)?))));
         self.roles.clear();
-        self.roles.extend(history.roles());
+        self.roles.extend(
+            timeline
+                .world()
+                .servers()
+                .iter()
+                .map(|server| (server.id(), flight::role(server))),
+        );
         let known = self.calls.iter().map(|(client, serial, _)| (*client, *serial));
-        if !known.eq(history.calls().map(|(client, serial, _)| (client, serial))) {
+        if !known.eq(timeline.world().calls().map(|(client, serial, _)| (client, serial))) {
             self.calls.clear();
-            let calls = history.calls();
+            let calls = timeline.world().calls();
             self.calls
                 .extend(calls.map(|(client, serial, operation)| (client, serial, operation.clone())));
         }
@@ -97,22 +103,22 @@ impl Default for Narrator {
 
 impl Narrator {
     /// Starts at the cursor, without lines.
-    pub(crate) fn new(history: &impl History) -> Narrator {
-        let to = history.event_count();
+    pub(crate) fn new(timeline: &Timeline) -> Narrator {
+        let to = timeline.world().events();
         let mut before = StateBefore::default();
-        before.update(history);
+        before.update(timeline);
         Narrator {
             lines: Vec::new(),
             from: to + 1,
             to,
-            time_range: history.now()..=history.now(),
+            time_range: timeline.world().now()..=timeline.world().now(),
             before,
         }
     }
 
     /// Whether the lines are complete up to the cursor.
-    pub(crate) fn covers_cursor(&self, history: &impl History) -> bool {
-        (self.from - 1..=self.to).contains(&history.event_count())
+    pub(crate) fn covers_cursor(&self, timeline: &Timeline) -> bool {
+        (self.from - 1..=self.to).contains(&timeline.world().events())
     }
 
     /// Whether there are enough lines to show the story at a time. Several steps can happen at the same time; whether
@@ -125,29 +131,29 @@ impl Narrator {
     }
 
     /// Adds the lines about the last step, unless they exist already. Must be called after every step.
-    pub(crate) fn update(&mut self, history: &impl History) {
-        let now = history.now();
+    pub(crate) fn update(&mut self, timeline: &Timeline) {
+        let now = timeline.world().now();
         self.time_range = *self.time_range.start()..=now.max(*self.time_range.end());
-        let events = history.latest_events();
+        let events = timeline.events();
         let new = events.iter().rev().take_while(|event| event.id.0 > self.to).count();
         let new = &events[events.len() - new..];
         let Some(last) = new.last() else { return };
         self.to = last.id.0;
         for event in new {
             let step = Step {
-                history,
+                timeline,
                 events: new,
                 before: &self.before,
             };
             if let Some(story) = step
                 .story(event)
-                .filter(|story| !self.is_repeated(event, story, history))
+                .filter(|story| !self.is_repeated(event, story, timeline))
             {
                 let event = event.clone();
                 self.lines.push(Line { event, story });
             }
         }
-        self.before.update(history);
+        self.before.update(timeline);
         if self.lines.len() > LINES_REMEMBERED {
             self.lines.drain(..LINES_REMEMBERED / 2);
             let first = &self.lines[0].story;
@@ -157,12 +163,12 @@ impl Narrator {
     }
 
     /// Drops the lines after the cursor, because the history changes there.
-    pub(crate) fn forget_future(&mut self, history: &impl History) {
-        let now = history.event_count();
+    pub(crate) fn forget_future(&mut self, timeline: &Timeline) {
+        let now = timeline.world().events();
         self.lines.truncate(self.count_up_to(now));
         self.to = self.to.min(now);
-        self.time_range = *self.time_range.start()..=*self.time_range.end().min(&history.now());
-        self.before.update(history);
+        self.time_range = *self.time_range.start()..=*self.time_range.end().min(&timeline.world().now());
+        self.before.update(timeline);
     }
 
     /// The lines to show after the first `events` events, newest first.
@@ -202,7 +208,7 @@ impl Narrator {
 
     /// Whether a line repeats an earlier one: a candidate requests votes again and again, and a leader resends what a
     /// cut link loses.
-    fn is_repeated(&self, event: &Event, story: &Story, history: &impl History) -> bool {
+    fn is_repeated(&self, event: &Event, story: &Story, timeline: &Timeline) -> bool {
         let mut own = self.lines.iter().rev().filter(|line| line.story.who == story.who);
         let asks_again = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VotesAskedAgain { .. }));
         if asks_again(event) {
@@ -210,7 +216,7 @@ impl Narrator {
             return last.is_some_and(|line| line.story.what == story.what);
         }
         let is_swallowed = match (&event.kind, event.server) {
-            (EventKind::Lost { from, .. }, Some(to)) => history.is_cut(*from, to),
+            (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,
         };
         let is_same = |line: &Line| (&line.story.what, &line.story.why) == (&story.what, &story.why);

@@ -10,7 +10,6 @@ pub(crate) mod diagram;
 mod differences;
 mod draw_scheduler;
 mod file;
-mod history;
 mod in_flight;
 pub(crate) mod lanes;
 mod library;

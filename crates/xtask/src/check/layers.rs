@@ -19,8 +19,11 @@ const CRATES: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Types that only some modules may use, so that the others also work with another source of histories.
-const RESERVED: &[(&str, &[&str])] = &[("Timeline", &["view", "session"]), ("World", &["view", "session"])];
+/// The simulator's types, and the modules that may use them. The other modules also work for traces.
+const RESERVED: &[(&str, &[&str])] = &[
+    ("Timeline", &["explain", "view", "session"]),
+    ("World", &["explain", "view", "session"]),
+];
 
 pub(super) fn problems() -> Result<Vec<String>, String> {
     let mut problems = Vec::new();
@@ -87,7 +90,7 @@ fn wrong(text: &str, layers: &[&str], place: usize) -> Vec<String> {
         problems.extend(higher.map(|other| format!(":{}: `{layer}` imports `{other}`, a higher layer", number + 1)));
         for (name, allowed) in RESERVED {
             if words(code).any(|word| word == *name) && !allowed.contains(&layer) {
-                let allowed = allowed.join(" and ");
+                let allowed = allowed.join(", ");
                 problems.push(format!(":{}: `{layer}` names `{name}`; only {allowed} may", number + 1));
             }
         }

@@ -2,11 +2,10 @@
 
 use playground_text::Text;
 use raft_core::{NodeId, Reason, Rule, Term, VoteDenial};
-use raft_sim::{Command, Event, EventId, EventKind, Milestone, MilestoneKind};
+use raft_sim::{Command, Event, EventId, EventKind, Milestone, MilestoneKind, Timeline};
 
 use super::retry;
 use super::words::event_text;
-use crate::explain::history::History;
 use crate::explain::story::{Line as StoryLine, Narrator, starts_election};
 use crate::model::details::{Line, RootCause, Statement};
 use crate::model::{StoryKind, Who, label};
@@ -51,18 +50,18 @@ impl Cause {
 
 /// The causes of an event, latest first, and the root cause. `before` are the events that led to it.
 pub(super) fn causes(
-    history: &impl History,
+    timeline: &Timeline,
     narrator: &Narrator,
     event: &Event,
     before: &[Event],
 ) -> (Vec<Cause>, RootCause) {
-    let (mut causes, mut others) = chain_of_lines(history, narrator, event, before);
-    others.extend(reconnection(history, narrator, event));
+    let (mut causes, mut others) = chain_of_lines(timeline, narrator, event, before);
+    others.extend(reconnection(timeline, narrator, event));
     others.extend(disk_fault(narrator, event, before));
-    if matches!(event.kind, EventKind::Violated(_)) || history.is_violation(event.id) {
+    if matches!(event.kind, EventKind::Violated(_)) || timeline.world().is_violation(event.id) {
         others.extend(rules_off(narrator, event));
     }
-    let unanswered = retry::why_unanswered(history, narrator, event, before);
+    let unanswered = retry::why_unanswered(timeline, narrator, event, before);
     others.extend(unanswered.map(|line| Cause::new(line, true)));
     let first = before.last().unwrap_or(event);
     let root = if causes.len() > LINES_MAX || first.cause.is_some() {
@@ -87,30 +86,30 @@ pub(super) fn causes(
 
 /// An event and its causes, latest first. If a server only learned of something, such as a commit through a heartbeat,
 /// this continues with the causes of the commit, not with those of the heartbeat.
-pub(super) fn chain(history: &impl History, narrator: &Narrator, id: EventId) -> Vec<Event> {
-    let mut chain = history.causes(id, EVENTS_MAX);
-    let underlying = chain.first().and_then(|event| underlying_milestone(history, event));
+pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Vec<Event> {
+    let mut chain = timeline.abridged_causes(id, EVENTS_MAX);
+    let underlying = chain.first().and_then(|event| underlying_milestone(timeline, event));
     let is_in_chain = |of: &Milestone| chain.iter().any(|event| event.step == of.moment.step);
     if let Some(of) = underlying.filter(|of| !is_in_chain(of)) {
         chain.retain(|event| event.id > of.event);
         let rest = EVENTS_MAX.saturating_sub(chain.len());
-        chain.extend(history.causes(of.event, rest));
+        chain.extend(timeline.abridged_causes(of.event, rest));
     }
-    if let Some((heartbeat, appended)) = overtaken_entry(history, narrator, &chain) {
+    if let Some((heartbeat, appended)) = overtaken_entry(timeline, narrator, &chain) {
         chain.retain(|event| event.id > heartbeat);
         let rest = EVENTS_MAX.saturating_sub(chain.len());
-        chain.extend(history.causes(appended, rest));
+        chain.extend(timeline.abridged_causes(appended, rest));
     }
     chain
 }
 
 /// The acknowledgement of a heartbeat can overtake that of an entry, and so be the one that commits it. Returns the arrival
 /// of the heartbeat, and the event that led to the commit instead: the follower appended the entry.
-fn overtaken_entry(history: &impl History, narrator: &Narrator, chain: &[Event]) -> Option<(EventId, EventId)> {
+fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) -> Option<(EventId, EventId)> {
     let committed = |event: &Event| {
         let reason = match event.kind {
             EventKind::Because(reason) => reason,
-            EventKind::Applied { .. } => history.reason(event.id)?,
+            EventKind::Applied { .. } => timeline.reason(event.id)?,
             _ => return None,
         };
         match reason {
@@ -136,13 +135,13 @@ fn overtaken_entry(history: &impl History, narrator: &Narrator, chain: &[Event])
 
 /// The milestone of which a server learned with this event: the commit of an applied entry, or the candidacy that began
 /// a new term.
-fn underlying_milestone(history: &impl History, event: &Event) -> Option<Milestone> {
-    let milestones = history.milestones();
+fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone> {
+    let milestones = timeline.milestones();
     let before = &milestones[..milestones.partition_point(|it| it.event < event.id)];
-    let index = match (&event.kind, history.reason(event.id)?) {
+    let index = match (&event.kind, timeline.reason(event.id)?) {
         (EventKind::Applied { index, .. }, _) => *index,
         (_, Reason::CommitLearned { index, .. }) => index,
-        (_, Reason::HigherTerm { from, theirs, .. }) => return candidate_of_term(history, before, from, theirs),
+        (_, Reason::HigherTerm { from, theirs, .. }) => return candidate_of_term(timeline, before, from, theirs),
         _ => return None,
     };
     // The first commit that includes the index: a deposed leader may later learn of a lower commit index.
@@ -153,7 +152,7 @@ fn underlying_milestone(history: &impl History, event: &Event) -> Option<Milesto
 /// The candidacy that began a term: by the server that mentioned the term, or by the server from which that one had
 /// learned of it, and so on.
 fn candidate_of_term(
-    history: &impl History,
+    timeline: &Timeline,
     mut before: &[Milestone],
     mut informant: NodeId,
     term: Term,
@@ -164,7 +163,7 @@ fn candidate_of_term(
         if matches!(before[first].kind, MilestoneKind::BecameCandidate(_)) {
             return Some(before[first]);
         }
-        let Some(Reason::HigherTerm { from, .. }) = history.reason(before[first].event) else {
+        let Some(Reason::HigherTerm { from, .. }) = timeline.reason(before[first].event) else {
             return None;
         };
         (before, informant) = (&before[..first], from);
@@ -175,19 +174,19 @@ fn candidate_of_term(
 /// line about their arrival is enough, and earlier heartbeat timers. Returns at most one line more than is shown, as a
 /// sign that there are more; and other events that made this possible, in no order.
 fn chain_of_lines(
-    history: &impl History,
+    timeline: &Timeline,
     narrator: &Narrator,
     event: &Event,
     before: &[Event],
 ) -> (Vec<Cause>, Vec<Cause>) {
     let mut causes: Vec<Cause> = Vec::new();
-    let mut others: Vec<Cause> = earlier_decision(history, narrator, event).into_iter().collect();
+    let mut others: Vec<Cause> = earlier_decision(timeline, narrator, event).into_iter().collect();
     let (mut later, mut last_step) = (event, event.step);
     let mut rest = before;
     while let Some((cause, before)) = rest.split_first().filter(|_| causes.len() <= LINES_MAX) {
         let effect = std::mem::replace(&mut later, cause);
         rest = before;
-        others.extend(why_leader_was_silent(history, narrator, effect, cause));
+        others.extend(why_leader_was_silent(timeline, narrator, effect, cause));
         let is_departure = matches!(
             cause.kind,
             EventKind::Sent { .. } | EventKind::Asked { .. } | EventKind::Answered { .. }
@@ -221,7 +220,7 @@ fn chain_of_lines(
             None => Cause {
                 event: cause.id.0,
                 at_us: cause.at.0,
-                what: first_asked(cause, effect).unwrap_or_else(|| event_text(history, cause, before.first())),
+                what: first_asked(cause, effect).unwrap_or_else(|| event_text(timeline, cause, before.first())),
                 // The general text about a command already says that somebody did it.
                 by_hand: by_hand && !is_command(cause),
             },
@@ -257,7 +256,7 @@ fn who(event: &Event) -> Option<Who> {
 
 /// Why a server received nothing more from the sender of its last message before its election timer ran out. The simulator does not record
 /// this as a cause of the timeout, but it is what users ask.
-fn why_leader_was_silent(history: &impl History, narrator: &Narrator, ran_out: &Event, heard: &Event) -> Option<Cause> {
+fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, ran_out: &Event, heard: &Event) -> Option<Cause> {
     let (EventKind::TimerFired, EventKind::Delivered { from, .. }) = (&ran_out.kind, &heard.kind) else {
         return None;
     };
@@ -291,7 +290,7 @@ fn why_leader_was_silent(history: &impl History, narrator: &Narrator, ran_out: &
             Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. }
         )
     };
-    let mut decisions = history.decisions(ran_out.id).into_iter();
+    let mut decisions = timeline.decisions(ran_out.id).into_iter();
     decisions
         .any(|reason| campaigns(&reason))
         .then(|| Cause::new(silenced, true))
@@ -299,15 +298,15 @@ fn why_leader_was_silent(history: &impl History, narrator: &Narrator, ran_out: &
 
 /// An earlier decision that mattered for an event: the vote that a server had already given, or a milestone of the same
 /// step.
-fn earlier_decision(history: &impl History, narrator: &Narrator, event: &Event) -> Option<Cause> {
+fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<Cause> {
     if let Some(Reason::VoteDenied {
         by: VoteDenial::AlreadyVoted { for_ },
         ..
-    }) = history.reason(event.id)
+    }) = timeline.reason(event.id)
     {
         return vote(narrator, event, event.server?, for_);
     }
-    let own = underlying_milestone(history, event).filter(|of| of.moment.step == event.step)?;
+    let own = underlying_milestone(timeline, event).filter(|of| of.moment.step == event.step)?;
     narrator.line(own.event.0).map(|line| Cause::new(line, false))
 }
 
@@ -337,8 +336,8 @@ fn disk_fault(narrator: &Narrator, event: &Event, before: &[Event]) -> Option<Ca
 }
 
 /// The last action that made a server reachable again, so that it could learn of a commit or a term.
-fn reconnection(history: &impl History, narrator: &Narrator, event: &Event) -> Option<Cause> {
-    let of = underlying_milestone(history, event)?;
+fn reconnection(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<Cause> {
+    let of = underlying_milestone(timeline, event)?;
     let server = event.server?;
     let mut lines = narrator.lines_between(of.event.0, event.id.0).iter().rev();
     let reconnected = lines.find(|line| match line.event.kind {

@@ -4,15 +4,14 @@
 use std::collections::BTreeSet;
 
 use raft_core::{NodeId, ReadMode};
-use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation};
+use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
 
-use crate::explain::history::History;
 use crate::explain::story::{Line, Narrator};
 
 /// The line about the user's action that lost or delayed the request or the answer, or that kept the server from
 /// answering.
 pub(super) fn why_unanswered<'a>(
-    history: &impl History,
+    timeline: &Timeline,
     narrator: &'a Narrator,
     event: &Event,
     causes: &[Event],
@@ -30,7 +29,7 @@ pub(super) fn why_unanswered<'a>(
         return None;
     };
     let dropped = |lost: EventId| {
-        let command = history.event(history.event(lost)?.cause?)?;
+        let command = timeline.event(timeline.event(lost)?.cause?)?;
         let is_drop = matches!(command.kind, EventKind::Commanded(Command::Drop { .. }));
         narrator.line(lost.0).filter(|_| is_drop)
     };
@@ -39,10 +38,10 @@ pub(super) fn why_unanswered<'a>(
             EventKind::Called { operation, .. } => Some(operation),
             _ => None,
         })?;
-        server_fault(history, narrator, [asked, event], to, Some(operation), until)
+        server_fault(timeline, narrator, [asked, event], to, Some(operation), until)
     };
     // A paused server does not receive messages.
-    let idle = || self::server_fault(history, narrator, [asked, event], to, None, event.id);
+    let idle = || self::server_fault(timeline, narrator, [asked, event], to, None, event.id);
     let lossy = || {
         latest(narrator, event.id, 1, |command| match command {
             Command::SetLoss { on: Links::All, ppm } => Some(*ppm),
@@ -63,7 +62,7 @@ pub(super) fn why_unanswered<'a>(
             _ => None,
         })
     };
-    let (fate, answer) = fate(history, asked, request, event);
+    let (fate, answer) = fate(timeline, asked, request, event);
     let delayed = || {
         latest(narrator, event.id, LONG_US, |command| match command {
             Command::Delay { message, by_us } if *message == request || Some(*message) == answer => Some(*by_us),
@@ -105,12 +104,12 @@ enum Fate {
 }
 
 /// What had become of a request before an event, and the message with the answer.
-fn fate(history: &impl History, asked: &Event, request: MessageId, until: &Event) -> (Fate, Option<MessageId>) {
+fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -> (Fate, Option<MessageId>) {
     let (mut fate, mut answer) = (Fate::InFlight, None);
     let EventKind::Asked { client, serial, .. } = asked.kind else {
         return (fate, answer);
     };
-    history.replay(asked.at, until.at, |passed| {
+    timeline.replay_between(asked.at, until.at, |passed| {
         if passed.id <= asked.id || passed.id >= until.id {
             return;
         }
@@ -137,7 +136,7 @@ fn fate(history: &impl History, asked: &Event, request: MessageId, until: &Event
 /// assumed to be the leader, because others would have rejected the request. Without an operation, only faults of the
 /// server itself count.
 fn server_fault<'a>(
-    history: &impl History,
+    timeline: &Timeline,
     narrator: &'a Narrator,
     [asked, gave_up]: [&Event; 2],
     server: NodeId,
@@ -145,7 +144,7 @@ fn server_fault<'a>(
     until: EventId,
 ) -> Option<&'a Line> {
     // The configuration and the rules at that time.
-    let (configuration, rules) = history.configuration_after(gave_up, server)?;
+    let (configuration, rules) = timeline.configuration_after(gave_up, server)?;
     let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
     let members: Vec<NodeId> = configuration.members().collect();
     let mut faults = Faults::default();

@@ -2,18 +2,17 @@
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Body, NodeId, Reason};
-use raft_sim::{Event, EventKind};
+use raft_sim::{Event, EventKind, Timeline};
 
 use crate::explain::flight::between_servers;
-use crate::explain::history::History;
 use crate::model::Selection;
 
 /// The event in which the candidate counted the vote; or else the message that it waits for, or the event in which that
 /// was lost.
-pub(crate) fn select_vote(history: &impl History, candidate: NodeId, voter: NodeId) -> Option<Selection> {
-    let has_answer = history.has_answer(candidate, voter)?;
+pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId) -> Option<Selection> {
+    let has_answer = timeline.world().has_answer(candidate, voter)?;
     let latest = |is_meant: &dyn Fn(&Event) -> bool| {
-        let found = history.latest_events().iter().rev().find(|event| is_meant(event))?;
+        let found = timeline.events().iter().rev().find(|event| is_meant(event))?;
         Some(Selection::Event(found.id.0))
     };
     let latest_decision = |is_meant: fn(&Reason, NodeId) -> bool| {
@@ -40,7 +39,7 @@ pub(crate) fn select_vote(history: &impl History, candidate: NodeId, voter: Node
         });
     }
     let ends = [candidate, voter];
-    let in_flight = history.in_flight().filter_map(between_servers);
+    let in_flight = timeline.world().in_flight().filter_map(between_servers);
     let in_flight = in_flight.filter(|(_, message)| {
         let is_about_votes = matches!(
             message.body,

@@ -2,23 +2,22 @@
 
 use playground_text::{Text, events, messages, story};
 use raft_core::{NodeId, Reason, Write};
-use raft_sim::{Event, EventKind, MessageId};
+use raft_sim::{Event, EventKind, MessageId, Timeline};
 
 use crate::explain::decision::Decision;
 use crate::explain::flight::{between_servers, short_text};
-use crate::explain::history::History;
 
 /// Describes an event as precisely as the event, its cause and the cluster right after it allow.
-pub(super) fn event_text(history: &impl History, event: &Event, cause: Option<&Event>) -> Text {
+pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Event>) -> Text {
     // The content of a message is only known when it is sent.
     let sent = |message: MessageId| {
         let departure =
             cause.filter(|cause| matches!(cause.kind, EventKind::Sent { .. } | EventKind::Duplicated { .. }));
-        message_sent(history, departure?, message)
+        message_sent(timeline, departure?, message)
     };
     let server = event.server.unwrap_or_default().0;
     let in_detail = match &event.kind {
-        EventKind::Sent { message, .. } => message_sent(history, event, *message),
+        EventKind::Sent { message, .. } => message_sent(timeline, event, *message),
         EventKind::Delivered { message, .. } => sent(*message).map(events::message_arrived),
         EventKind::Lost { message, .. } => sent(*message).map(events::message_lost),
         EventKind::Undeliverable { message, .. } => sent(*message).map(events::message_undeliverable),
@@ -32,11 +31,11 @@ pub(super) fn event_text(history: &impl History, event: &Event, cause: Option<&E
                 Reason::VotesAskedAgain { .. } => Some(events::retry_timer_ran_out(server)),
                 _ => None,
             };
-            history.decisions(event.id).iter().find_map(which)
+            timeline.decisions(event.id).iter().find_map(which)
         }
         EventKind::WriteDurable { seq } => {
             let issued = cause.filter(|cause| matches!(cause.kind, EventKind::WriteIssued { .. }));
-            issued.and_then(|issued| durable(server, &history.write_issued(issued, *seq)?))
+            issued.and_then(|issued| durable(server, &timeline.write_issued(issued, *seq)?))
         }
         _ => None,
     };
@@ -44,8 +43,8 @@ pub(super) fn event_text(history: &impl History, event: &Event, cause: Option<&E
 }
 
 /// A message that was sent in an event.
-fn message_sent(history: &impl History, with: &Event, message: MessageId) -> Option<Text> {
-    let in_flight = history.message_sent(with, message)?;
+fn message_sent(timeline: &Timeline, with: &Event, message: MessageId) -> Option<Text> {
+    let in_flight = timeline.message_sent(with, message)?;
     let (_, message) = between_servers(&in_flight)?;
     Some(short_text(message))
 }

@@ -5,12 +5,11 @@ use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
 
 use super::step::Step;
-use crate::explain::history::History;
 use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::{Answer, Role, Story, Who, label};
 
-impl<H: History> Step<'_, H> {
+impl Step<'_> {
     /// The request for which a client waited before the step.
     pub(super) fn operation(&self, client: ClientId, serial: Serial) -> Option<&Operation> {
         let calls = &mut self.before.calls.iter();
@@ -27,9 +26,9 @@ impl<H: History> Step<'_, H> {
     }
 
     pub(super) fn called(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
-        let to = self.asks(client).filter(|_| self.history.is_own(client))?;
+        let to = self.asks(client).filter(|_| self.timeline.is_own(client))?;
         // A deposed leader that does not know it yet still accepts requests.
-        let leads = self.history.role(to) == Some(Role::Leader);
+        let leads = self.role(to) == Some(Role::Leader);
         let why = match operation {
             Operation::Read {
                 mode: ReadMode::Local, ..
@@ -54,7 +53,7 @@ impl<H: History> Step<'_, H> {
             Operation::Read { .. } => story::client_queued_read(client.0, &label),
         };
         let story = Story::new(event, Who::Client(client.0), what).because(reasons::one_request_at_a_time());
-        self.history.has_queued(client).then_some(story)
+        self.timeline.world().has_queued(client).then_some(story)
     }
 
     pub(super) fn request_lost(&self, event: &Event, client: ClientId, to: NodeId) -> Option<Story> {
@@ -62,12 +61,12 @@ impl<H: History> Step<'_, H> {
         if let Some(dropped) = self.dropped(event, who, Who::Server(to.0)) {
             return Some(dropped);
         }
-        let why = match self.history.role(to)? {
+        let why = match self.role(to)? {
             Role::Crashed => reasons::server_down(to.0),
             _ => reasons::client_will_retry(),
         };
         let story = Story::new(event, who, story::lost_request(client.0, to.0));
-        self.history.is_own(client).then(|| story.because(why).see(Paper("8")))
+        self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
     }
 
     pub(super) fn answered(
@@ -78,7 +77,9 @@ impl<H: History> Step<'_, H> {
         serial: Serial,
         result: &Result<kv::Answer, Refusal>,
     ) -> Option<Story> {
-        let operation = self.operation(client, serial).filter(|_| self.history.is_own(client))?;
+        let operation = self
+            .operation(client, serial)
+            .filter(|_| self.timeline.is_own(client))?;
         let story = |what: Text| Story::new(event, Who::Server(server), what);
         match result {
             Ok(answer) => {
@@ -135,7 +136,7 @@ impl<H: History> Step<'_, H> {
             return Some(dropped);
         }
         let story = Story::new(event, who, story::lost_answer(server.0, client.0));
-        self.history.is_own(client).then(|| {
+        self.timeline.is_own(client).then(|| {
             story
                 .because(reasons::retry_is_safe())
                 .without(self.off(Rule::DeduplicateRetries))
@@ -157,7 +158,7 @@ impl<H: History> Step<'_, H> {
             let story = story(story::client_read_outdated(client.0, answer.text()));
             return Some(story.because(reasons::server_behind(from.0)).see(Paper("8")));
         }
-        self.history
+        self.timeline
             .is_own(client)
             .then(|| story(story::client_received(client.0, from.0, answer.text())))
     }
@@ -171,7 +172,7 @@ impl<H: History> Step<'_, H> {
             None => (story::client_waits(client.0), reasons::no_leader_named(from.0)),
         };
         let story = Story::new(event, Who::Client(client.0), what);
-        self.history.is_own(client).then(|| story.because(why).see(Paper("8")))
+        self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
     }
 
     pub(super) fn client_timed_out(&self, event: &Event, client: ClientId) -> Option<Story> {

@@ -7,26 +7,25 @@ use raft_core::{NodeId, Rule, Settings};
 use raft_sim::{Command, DiskConfig, Event, Links};
 
 use super::step::Step;
-use crate::explain::history::History;
 use crate::model::cluster::Switch;
 use crate::model::rules::rule_texts;
 use crate::model::{Role, Story, Who, label};
 
-impl<H: History> Step<'_, H> {
+impl Step<'_> {
     /// The line about a command, unless the event that it causes has its own line.
     pub(super) fn commanded(&self, event: &Event, command: &Command) -> Option<Story> {
-        let exists = |server: NodeId| self.history.role(server).map(|_| server.0);
+        let exists = |server: NodeId| self.role(server).map(|_| server.0);
         let of_server = |server: u64, what: Text| Story::new(event, Who::Server(server), what);
         let of_cluster = |what: Text| Story::new(event, Who::Cluster, what);
         match command {
             Command::TimeOut { server } => {
-                let is_up = self.history.role(*server)? != Role::Crashed;
+                let is_up = self.role(*server)? != Role::Crashed;
                 let story = of_server(server.0, story::made_to_time_out(server.0));
                 is_up.then(|| story.because(reasons::clock_set_forward()))
             }
             Command::SetDrift { server, .. } => {
                 let server = exists(*server)?;
-                let what = match self.history.drift_ppm(NodeId(server)) {
+                let what = match self.timeline.world().drift_ppm(NodeId(server)) {
                     0 => story::clock_right(server),
                     fast @ 1.. => story::clock_fast(server, fast.unsigned_abs()),
                     slow => story::clock_slow(server, slow.unsigned_abs()),
@@ -122,7 +121,7 @@ impl<H: History> Step<'_, H> {
 
     /// The option that new settings switch on or off, if it is the only one.
     fn switched(&self, settings: &Arc<Settings>) -> Option<Text> {
-        let before = self.history.settings_before(settings);
+        let before = self.timeline.settings_before(settings);
         let toggled = |switch: &Switch| switch.is_on(before) != switch.is_on(settings);
         let mut toggled = Switch::ALL.into_iter().filter(toggled);
         match (toggled.next(), toggled.next()) {
@@ -137,7 +136,7 @@ impl<H: History> Step<'_, H> {
         let time = time(us_min, us_max);
         let story = match server {
             Some(server) => {
-                self.history.role(server)?;
+                self.role(server)?;
                 Story::new(event, Who::Server(server.0), story::disk_set(server.0, time))
             }
             None => Story::new(event, Who::Cluster, story::all_disks_set(time)),
@@ -157,7 +156,7 @@ impl<H: History> Step<'_, H> {
 
     /// A server, or the cluster if the server has not been added yet.
     fn who(&self, server: NodeId) -> Who {
-        match self.history.role(server) {
+        match self.role(server) {
             Some(_) => Who::Server(server.0),
             None => Who::Cluster,
         }

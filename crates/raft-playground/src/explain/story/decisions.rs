@@ -7,12 +7,11 @@ use raft_sim::{Event, EventKind};
 
 use super::step::{Step, is_made_to_time_out};
 use crate::explain::decision::Decision;
-use crate::explain::history::History;
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, StartedElection};
 use crate::model::{Role, Story, Who, label};
 
-impl<H: History> Step<'_, H> {
+impl Step<'_> {
     /// The words of a [`Decision`], made more precise by what else is known of the step.
     pub(super) fn decided(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
         let server = id.0;
@@ -35,7 +34,7 @@ impl<H: History> Step<'_, H> {
                 self.timeout(id, line)
             }
             Reason::ElectionDelayEnded { own_vote, .. } => {
-                let line = match self.history.voted_for(id) {
+                let line = match self.timeline.world().voted_for(id) {
                     Some(to) if !own_vote => line.because(reasons::wait_ended_after_vote(to.0)),
                     _ => line,
                 };
@@ -50,7 +49,7 @@ impl<H: History> Step<'_, H> {
             // A repeated vote, for which the server wrote nothing to disk, gets no line.
             Reason::VoteGranted { .. } if !self.has_written(id) => return None,
             // A vote does not restart the random wait of a two-stage election.
-            Reason::VoteGranted { to, .. } if self.history.waits_to_campaign(id) => {
+            Reason::VoteGranted { to, .. } if self.timeline.world().waits_to_campaign(id) => {
                 line.because(reasons::vote_free(to.0)).of_kind(Consequence)
             }
             Reason::VoteGranted { to, .. } => line
@@ -111,7 +110,8 @@ impl<H: History> Step<'_, H> {
                 match self.payload(id, index, index)? {
                     Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
                     Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
-                    Payload::Command(_) => match label::original(index, |index| self.history.entry(id, index)) {
+                    Payload::Command(_) => match label::original(index, |index| self.timeline.world().entry(id, index))
+                    {
                         Some(first) => line
                             .because(reasons::client_repeated(first.0))
                             .without(self.off(Rule::DeduplicateRetries))
@@ -134,7 +134,7 @@ impl<H: History> Step<'_, H> {
     fn timeout(&self, server: NodeId, line: Story) -> Story {
         let is_decision = |event: &&Event| event.server == Some(server) && matches!(event.kind, EventKind::Because(_));
         let mut decisions = self.events.iter().filter(is_decision);
-        if decisions.any(|decision| is_made_to_time_out(self.history.latest_events(), decision)) {
+        if decisions.any(|decision| is_made_to_time_out(self.timeline.events(), decision)) {
             line.because(reasons::made_to_time_out())
         } else {
             line
@@ -205,7 +205,7 @@ impl<H: History> Step<'_, H> {
     fn stored(&self, id: NodeId, from: NodeId, [first, last]: [Index; 2], truncated: u64) -> (Text, Text) {
         let (server, from) = (id.0, from.0);
         let entries = self.entries(id, first, last);
-        let conflict = || match self.history.is_sound() {
+        let conflict = || match self.timeline.world().is_sound() {
             true => reasons::never_committed(reasons::conflict(from)),
             false => reasons::conflict(from),
         };
@@ -216,8 +216,8 @@ impl<H: History> Step<'_, H> {
             return (story::replaced(server, truncated, entries), conflict());
         }
         let previous = first.previous();
-        let why = match self.history.term_at(id, previous) {
-            Some(term) if previous > Index(0) && !self.history.is_sound() => {
+        let why = match self.timeline.world().term_at(id, previous) {
+            Some(term) if previous > Index(0) && !self.timeline.world().is_sound() => {
                 reasons::has_previous(from, previous.0, term.0)
             }
             Some(term) if previous > Index(0) => reasons::previous_matches(from, previous.0, term.0),
@@ -232,7 +232,9 @@ impl<H: History> Step<'_, H> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
         for index in first.0..first.0 + count {
-            let name = story::entry(label::entry_name(self.history.entry_on_disk(server, Index(index))?));
+            let name = story::entry(label::entry_name(
+                self.timeline.world().entry_on_disk(server, Index(index))?,
+            ));
             if !names.contains(&name) {
                 names.push(name);
             }
@@ -255,10 +257,12 @@ impl<H: History> Step<'_, H> {
 
     /// Why a leader commits an entry that `count` servers store.
     fn why_committed(&self, leader: NodeId, index: Index, count: u64, line: Story) -> Story {
-        let (on, of) = (self.history.stored_on(leader, index), self.voters(leader));
+        let (on, of) = (self.timeline.world().stored_on(leader, index), self.voters(leader));
         let name = |id: &NodeId| story::server(id.0);
-        let term = self.history.term_at(leader, index).unwrap_or_default();
-        let lacking = on.iter().filter(|&&id| !self.history.has_on_disk(id, index, term));
+        let term = self.timeline.world().term_at(leader, index).unwrap_or_default();
+        let lacking = on
+            .iter()
+            .filter(|&&id| !self.timeline.world().has_on_disk(id, index, term));
         let lacking: Vec<Text> = lacking.map(name).collect();
         if !lacking.is_empty() {
             let misleading = [
@@ -284,15 +288,15 @@ impl<H: History> Step<'_, H> {
     /// The new election timeout of a follower, if the leader that it has just heard has fallen silent since it sent this.
     /// Other heartbeats restart the timer too, but only the last one decides who times out first.
     fn late_restart_ms(&self, server: NodeId, leader: NodeId) -> Option<u64> {
-        if self.history.role(leader) == Some(Role::Leader) && !self.history.is_paused(leader) {
+        if self.role(leader) == Some(Role::Leader) && !self.timeline.world().is_paused(leader) {
             return None;
         }
-        Some(self.history.election_timeout_us(server)? / 1_000)
+        Some(self.timeline.world().election_timeout_us(server)? / 1_000)
     }
 
     /// The number of voters in a server's configuration.
     fn voters(&self, server: NodeId) -> u64 {
-        let configuration = self.history.configuration(server).into_iter();
+        let configuration = self.timeline.world().configuration(server).into_iter();
         let members = configuration.flat_map(|it| it.members().filter(|&id| it.is_voter(id)));
         members.count() as u64
     }

@@ -5,18 +5,17 @@ use raft_core::{Body, NodeId};
 use raft_sim::{Command, Event, EventKind, InFlight, MessageId, Packet};
 
 use super::step::Step;
-use crate::explain::history::History;
 use crate::model::Section::Paper;
 use crate::model::{Story, Who};
 
-impl<H: History> Step<'_, H> {
+impl Step<'_> {
     pub(super) fn lost(&self, event: &Event, message: MessageId, from: NodeId, to: NodeId) -> Option<Story> {
         if let Some(dropped) = self.dropped(event, Who::Server(from.0), Who::Server(to.0)) {
             return Some(dropped);
         }
         let (_, what) = self.before.notable_messages.iter().find(|(id, _)| *id == message)?;
         let what = story::lost_message(from.0, to.0, what.clone());
-        let why = if self.history.is_cut(from, to) {
+        let why = if self.timeline.world().network().is_cut(from, to) {
             reasons::link_is_cut()
         } else {
             reasons::network_loses()
@@ -40,11 +39,15 @@ impl<H: History> Step<'_, H> {
     pub(super) fn duplicated(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
         let is_wanted = self.events.iter().any(is_command);
-        let copy = self.history.in_flight().find(|in_flight| in_flight.id == message)?;
+        let copy = self
+            .timeline
+            .world()
+            .in_flight()
+            .find(|in_flight| in_flight.id == message)?;
         let is_news = match &copy.packet {
             Packet::Raft(_) => notable_message(copy).is_some(),
-            Packet::Request(request) => self.history.is_own(request.client),
-            Packet::Reply(reply) => self.history.is_own(reply.client),
+            Packet::Request(request) => self.timeline.is_own(request.client),
+            Packet::Reply(reply) => self.timeline.is_own(reply.client),
         };
         let (from, to) = self.ends(message).or_else(|| self.ends(of))?;
         let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
@@ -63,7 +66,7 @@ impl<H: History> Step<'_, H> {
 
     /// Only Raft promises that the network does no harm.
     fn harmless(&self, why: Text) -> Text {
-        match self.history.rules().are_all_on() {
+        match self.timeline.world().rules().are_all_on() {
             true => why,
             false => reasons::network_can_harm(),
         }
@@ -71,7 +74,7 @@ impl<H: History> Step<'_, H> {
 
     /// The sender and the receiver of a message in flight.
     fn ends(&self, message: MessageId) -> Option<(Who, Who)> {
-        let mut in_flight = self.history.in_flight();
+        let mut in_flight = self.timeline.world().in_flight();
         in_flight.find(|in_flight| in_flight.id == message).map(ends)
     }
 }

@@ -2,23 +2,28 @@
 
 use playground_text::{Arg, reasons, story};
 use raft_core::{Index, NodeId, Payload, Reason, Rule, Term};
-use raft_sim::{Command, Event, EventKind, Violation, kv};
+use raft_sim::{Command, Event, EventKind, Timeline, Violation, kv};
 
 use super::StateBefore;
 use super::decisions::plain_line;
-use crate::explain::history::History;
+use crate::explain::flight;
 use crate::model::Section::Paper;
 use crate::model::{Answer, Role, Story, StoryKind, Who, label, property};
 
 /// A step of the history, with the state before it.
-pub(super) struct Step<'a, H> {
+pub(super) struct Step<'a> {
     /// Its cursor is right after the step.
-    pub(super) history: &'a H,
+    pub(super) timeline: &'a Timeline,
     pub(super) events: &'a [Event],
     pub(super) before: &'a StateBefore,
 }
 
-impl<H: History> Step<'_, H> {
+impl Step<'_> {
+    /// The role of a server after the step; `None` if there is no such server.
+    pub(super) fn role(&self, server: NodeId) -> Option<Role> {
+        self.timeline.world().server(server).map(flight::role)
+    }
+
     /// The line about an event of the step, if it gets one. Clients of the workload get lines only when something goes
     /// wrong.
     pub(super) fn story(&self, event: &Event) -> Option<Story> {
@@ -121,7 +126,7 @@ impl<H: History> Step<'_, H> {
             let story = Story::new(event, who, story::joined(server.0));
             return story.because(reasons::empty_disk()).see(Paper("6"));
         }
-        let entries = self.history.last_durable(server).0;
+        let entries = self.timeline.world().last_durable(server).0;
         Story::new(event, who, story::restarted(server.0))
             .of_kind(StoryKind::Restarted)
             .because(reasons::restarted(term.0, entries))
@@ -139,7 +144,7 @@ impl<H: History> Step<'_, H> {
 
     /// The rule, if it is off.
     pub(super) fn off(&self, rule: Rule) -> Option<Rule> {
-        (!self.history.rules().has(rule)).then_some(rule)
+        (!self.timeline.world().rules().has(rule)).then_some(rule)
     }
 
     /// The decisions of a server in this step.
@@ -158,12 +163,12 @@ impl<H: History> Step<'_, H> {
 
     /// The name of the entries from `first` to `last` within a sentence.
     pub(super) fn entries(&self, server: NodeId, first: Index, last: Index) -> Arg {
-        label::entries_name(self.history.entry(server, last), first, last)
+        label::entries_name(self.timeline.world().entry(server, last), first, last)
     }
 
     /// The payload, if the range is a single entry.
     pub(super) fn payload(&self, server: NodeId, first: Index, last: Index) -> Option<&Payload<kv::Command>> {
-        let entry = self.history.entry(server, last).filter(|_| first == last);
+        let entry = self.timeline.world().entry(server, last).filter(|_| first == last);
         entry.map(|entry| &entry.payload)
     }
 }

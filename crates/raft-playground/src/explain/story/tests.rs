@@ -25,7 +25,7 @@ fn story_line(kinds: &[EventKind]) -> Option<Story> {
     });
     let step: Vec<Event> = events.collect();
     let step = Step {
-        history: &timeline,
+        timeline: &timeline,
         events: &step,
         before: &Narrator::new(&timeline).before,
     };

@@ -140,7 +140,9 @@ fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
                 );
             }
             assert!(
-                story.missing_rule.is_none_or(|rule| !timeline.rules().has(rule)),
+                story
+                    .missing_rule
+                    .is_none_or(|rule| !timeline.world().rules().has(rule)),
                 "{name}: {story:?}"
             );
             lines.push(format!("{:?}. {why}", story.what));

@@ -117,7 +117,7 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     if was_committed || nodes().any(is_committed) {
         return match stored >= needed {
             true => logs::stored_on_majority(stored, all),
-            false if crate::view::history::is_sound(world) => logs::committed_before(),
+            false if world.is_sound() => logs::committed_before(),
             false => logs::committed_on_too_few(stored, all),
         };
     }

@@ -1,0 +1,73 @@
+//! Questions about the past, which take a replay or a look at the recording.
+
+use std::sync::Arc;
+
+use raft_core::{Configuration, Instant, NodeId, Rules, Seq, Settings, Write};
+
+use super::Timeline;
+use crate::{ClientId, Command, Event, InFlight, MessageId, World, kv};
+
+impl Timeline {
+    /// Replays the events between two times, and perhaps some before them.
+    pub fn replay_between(&self, from: Instant, until: Instant, mut see: impl FnMut(&Event)) {
+        self.advance_cursor(&mut self.cursor_before(from), until, |_, event| see(event));
+    }
+
+    /// A message that was sent in an event.
+    #[must_use]
+    pub fn message_sent(&self, with: &Event, message: MessageId) -> Option<InFlight> {
+        right_after(self, with, |world| {
+            world.in_flight().find(|in_flight| in_flight.id == message).cloned()
+        })
+    }
+
+    /// A disk write that began in an event.
+    #[must_use]
+    pub fn write_issued(&self, with: &Event, seq: Seq) -> Option<Write<kv::Command>> {
+        right_after(self, with, |world| {
+            let mut writes = world.server(with.server?)?.disk().writes();
+            writes.find_map(|(number, write, _)| (number == seq).then(|| write.clone()))
+        })
+    }
+
+    /// The configuration of a server and the rules right after an event.
+    #[must_use]
+    pub fn configuration_after(&self, event: &Event, server: NodeId) -> Option<(Configuration, Rules)> {
+        right_after(self, event, |world| {
+            Some((world.server(server)?.configuration(), world.rules()))
+        })
+    }
+
+    /// Whether a client belongs to the user, and not to the automatic workload.
+    #[must_use]
+    pub fn is_own(&self, client: ClientId) -> bool {
+        let workload = self.recording().config.workload.as_ref();
+        workload.is_none_or(|workload| client.0 > workload.clients)
+    }
+
+    /// The settings before the command that set these.
+    #[must_use]
+    pub fn settings_before(&self, settings: &Arc<Settings>) -> &Settings {
+        let recording = self.recording();
+        let mut before = &recording.config.raft;
+        for (_, command) in &recording.commands {
+            match command {
+                Command::SetSettings(set) if Arc::ptr_eq(set, settings) => break,
+                Command::SetSettings(set) if set.check().is_ok() => before = set,
+                _ => {}
+            }
+        }
+        before
+    }
+}
+
+/// Reads something from the cluster right after an event, by replaying it.
+fn right_after<T>(timeline: &Timeline, event: &Event, look: impl Fn(&World) -> Option<T>) -> Option<T> {
+    let mut seen = None;
+    timeline.advance_cursor(&mut timeline.cursor_before(event.at), event.at, |world, passed| {
+        if passed.id == event.id {
+            seen = look(world);
+        }
+    });
+    seen
+}

@@ -1,0 +1,151 @@
+//! Questions about one server or client, by its ID, for code that explains what happened.
+
+use raft_core::{Configuration, Entry, Index, Node, NodeId, Role, Term};
+
+use super::World;
+use crate::{ClientId, EventId, Operation, Properties, Serial, Server, kv};
+
+impl World {
+    /// Whether an event violated a property.
+    #[must_use]
+    pub fn is_violation(&self, id: EventId) -> bool {
+        let properties = self.properties().into_iter();
+        let mut violations = properties.flat_map(Properties::violations);
+        violations.any(|violation| violation.event == id)
+    }
+
+    /// An entry in the log of a server; `None` if the server is down.
+    #[must_use]
+    pub fn entry(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
+        self.node_of(server)?.log().get(index)
+    }
+
+    /// The term of an entry, also if it is the last one in the snapshot.
+    #[must_use]
+    pub fn term_at(&self, server: NodeId, index: Index) -> Option<Term> {
+        self.node_of(server)?.log().term_at(index)
+    }
+
+    /// An entry on a server's disk: right after the server has replaced it in memory, that is still the old one.
+    #[must_use]
+    pub fn entry_on_disk(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
+        let disk = self.server(server)?.disk();
+        // With an earlier write under way, the disk is further behind.
+        let mut writes = disk
+            .writes()
+            .filter(|(_, write, _)| write.suffix.as_ref().is_some_and(|it| it.first_index <= index));
+        disk.stable().log.get(index).filter(|_| writes.nth(1).is_none())
+    }
+
+    /// The last entry on a server's disk.
+    #[must_use]
+    pub fn last_durable(&self, server: NodeId) -> Index {
+        let disk = self.server(server).map(Server::disk);
+        disk.map_or(Index(0), |disk| disk.stable().log.last_index())
+    }
+
+    /// The configuration that a server uses; `None` if the server is down.
+    #[must_use]
+    pub fn configuration(&self, server: NodeId) -> Option<&Configuration> {
+        self.node_of(server).map(Node::configuration)
+    }
+
+    /// The candidate for which a server voted in its current term.
+    #[must_use]
+    pub fn voted_for(&self, server: NodeId) -> Option<NodeId> {
+        self.node_of(server)?.voted_for()
+    }
+
+    /// Whether a candidate or pre-candidate has a reply from a voter; `None` if `candidate` is neither.
+    #[must_use]
+    pub fn has_answer(&self, candidate: NodeId, voter: NodeId) -> Option<bool> {
+        match self.node_of(candidate)?.role() {
+            Role::PreCandidate(it) => Some(it.votes.contains(voter)),
+            Role::Candidate(it) => Some(it.votes.contains(voter)),
+            Role::Follower(_) | Role::Leader(_) => None,
+        }
+    }
+
+    /// The voters that have an entry on disk, as far as the leader knows, by ascending number.
+    #[must_use]
+    pub fn stored_on(&self, leader: NodeId, index: Index) -> Vec<NodeId> {
+        let Some(node) = self.node_of(leader) else {
+            return Vec::new();
+        };
+        let Role::Leader(role) = node.role() else {
+            return Vec::new();
+        };
+        let followers = role
+            .progress
+            .iter()
+            .filter(|(_, progress)| progress.match_index >= index);
+        let mut servers: Vec<NodeId> = followers.map(|(id, _)| id).collect();
+        if node.durable_index() >= index {
+            let place = servers.partition_point(|&server| server < leader);
+            servers.insert(place, leader);
+        }
+        servers.retain(|&server| node.configuration().is_voter(server));
+        servers
+    }
+
+    /// By how many millionths a server's clock runs fast; negative if it runs slow.
+    #[must_use]
+    pub fn drift_ppm(&self, server: NodeId) -> i64 {
+        let server = self.server(server);
+        server.map_or(0, |server| server.clock().drift_ppm())
+    }
+
+    /// The requests that clients wait for.
+    pub fn calls(&self) -> impl Iterator<Item = (ClientId, Serial, &Operation)> {
+        let clients = self.clients().iter();
+        clients.filter_map(|client| {
+            let call = client.call()?;
+            Some((client.id(), call.serial, &call.operation))
+        })
+    }
+
+    /// Whether a client has queued requests.
+    #[must_use]
+    pub fn has_queued(&self, client: ClientId) -> bool {
+        let mut clients = self.clients().iter();
+        clients.any(|it| it.id() == client && it.queued() > 0)
+    }
+
+    /// Whether Raft's promises can be relied on: no rule for safety has been off, and no guarantee is violated.
+    #[must_use]
+    pub fn is_sound(&self) -> bool {
+        self.rules().keep_messages_sound() && self.properties().is_none_or(|it| it.violations().next().is_none())
+    }
+
+    /// Whether a server is paused.
+    #[must_use]
+    pub fn is_paused(&self, server: NodeId) -> bool {
+        self.server(server).is_some_and(Server::is_paused)
+    }
+
+    /// Whether a follower is in the random wait of a two-stage election.
+    #[must_use]
+    pub fn waits_to_campaign(&self, server: NodeId) -> bool {
+        matches!(self.node_of(server).map(Node::role), Some(Role::Follower(follower)) if follower.waits_to_stand)
+    }
+
+    /// The length of a follower's election timer, in microseconds.
+    #[must_use]
+    pub fn election_timeout_us(&self, server: NodeId) -> Option<u64> {
+        let Role::Follower(follower) = self.node_of(server)?.role() else {
+            return None;
+        };
+        Some(follower.election_timer?.deadline.since_us(follower.heard?))
+    }
+
+    /// Whether a server's disk has an entry, or a snapshot beyond it.
+    #[must_use]
+    pub fn has_on_disk(&self, server: NodeId, index: Index, term: Term) -> bool {
+        let log = self.server(server).map(|it| &it.disk().stable().log);
+        log.is_some_and(|log| index < log.base().index || log.term_at(index) == Some(term))
+    }
+
+    fn node_of(&self, server: NodeId) -> Option<&Node<kv::Command>> {
+        self.server(server)?.node()
+    }
+}
