@@ -3,8 +3,6 @@
 //! The transcripts show what should happen. These tests state only what must never happen, and `proptest` searches for
 //! a sequence of events that leads to it. A failure prints the shortest one found.
 
-mod server;
-
 use std::collections::BTreeMap;
 use std::collections::hash_map::DefaultHasher;
 use std::hash::{Hash, Hasher};
@@ -19,7 +17,7 @@ use raft_core::{
     Seq, Settings, Snapshot, Stable, Term,
 };
 
-use server::Server;
+use crate::server::Server;
 
 /// An event. Servers and messages are chosen by an index modulo their number.
 #[derive(Clone, Debug)]

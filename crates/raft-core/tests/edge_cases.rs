@@ -1,7 +1,5 @@
 //! Edge cases that no short script reaches.
 
-mod limit;
-
 use std::collections::VecDeque;
 
 use raft_core::{

@@ -1,7 +1,5 @@
 //! The number of rounds that a leader remembers is limited, whether followers answer or not.
 
-mod limit;
-
 use raft_core::{
     Configuration, Effect, Effects, Input, Instant, Message, Node, NodeId, ReadId, ReadMode, Settings, Stable,
 };

@@ -2,18 +2,15 @@
 //!
 //! A script holds commands for a cluster and, below each `---`, their output, for readers who know the paper but not
 //! necessarily Rust. A line with `*` is a decision in the words of the playground, which this crate does not know. Here
-//! only its place counts. `UPDATE_GOLDENFILES=1 cargo test -p raft-playground --test transcripts` rewrites the output, and
+//! only its place counts. `UPDATE_GOLDENFILES=1 cargo test -p raft-playground --test integration transcripts::` rewrites the output, and
 //! without the variable it compares the words, too.
-
-mod script;
-mod server;
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
+use crate::script::{DECISION, Player, REASONS, REFUSALS};
 use raft_core::Rule;
-use script::{DECISION, Player, REASONS, REFUSALS};
 
 fn folder() -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "transcripts"].iter().collect()

@@ -1,8 +1,5 @@
 //! Messages and clients as the page shows them: what can be done to them, and what is said of them.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use playground_text::Lang;
 use playground_text::details as words;
 use raft_playground::model::details::{ClientDetails, Details, MessageDetails};

@@ -1,8 +1,5 @@
 //! Puzzles and predictions as a reader meets them: by the actions of the page.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use std::rc::Rc;
 
 use playground_text::Lang;

@@ -1,8 +1,5 @@
 //! What can be done to a server, what its inspector says, how it came to its role, and the options of the cluster.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use playground_text::Lang;
 use playground_text::{Text, cluster, reasons, rules, server as words, story};
 use raft_playground::model::cluster::Switch;

@@ -1,8 +1,5 @@
 //! What a reader can do, from the outside: actions in, scenes out.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

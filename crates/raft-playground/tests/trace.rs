@@ -1,8 +1,5 @@
 //! A trace of another program: what is shown at each moment, and what can be done with it.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use std::fmt::Write as _;
 
 use playground_text::Lang;

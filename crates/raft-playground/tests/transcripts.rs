@@ -1,14 +1,10 @@
 //! The transcripts of the core describe each decision as the page does. `UPDATE_GOLDENFILES=1` rewrites them.
 
-#[path = "../../raft-core/tests/script/mod.rs"]
-#[allow(dead_code, unused_imports, reason = "the tests of the core use the rest")]
-mod script;
-#[path = "../../raft-core/tests/server/mod.rs"]
-mod server;
-
 use std::fs;
 
 use raft_playground::view::report::Decision;
+
+use crate::script;
 
 #[test]
 fn transcripts_have_the_words_of_the_page() {

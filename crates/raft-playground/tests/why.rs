@@ -1,9 +1,5 @@
 //! Why: causes of events, stages of a write, and what stops time.
 
-mod figure;
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use playground_text::Lang;
 use playground_text::{Text, events, story, write};
 use raft_core::{Index, NodeId, Reason, Rule, VoteDenial};

@@ -2,7 +2,7 @@
 //!
 //! `codes.txt` contains codes and their meaning. Codes in it never change and are never removed, because people have
 //! them in links. Their description can change when a type gets a new field: `UPDATE_GOLDENFILES=1 cargo test -p
-//! raft-sim --test codes` writes it again, and the difference must be reviewed. New codes are added by hand, with a
+//! raft-sim --test integration codes::` writes it again, and the difference must be reviewed. New codes are added by hand, with a
 //! sentence above them.
 
 use std::fmt::Write as _;

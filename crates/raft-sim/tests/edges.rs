@@ -1,8 +1,5 @@
 //! Edge cases of faults: what is in progress when they begin, and what happens while they last.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use std::collections::BTreeSet;
 
 use raft_core::session::ClientId;

@@ -1,9 +1,9 @@
 //! Codes of older engines: the commands are carried out at the same times, even if the history has another number of
 //! steps now.
 
-mod drawn;
-
 use raft_sim::{Code, Command, ENGINE, Instant, Moment, Timeline};
+
+use crate::drawn;
 
 const END: Moment = Moment {
     step: 2_000_000,

@@ -2,13 +2,13 @@
 //!
 //! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment; `violations.txt` has one
 //! for each property that a scenario violates. If a change gives recordings another history,
-//! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim --test same_bits` writes the files again, and the commit message must
+//! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim --test integration same_bits::` writes the files again, and the commit message must
 //! mention it.
-
-mod drawn;
 
 use raft_sim::scenarios::{self, Included};
 use raft_sim::{Code, Property, Recording, Timeline, TraceHash};
+
+use crate::drawn;
 
 const GOLDEN: &str = include_str!("same_bits.txt");
 const VIOLATIONS: &str = include_str!("violations.txt");

@@ -1,8 +1,5 @@
 //! What the world does to its servers, and the events that it emits.
 
-#[path = "../../raft-core/tests/limit/mod.rs"]
-mod limit;
-
 use raft_core::{Body, Reason, Refusal, Role};
 use raft_sim::{ClientId, Command, Config, Event, EventId, EventKind, Instant, Links, NodeId, Packet, Server, World};
 

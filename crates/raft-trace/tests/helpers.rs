@@ -1,12 +1,12 @@
 //! Each helper writes a run that can be read. `cargo xtask libraries` runs the one for openraft.
 
-mod toolchains;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use raft_trace::Role;
+
+use crate::toolchains;
 
 #[path = "../helpers/trace.rs"]
 #[allow(unreachable_pub, reason = "it is written for other programs")]
@@ -78,7 +78,7 @@ fn helper_in_rust() {
     let program = std::env::current_exe().unwrap();
     check(
         &folder("rust"),
-        &[program.to_str().unwrap(), "--exact", "helper_in_rust"],
+        &[program.to_str().unwrap(), "--exact", "helpers::helper_in_rust"],
         2,
     );
 }

@@ -8,8 +8,8 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     let number = |name: &str, default: u64| flags.get_one(name).copied().unwrap_or(default);
     let (from, seeds) = (number("from", 1), number("seeds", 10_000));
     say::step("running the servers: up to an hour for 10,000 seeds");
-    let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test run");
-    command.args(["--", "--show-output", "--include-ignored"]);
+    let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test integration");
+    command.args(["--", "run::", "--show-output", "--include-ignored"]);
     let mut skipped = Vec::new();
     for toolchain in [toolchains::PYTHON, toolchains::GO] {
         match toolchain.absence() {

@@ -160,7 +160,8 @@ fn packaged() -> Outcome {
     let target = process::root().join("target");
     let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
     process::run(package.env("CARGO_TARGET_DIR", &target))?;
-    let mut test = process::cargo("test --quiet --locked --all-features --test encoding --test transcripts");
+    let mut test =
+        process::cargo("test --quiet --locked --all-features --test integration -- encoding:: transcripts::");
     test.current_dir(target.join(concat!("package/raft-core-", env!("CARGO_PKG_VERSION"))))
         .env("CARGO_TARGET_DIR", &target)
         .env("CARGO_PROFILE_DEV_DEBUG", "0");

@@ -6,8 +6,8 @@ use raft_core::Rule;
 use raft_trace::run::{Fault, Finding, Found, Options, Outcome, search};
 use raft_trace::{Change, History};
 
-use crate::seeds;
-use crate::server::{Bug, Raft};
+use super::seeds;
+use super::server::{Bug, Raft};
 
 fn run(bug: Option<Bug>, options: &Options) -> Outcome {
     search(&|| Box::new(Raft::new(bug)), options, &|_| ()).unwrap()

@@ -7,7 +7,7 @@ use std::process::Command;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use crate::seeds;
+use super::seeds;
 use crate::toolchains::{self, INTERPRETER};
 
 const PYTHON: &str = include_str!("../../servers/raft.py");

@@ -3,8 +3,6 @@
 mod planted;
 mod programs;
 mod server;
-#[path = "../toolchains/mod.rs"]
-mod toolchains;
 
 use std::ops::Range;
 

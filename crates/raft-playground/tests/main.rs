@@ -1,0 +1,24 @@
+//! All integration tests of this crate are one program, so that they are compiled and linked once.
+
+mod changes;
+mod figure;
+mod formats;
+#[path = "../../raft-core/tests/limit/mod.rs"]
+mod limit;
+mod logs;
+mod manual;
+mod motion;
+mod practice;
+mod ring;
+#[path = "../../raft-core/tests/script/mod.rs"]
+#[allow(dead_code, unused_imports, reason = "the tests of the core use the rest")]
+mod script;
+#[path = "../../raft-core/tests/server/mod.rs"]
+mod server;
+mod servers;
+mod session;
+mod time;
+mod trace;
+mod transcripts;
+mod web_units;
+mod why;

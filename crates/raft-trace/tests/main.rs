@@ -1,0 +1,11 @@
+//! All integration tests of this crate are one program, so that they are compiled and linked once.
+
+mod bugs;
+mod correct;
+mod files;
+mod forms;
+mod helpers;
+mod recorded;
+mod round_trip;
+mod run;
+mod toolchains;
