@@ -19,7 +19,7 @@ test('a question leads to an example, which is told in steps @chromium', async (
   await page.keyboard.press('Enter');
   await expect(guide(playground)).toContainText('A client writes x=1 there');
   await expect(playground.button('Play')).toBeVisible();
-  await expect(playground.host.locator('.sights > *')).toHaveCount(2);
+  await expect(playground.host.locator('.highlights > *')).toHaveCount(2);
   await guide(playground).getByRole('button', { name: 'Next' }).click();
   await expect(guide(playground)).toContainText('which entry keeps its place');
   const { nowUs, servers } = await playground.snapshot();

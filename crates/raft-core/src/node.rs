@@ -261,7 +261,7 @@ impl<C: Command> Node<C> {
     #[inline]
     pub fn receive(&mut self, now: Instant, mut message: Message<C>, effects: &mut impl Sink<C>) {
         let Message { from, term, .. } = message;
-        let follower = self.follower_place(from);
+        let follower = self.progress_slot(from);
         if !self.is_routine(&message, follower.is_some()) && !self.admit(now, &message, effects) {
             return;
         }
@@ -332,7 +332,7 @@ impl<C: Command> Node<C> {
         body: &Body<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let follower = self.follower_place(from);
+        let follower = self.progress_slot(from);
         match *body {
             Body::RequestPreVote { next_term, last } => {
                 self.handle_request_pre_vote(now, from, next_term, last, effects);

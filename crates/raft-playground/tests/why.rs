@@ -250,7 +250,7 @@ fn what_took_the_place_of_a_write_is_not_counted_and_who_hears_of_it_is_told_of_
 }
 
 #[test]
-fn whoever_asks_again_is_told_what_kept_the_answer_away() {
+fn a_retry_explains_the_timeout() {
     // What is done to S2, which leads, before it is asked, what 5 and what 490 ms after, and what is told of it.
     type Deeds = fn(&mut Session);
     type Way = (Deeds, Deeds, Deeds, Option<&'static str>);

@@ -36,6 +36,7 @@ mod disk;
 mod event;
 mod event_queue;
 pub mod history;
+mod history_hash;
 mod ids;
 pub mod kv;
 pub mod linearizability;
@@ -51,7 +52,6 @@ pub mod scenarios;
 mod server;
 mod sorted_map;
 mod timeline;
-mod trace;
 mod violation;
 mod world;
 
@@ -63,6 +63,7 @@ pub use config::{Config, ConfigError, Disk as DiskConfig, Network as NetworkConf
 pub use difference::{ClientDifference, Condition, Difference, DifferingKey, ServerDifference, ServerSummary};
 pub use disk::Disk;
 pub use event::{Event, EventKind, Observer};
+pub use history_hash::TraceHash;
 pub use ids::{EventId, MessageId, Moment};
 pub use network::Network;
 pub use packet::{InFlight, Packet};
@@ -71,7 +72,6 @@ pub use property::{Property, PropertyKind};
 pub use recording::Recording;
 pub use server::{Crash, Server};
 pub use timeline::{Branch, Cursor, Milestone, MilestoneKind, Timeline};
-pub use trace::TraceHash;
 pub use violation::{Fact, Violation};
 pub use world::World;
 

@@ -109,7 +109,7 @@ mod who;
 use raft_core::{Instant, Rules};
 
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
-pub use caption::{Caption, Sight, Stop};
+pub use caption::{Caption, Highlight, Stop};
 pub use chinese::in_chinese;
 pub use condition::{Belief, ClientState, Condition, DenialReason, Members, Membership, ServerEvent, ServerState};
 pub use error::{ParseError, ParseErrorKind};

@@ -30,9 +30,9 @@ pub(crate) struct Objects {
     unread: Vec<Problem>,
 }
 
-/// Where a text stands.
+/// Where a text is in the file.
 #[derive(Clone, Copy, Default)]
-struct Place {
+struct Origin {
     line: u32,
     wrappers: u8,
     /// The time that a logger wrote around it.
@@ -43,14 +43,14 @@ impl Objects {
     pub(crate) fn read_line(&mut self, text: &[u8], line: u32) {
         self.read_text(
             text,
-            Place {
+            Origin {
                 line,
-                ..Place::default()
+                ..Origin::default()
             },
         );
     }
 
-    fn read_text(&mut self, text: &[u8], mut place: Place) {
+    fn read_text(&mut self, text: &[u8], mut place: Origin) {
         if object_start(text).is_none() {
             if !self.read_quoted(text, place) {
                 self.read_other_output(&String::from_utf8_lossy(text), place.line);
@@ -90,7 +90,7 @@ impl Objects {
     }
 
     /// Reads events that a logger has put in quotation marks, as in `msg="{\"t\":…}"`. Returns whether there are any.
-    fn read_quoted(&mut self, mut text: &[u8], mut place: Place) -> bool {
+    fn read_quoted(&mut self, mut text: &[u8], mut place: Origin) -> bool {
         let mut has_events = false;
         place.wrappers += 1;
         while place.wrappers <= WRAPPERS_MAX
@@ -108,14 +108,14 @@ impl Objects {
         has_events
     }
 
-    fn read_singly(&mut self, text: &[u8], place: Place) {
+    fn read_singly(&mut self, text: &[u8], place: Origin) {
         for (text, line) in text.split(|&byte| byte == b'\n').zip(place.line..=u32::MAX).skip(1) {
             self.read_line(text, line);
         }
     }
 
     /// Reads the object at the start of a text, and returns its length.
-    fn read_object(&mut self, text: &[u8], place: Place) -> Result<usize, Malformed> {
+    fn read_object(&mut self, text: &[u8], place: Origin) -> Result<usize, Malformed> {
         let (records, facts) = (self.statements.records.len(), self.statements.facts.len());
         self.unread.clear();
         let (line, len) = match self
@@ -154,7 +154,7 @@ impl Objects {
             Line::End(name) => self.marks.end(&name),
             Line::Unread(problem) => self.skip(problem, place.line),
             Line::Foreign(at_ns) => {
-                let place = Place { at_ns, ..place };
+                let place = Origin { at_ns, ..place };
                 if self.read_etcd(text, place)?.is_none() && !self.read_wrapped(text, place)? {
                     let problem = other_names::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
                     self.skip(problem, place.line);
@@ -165,7 +165,7 @@ impl Objects {
     }
 
     /// Returns the length of the object, if it is one of etcd's.
-    fn read_etcd(&mut self, text: &[u8], place: Place) -> Result<Option<usize>, Malformed> {
+    fn read_etcd(&mut self, text: &[u8], place: Origin) -> Result<Option<usize>, Malformed> {
         let (mut event, mut at_ns) = (None, place.at_ns);
         let len = json::fields(text, |key, value| match (key, value) {
             ("event", Value::Object(text)) => event = Some(text),
@@ -183,7 +183,7 @@ impl Objects {
     }
 
     /// Reads events inside another object: `{"events":[…]}`, Docker's log files, `go test -json`. Returns whether it has any.
-    fn read_wrapped(&mut self, text: &[u8], place: Place) -> Result<bool, Malformed> {
+    fn read_wrapped(&mut self, text: &[u8], place: Origin) -> Result<bool, Malformed> {
         let mut has_events = false;
         json::fields(text, |_, value| {
             let (inner, offset) = match &value {
@@ -200,7 +200,7 @@ impl Objects {
                 let line = place.line.saturating_add(line_feeds(&text[..offset]));
                 self.read_text(
                     inner.trim_ascii(),
-                    Place {
+                    Origin {
                         line,
                         wrappers: place.wrappers + 1,
                         ..place

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::lesson as words;
-use raft_playground::lesson::{Edit, Held, Lesson, Moment, Place, Remote, Step};
+use raft_playground::lesson::{Edit, Held, Lesson, Moment, Navigation, Place, Remote};
 use raft_playground::model::Selection;
 use raft_playground::model::opaque::Opaque;
 use raft_playground::session::{Action, example_text};
@@ -14,36 +14,36 @@ use crate::guide::lesson;
 use crate::menus::share::Shared;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
-use crate::ui::wish::{Request, Which, Wish};
+use crate::ui::lesson_intent::{LessonIntent, Request, Which};
 use crate::ui::{Intent, Tab};
 
 impl App {
-    pub(super) fn on_wish(&mut self, ctx: &Context<App>, wish: &Wish) {
+    pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: &LessonIntent) {
         let mut room = self.panels.classroom.as_deref().cloned().unwrap_or_default();
         let progress = |room: &Classroom| room.held.as_ref().map(|held| (held.nth(), held.is_over()));
         let before = progress(&room);
-        let step = match wish {
-            Wish::Forward => self.follow_remote(&mut room, true),
-            Wish::Backward => self.follow_remote(&mut room, false),
-            Wish::TogglePointer => {
+        let step = match intent {
+            LessonIntent::Forward => self.follow_remote(&mut room, true),
+            LessonIntent::Backward => self.follow_remote(&mut room, false),
+            LessonIntent::TogglePointer => {
                 room.is_pointing ^= true;
                 None
             }
-            Wish::Script(notice) => self.on_notice(ctx, &mut room, notice),
-            Wish::Lesson(request) => self.on_request(ctx, &mut room, (**request).clone()),
+            LessonIntent::Script(notice) => self.on_notice(ctx, &mut room, notice),
+            LessonIntent::Lesson(request) => self.on_request(ctx, &mut room, (**request).clone()),
         };
         if self.appearance.is_full_page && progress(&room) != before {
             room.store_progress();
         }
         self.panels.classroom = Some(Opaque::new(room));
         match step {
-            Some(Step::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
-            Some(Step::Open(place)) => self.open_place(ctx, place),
+            Some(Navigation::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
+            Some(Navigation::Open(place)) => self.open_place(ctx, place),
             None => {}
         }
     }
 
-    fn on_request(&mut self, ctx: &Context<App>, room: &mut Classroom, request: Request) -> Option<Step> {
+    fn on_request(&mut self, ctx: &Context<App>, room: &mut Classroom, request: Request) -> Option<Navigation> {
         let (lang, scene) = (self.ui.lang, self.player().scene());
         let open = scene.example.as_ref();
         self.panels.shared = Shared::Nothing;
@@ -65,7 +65,7 @@ impl App {
             }
             Request::Edit(edit) => room.edit(edit, lang),
             Request::Undo => room.undo(),
-            Request::Show(nth) => return Some(Step::to(room.mine.moments.get(nth)?.place.clone(), open)),
+            Request::Show(nth) => return Some(Navigation::to(room.mine.moments.get(nth)?.place.clone(), open)),
             Request::CopyLink => share("lesson", &room.mine),
             Request::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
             Request::Save => share("lesson-file", &room.mine),
@@ -73,14 +73,14 @@ impl App {
                 let mut held = self.lesson_of(room, which)?;
                 let place = held.go_to(held.nth())?;
                 self.hold(ctx, room, held);
-                return Some(Step::to(place, open));
+                return Some(Navigation::to(place, open));
             }
             Request::Adopt(which) => {
                 let moments = self.lesson_of(room, which)?.lesson().moments.clone();
                 room.edit(Edit::Add(moments), lang);
             }
-            Request::GoTo(nth) => return Some(Step::to(room.held.as_mut()?.go_to(nth)?, open)),
-            Request::GoBack => return Some(Step::to(room.held.as_mut()?.go_back(), open)),
+            Request::GoTo(nth) => return Some(Navigation::to(room.held.as_mut()?.go_to(nth)?, open)),
+            Request::GoBack => return Some(Navigation::to(room.held.as_mut()?.go_back(), open)),
             Request::Close => room.held = None,
             Request::AdoptAttempt => {
                 room.awaits_own_attempt = false;
@@ -92,7 +92,7 @@ impl App {
                 // If that example could not be loaded, the user has opened another one.
                 open.filter(|open| open.example.id == id)?;
                 self.session.get_mut().leave_example_for(&code);
-                return is_playing.then_some(Step::Act(Action::Play));
+                return is_playing.then_some(Navigation::Act(Action::Play));
             }
         }
         None
@@ -121,7 +121,7 @@ impl App {
         }
     }
 
-    fn follow_remote(&mut self, room: &mut Classroom, is_forward: bool) -> Option<Step> {
+    fn follow_remote(&mut self, room: &mut Classroom, is_forward: bool) -> Option<Navigation> {
         let (root, is_lecture) = (self.root.element()?, self.appearance.is_lecture);
         if std::mem::take(&mut room.lacks_full_screen) && is_lecture {
             frame::set_full_screen(&root, true);

@@ -8,7 +8,7 @@ use raft_playground::session::Action;
 use raft_playground::view::{Played, read_library};
 
 use super::practice;
-use crate::ui::wish::Wish;
+use crate::ui::lesson_intent::LessonIntent;
 
 /// What is known of the examples.
 #[derive(Default)]
@@ -53,7 +53,7 @@ pub(crate) enum Msg {
     Open(String, Place),
     ForgetSolved,
     /// A lesson is a list of examples and other moments.
-    Classroom(Wish),
+    Classroom(LessonIntent),
     /// These actions open an example, once the code for them is there.
     Ready(Vec<Action>),
 }

@@ -56,7 +56,7 @@ impl App {
                 // What has room changes even if the playground has had the whole screen before.
                 ctx.link().send_message(Msg::Resized);
             }
-            Intent::Classroom(wish) => self.update_examples(ctx, examples::Msg::Classroom(wish)),
+            Intent::Classroom(intent) => self.update_examples(ctx, examples::Msg::Classroom(intent)),
             Intent::Tab(tab) => {
                 self.panels.tab = tab;
                 if tab == Tab::Rules {

@@ -32,8 +32,8 @@ impl App {
         let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         match msg {
             examples::Msg::Load => {}
-            examples::Msg::Classroom(wish) => {
-                self.on_wish(ctx, &wish);
+            examples::Msg::Classroom(intent) => {
+                self.on_lesson_intent(ctx, &intent);
                 self.refresh(ctx, Pace::Whole);
                 return;
             }

@@ -15,8 +15,8 @@ mod keyboard;
 pub(crate) mod late;
 mod library;
 mod links;
+pub(crate) mod mount_point;
 pub(crate) mod phrases;
-pub(crate) mod place;
 mod practice;
 mod reporting;
 mod root;
@@ -67,7 +67,7 @@ pub(crate) struct Settings {
     /// The width and the height of the place that it gets.
     pub(crate) size: (f64, f64),
     pub(crate) host: Host,
-    pub(crate) link: place::Link,
+    pub(crate) link: mount_point::PlaygroundHandle,
 }
 
 /// A playground has the same ones all its life.

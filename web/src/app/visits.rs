@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::lesson::{Held, Lesson, Place, Step, Visit};
+use raft_playground::lesson::{Held, Lesson, Navigation, Place, Visit};
 use raft_playground::model::practice::Reply;
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::ui::storage::Stored;
 const VISIT: Stored = Stored::in_tab("raft-playground-visit");
 
 impl App {
-    pub(super) fn on_notice(&mut self, ctx: &Context<App>, room: &mut Classroom, notice: &str) -> Option<Step> {
+    pub(super) fn on_notice(&mut self, ctx: &Context<App>, room: &mut Classroom, notice: &str) -> Option<Navigation> {
         match notice {
             "left" => self.store_visit(room),
             "reloaded" => return self.restore(ctx, room, Visit::read(&VISIT.read()?)?),
@@ -48,7 +48,7 @@ impl App {
         }
     }
 
-    fn restore(&mut self, ctx: &Context<App>, room: &mut Classroom, visit: Visit) -> Option<Step> {
+    fn restore(&mut self, ctx: &Context<App>, room: &mut Classroom, visit: Visit) -> Option<Navigation> {
         let session = self.session.get_mut();
         session.restore_first_steps(visit.first_steps);
         if session.chosen_slowdown_milli() != visit.slowdown_milli {
@@ -70,11 +70,11 @@ impl App {
         let step = match visit.place {
             Some(Place::Recording(code)) => {
                 self.open_recording(ctx, &code);
-                visit.is_playing.then_some(Step::Act(Action::Play))
+                visit.is_playing.then_some(Navigation::Act(Action::Play))
             }
             // The address may have led there already.
             Some(_) if room.experiment.is_some() && scene.example.is_some() => None,
-            place => place.map(|place| Step::to(place, scene.example.as_ref())),
+            place => place.map(|place| Navigation::to(place, scene.example.as_ref())),
         };
         if visit.shows_first_steps {
             self.panels.tab = Tab::Start;

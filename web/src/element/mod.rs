@@ -9,13 +9,13 @@ use web_sys::Element;
 use yew::{AppHandle, Renderer};
 
 use crate::app::host::Host;
+use crate::app::mount_point::{self, MountPoint};
 use crate::app::phrases::Request;
-use crate::app::place::{self, Place};
 use crate::app::{App, Change, Msg, Settings, examples, late};
 use crate::menus::share::Shared;
 use crate::page::options::{self, Attributes, Show, random_seed};
 use crate::page::style;
-use crate::ui::wish::Wish;
+use crate::ui::lesson_intent::LessonIntent;
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
 
@@ -97,8 +97,8 @@ pub fn on_panic(stopped: js_sys::Function) {
 #[wasm_bindgen]
 pub struct Playground {
     root: Element,
-    place: AppHandle<Place>,
-    app: place::Link,
+    mount_point: AppHandle<MountPoint>,
+    app: mount_point::PlaygroundHandle,
     turn: u64,
 }
 
@@ -109,9 +109,9 @@ impl Playground {
     #[must_use]
     pub fn new(root: Element) -> Playground {
         Playground {
-            place: Renderer::<Place>::with_root(root.clone()).render(),
+            mount_point: Renderer::<MountPoint>::with_root(root.clone()).render(),
             root,
-            app: place::Link::default(),
+            app: mount_point::PlaygroundHandle::default(),
             turn: 0,
         }
     }
@@ -120,7 +120,7 @@ impl Playground {
     /// and its detail.
     pub fn start(&mut self, attributes: &JsValue, notify: js_sys::Function) {
         let area = self.root.get_bounding_client_rect();
-        self.app = place::Link::default();
+        self.app = mount_point::PlaygroundHandle::default();
         self.turn += 1;
         let settings = Settings {
             options: Attributes::of(attributes).parse(),
@@ -128,7 +128,7 @@ impl Playground {
             host: Host(notify),
             link: self.app.clone(),
         };
-        self.place.update(place::Props {
+        self.mount_point.update(mount_point::Props {
             settings: Some(settings),
             turn: self.turn,
         });
@@ -136,7 +136,7 @@ impl Playground {
 
     /// Frees the playground.
     pub fn stop(&mut self) {
-        self.place.update(place::Props {
+        self.mount_point.update(mount_point::Props {
             settings: None,
             turn: self.turn,
         });
@@ -286,7 +286,7 @@ impl Playground {
         let change = match name {
             "state" => return self.open_code(value, true).is_ok(),
             "classroom" => {
-                self.send(Msg::User(Wish::Script(value.into()).into()));
+                self.send(Msg::User(LessonIntent::Script(value.into()).into()));
                 return true;
             }
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),

@@ -14,7 +14,7 @@ use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ring::view_box;
 use crate::ui::Ui;
-use crate::ui::wish::Wish;
+use crate::ui::lesson_intent::LessonIntent;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -212,7 +212,7 @@ fn buttons(props: &Props) -> Html {
             if reached < stops {
                 <button {class} onclick={ui.click(Action::NextStop)}>{ on.text(ui.lang) }</button>
             } else if props.lesson_goes_on && open.example.with_rule.is_none() {
-                <button class="primary" onclick={ui.click(Wish::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(LessonIntent::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
             } else {
                 { for what_follows(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
                     <button {class} onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ name }</button>
@@ -257,14 +257,14 @@ fn without_rule(props: &Props) -> Option<Rc<Example>> {
 }
 
 #[derive(PartialEq)]
-pub(crate) struct SightsProps {
+pub(crate) struct HighlightsProps {
     pub(crate) servers: usize,
     /// What the caption points at: servers and clients.
     pub(crate) at: Option<(Vec<u64>, Vec<u64>)>,
 }
 
 /// Marks in the ring around what the caption points at.
-pub(crate) fn sights(props: &SightsProps) -> Html {
+pub(crate) fn highlights(props: &HighlightsProps) -> Html {
     let Some((servers, clients)) = &props.at else {
         return Html::default();
     };
@@ -274,7 +274,7 @@ pub(crate) fn sights(props: &SightsProps) -> Html {
         .filter_map(|&server| ring.places.get(server as usize - 1));
     let clients = clients.iter().map(|&client| client_place(client));
     html! {
-        <svg class="sights" viewBox={view_box()} aria-hidden="true">
+        <svg class="highlights" viewBox={view_box()} aria-hidden="true">
             { for places.map(|at| html! {
                 <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 17.0).to_string()} pathLength="360" />
             }) }

@@ -10,7 +10,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::menus::share::{self, Shared};
-use crate::ui::wish::{Request, Wish};
+use crate::ui::lesson_intent::{LessonIntent, Request};
 use crate::ui::{Intent, Ui};
 
 /// What a class has to read, in its order.
@@ -48,8 +48,8 @@ pub(crate) fn view(props: &Props) -> Html {
             <div class="head">
                 <div aria-live="polite"><b>{ label.text(ui.lang) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
                 if !is_homework {
-                    { icon("‹", &words::backward(), Wish::Backward.into(), ui) }
-                    { icon("›", &words::forward(), Wish::Forward.into(), ui) }
+                    { icon("‹", &words::backward(), LessonIntent::Backward.into(), ui) }
+                    { icon("›", &words::forward(), LessonIntent::Forward.into(), ui) }
                 }
                 { icon("✕", &close, Request::Close.into(), ui) }
             </div>

@@ -1,7 +1,7 @@
 //! What is told of a trace below the ring, and the guarantee that it breaks. This code is loaded for the first trace.
 
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{Broken, OpenTrace, Step, TraceHandle};
+use raft_playground::model::trace::{Broken, Cause, OpenTrace, TraceHandle};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -126,7 +126,7 @@ fn broken(broken: &Broken, props: &Props) -> Html {
 }
 
 /// A step: a button that goes to its moment.
-fn step(step: &Step, props: &Props) -> Html {
+fn step(step: &Cause, props: &Props) -> Html {
     let (lang, event) = (props.ui.lang, step.event);
     let [name, rest] = step.what.name_and_rest(lang);
     html! {

@@ -44,7 +44,7 @@ pub(crate) struct Props {
     /// The index under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
     /// The first and the last index that a caption points at.
-    pub(crate) sights: Option<[u64; 2]>,
+    pub(crate) highlights: Option<[u64; 2]>,
     pub(crate) columns: Columns,
     pub(crate) at_end: bool,
     pub(crate) ui: Ui,
@@ -57,7 +57,7 @@ pub(crate) fn view(props: &Props) -> Html {
         servers,
         selection,
         pointed,
-        sights,
+        highlights,
         columns,
         at_end,
         ui,
@@ -115,7 +115,7 @@ pub(crate) fn view(props: &Props) -> Html {
                             ends_before: columns.ends_before(row),
                             selected: selected == Some(row.server),
                             selected_index: selected_index.filter(|_| selected == Some(row.server)),
-                            highlighted: pointed.or(selected_index).map(|index| [index; 2]).or(*sights),
+                            highlighted: pointed.or(selected_index).map(|index| [index; 2]).or(*highlights),
                             ui: ui.clone(),
                         }).keyed(row.server)) }
                     </tbody>

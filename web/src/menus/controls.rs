@@ -13,7 +13,7 @@ use raft_playground::model::{Link, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
-use crate::ui::wish::Wish;
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
 /// What the buttons below the ring depend on.
@@ -187,14 +187,14 @@ pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Does::Tell(||
 const ON: Control = repeating(
     &["pagedown"],
     help::next_event_by_remote,
-    Does::Tell(|| Wish::Forward.into()),
+    Does::Tell(|| LessonIntent::Forward.into()),
 );
 const BACK: Control = repeating(
     &["pageup"],
     help::previous_event_by_remote,
-    Does::Tell(|| Wish::Backward.into()),
+    Does::Tell(|| LessonIntent::Backward.into()),
 );
-pub(crate) const POINTER: Control = control(&["d"], help::pointer, Does::Tell(|| Wish::TogglePointer.into()));
+pub(crate) const POINTER: Control = control(&["d"], help::pointer, Does::Tell(|| LessonIntent::TogglePointer.into()));
 pub(crate) const LANGUAGE: Control = control(&["l"], help::language, Does::Tell(|| Intent::OtherLanguage));
 /// Without a key.
 pub(crate) const THEME: Control = control(&[], controls::dark_theme, Does::Tell(|| Intent::OtherTheme));

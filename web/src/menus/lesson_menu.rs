@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::menus::controls::POINTER;
 use crate::menus::share::{self, Shared};
-use crate::ui::wish::{Request, Which};
+use crate::ui::lesson_intent::{Request, Which};
 use crate::ui::{Ui, dom, popover};
 
 #[derive(PartialEq)]

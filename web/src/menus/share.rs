@@ -6,7 +6,7 @@ use playground_text::{Text, lesson, share as words};
 use yew::prelude::*;
 
 use crate::menus::actions::close_menu;
-use crate::ui::wish::Request;
+use crate::ui::lesson_intent::Request;
 use crate::ui::{Intent, Ui};
 
 /// Some mail and chat programs cut longer links.

@@ -95,7 +95,7 @@ late_parts! { |page, scene, ui|
         selection: scene.selection,
         marked: scene.marked,
         pointed: page.panels.pointed,
-        sights: current_stop(scene).and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
+        highlights: current_stop(scene).and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
         columns: page.panels.log_scroll.columns(&scene.logs),
         at_end: page.panels.log_scroll.is_at_end(),
         ui,
@@ -115,7 +115,7 @@ late_parts! { |page, scene, ui|
     Rules => settings_panel::rule_switches, settings(scene, ui);
     Settings => settings_panel::settings, settings(scene, ui);
     Share => share::menu, share::Props { shared: page.panels.shared.clone(), is_readonly: page.appearance.is_readonly, ui };
-    Sights => example::sights, example::SightsProps { servers: scene.servers.len(), at: pointed_at(scene) };
+    Highlights => example::highlights, example::HighlightsProps { servers: scene.servers.len(), at: pointed_at(scene) };
     Story => story::view, story::Props {
         story: scene.story.clone(),
         before: scene.story_before,

@@ -169,7 +169,7 @@ impl Page<'_> {
                 <div {class}>
                     { Part::new(ring::view, ring).html() }
                     { self.late(Late::PartitionLine).html() }
-                    { self.late(Late::Sights).html() }
+                    { self.late(Late::Highlights).html() }
                     { Part::new(ring::motion, (servers.clone(), ui.clone())).html() }
                     { self.late(Late::Clients).html() }
                     if self.partitioning.is_asked_for { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }

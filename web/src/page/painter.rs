@@ -16,7 +16,7 @@ use raft_playground::model::{Scene, Server, TimerKind};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-use crate::page::scrubbed_animation::{Keyframe, ScrubbedAnimation, Step};
+use crate::page::scrubbed_animation::{AnimationProgress, Keyframe, ScrubbedAnimation};
 use crate::ring::easel::Easel;
 use crate::ring::ring_canvas::RingCanvas;
 use crate::ring::server::shows_countdown;
@@ -100,7 +100,7 @@ enum Value {
     Milliseconds(u64),
     Countdown(TimerKind, u64),
     /// The time of an animation.
-    Step(Step),
+    AnimationProgress(AnimationProgress),
 }
 
 /// Is due again and again after a period of real time.
@@ -365,8 +365,8 @@ impl Moving {
     }
 
     fn seek(&mut self, progress: f64) {
-        let step = Step::at(progress);
-        if self.replace_value(Value::Step(step))
+        let step = AnimationProgress::at(progress);
+        if self.replace_value(Value::AnimationProgress(step))
             && let Some(animation) = &self.animation
         {
             animation.seek(step);

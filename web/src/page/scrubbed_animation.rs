@@ -16,13 +16,13 @@ pub(crate) struct ScrubbedAnimation(Animation);
 
 /// The progress of an animation, in steps of 1/100,000.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Step(u32);
+pub(crate) struct AnimationProgress(u32);
 
-impl Step {
+impl AnimationProgress {
     /// Progress is from 0 to 1.
-    pub(crate) fn at(progress: f64) -> Step {
+    pub(crate) fn at(progress: f64) -> AnimationProgress {
         // At its very end an animation is finished and no longer affects the element.
-        Step((progress * 100_000.0).clamp(0.0, 99_999.0) as u32)
+        AnimationProgress((progress * 100_000.0).clamp(0.0, 99_999.0) as u32)
     }
 }
 
@@ -47,7 +47,7 @@ impl ScrubbedAnimation {
     }
 
     /// Shows the element as it is at this progress.
-    pub(crate) fn seek(&self, Step(step): Step) {
+    pub(crate) fn seek(&self, AnimationProgress(step): AnimationProgress) {
         self.0.set_current_time(Some(f64::from(step) / 100_000.0 * DURATION_MS));
     }
 }

@@ -7,7 +7,7 @@ use raft_playground::model::figure::Clause;
 use raft_playground::session::Action;
 use web_sys::Element;
 
-use super::wish::Wish;
+use super::lesson_intent::LessonIntent;
 
 /// An action for the session, or something that concerns only the page.
 #[derive(Clone)]
@@ -18,7 +18,7 @@ pub(crate) enum Intent {
     OtherTheme,
     Help,
     ToggleLecture,
-    Classroom(Wish),
+    Classroom(LessonIntent),
     Tab(Tab),
     OpenLegend,
     /// Opens the menu of the server with this shape, perhaps at a point of the window.

@@ -2,6 +2,7 @@
 
 pub(crate) mod dom;
 mod intent;
+pub(crate) mod lesson_intent;
 pub(crate) mod limited;
 pub(crate) mod long_press;
 pub(crate) mod numbers;
@@ -10,7 +11,6 @@ pub(crate) mod popover;
 pub(crate) mod recycled_keys;
 pub(crate) mod solved;
 pub(crate) mod storage;
-pub(crate) mod wish;
 
 use playground_text::Lang;
 use yew::{Callback, MouseEvent};

@@ -22,7 +22,7 @@ use raft_core::{Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
 use self::network::notable_message;
-use self::step::Step;
+use self::step::StepContext;
 pub(crate) use self::step::is_made_to_time_out;
 use crate::explain::flight;
 use crate::model::{Role, Story, Who};
@@ -140,7 +140,7 @@ impl Narrator {
         let Some(last) = new.last() else { return };
         self.to = last.id.0;
         for event in new {
-            let step = Step {
+            let step = StepContext {
                 timeline,
                 events: new,
                 before: &self.before,

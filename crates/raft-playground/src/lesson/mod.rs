@@ -3,7 +3,7 @@
 //! A [`Lesson`] is prepared with [`Edit`]s and travels in a link. While it is [`Held`], a [`Remote`] with two keys leads
 //! through it. A [`Visit`] is what a reload must not lose.
 //!
-//! Nothing here changes a session by itself: a [`Step`] says what the page has to do.
+//! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
 
 mod held;
 mod link;
@@ -19,7 +19,7 @@ use playground_text::{Lang, lesson as words};
 pub use held::Held;
 pub use link::{LinkError, homework_suffix};
 pub use place::Place;
-pub use remote::{Remote, Step};
+pub use remote::{Navigation, Remote};
 pub use visit::Visit;
 
 use crate::model::example::{Chapter, Library};

@@ -22,37 +22,37 @@ pub struct Remote<'a> {
 
 /// What the page has to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum Navigation {
     Act(Action),
     Open(Place),
 }
 
-impl Step {
+impl Navigation {
     /// The way to a place. An example that is open keeps its branches.
     #[must_use]
-    pub fn to(place: Place, open: Option<&OpenExample>) -> Step {
+    pub fn to(place: Place, open: Option<&OpenExample>) -> Navigation {
         let stop = open.and_then(|open| place.stop_in(open));
-        stop.map_or(Step::Open(place), |stop| Step::Act(Action::GoToStop(stop)))
+        stop.map_or(Navigation::Open(place), |stop| Navigation::Act(Action::GoToStop(stop)))
     }
 
-    fn open(example: Rc<Example>, stop: usize) -> Step {
-        Step::Act(Action::OpenExample { example, stop })
+    fn open(example: Rc<Example>, stop: usize) -> Navigation {
+        Navigation::Act(Action::OpenExample { example, stop })
     }
 
     /// To the last caption of an example.
-    fn end_of(example: Rc<Example>) -> Step {
+    fn end_of(example: Rc<Example>) -> Navigation {
         let last = example.stops.len().saturating_sub(1);
-        Step::open(example, last)
+        Navigation::open(example, last)
     }
 }
 
 impl Remote<'_> {
     /// None at the end of a lesson.
-    pub fn forward(&self, held: Option<&mut Held>) -> Option<Step> {
+    pub fn forward(&self, held: Option<&mut Held>) -> Option<Navigation> {
         let Some(held) = held.filter(|_| self.has_audience) else {
             let step = self.next_caption().map(|(_, step)| step);
             let step = step.or_else(|| self.back_to_example()).or_else(|| self.next_example());
-            return step.or(Some(Step::Act(Action::Forward)));
+            return step.or(Some(Navigation::Act(Action::Forward)));
         };
         if held.has_left() {
             // An example that answers a question is shown to its end.
@@ -79,11 +79,11 @@ impl Remote<'_> {
     }
 
     /// None at the start of a lesson.
-    pub fn backward(&self, held: Option<&mut Held>) -> Option<Step> {
+    pub fn backward(&self, held: Option<&mut Held>) -> Option<Navigation> {
         let Some(held) = held.filter(|_| self.has_audience) else {
             let step = self.back_to_example().or_else(|| self.previous_caption(None));
             let step = step.or_else(|| self.previous_example());
-            return step.or(Some(Step::Act(Action::Backward)));
+            return step.or(Some(Navigation::Act(Action::Backward)));
         };
         if held.has_left() || held.has_moved(self.session) {
             let step = self.previous_caption(None).filter(|_| held.has_left());
@@ -98,8 +98,8 @@ impl Remote<'_> {
         Some(self.to(self.last_caption(&previous, &begin).unwrap_or(previous)))
     }
 
-    fn to(&self, place: Place) -> Step {
-        Step::to(place, self.open)
+    fn to(&self, place: Place) -> Navigation {
+        Navigation::to(place, self.open)
     }
 
     /// The open example, if the keys lead through it.
@@ -109,44 +109,44 @@ impl Remote<'_> {
     }
 
     /// The next caption of the open example, or the first with its rule on, and the way there.
-    fn next_caption(&self) -> Option<(Place, Step)> {
+    fn next_caption(&self) -> Option<(Place, Navigation)> {
         let OpenExample { example, reached, .. } = self.guided()?;
         if *reached < example.stops.len() {
-            return Some((Place::step(&example.id, reached + 1), Step::Act(Action::NextStop)));
+            return Some((Place::step(&example.id, reached + 1), Navigation::Act(Action::NextStop)));
         }
         let with_rule = example.with_rule.clone()?;
-        Some((Place::step(&with_rule.id, 1), Step::open(with_rule, 0)))
+        Some((Place::step(&with_rule.id, 1), Navigation::open(with_rule, 0)))
     }
 
     /// The way to the caption before, but not to one before the step at which a moment begins.
-    fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Step> {
+    fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.guided()?;
         let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);
         let step = open.reached.saturating_sub(usize::from(!open.is_running));
         if step >= begin.unwrap_or(1) {
-            return Some(Step::Act(Action::GoToStop(step - 1)));
+            return Some(Navigation::Act(Action::GoToStop(step - 1)));
         }
         let without_rule = self.library?.without_rule(&open.example);
-        without_rule.filter(|_| begin.is_none()).map(Step::end_of)
+        without_rule.filter(|_| begin.is_none()).map(Navigation::end_of)
     }
 
-    fn back_to_example(&self) -> Option<Step> {
+    fn back_to_example(&self) -> Option<Navigation> {
         let open = self.open.filter(|open| open.has_left && self.has_audience)?;
-        Some(Step::Act(Action::GoToStop(open.reached.saturating_sub(1))))
+        Some(Navigation::Act(Action::GoToStop(open.reached.saturating_sub(1))))
     }
 
-    fn next_example(&self) -> Option<Step> {
+    fn next_example(&self) -> Option<Navigation> {
         let (id, library) = (&self.guided()?.example.id, self.library?);
         let next = match library.course_that_ends_with(id) {
             Some(_) => library.find(TOUR),
             None => library.after(id),
         };
-        Some(Step::open(next?, 0))
+        Some(Navigation::open(next?, 0))
     }
 
-    fn previous_example(&self) -> Option<Step> {
+    fn previous_example(&self) -> Option<Navigation> {
         let previous = self.library?.before(&self.guided()?.example.id)?;
-        (!previous.has_goals()).then(|| Step::end_of(previous.with_rule.clone().unwrap_or(previous)))
+        (!previous.has_goals()).then(|| Navigation::end_of(previous.with_rule.clone().unwrap_or(previous)))
     }
 
     /// The last caption that a moment shows before the next one; none if that is where it begins.

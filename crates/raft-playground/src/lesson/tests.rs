@@ -28,7 +28,7 @@ impl Class {
             held: Held::new(lesson(places)),
             has_audience: true,
         };
-        class.take(places.first().cloned().map(Step::Open));
+        class.take(places.first().cloned().map(Navigation::Open));
         class
     }
 
@@ -37,19 +37,19 @@ impl Class {
     }
 
     fn act(&mut self, action: Action) {
-        self.take(Some(Step::Act(action)));
+        self.take(Some(Navigation::Act(action)));
     }
 
-    fn take(&mut self, step: Option<Step>) -> bool {
+    fn take(&mut self, step: Option<Navigation>) -> bool {
         match step {
             None => return false,
-            Some(Step::Act(action)) => self.session.update(action),
-            Some(Step::Open(Place::Recording(code))) => {
+            Some(Navigation::Act(action)) => self.session.update(action),
+            Some(Navigation::Open(Place::Recording(code))) => {
                 let before = self.session.set_aside();
                 self.session.open_code(&code).unwrap();
                 self.session.keep_for_undo(before);
             }
-            Some(Step::Open(place)) => {
+            Some(Navigation::Open(place)) => {
                 let (id, step) = place.example().unwrap();
                 if let Some(example) = self.library.find(id) {
                     let stop = step - 1;
@@ -248,7 +248,7 @@ fn one_key_leads_back_from_a_question() {
     let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
     for nth in [0, 1] {
         let place = class.held.as_mut().unwrap().go_to(nth);
-        class.take(place.map(Step::Open));
+        class.take(place.map(Navigation::Open));
         for is_forward in [true, false] {
             let before = class.shown();
             for action in [Action::StepBack, Action::Toggle { server: 3 }, Action::Play] {
@@ -293,7 +293,7 @@ fn the_keys_pass_the_tour_a_puzzle_and_an_example_that_is_gone() {
 fn without_a_lesson_the_keys_lead_to_the_rule_on_and_to_the_next_example() {
     let (rule, mut class) = (rule(), Class::new(&[]));
     class.has_audience = false;
-    class.take(Some(Step::Open(step(&rule.id, rule.stops.len()))));
+    class.take(Some(Navigation::Open(step(&rule.id, rule.stops.len()))));
     let mut shown = vec![class.shown()];
     for _ in 0..=rule.with_rule.as_ref().unwrap().stops.len() {
         class.press(true);
@@ -312,7 +312,7 @@ fn without_a_lesson_the_keys_lead_to_the_rule_on_and_to_the_next_example() {
     class.act(Action::Toggle { server: 1 });
     class.press(true);
     assert!(class.open().unwrap().has_left);
-    class.take(Some(Step::Open(step("a-tie", 1))));
+    class.take(Some(Navigation::Open(step("a-tie", 1))));
     class.press(true);
     assert!(class.open().unwrap().is_attempt());
 }
@@ -335,7 +335,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     assert!(read.first_steps[0] && read.first_steps[2]);
 
     let mut again = Class::new(&[]);
-    again.take(read.place.map(Step::Open));
+    again.take(read.place.map(Navigation::Open));
     again.session.leave_example_for(&read.experiment.unwrap());
     again.held = read.held;
     assert_eq!(again.session.code(), class.session.code());

@@ -71,7 +71,7 @@ pub struct Broken {
     pub name: Text,
     pub meaning: Text,
     /// What led to it, oldest first. The last one broke the guarantee.
-    pub steps: Rc<[Step]>,
+    pub steps: Rc<[Cause]>,
     /// What usually is wrong then.
     pub usually: Option<Text>,
     /// The rule that protects from it, and its example.
@@ -79,7 +79,7 @@ pub struct Broken {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct Cause {
     pub event: u64,
     pub at_us: u64,
     /// Begins with the name of a server.

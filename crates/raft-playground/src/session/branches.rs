@@ -45,7 +45,8 @@ impl Session {
     pub(super) fn update_comparison(&mut self) {
         let place = self.compared.filter(|_| self.panel == TimePanel::Branches);
         let now = self.now_us();
-        let is_of_now = |it: &Rc<Comparison>| Some(it.place) == place && (self.playing || it.at_us == now);
+        let is_of_now =
+            |it: &Rc<Comparison>| Some(it.place) == place && (self.playback.is_playing() || it.at_us == now);
         if !self.comparison.as_ref().is_some_and(is_of_now) {
             let comparison = place.zip(on_demand::installed());
             let comparison = comparison.and_then(|(place, on_demand)| (on_demand.comparison)(&self.timeline, place));

@@ -96,8 +96,8 @@ impl Session {
             return;
         }
         let old = std::mem::replace(self, Session::with_config(config, seed));
-        self.playing = old.playing;
-        self.slowdown_milli = old.slowdown_milli;
+        self.playback = old.playback.clone();
+        self.playback.drop_remainder();
         self.panel = old.panel;
         self.marked = old.marked.filter(|&server| self.exists(server));
         self.first_steps = old.first_steps.in_another_cluster();

@@ -115,7 +115,7 @@ impl Session {
             let is_timeout = matches!(command, Command::TimeOut { .. });
             // The timer is due at this very moment. Who looks at it while time stands wants to see what follows, and so
             // does who is to be asked about it.
-            let shows_result = is_timeout && (!self.playing || self.asks_questions);
+            let shows_result = is_timeout && (!self.playback.is_playing() || self.asks_questions);
             if self.record(command) && shows_result && self.timeline.next_step_at() == Some(self.world().now()) {
                 self.step_and_check();
             }

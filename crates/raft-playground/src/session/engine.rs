@@ -26,7 +26,7 @@ impl Session {
     pub fn tick(&mut self, elapsed_us: u64) {
         #[cfg(not(target_family = "wasm"))]
         install();
-        if let Some(run) = INSTALLED.get().filter(|_| self.playing) {
+        if let Some(run) = INSTALLED.get().filter(|_| self.playback.is_playing()) {
             run(self, elapsed_us);
         }
     }

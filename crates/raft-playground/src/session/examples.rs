@@ -8,7 +8,7 @@ use raft_core::Instant;
 use raft_sim::scenario::Verdict;
 use raft_sim::{Code, Config, Moment, Recording, Timeline};
 
-use super::goals::Work;
+use super::goals::GoalAttempt;
 use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
 use crate::explain::story::Narrator;
 use crate::model::example::{Example, Kind, OpenExample, Stop};
@@ -29,7 +29,7 @@ pub(super) struct Open {
     reached: usize,
     kind: Kind,
     /// While the user works on the goals of a caption.
-    pub(super) work: Option<Box<Work>>,
+    pub(super) goal_attempt: Option<Box<GoalAttempt>>,
     /// The last question that the user has answered: how many stops were reached there, and the choice.
     guess: Option<(usize, usize)>,
     /// While time runs to the next stop: the speed, if it is not the user's. See [`Session::set_slowdown`].
@@ -55,14 +55,14 @@ impl Open {
     }
 
     /// The user begins an attempt at the puzzle.
-    pub(super) fn begin_work(&mut self, work: Box<Work>) {
+    pub(super) fn begin_attempt(&mut self, attempt: Box<GoalAttempt>) {
         self.reach(1);
-        (self.work, self.is_free) = (Some(work), false);
+        (self.goal_attempt, self.is_free) = (Some(attempt), false);
     }
 
     /// Time stands, and so many stops are behind.
     fn reach(&mut self, reached: usize) {
-        (self.reached, self.run, self.work) = (reached, None, None);
+        (self.reached, self.run, self.goal_attempt) = (reached, None, None);
         if self.kind == Kind::Tour {
             self.suggest_slowdown(tour::slowdown_milli(&self.example, reached));
         }
@@ -93,7 +93,7 @@ impl Session {
         self.timeline = replayed.map_or_else(|| Timeline::replay(recording.clone()), |timeline| *timeline);
         self.narrator = Narrator::new(&self.timeline);
         self.builder.mark_history_changed();
-        self.slowdown_milli = old.slowdown_milli;
+        self.playback.set_slowdown(old.playback.slowdown_milli());
         self.panel = old.panel;
         self.asks_questions = old.asks_questions;
         self.first_steps = old.first_steps.in_another_cluster();
@@ -109,7 +109,7 @@ impl Session {
                 None if example.has_goals() => Kind::Tour,
                 None => Kind::Plain,
             },
-            work: None,
+            goal_attempt: None,
             guess: None,
             slowdown_milli: None,
             example,
@@ -119,7 +119,7 @@ impl Session {
             run: None,
             is_free: false,
             wrote_early: false,
-            has_chosen_speed: self.slowdown_milli != SLOWDOWN_MILLI_DEFAULT,
+            has_chosen_speed: self.playback.slowdown_milli() != SLOWDOWN_MILLI_DEFAULT,
         });
         // A link may name a step that the example does not have.
         let stop = stop.min(self.last_stop());
@@ -152,17 +152,17 @@ impl Session {
             return self.go_to_stop(stop);
         }
         let us = next.at.0.saturating_sub(now).max(1);
-        let real_us = (us * self.slowdown_milli / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
-        open.work = None;
+        let real_us = (us * self.playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
+        open.goal_attempt = None;
         let of_tour = open.slowdown_milli.filter(|_| open.kind == Kind::Tour);
         open.run = Some(of_tour.or(Some((real_us * 1_000 / us).max(1))));
-        self.remainder_milli = 0;
-        self.playing = true;
+        self.playback.drop_remainder();
+        self.playback.play();
     }
 
     /// Plays at the user's speed. In an example, time stops at the next caption.
     pub(super) fn play(&mut self) {
-        self.playing = true;
+        self.playback.play();
         if self.tour_step().is_some() {
             // What the user is to do must not happen by itself.
             self.timeline.forget_commands_to_come();
@@ -228,7 +228,7 @@ impl Session {
         open.reach(stop + 1);
         open.guess.take_if(|(asked, _)| *asked > stop);
         open.is_free = false;
-        self.playing = false;
+        self.playback.pause();
         self.jump_to(target);
     }
 
@@ -236,7 +236,7 @@ impl Session {
     #[must_use]
     pub fn shows_example(&self) -> bool {
         let open = self.example.as_ref();
-        open.is_some_and(|open| open.kind != Kind::Tour && (open.work.is_some() || !self.has_left_example()))
+        open.is_some_and(|open| open.kind != Kind::Tour && (open.goal_attempt.is_some() || !self.has_left_example()))
     }
 
     fn return_to_example(&mut self) {
@@ -269,10 +269,10 @@ impl Session {
 
     /// Goes on from here without the captions.
     pub(super) fn leave_example(&mut self) {
-        if let Some(open) = self.example.as_mut().filter(|open| open.work.is_none()) {
+        if let Some(open) = self.example.as_mut().filter(|open| open.goal_attempt.is_none()) {
             open.is_free = true;
             open.run = None;
-            self.playing = true;
+            self.playback.play();
         }
     }
 
@@ -310,7 +310,7 @@ impl Session {
     fn has_left_example(&self) -> bool {
         self.example
             .as_ref()
-            .is_some_and(|open| open.is_free || open.kind == Kind::Puzzle && open.work.is_some())
+            .is_some_and(|open| open.is_free || open.kind == Kind::Puzzle && open.goal_attempt.is_some())
             || self.is_another_history()
     }
 
@@ -324,7 +324,7 @@ impl Session {
     pub(super) fn settle_example(&mut self) {
         if self.has_left_example() || self.tour_step().is_some() {
             // The next stop is not in another history.
-            let has_no_stop = !self.playing || self.is_another_history();
+            let has_no_stop = !self.playback.is_playing() || self.is_another_history();
             if let Some(open) = self.example.as_mut().filter(|_| has_no_stop) {
                 open.run = None;
             }
@@ -332,7 +332,7 @@ impl Session {
         }
         let now = self.timeline.moment();
         let Some(open) = &mut self.example else { return };
-        let is_running = open.run.is_some() && self.playing;
+        let is_running = open.run.is_some() && self.playback.is_playing();
         let is_shown = open
             .reached
             .checked_sub(1)
@@ -358,13 +358,13 @@ impl Session {
     /// The speed of the user, or that of the example.
     pub(super) fn current_slowdown(&self) -> u64 {
         let of_example = self.example.as_ref().and_then(|open| open.slowdown_milli);
-        of_example.unwrap_or(self.slowdown_milli)
+        of_example.unwrap_or(self.playback.slowdown_milli())
     }
 
     /// The speed of the user, whatever an example suggests.
     #[must_use]
     pub fn chosen_slowdown_milli(&self) -> u64 {
-        self.slowdown_milli
+        self.playback.slowdown_milli()
     }
 
     pub(super) fn note_chosen_speed(&mut self) {
@@ -412,14 +412,15 @@ impl Session {
         let (Some(step), Some(open)) = (self.tour_step(), &mut self.example) else {
             return;
         };
-        let is_valid =
-            |work: &mut Work| work.begin <= now && work.referee.verdict(recording, now) != Verdict::OtherStart;
-        if !open.work.as_deref_mut().is_some_and(is_valid) {
+        let is_valid = |attempt: &mut GoalAttempt| {
+            attempt.begin <= now && attempt.referee.verdict(recording, now) != Verdict::OtherStart
+        };
+        if !open.goal_attempt.as_deref_mut().is_some_and(is_valid) {
             let exercise = step
                 .checked_sub(1)
                 .and_then(|place| open.example.stops[place].exercise.as_ref());
             let exercise = exercise.filter(|_| open.next().is_some());
-            open.work = exercise.and_then(|exercise| Work::begin(exercise, recording, now));
+            open.goal_attempt = exercise.and_then(|exercise| GoalAttempt::begin(exercise, recording, now));
         }
     }
 
@@ -434,14 +435,14 @@ impl Session {
         let open = self.example.as_ref()?;
         Some(OpenExample {
             example: open.example.clone(),
-            address: match self.attempt().map(|work| &work.link) {
+            address: match self.attempt().map(|attempt| &attempt.link) {
                 None => format!("{}&step={}", open.example.id, open.reached.max(1)).into(),
                 Some(None) => open.example.id.clone(),
                 Some(Some(code)) => format!("{}&{code}", open.example.id).into(),
             },
             reached: open.reached,
             is_running: open.run.is_some(),
-            has_left: open.kind != Kind::Tour && open.work.is_none() && self.has_left_example(),
+            has_left: open.kind != Kind::Tour && open.goal_attempt.is_none() && self.has_left_example(),
             kind: open.kind,
             is_at_stop: {
                 let stop = open

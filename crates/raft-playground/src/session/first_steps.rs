@@ -151,7 +151,7 @@ impl Session {
     /// Does what comes next in a step.
     pub(super) fn take_first_step(&mut self, place: usize) {
         let stage = self.stage(place);
-        let was_playing = self.playing;
+        let was_playing = self.playback.is_playing();
         self.play();
         match stage {
             Stage::Begin
@@ -188,7 +188,7 @@ impl Session {
 
     fn begin_first_step(&mut self, place: usize, was_playing: bool) {
         if place == GO_BACK && self.elections().next().is_some() {
-            self.playing = false;
+            self.playback.pause();
             return self.seek_to(self.end_us() / 2);
         }
         let Some(leader) = leader_of_majority(self.world()).map(Node::id) else {
@@ -198,7 +198,10 @@ impl Session {
         };
         match place {
             WRITE => {
-                self.playing = was_playing;
+                match was_playing {
+                    true => self.playback.play(),
+                    false => self.playback.pause(),
+                }
                 self.write_and_follow();
             }
             CRASH_LEADER => self.command(Command::Crash { server: leader }),

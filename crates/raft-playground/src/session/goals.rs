@@ -19,9 +19,9 @@ use crate::model::practice::{Exercise, Hint, Practice, Reply};
 /// Another way to a goal may take two elections longer than the known one.
 const PATIENCE_US: u64 = 600_000;
 
-/// The reader's work on the goals of a caption.
+/// The reader's attempt at the goals of a caption.
 #[derive(Debug)]
-pub(super) struct Work {
+pub(super) struct GoalAttempt {
     pub(super) referee: Box<dyn Referee>,
     pub(super) begin: Moment,
     /// At the cursor.
@@ -35,13 +35,13 @@ pub(super) struct Work {
     pub(super) told: Option<Verdict>,
 }
 
-impl Work {
+impl GoalAttempt {
     /// None: the caption has no goals.
-    pub(super) fn begin(exercise: &Exercise, recording: &Recording, begin: Moment) -> Option<Box<Work>> {
+    pub(super) fn begin(exercise: &Exercise, recording: &Recording, begin: Moment) -> Option<Box<GoalAttempt>> {
         let Exercise::Goals { task, .. } = exercise else {
             return None;
         };
-        Some(Box::new(Work {
+        Some(Box::new(GoalAttempt {
             referee: referee::new(task, recording, begin)?,
             begin,
             verdict: Verdict::Open { moves: 0 },
@@ -58,12 +58,12 @@ impl Work {
 }
 
 impl Session {
-    pub(super) fn work(&self) -> Option<&Work> {
-        self.example.as_ref()?.work.as_deref()
+    pub(super) fn goal_attempt(&self) -> Option<&GoalAttempt> {
+        self.example.as_ref()?.goal_attempt.as_deref()
     }
 
-    pub(super) fn work_mut(&mut self) -> Option<&mut Work> {
-        self.example.as_mut()?.work.as_deref_mut()
+    pub(super) fn goal_attempt_mut(&mut self) -> Option<&mut GoalAttempt> {
+        self.example.as_mut()?.goal_attempt.as_deref_mut()
     }
 
     /// While time runs: goes to the first moment up to a time at which there is something to read, and stops there. Returns
@@ -77,7 +77,7 @@ impl Session {
         self.advance_to_step(stop.step);
         self.timeline.seek(stop);
         self.narrator.update(&self.timeline);
-        self.playing = false;
+        self.playback.pause();
         if caption == Some(stop) {
             self.arrive_at_stop();
         }
@@ -89,9 +89,14 @@ impl Session {
     }
 
     fn goals_met_before(&mut self, us: u64) -> Option<Moment> {
-        let work = self.example.as_mut()?.work.as_mut().filter(|work| !work.is_solved())?;
+        let attempt = self
+            .example
+            .as_mut()?
+            .goal_attempt
+            .as_mut()
+            .filter(|attempt| !attempt.is_solved())?;
         let (step, at) = (u64::MAX, Instant(us));
-        match work.referee.verdict(self.timeline.recording(), Moment { step, at }) {
+        match attempt.referee.verdict(self.timeline.recording(), Moment { step, at }) {
             Verdict::Solved { at, .. } => Some(at),
             _ => None,
         }
@@ -101,15 +106,15 @@ impl Session {
     pub(super) fn check_goals(&mut self) {
         self.begin_tour_step();
         let (recording, now) = (self.timeline.recording(), self.timeline.moment());
-        let Some(work) = self.example.as_mut().and_then(|open| open.work.as_mut()) else {
+        let Some(attempt) = self.example.as_mut().and_then(|open| open.goal_attempt.as_mut()) else {
             return;
         };
-        let was_solved = work.is_solved();
-        work.verdict = work.referee.verdict(recording, now);
-        if was_solved || !work.is_solved() {
+        let was_solved = attempt.is_solved();
+        attempt.verdict = attempt.referee.verdict(recording, now);
+        if was_solved || !attempt.is_solved() {
             return;
         }
-        self.playing = false;
+        self.playback.pause();
         if self.tour_step().is_some() {
             self.arrive_at_stop();
             self.check_goals();
@@ -126,24 +131,27 @@ impl Session {
             Reply::Predict(choice) => self.predict(choice),
             Reply::Dismiss => self.question = None,
             Reply::ToggleQuestions => (self.asks_questions, self.question) = (!self.asks_questions, None),
-            Reply::ShowHint => self.work_mut().into_iter().for_each(|work| work.shows_hint = true),
+            Reply::ShowHint => self
+                .goal_attempt_mut()
+                .into_iter()
+                .for_each(|attempt| attempt.shows_hint = true),
         }
     }
 
     /// What the reader is to do next in the open example.
     pub(super) fn hint(&self) -> Option<Hint> {
         match self.attempt() {
-            Some(work) if !matches!(work.verdict, Verdict::Open { moves: 1.. }) => None,
-            Some(work) if self.has_waited_enough(work) => Some(Hint::TryMore),
-            Some(_) => (!self.playing).then_some(Hint::Play),
+            Some(attempt) if !matches!(attempt.verdict, Verdict::Open { moves: 1.. }) => None,
+            Some(attempt) if self.has_waited_enough(attempt) => Some(Hint::TryMore),
+            Some(_) => (!self.playback.is_playing()).then_some(Hint::Play),
             None => self.tour_hint(),
         }
     }
 
     /// Whether more time has passed since the last move than the whole solution takes.
-    fn has_waited_enough(&self, work: &Work) -> bool {
+    fn has_waited_enough(&self, attempt: &GoalAttempt) -> bool {
         let end = self.example.as_ref().and_then(|open| open.example.stops.last());
-        let solution_us = end.map_or(0, |end| end.us.saturating_sub(work.begin.at.0));
+        let solution_us = end.map_or(0, |end| end.us.saturating_sub(attempt.begin.at.0));
         let mut moves = self.timeline.recording().commands.iter().map(|(moment, _)| moment.at.0);
         let last_us = moves.rfind(|&us| us <= self.now_us()).unwrap_or_default();
         self.now_us() - last_us > solution_us + PATIENCE_US
@@ -153,7 +161,9 @@ impl Session {
     pub(super) fn shown_practice(&self) -> Option<Opaque<Practice>> {
         let now = self.timeline.moment();
         let practice = Practice {
-            goals: self.work().map_or_else(Vec::new, |work| work.referee.percents(now)),
+            goals: self
+                .goal_attempt()
+                .map_or_else(Vec::new, |attempt| attempt.referee.percents(now)),
             attempt: self.shown_attempt(),
             guess: self.guess(),
             asks_questions: self.asks_questions,

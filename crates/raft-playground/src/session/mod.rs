@@ -17,6 +17,7 @@ mod links;
 mod notices;
 mod options;
 mod phrases;
+pub(crate) mod playback;
 mod player;
 mod playing;
 mod predictions;
@@ -67,6 +68,7 @@ use crate::model::opaque::Opaque;
 use crate::model::{MessageKind, Selection, TimePanel};
 use crate::view::{Builder, DiagramView, latest_kinds, lights, menu};
 use first_steps::FirstSteps;
+use playback::Playback;
 use scene_cache::SceneCache;
 use undo::Changes;
 
@@ -77,10 +79,7 @@ const OPENING_US: u64 = 20_000;
 #[derive(Debug)]
 pub struct Session {
     timeline: Timeline,
-    playing: bool,
-    slowdown_milli: u64,
-    /// The real time that did not fill a whole microsecond of cluster time yet, in thousandths of a microsecond.
-    remainder_milli: u64,
+    playback: Playback,
     selection: Selection,
     /// What was selected before, the latest last.
     trail: Vec<Selection>,
@@ -135,9 +134,7 @@ impl Session {
     pub fn with_config(config: Config, seed: u64) -> Session {
         let timeline = Timeline::new(config, seed);
         let mut session = Session {
-            playing: false,
-            slowdown_milli: SLOWDOWN_MILLI_DEFAULT,
-            remainder_milli: 0,
+            playback: Playback::new(SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN),
             selection: Selection::Nothing,
             trail: Vec::new(),
             marked: None,
@@ -184,9 +181,10 @@ impl Session {
     /// Keeps an action for later, but for those that need no more code.
     fn wait_with(&mut self, action: Action) {
         match action {
-            Action::Play if self.waiting.is_empty() => self.playing = true,
-            Action::Pause if self.waiting.is_empty() => self.playing = false,
-            Action::TogglePlay if self.waiting.is_empty() => self.playing = !self.playing,
+            Action::Play if self.waiting.is_empty() => self.playback.play(),
+            Action::Pause if self.waiting.is_empty() => self.playback.pause(),
+            Action::TogglePlay if self.waiting.is_empty() && self.playback.is_playing() => self.playback.pause(),
+            Action::TogglePlay if self.waiting.is_empty() => self.playback.play(),
             Action::SetSlowdown { milli } => self.set_slowdown(milli),
             action => self.waiting.push(action),
         }
@@ -213,15 +211,17 @@ impl Session {
         self.note_early_write(is_early);
         let (was_at, leader) = (self.selection, self.world().leader());
         if action.changes_cluster() || action.moves_time() {
-            self.work_mut().into_iter().for_each(|work| work.refusal = None);
+            self.goal_attempt_mut()
+                .into_iter()
+                .for_each(|attempt| attempt.refusal = None);
         }
         let ends_wait = self.awaited.is_goal() && (action.changes_cluster() || action.begins_anew());
         self.is_held_by_write &= !action.moves_time();
         match action {
             _ if is_early => {}
             Action::Play => self.play(),
-            Action::Pause => self.playing = false,
-            Action::TogglePlay if self.playing => self.playing = false,
+            Action::Pause => self.playback.pause(),
+            Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => self.play(),
             Action::Slower => self.set_slowdown(speed::slower(self.current_slowdown())),
             Action::Faster => self.set_slowdown(speed::faster(self.current_slowdown())),
@@ -302,7 +302,9 @@ impl Session {
             Action::CycleBranches => self.switch_to_branch(0),
             Action::SwitchBranch(place) => self.switch_to_branch(place),
             Action::Compare(place) => {
-                self.playing &= place.is_none();
+                if place.is_some() {
+                    self.playback.pause();
+                }
                 self.compared = place;
             }
         }
@@ -318,8 +320,7 @@ impl Session {
 
     fn set_slowdown(&mut self, milli: u64) {
         self.note_chosen_speed();
-        self.slowdown_milli = milli.clamp(SLOWDOWN_MILLI_MIN, SLOWDOWN_MILLI_MAX);
-        self.remainder_milli = 0;
+        self.playback.set_slowdown(milli);
     }
 
     /// The time at the cursor, in microseconds of cluster time.
@@ -336,7 +337,7 @@ impl Session {
 
     #[must_use]
     pub fn is_playing(&self) -> bool {
-        self.playing
+        self.playback.is_playing()
     }
 
     #[must_use]

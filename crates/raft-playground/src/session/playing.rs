@@ -8,19 +8,14 @@ use raft_sim::EventKind;
 use super::{Session, later};
 use crate::model::Selection;
 
-/// The most real time that one frame can advance: after a longer gap the page was hidden or too slow.
-const CATCH_UP_US_MAX: u64 = 250_000;
-
 impl Session {
     /// What [`Session::tick`] does while the session plays.
     pub(super) fn run(&mut self, elapsed_us: u64) {
         self.complete_story();
-        self.remainder_milli += elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
         let later = later::installed();
         let of_run = later.and_then(|later| (later.slowdown_of_run)(self));
         let slowdown_milli = of_run.unwrap_or(self.current_slowdown());
-        let us = self.remainder_milli / slowdown_milli;
-        self.remainder_milli %= slowdown_milli;
+        let us = self.playback.advance_us(elapsed_us, slowdown_milli);
         let before = (self.world().steps(), self.span_us());
         let to = self.now_us() + us;
         if !later.is_some_and(|later| (later.stop_before)(self, to)) {
@@ -40,8 +35,8 @@ impl Session {
     fn play_to(&mut self, us: u64) {
         while self.timeline.next_step_at().is_some_and(|next| next.0 <= us) {
             if self.step_and_check() {
-                self.playing = false;
-                self.remainder_milli = 0;
+                self.playback.pause();
+                self.playback.drop_remainder();
                 return;
             }
         }

@@ -29,20 +29,20 @@ impl Session {
         let (recorded, now) = (&self.timeline.recording().commands, self.timeline.moment());
         self.question
             .take_if(|asked| asked.commands != *recorded || now < asked.question.asked_at);
-        let is_over = self.unanswered().is_none() && self.playing;
+        let is_over = self.unanswered().is_none() && self.playback.is_playing();
         self.question.take_if(|_| is_over);
         // The tour and the puzzles have questions of their own.
         let commands = self
             .changes
             .just_recorded()
-            .filter(|_| self.asks_questions && self.work().is_none());
+            .filter(|_| self.asks_questions && self.goal_attempt().is_none());
         if let Some(question) = commands.and_then(|commands| questions::after(&self.timeline, commands, leader)) {
             self.question = Some(Opaque::new(Asked {
                 question,
                 guess: None,
                 commands: recorded.clone(),
             }));
-            self.playing = false;
+            self.playback.pause();
             self.select(Selection::Nothing);
         }
     }
@@ -52,7 +52,7 @@ impl Session {
         if let Some(asked) = self.unanswered().filter(is_open) {
             let guess = Some(choice);
             self.question = Some(Opaque::new(Asked { guess, ..asked.clone() }));
-            self.playing = true;
+            self.playback.play();
         }
     }
 

@@ -7,7 +7,7 @@ use raft_core::{Instant, NodeId, ReadMode, Rule};
 use raft_sim::scenario::Verdict;
 use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
 
-use super::goals::Work;
+use super::goals::GoalAttempt;
 use super::undo::Changes;
 use super::{Session, sharing, speed};
 use crate::explain::story::Narrator;
@@ -38,21 +38,21 @@ pub struct Solution {
 /// Checks the code in a link to a solution.
 #[must_use]
 pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
-    let Some(mut work) = Code::decode(&puzzle.code)
+    let Some(mut attempt) = Code::decode(&puzzle.code)
         .ok()
         .and_then(|own| begin(puzzle, &own.recording))
     else {
         return Outcome::Void(words::no_puzzle());
     };
     match read_proof(code) {
-        Ok((recording, until)) => objections::outcome(work.referee.verdict(&recording, until)),
+        Ok((recording, until)) => objections::outcome(attempt.referee.verdict(&recording, until)),
         Err(why) => Outcome::Void(why),
     }
 }
 
-fn begin(puzzle: &Example, recording: &Recording) -> Option<Box<Work>> {
+fn begin(puzzle: &Example, recording: &Recording) -> Option<Box<GoalAttempt>> {
     let task = puzzle.stops.first().filter(|_| puzzle.puzzle().is_some())?;
-    Work::begin(task.exercise.as_ref()?, recording, task.moment())
+    GoalAttempt::begin(task.exercise.as_ref()?, recording, task.moment())
 }
 
 /// The recording in a code, and up to where it is checked.
@@ -67,25 +67,25 @@ fn read_proof(code: &str) -> Result<(Recording, Moment), Text> {
 
 impl Session {
     /// The reader's work on the open puzzle; none while its solution is shown.
-    pub(super) fn attempt(&self) -> Option<&Work> {
-        self.work().filter(|_| self.tour_step().is_none())
+    pub(super) fn attempt(&self) -> Option<&GoalAttempt> {
+        self.goal_attempt().filter(|_| self.tour_step().is_none())
     }
 
     /// Goes to the start of the open puzzle, without any move.
     pub(super) fn begin_attempt(&mut self) {
         let Some(open) = &mut self.example else { return };
-        let Some(mut work) = begin(&open.example, &open.recording) else {
+        let Some(mut attempt) = begin(&open.example, &open.recording) else {
             return;
         };
-        work.shows_hint = open.work.as_ref().is_some_and(|work| work.shows_hint);
-        let solution_us = open.example.stops.last().map_or(0, |end| end.us - work.begin.at.0);
+        attempt.shows_hint = open.goal_attempt.as_ref().is_some_and(|attempt| attempt.shows_hint);
+        let solution_us = open.example.stops.last().map_or(0, |end| end.us - attempt.begin.at.0);
         let speeds = std::iter::successors(Some(speed::SLOWDOWN_MILLI_DEFAULT), |&milli| Some(speed::faster(milli)));
         let slowdown = speeds
             .take(5)
             .find(|milli| solution_us * milli / 1_000 <= SOLUTION_US_MAX);
         open.suggest_slowdown(slowdown.or(Some(1_000)));
-        let (start, begin) = (work.referee.start().clone(), work.begin);
-        open.begin_work(work);
+        let (start, begin) = (attempt.referee.start().clone(), attempt.begin);
+        open.begin_attempt(attempt);
         self.show_history(start, begin);
     }
 
@@ -93,31 +93,33 @@ impl Session {
     pub(super) fn open_proof(&mut self, code: Rc<str>) {
         self.begin_attempt();
         let is_puzzle = self.attempt().is_some();
-        let Some(work) = self.work_mut().filter(|_| is_puzzle) else {
+        let Some(attempt) = self.goal_attempt_mut().filter(|_| is_puzzle) else {
             return;
         };
         let (recording, until) = match read_proof(&code) {
             Ok(proof) => proof,
-            Err(why) => return work.refusal = Some(why),
+            Err(why) => return attempt.refusal = Some(why),
         };
-        let end = match work.referee.verdict(&recording, until) {
+        let end = match attempt.referee.verdict(&recording, until) {
             Verdict::Solved { at, .. } => at,
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
             // Nothing says that such a history can be shown.
             verdict @ (Verdict::OtherStart | Verdict::Forged) => {
                 if let Outcome::Void(why) = objections::outcome(verdict) {
-                    work.refusal = Some(words::link_does_not_count(why));
+                    attempt.refusal = Some(words::link_does_not_count(why));
                 }
                 return;
             }
         };
-        work.link = Some(code);
+        attempt.link = Some(code);
         self.show_history(recording, end);
     }
 
     /// The moves that came with a link are the reader's own, from before a reload.
     pub fn adopt_attempt(&mut self) {
-        self.work_mut().into_iter().for_each(|work| work.link = None);
+        self.goal_attempt_mut()
+            .into_iter()
+            .for_each(|attempt| attempt.link = None);
         self.scene_cache.invalidate_all();
     }
 
@@ -126,7 +128,8 @@ impl Session {
         self.timeline = Timeline::replay(recording);
         self.narrator = Narrator::new(&self.timeline);
         self.changes = Changes::default();
-        (self.playing, self.compared) = (false, None);
+        self.playback.pause();
+        self.compared = None;
         self.builder.mark_history_changed();
         self.diagram.invalidate();
         self.timeline.seek(moment);
@@ -151,13 +154,13 @@ impl Session {
 
     /// The puzzle that the reader has solved since the last call.
     pub fn take_solution(&mut self) -> Option<Solution> {
-        let work = self
+        let attempt = self
             .attempt()
-            .filter(|work| work.link.is_none() && work.told != Some(work.verdict))?;
-        let verdict @ Verdict::Solved { moves, .. } = work.verdict else {
+            .filter(|attempt| attempt.link.is_none() && attempt.told != Some(attempt.verdict))?;
+        let verdict @ Verdict::Solved { moves, .. } = attempt.verdict else {
             return None;
         };
-        self.work_mut()?.told = Some(verdict);
+        self.goal_attempt_mut()?.told = Some(verdict);
         Some(Solution {
             puzzle: self.example.as_ref()?.example.id.clone(),
             moves,
@@ -169,9 +172,12 @@ impl Session {
     pub(super) fn permits(&mut self, commands: &[Command]) -> bool {
         let why = self.why_not(commands);
         let is_allowed = why.is_none();
-        if let Some(work) = self.work_mut().filter(|work| !work.is_solved() && !commands.is_empty()) {
-            work.link.take_if(|_| is_allowed);
-            work.refusal = why;
+        if let Some(attempt) = self
+            .goal_attempt_mut()
+            .filter(|attempt| !attempt.is_solved() && !commands.is_empty())
+        {
+            attempt.link.take_if(|_| is_allowed);
+            attempt.refusal = why;
         }
         if !is_allowed {
             // Details would cover the reason.
@@ -182,25 +188,25 @@ impl Session {
 
     /// After the solution everything is allowed.
     fn why_not(&self, commands: &[Command]) -> Option<Text> {
-        let work = self
+        let attempt = self
             .attempt()
-            .filter(|work| matches!(work.verdict, Verdict::Open { .. }))?;
+            .filter(|attempt| matches!(attempt.verdict, Verdict::Open { .. }))?;
         let now = self.timeline.moment();
-        if now < work.begin && !commands.is_empty() {
+        if now < attempt.begin && !commands.is_empty() {
             return Some(words::before_start());
         }
-        let objection = work.referee.objection(self.timeline.recording(), now, commands)?;
+        let objection = attempt.referee.objection(self.timeline.recording(), now, commands)?;
         Some(objections::why_not(objection))
     }
 
     pub(super) fn shown_attempt(&self) -> Option<Attempt> {
-        let work = self.attempt()?;
+        let attempt = self.attempt()?;
         Some(Attempt {
-            outcome: objections::outcome(work.verdict),
-            allowed: work.referee.allowed().map_or_else(Vec::new, objections::allowed),
-            shows_hint: work.shows_hint,
-            is_from_link: work.link.is_some(),
-            refusal: work.refusal.clone(),
+            outcome: objections::outcome(attempt.verdict),
+            allowed: attempt.referee.allowed().map_or_else(Vec::new, objections::allowed),
+            shows_hint: attempt.shows_hint,
+            is_from_link: attempt.link.is_some(),
+            refusal: attempt.refusal.clone(),
         })
     }
 

@@ -119,7 +119,7 @@ impl Session {
         } = self.scene_cache;
         // Between two updates there must be a normal frame to compare with.
         let is_due = self.scene_cache.is_usual_known && age_us >= interval_us;
-        if !self.playing || is_due || age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram() {
+        if !self.playback.is_playing() || is_due || age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram() {
             return self.scene();
         }
         self.ring_scene()
@@ -176,7 +176,7 @@ impl Session {
             first_steps: Default::default(),
             example: None,
             practice: None,
-            playing: self.playing,
+            playing: self.playback.is_playing(),
             slowdown_milli: self.current_slowdown(),
             span_us: self.span_us(),
             branches: self.timeline.branches().len() as u64,

@@ -17,13 +17,13 @@ const BRANCH_ROOM_MAX: u64 = 20;
 impl Session {
     pub(super) fn step_forward(&mut self) {
         self.done = Some(Done::Stepped);
-        self.playing = false;
+        self.playback.pause();
         self.step_and_check();
     }
 
     pub(super) fn step_back(&mut self) {
         self.done = Some(Done::Stepped);
-        self.playing = false;
+        self.playback.pause();
         let Moment { step, at } = self.timeline.moment();
         if let Some(step) = step.checked_sub(1) {
             self.go_to(Moment { step, at });
@@ -34,7 +34,7 @@ impl Session {
         let (at, end) = (Instant(us), self.timeline.end());
         if at < end.at {
             self.timeline.seek_to(at);
-            self.remainder_milli = 0;
+            self.playback.drop_remainder();
             self.last_announced = self.world().events();
             self.is_story_due = true;
         } else {
@@ -72,7 +72,7 @@ impl Session {
 
     pub(super) fn go_to_event(&mut self, event: u64) {
         if let Some(moment) = self.moment_of(event) {
-            self.playing = false;
+            self.playback.pause();
             self.go_to(moment);
         }
     }
@@ -98,7 +98,7 @@ impl Session {
 
     /// Completes the story after the cursor has jumped, and skips the announcements in between.
     pub(super) fn finish_jump(&mut self) {
-        self.remainder_milli = 0;
+        self.playback.drop_remainder();
         let moment = self.timeline.moment();
         if !self.narrator.covers_cursor(&self.timeline) {
             self.restart_story_before(moment);

@@ -37,7 +37,9 @@ impl Session {
             self.panel = TimePanel::Nothing;
         }
         // A message would arrive before the user has read it.
-        self.playing &= !matches!(selection, Selection::Message(_));
+        if matches!(selection, Selection::Message(_)) {
+            self.playback.pause();
+        }
     }
 
     /// Selects what was selected before, as far as it still exists, or nothing.
@@ -95,7 +97,7 @@ impl Session {
 
     /// Selects the next message in flight. If there is none, first advances to when one is sent, if that is soon.
     pub(super) fn next_message(&mut self, back: bool) {
-        self.playing = false;
+        self.playback.pause();
         let until = self.world().now().after_us(AHEAD_US_MAX);
         let is_any = |world: &World, _: &[_]| world.in_flight().next().is_some();
         if !back
@@ -142,22 +144,25 @@ impl Session {
 
     /// Writes, and stops time to follow the write stage by stage.
     pub(super) fn write_and_follow(&mut self) {
-        self.is_held_by_write |= self.playing;
-        self.playing = false;
+        self.is_held_by_write |= self.playback.is_playing();
+        self.playback.pause();
         self.select(Selection::LatestWrite);
         self.write_next();
     }
 
     /// Lets time go on if the details of a write have been closed and only they held it.
     pub(super) fn go_on_after_write(&mut self, before: Selection) {
-        if self.selection == Selection::Nothing && std::mem::take(&mut self.is_held_by_write) {
-            self.playing |= matches!(before, Selection::LatestWrite | Selection::Write { .. });
+        if self.selection == Selection::Nothing
+            && std::mem::take(&mut self.is_held_by_write)
+            && matches!(before, Selection::LatestWrite | Selection::Write { .. })
+        {
+            self.playback.play();
         }
     }
 
     /// Advances until the followed write makes progress. Stays where it is if that takes too long.
     pub(super) fn next_stage(&mut self) {
-        self.playing = false;
+        self.playback.pause();
         let Some(write) = followed(&self.timeline, self.selection) else {
             return;
         };

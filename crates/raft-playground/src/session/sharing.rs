@@ -138,9 +138,9 @@ impl Session {
     }
 
     /// Shows the history of another session, but keeps the speed.
-    pub fn replace_with(&mut self, session: Session) {
+    pub fn replace_with(&mut self, mut session: Session) {
+        session.playback.set_slowdown(self.playback.slowdown_milli());
         *self = Session {
-            slowdown_milli: self.slowdown_milli,
             asks_questions: self.asks_questions,
             first_steps: std::mem::take(&mut self.first_steps).in_another_cluster(),
             ..session

@@ -13,7 +13,7 @@ use crate::model::practice::{Hint, Subject};
 /// A client that has lost its server asks the next one only after 20 s. Nobody waits for that.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
-struct Step {
+struct TourStep {
     /// What the user has to do before time runs on, if anything.
     hint: fn(&Situation) -> Option<Hint>,
     subject: Option<Subject>,
@@ -22,44 +22,44 @@ struct Step {
 /// The last caption is no step: it only looks back.
 pub const TOUR_STEPS: usize = STEPS.len();
 
-const STEPS: &[Step] = &[
+const STEPS: &[TourStep] = &[
     // A timer runs out.
-    Step {
+    TourStep {
         hint: |now| now.repair(),
         subject: None,
     },
     // A leader is elected.
-    Step {
+    TourStep {
         hint: |now| now.repair(),
         subject: Some(Subject::Candidate),
     },
     // A write reaches every state machine.
-    Step {
+    TourStep {
         hint: |now| now.repair().or(now.restart()).or(now.write_once()),
         subject: Some(Subject::NoOp),
     },
     // The leader crashes.
-    Step {
+    TourStep {
         hint: |now| now.repair().or(now.crash_leader()),
         subject: None,
     },
     // It restarts and catches up.
-    Step {
+    TourStep {
         hint: |now| now.repair().or(now.restart()),
         subject: None,
     },
     // A leader in a minority cannot commit.
-    Step {
+    TourStep {
         hint: |now| now.restart().or(now.write_to_minority()),
         subject: None,
     },
     // The partition heals.
-    Step {
+    TourStep {
         hint: |now| now.restart().or(now.write_and_heal()),
         subject: None,
     },
     // Too many are down, and a write waits.
-    Step {
+    TourStep {
         hint: |now| now.crash_and_write(),
         subject: None,
     },
@@ -80,7 +80,7 @@ impl Session {
         let step = self.step_to_do()?;
         Some(match (step.hint)(&self.situation()) {
             Some(hint) => hint,
-            None if self.playing => Hint::Watch,
+            None if self.playback.is_playing() => Hint::Watch,
             None if self.wrote_too_early() => Hint::PlayBeforeWriting,
             None => Hint::Play,
         })
@@ -92,7 +92,7 @@ impl Session {
         asks && self.step_to_do().is_some() && self.world().leader().is_none() && self.situation().has_majority()
     }
 
-    fn step_to_do(&self) -> Option<&'static Step> {
+    fn step_to_do(&self) -> Option<&'static TourStep> {
         self.example.as_ref().filter(|open| &*open.example.id == TOUR)?;
         STEPS.get(self.tour_step()?.checked_sub(1)?)
     }

@@ -8,13 +8,13 @@ use raft_trace::{History, Violation};
 
 use super::id_of;
 use crate::model::rules::rule_texts;
-use crate::model::trace::{Broken, Step};
+use crate::model::trace::{Broken, Cause};
 
 pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, first: &Violation) -> Broken {
     let [name, meaning] = guarantee(violation.guarantee);
     let step = |step: &raft_trace::Step| {
         let event = &history.events()[step.event as usize];
-        Step {
+        Cause {
             event: id_of(step.event),
             at_us: event.at_us,
             what: sentence(history, names, step),

@@ -18,6 +18,7 @@ use raft_trace::{History, Skipped, State, Violation, describe};
 use crate::model::diagram::Diagram;
 use crate::model::trace::{Broken, OpenTrace, TraceHandle};
 use crate::model::{Action, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel, Who};
+use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, speed};
 use crate::view::diagram::Window;
 use crate::view::shared::{shared, shared_rc};
@@ -28,8 +29,6 @@ pub use opening::{EVENTS_MAX, MB_MAX, Opening};
 
 /// A trace plays in about this time, however long it is.
 const PLAYING_TIME_US: u64 = 100_000_000;
-/// The most real time that one frame can advance.
-const CATCH_UP_US_MAX: u64 = 250_000;
 /// The parts beside the ring are updated this often while it plays.
 const INTERVAL_US: u64 = 250_000;
 /// So many of the latest lines are in the story.
@@ -44,12 +43,9 @@ pub struct Viewer {
     /// The cluster at the cursor.
     state: State,
     now_us: u64,
-    playing: bool,
+    playback: Playback,
     /// Whether the user has gone one event further or back, and that is not announced yet.
     has_stepped: bool,
-    slowdown_milli: u64,
-    /// The real time that did not fill a whole microsecond of the trace yet, in thousandths of a microsecond.
-    remainder_milli: u64,
     marked: Option<u64>,
     /// The event that is selected in the diagram.
     selected: Option<u64>,
@@ -57,8 +53,8 @@ pub struct Viewer {
     shows_diagram: bool,
     logs: Logs,
     last: Rc<Scene>,
-    /// Whether the last scene is out of date: only its ring, or all of it.
-    is_old: [bool; 2],
+    /// Which parts of the last scene are out of date.
+    dirty: Dirty,
     age_us: u64,
 }
 
@@ -99,6 +95,19 @@ fn id_of(event: u32) -> u64 {
     u64::from(event) + 1
 }
 
+#[derive(Clone, Copy, Debug)]
+struct Dirty {
+    ring: bool,
+    panels: bool,
+}
+
+impl Dirty {
+    const ALL: Dirty = Dirty {
+        ring: true,
+        panels: true,
+    };
+}
+
 impl Viewer {
     /// Begins with the first run in which a guarantee is broken, at that moment.
     fn new(name: Rc<str>, runs: Vec<Run>, skipped: Vec<Skipped>) -> Viewer {
@@ -110,17 +119,15 @@ impl Viewer {
             skipped,
             state: State::default(),
             now_us: 0,
-            playing: false,
+            playback: Playback::new(1, 1),
             has_stepped: false,
-            slowdown_milli: 0,
-            remainder_milli: 0,
             marked: None,
             selected: None,
             window: Window::new(1),
             shows_diagram: false,
             logs: Logs::default(),
             last: Rc::default(),
-            is_old: [true; 2],
+            dirty: Dirty::ALL,
             age_us: 0,
         };
         viewer.open_run(first);
@@ -130,10 +137,10 @@ impl Viewer {
     fn open_run(&mut self, run: usize) {
         let Some(opened) = self.runs.get(run) else { return };
         let slowdown_milli = (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(1, SLOWDOWN_MILLI_MAX);
-        self.slowdown_milli = speed::faster(slowdown_milli + 1);
+        self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
         let position = opened.first_broken().unwrap_or_else(|| opened.first_sight());
         self.run = run;
-        self.playing = false;
+        self.playback.pause();
         (self.marked, self.selected) = (None, None);
         self.window = diagram::window(&self.runs[run]);
         self.logs = Logs::default();
@@ -150,7 +157,7 @@ impl Viewer {
         self.state = history.state(position);
         let last = position.checked_sub(1).and_then(|event| history.events().get(event));
         self.now_us = last.map_or(0, |event| event.at_us);
-        self.remainder_milli = 0;
+        self.playback.drop_remainder();
     }
 
     fn seek_to(&mut self, us: u64) {
@@ -160,16 +167,11 @@ impl Viewer {
         self.now_us = us;
     }
 
-    fn set_slowdown(&mut self, milli: u64) {
-        self.slowdown_milli = milli.clamp(1, SLOWDOWN_MILLI_MAX);
-        self.remainder_milli = 0;
-    }
-
     fn play(&mut self) {
         if self.now_us >= self.shown().end_us() {
             self.go_to(0);
         }
-        self.playing = true;
+        self.playback.play();
     }
 
     /// Advances to a time, or to the next broken guarantee.
@@ -181,25 +183,25 @@ impl Viewer {
             .is_some_and(|next| next.at_us <= us)
         {
             self.state.advance(&history);
-            self.is_old = [true; 2];
+            self.dirty = Dirty::ALL;
             let position = self.state.position();
             let is_broken = |violation: &Violation| violation.event as usize + 1 == position;
             if self.shown().violations.iter().any(is_broken) {
                 self.now_us = history.events()[position - 1].at_us;
-                self.playing = false;
+                self.playback.pause();
                 return;
             }
         }
         self.now_us = us.min(self.shown().end_us());
         if self.now_us == self.shown().end_us() {
-            self.playing = false;
-            self.is_old = [true; 2];
+            self.playback.pause();
+            self.dirty = Dirty::ALL;
         }
     }
 
     fn build(&mut self, ring_only: bool) -> Rc<Scene> {
-        let is_old = if ring_only { self.is_old[0] } else { self.is_old[1] };
-        if !is_old {
+        let is_dirty = if ring_only { self.dirty.ring } else { self.dirty.panels };
+        if !is_dirty {
             return self.last.clone();
         }
         let last = self.last.clone();
@@ -213,12 +215,12 @@ impl Viewer {
             messages: shared(&last.messages, messages::in_flight(run, &self.state)),
             leader: leaders.first().copied(),
             leaders: shared(&last.leaders, leaders),
-            playing: self.playing,
+            playing: self.playback.is_playing(),
             ..(*last).clone()
         };
-        self.is_old[0] = false;
+        self.dirty.ring = false;
         if !ring_only {
-            self.is_old[1] = false;
+            self.dirty.panels = false;
             self.age_us = 0;
             let diagram = self
                 .shows_diagram
@@ -234,7 +236,7 @@ impl Viewer {
                 marked: self.marked,
                 selection: self.selected.map_or(Selection::Nothing, Selection::Event),
                 diagram: shared_rc(last.diagram.as_ref(), diagram),
-                slowdown_milli: self.slowdown_milli,
+                slowdown_milli: self.playback.slowdown_milli(),
                 span_us: run.end_us(),
                 trace: Some(self.about()),
                 ..scene
@@ -308,23 +310,29 @@ impl Player for Viewer {
         let position = self.state.position();
         match action {
             Action::Play => self.play(),
-            Action::Pause => self.playing = false,
-            Action::TogglePlay if self.playing => self.playing = false,
+            Action::Pause => self.playback.pause(),
+            Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => self.play(),
-            Action::Slower => self.set_slowdown(speed::slower(self.slowdown_milli)),
-            Action::Faster => self.set_slowdown(speed::faster(self.slowdown_milli)),
-            Action::SetSlowdown { milli } => self.set_slowdown(milli),
+            Action::Slower => self
+                .playback
+                .set_slowdown(speed::slower(self.playback.slowdown_milli())),
+            Action::Faster => self
+                .playback
+                .set_slowdown(speed::faster(self.playback.slowdown_milli())),
+            Action::SetSlowdown { milli } => self.playback.set_slowdown(milli),
             Action::StepForward | Action::Forward => {
-                (self.playing, self.has_stepped) = (false, true);
+                self.playback.pause();
+                self.has_stepped = true;
                 self.go_to((position + 1).min(self.shown().history.events().len()));
             }
             Action::StepBack | Action::Backward => {
-                (self.playing, self.has_stepped) = (false, true);
+                self.playback.pause();
+                self.has_stepped = true;
                 self.go_to(position.saturating_sub(1));
             }
             Action::SeekTo { us } => self.seek_to(us),
             Action::GoToEvent { event } => {
-                self.playing = false;
+                self.playback.pause();
                 self.go_to(usize::try_from(event).unwrap_or(usize::MAX));
             }
             Action::Mark { server } | Action::Toggle { server } | Action::Select(Selection::Server(server)) => {
@@ -347,21 +355,19 @@ impl Player for Viewer {
             Action::OpenRun(run) => self.open_run(run),
             _ => return,
         }
-        self.is_old = [true; 2];
+        self.dirty = Dirty::ALL;
     }
 
     fn tick(&mut self, elapsed_us: u64) {
-        if !self.playing {
+        if !self.playback.is_playing() {
             return;
         }
         self.age_us += elapsed_us;
-        self.remainder_milli += elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
-        let us = self.remainder_milli / self.slowdown_milli;
-        self.remainder_milli %= self.slowdown_milli;
+        let us = self.playback.advance_us(elapsed_us, self.playback.slowdown_milli());
         self.play_to(self.now_us + us);
         let [_, until_us] = self.window.range_us(self.now_us);
         let is_left = |it: &Rc<Diagram>| it.follows && it.to_us != until_us;
-        self.is_old[1] |= self.last.diagram.as_ref().is_some_and(is_left);
+        self.dirty.panels |= self.last.diagram.as_ref().is_some_and(is_left);
     }
 
     fn scene(&mut self) -> Rc<Scene> {
@@ -369,7 +375,7 @@ impl Player for Viewer {
     }
 
     fn scene_while_playing(&mut self) -> Rc<Scene> {
-        self.build(self.playing && self.age_us < INTERVAL_US)
+        self.build(self.playback.is_playing() && self.age_us < INTERVAL_US)
     }
 
     fn ring_scene(&mut self) -> Rc<Scene> {

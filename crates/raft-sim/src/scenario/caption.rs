@@ -26,7 +26,7 @@ pub struct Caption {
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
     /// Where to look.
-    pub look_at: Vec<Sight>,
+    pub look_at: Vec<Highlight>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
     /// What the reader is to bring about from here; it has no goals if there is nothing.
@@ -35,7 +35,7 @@ pub struct Caption {
 
 /// Something to look at.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Sight {
+pub enum Highlight {
     /// Servers.
     Servers(Who),
     /// An entry, in all logs.
@@ -72,7 +72,7 @@ pub(super) enum CaptionLine {
     /// Words, which the rest of the line and deeper lines below contain.
     Words { is_chinese: bool, is_question: bool },
     /// Where to look.
-    Look(Vec<Sight>),
+    Look(Vec<Highlight>),
     /// A possible answer, which the rest of the line contains.
     Choice,
     /// A goal, likewise.
@@ -113,13 +113,13 @@ impl CaptionLine {
         if !line.accept("look at") {
             return Ok(None);
         }
-        let mut sights = vec![Sight::parse(line)?];
+        let mut highlights = vec![Highlight::parse(line)?];
         while line.accept_sign(",") || line.accept("and") {
-            sights.push(Sight::parse(line)?);
+            highlights.push(Highlight::parse(line)?);
         }
         line.accept_sign(".");
         line.expect_end()?;
-        Ok(Some(CaptionLine::Look(sights)))
+        Ok(Some(CaptionLine::Look(highlights)))
     }
 }
 
@@ -127,14 +127,14 @@ fn asks_server(mut line: Line<'_>) -> bool {
     line.optional(Who::parse).is_some() && line.accept("to")
 }
 
-impl Sight {
-    fn parse(line: &mut Line<'_>) -> Result<Sight, ParseError> {
+impl Highlight {
+    fn parse(line: &mut Line<'_>) -> Result<Highlight, ParseError> {
         if line.accept("entry") {
-            Ok(Sight::Entry(line.index()?))
+            Ok(Highlight::Entry(line.index()?))
         } else if line.is_at_name('c') {
-            line.client().map(Sight::Client)
+            line.client().map(Highlight::Client)
         } else {
-            Who::parse(line).map(Sight::Servers)
+            Who::parse(line).map(Highlight::Servers)
         }
     }
 }
@@ -165,11 +165,11 @@ impl Caption {
             right_choice: None,
             task: self.task.clone(),
         };
-        for sight in &self.look_at {
-            match sight {
-                Sight::Servers(who) => stop.servers.extend(who.resolve(world)?),
-                Sight::Entry(index) => stop.entries.push(*index),
-                Sight::Client(client) => stop.clients.push(*client),
+        for highlight in &self.look_at {
+            match highlight {
+                Highlight::Servers(who) => stop.servers.extend(who.resolve(world)?),
+                Highlight::Entry(index) => stop.entries.push(*index),
+                Highlight::Client(client) => stop.clients.push(*client),
             }
         }
         Ok(stop)

@@ -256,7 +256,7 @@ fn add_to_caption(
     };
     let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
     match said {
-        CaptionLine::Look(sights) => last.ok_or_else(no_caption)?.look_at.extend(sights),
+        CaptionLine::Look(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {

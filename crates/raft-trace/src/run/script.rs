@@ -10,7 +10,7 @@ pub(super) struct Script {
     /// How long a write takes.
     pub(super) disk_us: u64,
     /// In the order of their times.
-    pub(super) steps: Vec<Step>,
+    pub(super) steps: Vec<ScriptStep>,
     /// When the faults end.
     pub(super) end_us: u64,
     /// Whether everything is healed then, and the cluster must recover.
@@ -29,7 +29,7 @@ pub(super) struct Network {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Step {
+pub(super) struct ScriptStep {
     pub(super) at_us: u64,
     pub(super) who: Who,
     pub(super) action: Action,

@@ -5,7 +5,7 @@
 
 use raft_core::Random;
 
-use super::script::{Action, Group, Network, Script, Step, Trigger, Who};
+use super::script::{Action, Group, Network, Script, ScriptStep, Trigger, Who};
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,7 +134,7 @@ impl Swarm<'_> {
         !self.without.contains(&fault)
     }
 
-    fn faults(&self, dice: &mut Dice, end_us: u64) -> Vec<Step> {
+    fn faults(&self, dice: &mut Dice, end_us: u64) -> Vec<ScriptStep> {
         // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
         let one_in = dice.pick([2, 5]);
         let mut urn: Vec<Draw> = Vec::new();
@@ -149,7 +149,7 @@ impl Swarm<'_> {
         let step = |at_us| {
             let place = dice.random.between(0, urn.len().checked_sub(1)? as u64);
             let (who, action) = urn[place as usize](dice);
-            Some(Step { at_us, who, action })
+            Some(ScriptStep { at_us, who, action })
         };
         times.into_iter().filter_map(step).collect()
     }
@@ -157,7 +157,7 @@ impl Swarm<'_> {
 
 /// One leader after the other is cut off, before it has replicated anything or just after a commit. The logs then
 /// conflict as in figures 7 and 8 of the paper.
-fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<Step> {
+fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<ScriptStep> {
     let times = dice.times(250, end_us);
     let step = |at_us| {
         let (trigger, action) = dice.pick([
@@ -166,7 +166,7 @@ fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<Step> {
             (Trigger::Committed, Action::Isolate),
             (Trigger::Committed, Action::IsolateWithWrite),
         ]);
-        Step {
+        ScriptStep {
             at_us,
             who: Who::Next(trigger),
             action,
@@ -175,7 +175,7 @@ fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<Step> {
     times.into_iter().map(step).collect()
 }
 
-fn requests(dice: &mut Dice, pause_percent: u64, end_us: u64) -> Vec<Step> {
+fn requests(dice: &mut Dice, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
     let times = dice.times(pause_percent, end_us);
     let step = |at_us| {
         let (any, action) = (dice.one(), dice.pick([Action::Write, Action::Write, Action::Read]));
@@ -185,7 +185,7 @@ fn requests(dice: &mut Dice, pause_percent: u64, end_us: u64) -> Vec<Step> {
             Who::Leaders(any),
             Who::Servers(any),
         ]);
-        Step { at_us, who, action }
+        ScriptStep { at_us, who, action }
     };
     times.into_iter().map(step).collect()
 }

@@ -47,9 +47,9 @@ pub(super) enum Halt {
 }
 
 enum Event {
-    Step(usize),
+    ScriptStep(usize),
     /// The action of a step that waited for this server.
-    Strike(usize, Action),
+    TriggeredFault(usize, Action),
     Arrive(Packet),
     /// The server's alarm is due, or its pause is over.
     Wake(usize),
@@ -57,7 +57,7 @@ enum Event {
     Saved(usize, u64),
     Start(usize, u64),
     Heal,
-    Look,
+    CheckRecovery,
 }
 
 struct World<'a, 'b> {
@@ -114,15 +114,15 @@ impl World<'_, '_> {
             self.schedule(0, Event::Start(server, 0));
         }
         for (place, step) in self.script.steps.iter().enumerate() {
-            self.schedule(step.at_us, Event::Step(place));
+            self.schedule(step.at_us, Event::ScriptStep(place));
         }
         self.schedule(self.script.end_us, Event::Heal);
         let mut recovery = Recovery::new(self.script.end_us);
         while let Some(((at_us, _), event)) = self.queue.pop_first() {
             self.now_us = at_us;
             match event {
-                Event::Step(place) => self.step(self.script.steps[place])?,
-                Event::Strike(server, action) => self.act(1 << server, action)?,
+                Event::ScriptStep(place) => self.step(self.script.steps[place])?,
+                Event::TriggeredFault(server, action) => self.act(1 << server, action)?,
                 Event::Arrive(packet) => self.arrive(packet)?,
                 Event::Wake(server) => self.work(server)?,
                 Event::Saved(server, crashes) if crashes == self.hosts[server].crashes => self.saved(server)?,
@@ -131,9 +131,9 @@ impl World<'_, '_> {
                 Event::Heal if !self.script.heals => break,
                 Event::Heal => {
                     self.heal()?;
-                    self.schedule(self.script.timeout_us, Event::Look);
+                    self.schedule(self.script.timeout_us, Event::CheckRecovery);
                 }
-                Event::Look => {
+                Event::CheckRecovery => {
                     match recovery.look(&self.recorder.servers, &self.clients) {
                         Next::Done => break,
                         Next::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
@@ -143,7 +143,7 @@ impl World<'_, '_> {
                         }
                         Next::Wait => (),
                     }
-                    self.schedule(self.script.timeout_us, Event::Look);
+                    self.schedule(self.script.timeout_us, Event::CheckRecovery);
                 }
             }
         }
@@ -157,8 +157,8 @@ impl World<'_, '_> {
 
     /// Random numbers for one thing that happens. They do not depend on what happens elsewhere, so most of a history
     /// stays the same when a step is removed.
-    fn luck(&self, about: [u64; 3]) -> Random {
+    fn rng_for(&self, key: [u64; 3]) -> Random {
         let mix = |seed: u64, number: u64| Random::new(seed).next_u64() ^ number;
-        Random::new(about.into_iter().fold(self.script.seed, mix))
+        Random::new(key.into_iter().fold(self.script.seed, mix))
     }
 }

@@ -4,12 +4,12 @@ use playground_text::{Text, reasons, story};
 use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
 
-use super::step::Step;
+use super::step::StepContext;
 use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::{Answer, Role, Story, Who, label};
 
-impl Step<'_> {
+impl StepContext<'_> {
     /// The request for which a client waited before the step.
     pub(super) fn operation(&self, client: ClientId, serial: Serial) -> Option<&Operation> {
         let calls = &mut self.before.calls.iter();

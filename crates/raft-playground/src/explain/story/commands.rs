@@ -6,12 +6,12 @@ use playground_text::{Text, controls, reasons, story};
 use raft_core::{NodeId, Rule, Settings};
 use raft_sim::{Command, DiskConfig, Event, Links};
 
-use super::step::Step;
+use super::step::StepContext;
 use crate::model::cluster::Switch;
 use crate::model::rules::rule_texts;
 use crate::model::{Role, Story, Who, label};
 
-impl Step<'_> {
+impl StepContext<'_> {
     /// The line about a command, unless the event that it causes has its own line.
     pub(super) fn commanded(&self, event: &Event, command: &Command) -> Option<Story> {
         let exists = |server: NodeId| self.role(server).map(|_| server.0);

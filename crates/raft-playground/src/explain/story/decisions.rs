@@ -5,13 +5,13 @@ use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, Ti
 use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Event, EventKind};
 
-use super::step::{Step, is_made_to_time_out};
+use super::step::{StepContext, is_made_to_time_out};
 use crate::explain::decision::Decision;
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, StartedElection};
 use crate::model::{Role, Story, Who, label};
 
-impl Step<'_> {
+impl StepContext<'_> {
     /// The words of a [`Decision`], made more precise by what else is known of the step.
     pub(super) fn decided(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
         let server = id.0;

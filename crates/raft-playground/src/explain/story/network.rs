@@ -4,11 +4,11 @@ use playground_text::{Text, reasons, story};
 use raft_core::{Body, NodeId};
 use raft_sim::{Command, Event, EventKind, InFlight, MessageId, Packet};
 
-use super::step::Step;
+use super::step::StepContext;
 use crate::model::Section::Paper;
 use crate::model::{Story, Who};
 
-impl Step<'_> {
+impl StepContext<'_> {
     pub(super) fn lost(&self, event: &Event, message: MessageId, from: NodeId, to: NodeId) -> Option<Story> {
         if let Some(dropped) = self.dropped(event, Who::Server(from.0), Who::Server(to.0)) {
             return Some(dropped);

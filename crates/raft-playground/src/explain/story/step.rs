@@ -11,14 +11,14 @@ use crate::model::Section::Paper;
 use crate::model::{Answer, Role, Story, StoryKind, Who, label, property};
 
 /// A step of the history, with the state before it.
-pub(super) struct Step<'a> {
+pub(super) struct StepContext<'a> {
     /// Its cursor is right after the step.
     pub(super) timeline: &'a Timeline,
     pub(super) events: &'a [Event],
     pub(super) before: &'a StateBefore,
 }
 
-impl Step<'_> {
+impl StepContext<'_> {
     /// The role of a server after the step; `None` if there is no such server.
     pub(super) fn role(&self, server: NodeId) -> Option<Role> {
         self.timeline.world().server(server).map(flight::role)

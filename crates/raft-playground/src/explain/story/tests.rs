@@ -24,7 +24,7 @@ fn story_line(kinds: &[EventKind]) -> Option<Story> {
         kind: kind.clone(),
     });
     let step: Vec<Event> = events.collect();
-    let step = Step {
+    let step = StepContext {
         timeline: &timeline,
         events: &step,
         before: &Narrator::new(&timeline).before,

@@ -41,7 +41,7 @@ impl RoleDiagram {
 
 /// A milestone that changed the role of a server.
 #[derive(Clone, Copy)]
-struct Change {
+struct RoleMilestone {
     event: u64,
     at: Instant,
     to: Option<Stage>,
@@ -66,15 +66,17 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
     if last.to == Some(Stage::Waiting) && now == Some(Stage::Follower) {
         // There is no milestone for the end of the wait.
         let ended = |event: &Event| match event.kind {
-            EventKind::Because(reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. })) => Some(Change {
-                missing_rule: event.missing_rule,
-                event: event.id.0,
-                at: event.at,
-                to: now,
-                is_start: false,
-                is_by_hand: false,
-                reason: Some(reason),
-            }),
+            EventKind::Because(reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. })) => {
+                Some(RoleMilestone {
+                    missing_rule: event.missing_rule,
+                    event: event.id.0,
+                    at: event.at,
+                    to: now,
+                    is_start: false,
+                    is_by_hand: false,
+                    reason: Some(reason),
+                })
+            }
             _ => None,
         };
         let events = timeline.events().iter().rev();
@@ -103,7 +105,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
     }
 }
 
-fn change(timeline: &Timeline, milestone: &Milestone) -> Option<Change> {
+fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
     let events = timeline.events();
     let found = events.binary_search_by_key(&milestone.event, |event| event.id).ok();
     let reason = found.and_then(|place| match events[place].kind {
@@ -123,7 +125,7 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<Change> {
     };
     let is_start = matches!(milestone.kind, MilestoneKind::Started(_));
     debug_assert!(!is_start || reason.is_none(), "a start is no decision of a node");
-    Some(Change {
+    Some(RoleMilestone {
         event: milestone.event.0,
         at: milestone.moment.at,
         to,
@@ -134,7 +136,7 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<Change> {
     })
 }
 
-fn moved(from: Option<Stage>, change: Change) -> RoleChange {
+fn moved(from: Option<Stage>, change: RoleMilestone) -> RoleChange {
     let (why, section) = match change.reason {
         None if change.to.is_none() => (words::crashed(), None),
         None if from.is_none() => (words::started(), Some(Paper("5.2"))),

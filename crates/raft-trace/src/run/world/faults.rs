@@ -5,11 +5,11 @@ use serde_json::Value;
 use super::hosts::Task;
 use super::{Event, Halt, World};
 use crate::Role;
-use crate::run::script::{Action, Group, Network, Step, Who, members};
+use crate::run::script::{Action, Group, Network, ScriptStep, Who, members};
 use crate::run::server::{Input, name};
 
 impl World<'_, '_> {
-    pub(super) fn step(&mut self, Step { who, action, .. }: Step) -> Result<(), Halt> {
+    pub(super) fn step(&mut self, ScriptStep { who, action, .. }: ScriptStep) -> Result<(), Halt> {
         let leaders = self.those(|server| self.recorder.servers[server].role == Role::Leader);
         match who {
             Who::Leaders(_) if leaders != 0 => self.act(leaders, action),

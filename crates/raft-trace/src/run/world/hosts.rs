@@ -65,7 +65,7 @@ impl World<'_, '_> {
             servers: (0..self.script.servers).map(name).collect(),
             // Every language can hold 31 bits.
             seed: self
-                .luck([server as u64, u64::MAX, self.hosts[server].crashes])
+                .rng_for([server as u64, u64::MAX, self.hosts[server].crashes])
                 .next_u64()
                 >> 33,
             saved: self.hosts[server].disk.clone(),
@@ -78,10 +78,10 @@ impl World<'_, '_> {
         let (saving, mut unread) = (host.saving.take(), std::mem::take(&mut host.inbox));
         host.crashes += 1;
         (host.is_up, host.alarm_us, host.paused_until_us) = (false, None, 0);
-        let luck = [server as u64, u64::MAX - 1, host.crashes];
+        let key = [server as u64, u64::MAX - 1, host.crashes];
         match saving {
             // The write may have reached the disk, although the messages after it never leave.
-            Some(mut saving) if self.luck(luck).between(0, 1) == 0 => {
+            Some(mut saving) if self.rng_for(key).between(0, 1) == 0 => {
                 self.record(server, &mut saving);
                 self.hosts[server].disk = saving.answer.save.unwrap_or_default();
             }
@@ -200,7 +200,7 @@ impl World<'_, '_> {
             self.counts.commits += u64::from(trigger == Trigger::Committed);
             if let Some(place) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
                 let (_, action) = self.waiting.remove(place);
-                self.schedule(0, Event::Strike(server, action));
+                self.schedule(0, Event::TriggeredFault(server, action));
             }
         }
     }

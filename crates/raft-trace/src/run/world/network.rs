@@ -30,15 +30,15 @@ impl World<'_, '_> {
             self.check_flood(from, &message)?;
             message["from"] = name(from).into();
             self.hosts[from].sent[to] += 1;
-            let (mut luck, network) = (
-                self.luck([from as u64, to as u64, self.hosts[from].sent[to]]),
+            let (mut rng, network) = (
+                self.rng_for([from as u64, to as u64, self.hosts[from].sent[to]]),
                 self.network,
             );
             let [is_lost, is_repeated, is_late] = [network.loss_percent, network.repeat_percent, network.late_percent]
-                .map(|percent| luck.between(1, 100) <= percent);
-            let usual_us = network.latency_us + luck.between(0, network.jitter_us);
+                .map(|percent| rng.between(1, 100) <= percent);
+            let usual_us = network.latency_us + rng.between(0, network.jitter_us);
             // Short delays are as likely as long ones: each finds other bugs.
-            let late_us = usual_us + (luck.between(0, 3 * self.script.timeout_us) >> luck.between(0, 3));
+            let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
             if is_repeated {
                 self.launch(
                     [from, to],

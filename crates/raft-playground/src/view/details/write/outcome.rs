@@ -2,11 +2,16 @@
 
 use raft_sim::{Event, EventKind, World};
 
-use super::request_history::{Place, RequestHistory};
+use super::request_history::{AppendedEntry, RequestHistory};
 use super::stages::first_applied;
 use crate::model::details::WriteOutcome;
 
-pub(super) fn outcome(world: &World, request: &RequestHistory, place: Option<Place>, events: &[Event]) -> WriteOutcome {
+pub(super) fn outcome(
+    world: &World,
+    request: &RequestHistory,
+    place: Option<AppendedEntry>,
+    events: &[Event],
+) -> WriteOutcome {
     let is_committed = request.returned.is_some()
         || place
             .as_ref()

@@ -8,7 +8,7 @@ use super::stages::first_applied;
 
 /// The position of an entry, and the leader that appended it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct AppendedEntry {
     pub(super) leader: NodeId,
     pub(super) index: Index,
     pub(super) term: Term,
@@ -20,7 +20,7 @@ pub(super) struct RequestHistory {
     pub(super) rejected_by: Vec<(NodeId, Option<NodeId>)>,
     pub(super) arrived: Vec<EventId>,
     /// Where leaders appended it, oldest first.
-    pub(super) places: Vec<(Mark, Place)>,
+    pub(super) places: Vec<(Mark, AppendedEntry)>,
     pub(super) returned: Option<Mark>,
 }
 
@@ -33,8 +33,8 @@ pub(super) fn mark(event: &Event) -> Mark {
 
 /// The position of the write. A repeated request can have several entries: then the one that was applied first counts,
 /// or else the latest.
-pub(super) fn place(request: &RequestHistory, events: &[Event]) -> Option<(Mark, Place)> {
-    let applied = |(_, place): &&(Mark, Place)| first_applied(events, place).is_some();
+pub(super) fn place(request: &RequestHistory, events: &[Event]) -> Option<(Mark, AppendedEntry)> {
+    let applied = |(_, place): &&(Mark, AppendedEntry)| first_applied(events, place).is_some();
     request.places.iter().find(applied).or(request.places.last()).copied()
 }
 
@@ -69,7 +69,7 @@ pub(super) fn request_history(events: &[Event], write: &Write) -> RequestHistory
             EventKind::Proposed { index, term }
                 if event.cause.is_some_and(|cause| request.arrived.contains(&cause)) =>
             {
-                let place = Place {
+                let place = AppendedEntry {
                     leader: event.server.unwrap_or_default(),
                     index: *index,
                     term: *term,

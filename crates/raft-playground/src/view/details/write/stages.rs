@@ -8,7 +8,7 @@ use raft_sim::{Event, EventId, EventKind, World};
 
 use super::Write;
 use super::outcome::outcome;
-use super::request_history::{Mark, Place, RequestHistory, mark, place, request_history};
+use super::request_history::{AppendedEntry, Mark, RequestHistory, mark, place, request_history};
 use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
@@ -127,12 +127,12 @@ struct Entry {
     lacked_rule: bool,
 }
 
-fn entry(world: &World, events: &[Event], at: Mark, place: &Place, copies: usize) -> Entry {
+fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copies: usize) -> Entry {
     let appended = events.partition_point(|event| event.id.0 < at.0);
     let step = events[appended].step;
     // In the step in which the leader appended it, the messages come before the event that says so.
     let later = &events[events.partition_point(|event| event.step < step)..];
-    let Place { leader, index, term } = *place;
+    let AppendedEntry { leader, index, term } = *place;
     let sent = sent_by_leader(events, later, place);
     let stored = stored(world, later, place);
     let first = first_applied(later, place);
@@ -194,8 +194,8 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &Place, copies: usize
 }
 
 /// The messages with which the leader sent the entry first.
-fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], place: &Place) -> Vec<&'a Event> {
-    let Place { leader, index, .. } = *place;
+fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], place: &AppendedEntry) -> Vec<&'a Event> {
+    let AppendedEntry { leader, index, .. } = *place;
     let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
     let step = later.first().map(|event| event.step);
     let same_step = later.iter().take_while(|event| Some(event.step) == step);
@@ -221,7 +221,7 @@ fn find(events: &[Event], id: EventId) -> Option<&Event> {
 }
 
 /// The first time that an entry was applied anywhere.
-pub(super) fn first_applied<'a>(events: &'a [Event], place: &Place) -> Option<&'a Event> {
+pub(super) fn first_applied<'a>(events: &'a [Event], place: &AppendedEntry) -> Option<&'a Event> {
     events.iter().find(
         |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (place.index, place.term)),
     )
@@ -229,7 +229,7 @@ pub(super) fn first_applied<'a>(events: &'a [Event], place: &Place) -> Option<&'
 
 /// When each server but one first applied an entry or a snapshot with it, in order. A server that restarts applies it
 /// again.
-fn learned(events: &[Event], place: &Place, but: NodeId) -> Vec<(NodeId, Mark)> {
+fn learned(events: &[Event], place: &AppendedEntry, but: NodeId) -> Vec<(NodeId, Mark)> {
     let mut learned: Vec<(NodeId, Mark)> = Vec::new();
     // Otherwise a snapshot has another entry in its place.
     let is_committed = first_applied(events, place).is_some();
@@ -249,8 +249,8 @@ fn learned(events: &[Event], place: &Place, but: NodeId) -> Vec<(NodeId, Mark)> 
 }
 
 /// When an entry became durable on each follower that has it on its disk, in order.
-fn stored(world: &World, events: &[Event], place: &Place) -> Vec<(NodeId, Mark)> {
-    let Place { leader, index, term } = *place;
+fn stored(world: &World, events: &[Event], place: &AppendedEntry) -> Vec<(NodeId, Mark)> {
+    let AppendedEntry { leader, index, term } = *place;
     let is_committed = first_applied(events, place).is_some();
     // Another leader may have overwritten it, or written another entry there before.
     let has_it = |&(of, _): &(NodeId, Mark)| {

@@ -20,13 +20,13 @@ macro_rules! variants {
             $(($inner:ident))?
             $({ $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? })?,
     )*}) => {
-        impl $crate::trace::table::Hashed for $type {
-            fn add_to(&self, hash: &mut $crate::trace::TraceHash) {
+        impl $crate::history_hash::table::Hashed for $type {
+            fn add_to(&self, hash: &mut $crate::history_hash::TraceHash) {
                 match self {$(
                     $type::$variant $(($inner))? $({ $($field,)* $($($omitted: _,)*)? })? => {
                         hash.word($number);
-                        $($crate::trace::table::field!(hash, $inner);)?
-                        $($($crate::trace::table::field!(hash, $field $(, $before)?);)*)?
+                        $($crate::history_hash::table::field!(hash, $inner);)?
+                        $($($crate::history_hash::table::field!(hash, $field $(, $before)?);)*)?
                     }
                 )*}
             }
@@ -47,10 +47,10 @@ macro_rules! variants {
 /// of the history tells them.
 macro_rules! fields {
     ($type:ident { $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? }) => {
-        impl $crate::trace::table::Hashed for $type {
-            fn add_to(&self, hash: &mut $crate::trace::TraceHash) {
+        impl $crate::history_hash::table::Hashed for $type {
+            fn add_to(&self, hash: &mut $crate::history_hash::TraceHash) {
                 let $type { $($field,)* $($($omitted: _,)*)? } = self;
-                $($crate::trace::table::field!(hash, $field $(, $before)?);)*
+                $($crate::history_hash::table::field!(hash, $field $(, $before)?);)*
             }
         }
     };
@@ -58,13 +58,13 @@ macro_rules! fields {
 
 macro_rules! field {
     ($hash:ident, $field:ident) => {
-        $crate::trace::table::Hashed::add_to($field, $hash)
+        $crate::history_hash::table::Hashed::add_to($field, $hash)
     };
     // With its name, so that two such fields cannot be confused.
     ($hash:ident, $field:ident, $before:expr) => {
         if *$field != $before {
-            $crate::trace::table::Hashed::add_to(stringify!($field), $hash);
-            $crate::trace::table::Hashed::add_to($field, $hash);
+            $crate::history_hash::table::Hashed::add_to(stringify!($field), $hash);
+            $crate::history_hash::table::Hashed::add_to($field, $hash);
         }
     };
 }

@@ -1,4 +1,4 @@
-//! A place in an element of the page, in which one playground runs after the other.
+//! The mount point in an element of the page, where one playground runs after another.
 //!
 //! Yew never frees all that belongs to the root of an application: its listeners stay. So the root stays, too, and the
 //! element that comes next takes it over.
@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 use crate::app::{App, Msg, Settings};
 
-/// Leads to one playground.
+/// Sends messages to one playground.
 #[derive(Clone, Default)]
-pub(crate) struct Link(Rc<RefCell<State>>);
+pub(crate) struct PlaygroundHandle(Rc<RefCell<State>>);
 
 enum State {
     /// It will be created soon, and gets these messages then.
@@ -28,13 +28,13 @@ impl Default for State {
     }
 }
 
-impl PartialEq for Link {
-    fn eq(&self, other: &Link) -> bool {
+impl PartialEq for PlaygroundHandle {
+    fn eq(&self, other: &PlaygroundHandle) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Link {
+impl PlaygroundHandle {
     pub(crate) fn get(&self) -> Option<Scope<App>> {
         match &*self.0.borrow() {
             State::Running(app) => Some(app.clone()),
@@ -71,7 +71,7 @@ pub(crate) struct Props {
 
 /// The playground, or nothing.
 #[component]
-pub(crate) fn Place(props: &Props) -> Html {
+pub(crate) fn MountPoint(props: &Props) -> Html {
     props
         .settings
         .clone()

@@ -9,7 +9,7 @@ use super::Intent;
 
 /// What the first file has to know of it.
 #[derive(Clone)]
-pub(crate) enum Wish {
+pub(crate) enum LessonIntent {
     /// The keys of a presenter's remote.
     Forward,
     Backward,
@@ -53,14 +53,14 @@ pub(crate) enum Which {
     Ready(usize),
 }
 
-impl From<Wish> for Intent {
-    fn from(wish: Wish) -> Intent {
-        Intent::Classroom(wish)
+impl From<LessonIntent> for Intent {
+    fn from(intent: LessonIntent) -> Intent {
+        Intent::Classroom(intent)
     }
 }
 
 impl From<Request> for Intent {
     fn from(request: Request) -> Intent {
-        Wish::Lesson(Opaque::new(request)).into()
+        LessonIntent::Lesson(Opaque::new(request)).into()
     }
 }

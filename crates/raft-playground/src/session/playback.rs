@@ -1,0 +1,62 @@
+//! Whether time runs and how fast, for a cluster and for a trace.
+
+use super::speed::SLOWDOWN_MILLI_MAX;
+
+/// The most real time that one frame can advance: after a longer gap the page was hidden or too slow.
+const CATCH_UP_US_MAX: u64 = 250_000;
+
+/// Converts the real time between frames into time of the history.
+#[derive(Clone, Debug)]
+pub(crate) struct Playback {
+    is_playing: bool,
+    slowdown_milli: u64,
+    slowdown_milli_min: u64,
+    /// The real time that has not filled a whole microsecond of the history yet, in thousandths of a microsecond.
+    remainder_milli: u64,
+}
+
+impl Playback {
+    /// Paused. `slowdown_milli_min` is the fastest speed that can be set.
+    pub(crate) fn new(slowdown_milli: u64, slowdown_milli_min: u64) -> Playback {
+        Playback {
+            is_playing: false,
+            slowdown_milli,
+            slowdown_milli_min,
+            remainder_milli: 0,
+        }
+    }
+
+    pub(crate) fn is_playing(&self) -> bool {
+        self.is_playing
+    }
+
+    pub(crate) fn play(&mut self) {
+        self.is_playing = true;
+    }
+
+    pub(crate) fn pause(&mut self) {
+        self.is_playing = false;
+    }
+
+    /// The speed that was set. An example can override it.
+    pub(crate) fn slowdown_milli(&self) -> u64 {
+        self.slowdown_milli
+    }
+
+    pub(crate) fn set_slowdown(&mut self, milli: u64) {
+        self.slowdown_milli = milli.clamp(self.slowdown_milli_min, SLOWDOWN_MILLI_MAX);
+        self.drop_remainder();
+    }
+
+    /// How far a frame advances the history at a slowdown, in microseconds. The sum does not depend on the frame rate.
+    pub(crate) fn advance_us(&mut self, elapsed_us: u64, slowdown_milli: u64) -> u64 {
+        let due_milli = self.remainder_milli + elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
+        self.remainder_milli = due_milli % slowdown_milli;
+        due_milli / slowdown_milli
+    }
+
+    /// After a jump, the fraction of a microsecond from before the jump must not count.
+    pub(crate) fn drop_remainder(&mut self) {
+        self.remainder_milli = 0;
+    }
+}
