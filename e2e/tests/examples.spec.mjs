@@ -92,9 +92,15 @@ test('each rule shows what breaks without it, and that it does not with it @chro
   await guide(playground).getByRole('button', { name: /^(\d) of \1$/ }).click();
   await expect(playground.host.locator('.verdict')).toHaveClass(/violated/);
   await expect(guide(playground).getByRole('row', { name: /Guarantees/ })).toContainText(/violated: .*9 guarantees hold/);
+  const violation = await playground.call('getState');
   await guide(playground).getByRole('button', { name: 'The same with the rule on' }).click();
   await expect(guide(playground)).toContainText('Every guarantee holds');
   await expect(playground.host.locator('.verdict')).not.toHaveClass(/violated/);
+
+  // With two leaders in one term, the first steps do not promise that one of them steps down.
+  await playground.call('setState', violation);
+  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await expect(playground.host.locator('.first-steps h2')).toContainText('One of Raft’s guarantees is violated.');
 });
 
 test('on a phone, the tour shows the entries that it speaks of @chromium', async ({ page }) => {

@@ -33,6 +33,9 @@ crate::macros::texts! {
     heading_too_few = "Too few servers run to elect a leader.", "运行的节点不过半，选不出 Leader。";
     restart_to_go_on = "Nothing can be committed. Restart a server.", "现在什么都提交不了，请重启节点。";
     has_restarted = "Crashed servers were restarted for this.", "为此，宕机的节点已重启。";
+    /// The other headings explain what Raft does, which can be false now.
+    heading_violated = "One of Raft’s guarantees is violated.", "Raft 的一条保证被破坏了。";
+    see_violation = "Press ✗ beside the tabs to see why.", "点标签页旁边的 ✗ 查看原因。";
     /// A leader that is cut off does not know that it has been replaced.
     heading_split(new, old) = "S{new} leads. S{old} is cut off and does not know.", "S{new} 是新的 Leader，被隔离的 S{old} 还不知道。";
     intro_split(old) = "S{old} still accepts writes in its old term, but without a majority it cannot commit them.",

@@ -131,7 +131,9 @@ fn who_leads(scene: &Scene) -> Heading {
 }
 
 fn what_is_on(scene: &Scene) -> Heading {
+    let is_violated = scene.properties.iter().any(|property| property.violation.is_some());
     let (heading, next) = match (scene.first_steps[2].stage, &*scene.leaders) {
+        _ if is_violated => (words::heading_violated(), words::see_violation()),
         (Stage::NoMajority(Change::Heal), _) => (words::heading_no_side(), words::heal_to_go_on()),
         (Stage::NoMajority(_), _) => (words::heading_too_few(), words::restart_to_go_on()),
         (Stage::AwaitSecondLeader(cut), _) => {
