@@ -93,7 +93,9 @@ export function unusableControls() {
     const cutter = clippers(control).find((it) => !isInside(box, it.getBoundingClientRect()));
     if (cutter) return `is cut off by ${nameOf(cutter)}`;
     const tops = targets(control, box).map(({ x, y }) => topElement(x, y));
-    if (tops.some((top) => lineage(top).includes(control))) return undefined;
+    // The ring passes a press on any link to the nearest one.
+    const isHit = (top) => lineage(top).includes(control) || (control.matches('.link') && top?.matches('.link-hit'));
+    if (tops.some(isHit)) return undefined;
     const [top] = tops;
     const above = lineage(top);
     // An open menu covers the page on purpose.

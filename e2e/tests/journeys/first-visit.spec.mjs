@@ -10,6 +10,7 @@ journey('a first visit, through the first steps and the tour', async ({ page, st
   expect((await visitor.snapshot()).playing, 'nothing moves until the visitor asks').toBe(false);
   await stop('the first screen');
   await takeFirstSteps(visitor, stop);
+  await lookAround(visitor, stop);
   await takeTour(visitor, stop);
   // The watch fails the test for a request to another origin. This shows that it was looking.
   expect(watch.requests.some((address) => address.endsWith('.wasm'))).toBe(true);
@@ -59,6 +60,22 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.writeButton().click();
   await expect(guide.locator('.done')).toHaveCount(4);
   await stop('all first steps done');
+}
+
+/** The old future is a branch now, and each event can be asked for its reason. */
+async function lookAround(visitor, stop) {
+  await visitor.button('Pause').click();
+  await visitor.host.locator('.opens-branches').click();
+  await visitor.item('Compare').click();
+  await expect(visitor.host.locator('.comparison')).toBeVisible();
+  await stop('two branches, compared');
+  await visitor.host.locator('.branches').getByRole('button', { name: 'Close' }).click();
+  await visitor.openTab('What happened');
+  await visitor.host.locator('.story .ask').first().click();
+  await expect(visitor.host.locator('.event-details')).toBeVisible();
+  await stop('why something happened');
+  await visitor.page.keyboard.press('Escape');
+  await visitor.openTab('Start here');
 }
 
 async function takeTour(visitor, stop) {

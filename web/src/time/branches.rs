@@ -90,7 +90,7 @@ fn item(branch: &Branch, props: &Props) -> Html {
                 }
             </span>
             <span class="reach">{ end_of(branch.end_us, branch.leader, lang) }</span>
-            <span class="choices">
+            <span class="buttons">
                 if is_compared {
                     { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
                 } else {

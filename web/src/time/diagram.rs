@@ -391,7 +391,7 @@ fn legend(&lang: &Lang) -> Html {
         <>
             <button class="ask" popovertarget="diagram-signs">{ controls::signs().text(lang) }</button>
             <div class="popover" id="diagram-signs" popover="auto">
-                <ul class="legend signs">
+                <ul class="legend symbols">
                     { for arrows.into_iter().chain(points).map(|(picture, words)| html! {
                         <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ picture }</svg>{ words.text(lang) }</li>
                     }) }

@@ -1,20 +1,28 @@
 // Fails if a rule in a style sheet of the playground can leak into another part.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { sep } from 'node:path';
 
 import { FRAME } from '../../../../../web/element/styles.js';
 import { leaks, leaksOf } from './scope.mjs';
+import { unlistedUsers } from './users.mjs';
 
 const FOLDER = 'web/src';
-const names = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.css'));
-const sheets = names.map((name) => ({ path: name.replaceAll(sep, '/'), css: readFileSync(join(FOLDER, name), 'utf8') }));
+const paths = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll(sep, '/'));
+/** @param {string} path */
+const read = (path) => readFileSync(`${FOLDER}/${path}`, 'utf8');
+const sheets = paths.filter((path) => path.endsWith('.css')).map((path) => ({ path, css: read(path) }));
+// These two folders have no markup of parts, but many names of attributes and events.
+const isView = (/** @type {string} */ path) => path.endsWith('.rs') && !/^(app|element)\//.test(path);
+const sources = paths.filter(isView).map((path) => ({ path, code: read(path) }));
 
 // The element's own boxes are in the same shadow root.
 const element = { path: 'FRAME in web/element/styles.js', css: FRAME };
 const ofElement = leaksOf(element, { roots: ['sheet', 'failure'], boxes: [':host', 'width', 'place'] });
 
-for (const leak of [...leaks(sheets).map((leak) => `${FOLDER}/${leak}`), ...ofElement]) {
+const ofParts = [...leaks(sheets), ...unlistedUsers(sheets, sources)];
+
+for (const leak of [...ofParts.map((leak) => `${FOLDER}/${leak}`), ...ofElement]) {
   console.error(leak);
   process.exitCode = 1;
 }

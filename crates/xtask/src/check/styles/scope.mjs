@@ -43,10 +43,10 @@ export function leaks(sheets) {
 }
 
 /** @param {string} path */
-const isLayout = (path) => path.startsWith('page/');
+export const isLayout = (path) => path.startsWith('page/');
 
 /** @param {string} path */
-const nameOf = (path) => basename(path, '.css').replaceAll('_', '-');
+export const nameOf = (path) => basename(path, '.css').replaceAll('_', '-');
 
 /**
  * @param {Sheet} sheet
@@ -56,7 +56,12 @@ export function leaksOf({ path, css }, scope) {
   const advice = `put it inside ${scope.roots.length === 1 ? `\`.${scope.roots[0]}\`` : 'the class of a part'}`;
   /** @type {string[]} */
   const found = [];
-  postcss.parse(css, { from: path }).walkRules((rule) => {
+  const sheet = postcss.parse(css, { from: path });
+  sheet.walkAtRules(({ name, source }) => {
+    const isAllowed = ['media', 'container', 'supports'].includes(name) || (name === 'keyframes' && isLayout(path));
+    if (!isAllowed) found.push(`${path}:${source?.start?.line}: \`@${name}\` applies to all parts`);
+  });
+  sheet.walkRules((rule) => {
     if (rule.parent && 'name' in rule.parent && rule.parent.name === 'keyframes') return;
     for (const text of rule.selectors) {
       const [selector] = selectorParser().astSync(unnested(text, rule)).nodes;

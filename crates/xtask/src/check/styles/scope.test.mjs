@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { leaks } from './scope.mjs';
+import { unlistedUsers } from './users.mjs';
 
 const check = (path, css) => leaks([{ path: 'guide/puzzle.css', css: '' }, { path, css }]);
 
@@ -38,4 +39,20 @@ test('a leak is reported with its line, also inside a query or a nested rule', (
 
 test('two sheets cannot own the same class', () => {
   assert.match(check('menus/puzzle.css', '').join(), /same name/);
+});
+
+test('a part has no global at-rules', () => {
+  assert.match(check('logs/logs.css', '@keyframes fade { from { top: 0 } }').join(), /`@keyframes` applies to all parts/);
+});
+
+test('another part uses the name of a sheet only if the sheet lists it', () => {
+  const sources = [
+    { path: 'logs/mod.rs', code: 'html! { <svg class="next" /> }' },
+    { path: 'guide/puzzle.rs', code: 'let class = Some("primary next"); html! { <button {class} /> }' },
+    { path: 'guide/tabs.rs', code: 'html! { <a rel="next" /> }' },
+  ];
+  const users = (path, css) => unlistedUsers([{ path, css }], sources).map((message) => message.split(':')[0]);
+  assert.deepEqual(users('logs/next.css', '.next { top: 0 }'), ['guide/puzzle.rs']);
+  assert.deepEqual(users('logs/button.css', 'button { top: 0 }'), ['guide/puzzle.rs']);
+  assert.deepEqual(users('logs/next.css', '/* Used in: guide/puzzle.rs */ .next { top: 0 }'), []);
 });
