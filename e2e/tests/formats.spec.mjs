@@ -29,6 +29,15 @@ test('places and solutions are read as the program writes and reads them @chromi
   for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
 });
 
+test('the options of an address give the same cluster as natively @chromium', async ({ page }) => {
+  const { query, changed, code } = table.address;
+  for (const search of [query, changed]) {
+    await page.goto('about:blank');
+    const playground = await Playground.open(page, `index.html?${search}`);
+    expect(await playground.call('getState'), search).toBe(code);
+  }
+});
+
 test('the link of a lesson opens each of its moments @chromium', async ({ page }) => {
   const { host } = await Playground.open(page, `index.html#${table.lesson.link}`);
   for (const [index, { title, shows }] of table.lesson.moments.entries()) {

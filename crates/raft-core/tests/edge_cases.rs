@@ -60,7 +60,9 @@ impl Server {
 
     fn carry_out(&mut self) -> Vec<Message<Sized>> {
         let mut sent = Vec::new();
+        let mut limit = Limit::default();
         loop {
+            limit.count();
             let mut durable = None;
             for effect in self.effects.drain() {
                 match effect {

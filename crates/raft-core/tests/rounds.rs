@@ -17,7 +17,9 @@ fn settings() -> Settings {
 /// Carries out the effects, with writes that are durable at once, and returns the messages.
 fn carry_out(node: &mut Node<u64>, now: Instant, effects: &mut Effects<u64>) -> Vec<Message<u64>> {
     let mut messages = Vec::new();
+    let mut limit = Limit::default();
     loop {
+        limit.count();
         let mut durable = None;
         for effect in effects.drain() {
             match effect {

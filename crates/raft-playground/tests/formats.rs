@@ -8,7 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use playground_text::Lang;
 use raft_playground::lesson::{Lesson, Place};
 use raft_playground::model::practice::Outcome;
-use raft_playground::session::{CheckedLink, ClassList, Player};
+use raft_playground::session::{CheckedLink, ClassList, Player, Session, read_options};
 use raft_playground::trace::Opening;
 use raft_playground::view::library;
 use raft_sim::{example_name, example_text};
@@ -74,6 +74,26 @@ fn places_are_written_as_the_page_reads_them() {
 }
 
 #[test]
+fn the_options_of_an_address_are_read_and_written_again() {
+    let address = table("address");
+    let fields = text(&address["query"]).split('&').map(|field| field.split_once('='));
+    let fields: Vec<(&str, &str)> = fields.collect::<Option<_>>().expect("names and values");
+    let [("seed", seed), options @ ..] = &*fields else {
+        panic!("the seed comes first");
+    };
+    let (config, problems) = read_options(options.iter().copied());
+    assert_eq!(problems, []);
+    let session = Session::with_config(config, seed.parse().expect("a number"));
+    assert_eq!(session.code(), text(&address["code"]));
+    let written = session.options();
+    let written = written.iter().map(|(name, value)| (*name, &**value));
+    assert_eq!(
+        written.filter(|(_, value)| !value.is_empty()).collect::<Vec<_>>(),
+        options
+    );
+}
+
+#[test]
 fn a_class_list_reads_solutions_that_were_changed_on_their_way() {
     let solutions = table("solutions");
     let links: Vec<&str> = rows(&solutions["links"]).iter().map(text).collect();
@@ -92,6 +112,12 @@ fn a_class_list_checks_a_puzzle_that_a_browser_packed() {
     let checked = check_class(&format!("#puzzle={}&{}", text(&puzzle["name"]), text(&puzzle["proof"])));
     assert_eq!(checked[0].outcome, Outcome::Solved { moves: 1 });
     assert!(checked[0].puzzle.starts_with("Let S2 lead"), "{}", checked[0].puzzle);
+
+    let with_crlf = example_text(text(&puzzle["name"]))
+        .expect("a text")
+        .replace('\n', "\r\n");
+    let link = format!("#puzzle={}&{}", example_name(&with_crlf), text(&puzzle["proof"]));
+    assert_eq!(check_class(&link)[0].puzzle, checked[0].puzzle, "the same mark");
 }
 
 #[test]

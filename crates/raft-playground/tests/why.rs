@@ -67,7 +67,9 @@ fn stages_done(details: &WriteDetails) -> usize {
 /// Goes on until a server hears of a higher term: the event.
 fn steps_down(session: &mut Session, server: NodeId) -> u64 {
     let until_us = session.now_us() + 3 * SECOND_US;
+    let mut limit = Limit::default();
     while session.now_us() < until_us {
+        limit.count();
         session.update(Action::StepForward);
         let is_it = |event: &&Event| {
             event.server == Some(server) && matches!(event.kind, EventKind::Because(Reason::HigherTerm { .. }))

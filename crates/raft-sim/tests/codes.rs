@@ -577,7 +577,16 @@ fn invalid_codes_are_rejected_with_a_reason() {
     let more = format!("{text}AAAA");
     assert_eq!(Code::decode(&more), wrong(Place::End, Problem::GoesOn));
     for end in 4..text.len() {
-        assert!(Code::decode(&text[..end]).is_err(), "{end} characters are no code");
+        let error = Code::decode(&text[..end]).expect_err("it is cut off");
+        let is_cut_off = matches!(
+            error,
+            CodeError::Torn
+                | CodeError::Wrong {
+                    problem: Problem::EndsEarly,
+                    ..
+                }
+        );
+        assert!(is_cut_off, "{end} characters: {error}");
     }
 }
 

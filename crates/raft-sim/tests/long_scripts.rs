@@ -11,7 +11,10 @@ fn parse(rest: &str) -> Scenario {
 /// Plays a script, and returns how much work it was.
 fn work(rest: &str) -> u64 {
     let mut playing = parse(rest).begin();
-    while playing.advance() {}
+    let mut slices = 0..10_000_000;
+    while playing.advance() {
+        slices.next().expect("the script ends");
+    }
     playing.work()
 }
 

@@ -90,7 +90,9 @@ fn a_promise_waits_for_the_disk() {
     let mut world = World::new(Config::default(), 4);
     let mut events = Vec::new();
     let mut grants = 0;
+    let mut limit = Limit::default();
     while world.now() < Instant(SECOND) {
+        limit.count();
         world.step(&mut events);
         for in_flight in world.in_flight() {
             let Packet::Raft(message) = &in_flight.packet else {

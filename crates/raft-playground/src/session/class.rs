@@ -82,7 +82,8 @@ impl ClassList {
             let text = raft_sim::example_text(id)?;
             let mut example = Script::new(&text, lang).ok()?.finish(lang).ok()?.example;
             let mut hasher = DefaultHasher::new();
-            text.hash(&mut hasher);
+            // The same puzzle keeps its mark when an editor changes its line endings.
+            text.lines().for_each(|line| line.hash(&mut hasher));
             let mark = format!("{:08x}", hasher.finish() as u32);
             example.title = words::own_puzzle(&example.title, &mark).text(lang).into();
             Some(Rc::new(example))

@@ -232,7 +232,8 @@ mod tests {
         let mut session = busy();
         let before = session.code();
         for text in ["", "v1", "v1.", "v1.!", "v9.AAAA", &before[..before.len() - 3]] {
-            assert!(session.open_code(text).is_err(), "{text}");
+            let error = Code::decode(text).expect_err("it is no code");
+            assert_eq!(session.open_code(text).err(), Some(error), "{text}");
             assert_eq!(session.code(), before);
         }
     }
