@@ -30,10 +30,11 @@ test('places and solutions are read as the program writes and reads them @chromi
 });
 
 test('the options of an address give the same cluster as natively @chromium', async ({ page }) => {
-  const { query, changed, code } = table.address;
+  const { query, changed, atUs, code } = table.address;
   for (const search of [query, changed]) {
     await page.goto('about:blank');
-    const playground = await Playground.open(page, `index.html?${search}`);
+    const playground = await Playground.openPaused(page, `index.html?${search}`);
+    await playground.call('seek', atUs);
     expect(await playground.call('getState'), search).toBe(code);
   }
 });

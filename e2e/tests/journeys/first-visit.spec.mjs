@@ -64,7 +64,6 @@ async function takeFirstSteps(visitor, stop) {
 
 /** The old future is a branch now, and each event can be asked for its reason. */
 async function lookAround(visitor, stop) {
-  await visitor.button('Pause').click();
   await visitor.host.locator('.opens-branches').click();
   await visitor.item('Compare').click();
   await expect(visitor.host.locator('.comparison')).toBeVisible();
