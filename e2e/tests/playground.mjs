@@ -55,6 +55,8 @@ export const test = isolated.extend({
     await sharedPage.emulateMedia({ colorScheme: null, forcedColors: null, reducedMotion: null });
     await sharedPage.mouse.move(0, 0);
     if (sharedPage.url().startsWith('http')) await sharedPage.evaluate(() => localStorage.clear());
+    // Only the full page is reused. Any other could go on loading files, which the next test's watch would see.
+    if (!isFullPage(sharedPage)) await sharedPage.goto('about:blank');
   },
 });
 
@@ -357,9 +359,11 @@ export class Playground {
   }
 }
 
+const isFullPage = (page) => /\/index\.html([?#]|$)/.test(page.url());
+
 /** Puts a new element into a page that has been loaded, with another address. Returns whether that was possible. */
 async function renew(page, address) {
-  const isThere = /\/index\.html([?#]|$)/.test(page.url()) && address.startsWith('index.html');
+  const isThere = isFullPage(page) && address.startsWith('index.html');
   return (
     isThere &&
     page.evaluate((address) => {

@@ -214,11 +214,14 @@ test('the legend names the last messages, and adds new signs without moving the 
   const heartbeat = signs.getByText('heartbeat', { exact: true });
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText('client request')).toHaveCount(0);
-  const before = await heartbeat.boundingBox();
+  // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
+  const place = () =>
+    signs.evaluate((legend) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === 'heartbeat').getBoundingClientRect().toJSON());
+  const before = await place();
   await playground.call('write', 'x', '1');
   await expect(signs.getByText('client request')).toBeVisible();
   await expect(signs.getByText('answer to a client')).toBeVisible();
-  expect(await heartbeat.boundingBox()).toEqual(before);
+  expect(await place()).toEqual(before);
   await page.keyboard.press('Escape');
 });
 

@@ -70,7 +70,7 @@ async function lookAround(visitor, stop) {
   await stop('two branches, compared');
   await visitor.host.locator('.branches').getByRole('button', { name: 'Close' }).click();
   await visitor.openTab('What happened');
-  await visitor.host.locator('.story .ask').first().click();
+  await visitor.host.locator('.story .ask').nth(1).click();
   await expect(visitor.host.locator('.event-details')).toBeVisible();
   await stop('why something happened');
   await visitor.page.keyboard.press('Escape');
