@@ -220,8 +220,9 @@ test('both sides of a partition can be written to, and what the leader does not 
   await expect(details(playground).locator('h2')).toContainText(label);
 });
 
-test('the focus stays with its entry where the end is left by keyboard, and no state covers it', async ({ page }) => {
+slowly('the focus stays with its entry when arrow keys leave the end, and no state covers it', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 4_000_000);
+  await drawSlowly();
   await playground.row(2).locator('.entry[tabindex="0"]').focus();
   const focused = () =>
     playground.host.evaluate(({ shadowRoot }) => {

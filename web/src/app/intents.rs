@@ -94,6 +94,10 @@ impl App {
             }
             Intent::DrawLine => self.partitioning.is_asked_for ^= true,
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
+            Intent::LogsFocused(index) => {
+                self.panels.pointed = index;
+                self.panels.log_scroll.focus_moved();
+            }
             Intent::LogsScrolled => return late::arrange(self, late::Moment::LogsScrolled),
             Intent::StoryScrolled(list) => {
                 let seen = story::Window::of(&list);

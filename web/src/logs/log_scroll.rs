@@ -33,6 +33,8 @@ pub(crate) struct LogScroll {
     is_unmeasured: bool,
     /// The entry that had the focus before other elements show the entries.
     focused: Option<FocusedEntry>,
+    /// Whether the focus has moved since the last render, and may be out of sight.
+    has_focus_moved: bool,
 }
 
 impl LogScroll {
@@ -45,24 +47,32 @@ impl LogScroll {
         self.window.columns(logs, &self.keys)
     }
 
-    /// To be called before entries may be shown by other elements.
+    /// To be called before entries may be shown by other elements. The first note stays until the render has ended: in
+    /// between, the focused element may already show another entry.
     pub(crate) fn note_focus(&mut self, root: Option<&Element>) {
-        self.focused = root.and_then(FocusedEntry::find);
+        self.focused = self.focused.take().or_else(|| root.and_then(FocusedEntry::find));
     }
 
-    /// The table was scrolled, or has another size. Returns whether other columns have to be rendered. While it
-    /// `is_half_rendered`, the heads may be ahead of the rows.
+    /// The focus has moved within the table. It is scrolled into view after the next render.
+    pub(crate) fn focus_moved(&mut self) {
+        self.has_focus_moved = true;
+    }
+
+    /// The table was scrolled, or has another size. Returns whether other columns have to be rendered.
+    ///
+    /// Yew renders the rows one by one. While the table `is_half_rendered` their columns do not line up, so it is
+    /// measured afterwards.
     pub(crate) fn measure(&mut self, root: &Element, is_half_rendered: bool) -> bool {
+        if is_half_rendered {
+            self.is_unmeasured = true;
+            return false;
+        }
         let before = self.window;
         let Some(scroller) = self.find(root) else {
             return false;
         };
         let end = self.end.filter(|_| before.at_end);
         let stays = end.is_some_and(|end| scroller.scroll_left() >= end);
-        if is_half_rendered && stays {
-            self.is_unmeasured = true;
-            return false;
-        }
         self.window = Window::of(&scroller, end).unwrap_or(before);
         if stays {
             // In a narrower window the end is further on. A user who scrolls back slowly is not brought back.
@@ -100,6 +110,9 @@ impl LogScroll {
     pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow]) -> bool {
         if let Some(focused) = self.focused.take() {
             focused.restore(root);
+        }
+        if std::mem::take(&mut self.has_focus_moved) {
+            scroll_focus_into_view(root);
         }
         let scroller = self.find(root);
         let range = columns(logs);
@@ -228,6 +241,7 @@ fn columns(logs: &[LogRow]) -> (u64, u64) {
 
 /// The entry that has the focus.
 struct FocusedEntry {
+    element: Element,
     row: Element,
     index: u64,
 }
@@ -238,13 +252,15 @@ impl FocusedEntry {
         Some(FocusedEntry {
             row: active.closest("tr").ok()??,
             index: index_of(&active)?,
+            element: active,
         })
     }
 
     /// Gives the focus back to the entry after a render, which may have moved it to another element. If the entry is no
     /// longer rendered, the table gets the focus.
     fn restore(self, root: &Element) {
-        if FocusedEntry::find(root).is_some_and(|now| now.row == self.row && now.index == self.index) {
+        // On another element, the focus is where the user has moved it during the render.
+        if dom::focused(root).is_some_and(|now| now != self.element || index_of(&now) == Some(self.index)) {
             return;
         }
         let entry = self
@@ -255,6 +271,28 @@ impl FocusedEntry {
             dom::focus_without_scrolling(&to);
         }
     }
+}
+
+/// Scrolls a focused entry out from under the fixed cells on both sides of the table.
+fn scroll_focus_into_view(root: &Element) {
+    // Only for the keyboard: an entry that is clicked has to stay under the pointer.
+    let entry = dom::focused(root).filter(|focused| focused.matches(".entry:focus-visible").unwrap_or(false));
+    let Some((entry, scroller)) =
+        entry.and_then(|entry| Some((entry.closest("td").ok()??, entry.closest(".scroller").ok()??)))
+    else {
+        return;
+    };
+    let edge = |selector| {
+        let cell = scroller.query_selector(selector).ok().flatten();
+        cell.map(|cell| cell.get_bounding_client_rect())
+    };
+    let (Some(head), Some(state)) = (edge(".corner"), edge("th.state")) else {
+        return;
+    };
+    let entry = entry.get_bounding_client_rect();
+    let (before, beyond) = (head.right() - entry.left(), entry.right() - state.left());
+    let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
+    scroller.set_scroll_left(scroller.scroll_left() + by as i32);
 }
 
 /// Scrolls to the end of the table.

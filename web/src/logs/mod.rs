@@ -88,9 +88,9 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             <div class={classes!("scroller", width)} tabindex="0" role="group"
                 aria-label={controls::logs().text(ui.lang)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
-                onpointerover={ui.on(|event: PointerEvent| index_under(&event))}
+                onpointerover={ui.on(|event: PointerEvent| Intent::Point(index_under(&event)))}
                 onpointerleave={ui.on(|_: PointerEvent| Intent::Point(None))}
-                onfocusin={ui.on(|event: FocusEvent| { scroll_into_view(&event); index_under(&event) })}
+                onfocusin={ui.on(|event: FocusEvent| Intent::LogsFocused(index_under(&event)))}
                 onfocusout={ui.on(|_: FocusEvent| Intent::Point(None))}>
                 <table>
                     <thead>
@@ -131,8 +131,8 @@ fn left_out(columns: u64) -> Html {
 }
 
 /// The index under the pointer or the focus.
-fn index_under(event: &Event) -> Intent {
-    Intent::Point(dom::target(event).as_ref().and_then(index_of))
+fn index_under(event: &Event) -> Option<u64> {
+    dom::target(event).as_ref().and_then(index_of)
 }
 
 /// Moves the focus by this many columns and rows, and skips rows without an entry there.
@@ -150,8 +150,11 @@ pub(crate) fn focus_next(target: &Element, columns: i64, rows: i64) {
         let Some(next) = next else { return };
         row = next;
         if let Ok(Some(entry)) = row.query_selector(&selector) {
-            dom::focus(&entry);
-            return;
+            // Sideways, `LogScroll` scrolls once the table is rendered.
+            return match rows {
+                0 => dom::focus_without_scrolling(&entry),
+                _ => dom::focus(&entry),
+            };
         }
         if rows == 0 {
             return;
@@ -165,29 +168,6 @@ fn on_go_to_end(click: &MouseEvent) {
     if let Some(Ok(Some(scroller))) = panel.map(|panel| panel.query_selector(".scroller")) {
         go_to_end(&scroller);
     }
-}
-
-/// Scrolls a focused entry out from under the fixed cells on both sides of the table.
-fn scroll_into_view(event: &FocusEvent) {
-    let target = dom::target(event);
-    // Only for the keyboard: an entry that is clicked has to stay under the pointer.
-    let entry = target.filter(|target| target.matches(".entry:focus-visible").unwrap_or(false));
-    let Some((entry, scroller)) =
-        entry.and_then(|entry| Some((entry.closest("td").ok()??, entry.closest(".scroller").ok()??)))
-    else {
-        return;
-    };
-    let edge = |selector| {
-        let cell = scroller.query_selector(selector).ok().flatten();
-        cell.map(|cell| cell.get_bounding_client_rect())
-    };
-    let (Some(head), Some(state)) = (edge(".corner"), edge("th.state")) else {
-        return;
-    };
-    let entry = entry.get_bounding_client_rect();
-    let (before, beyond) = (head.right() - entry.left(), entry.right() - state.left());
-    let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
-    scroller.set_scroll_left(scroller.scroll_left() + by as i32);
 }
 
 #[derive(PartialEq)]

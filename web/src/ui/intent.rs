@@ -30,6 +30,8 @@ pub(crate) enum Intent {
     ChooseSide(u64),
     /// The log table was scrolled, or has another size.
     LogsScrolled,
+    /// The focus has moved to this index of the log table.
+    LogsFocused(Option<u64>),
     /// The same for this list of events.
     StoryScrolled(Element),
     /// The pointer or the focus is on an index of the logs, or on none.

@@ -2,11 +2,11 @@
 
 use std::cell::Cell;
 
-/// Assigns one of `count` keys to each of `count` consecutive items.
+/// Assigns keys to `count` consecutive items.
 ///
-/// When the list scrolls a little, the items that appear get the keys of those that disappear, and all others keep
-/// theirs. When it jumps by half of its length or more, every element keeps its place and shows another item. So no
-/// element is created or moved unnecessarily.
+/// When the list scrolls a little or changes its length, every item keeps its key, and with it its element and the focus.
+/// When the list jumps by half of its length or more, every element stays in place and shows another item, which is
+/// cheaper than creating all of them again.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct RecycledKeys {
     first: u64,
@@ -18,13 +18,11 @@ pub(crate) struct RecycledKeys {
 impl RecycledKeys {
     /// The keys after the list has changed to these items.
     pub(crate) fn moved_to(self, first: u64, count: u64) -> RecycledKeys {
-        let count = count.max(1);
-        let offset = if count != self.count {
-            0
-        } else if first.abs_diff(self.first) < count.div_ceil(2) {
-            self.offset
+        let has_jumped = count == self.count && first.abs_diff(self.first) >= count.div_ceil(2);
+        let offset = if has_jumped {
+            self.key(self.first).wrapping_sub(first)
         } else {
-            (self.first + self.offset + count - first % count) % count
+            self.offset
         };
         RecycledKeys { first, count, offset }
     }
@@ -36,7 +34,7 @@ impl RecycledKeys {
     }
 
     pub(crate) fn key(self, item: u64) -> u64 {
-        (item + self.offset) % self.count.max(1)
+        item.wrapping_add(self.offset)
     }
 }
 
@@ -51,12 +49,13 @@ mod tests {
     }
 
     #[test]
-    fn new_items_reuse_the_keys_of_removed_items() {
-        let start = RecycledKeys::default().moved_to(0, 5);
-        assert_eq!(all_keys(start), [0, 1, 2, 3, 4]);
-        let later = start.moved_to(2, 5);
-        assert_eq!(all_keys(later), [2, 3, 4, 0, 1]);
-        assert_eq!(all_keys(later.moved_to(1, 5)), [1, 2, 3, 4, 0]);
+    fn an_item_keeps_its_key_when_the_list_scrolls_or_grows() {
+        let mut keys = RecycledKeys::default().moved_to(500, 13).moved_to(60, 13);
+        let key = keys.key(69);
+        for (first, count) in [(62, 13), (44, 28), (48, 28), (60, 13)] {
+            keys = keys.moved_to(first, count);
+            assert_eq!(keys.key(69), key, "{count} items from {first}");
+        }
     }
 
     #[test]
@@ -66,28 +65,6 @@ mod tests {
             let before = all_keys(keys);
             keys = keys.moved_to(first, 5);
             assert_eq!(all_keys(keys), before, "to {first}");
-        }
-    }
-
-    #[test]
-    fn keys_are_unique() {
-        let mut keys = RecycledKeys::default();
-        for (first, count) in [
-            (0, 0),
-            (0, 3),
-            (1, 3),
-            (1, 4),
-            (9, 4),
-            (8, 4),
-            (8, 7),
-            (80, 7),
-            (82, 7),
-            (2, 2),
-        ] {
-            keys = keys.moved_to(first, count);
-            let mut sorted = all_keys(keys);
-            sorted.sort_unstable();
-            assert!(sorted.iter().copied().eq(0..keys.count), "{keys:?}");
         }
     }
 }
