@@ -1,7 +1,7 @@
 // `npm run bench`: the budgets of the page, each beside the yardstick of the same run.
 //
 // Figures are taken in Chromium, because it tells what its main thread does. The exit status says whether all budgets
-// are kept. `npm run bench -- playing crowded` takes only these.
+// are kept. `npm run bench -- playing crowded` takes only these. `PLAYGROUND_DIST` names the folder of another build.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -21,10 +21,12 @@ const WRITE_EVERY_US = 100_000;
 // Each client waits for its answer, so even the highest rate of writes keeps only about 40 messages in flight. Duplicates add more.
 const CROWDED = 'index.html?nodes=9&writes-per-second=1000&duplication=10&seed=7';
 
+const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
+
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
-const measurements = { playing, load, crowded, reading, seeking, turning, opening };
+const measurements = { arriving, playing, load, crowded, reading, seeking, turning, opening };
 
 const asked = process.argv.slice(2);
 const unknown = asked.find((name) => !(name in measurements));
@@ -40,7 +42,8 @@ function note(name, figure, unit, budget) {
   rows.push({ name, kept });
 }
 
-const dist = await serve(fileURLToPath(new URL('../dist', import.meta.url)), 0);
+const folder = process.env.PLAYGROUND_DIST ?? fileURLToPath(new URL('../dist', import.meta.url));
+const dist = await serve(folder, 0);
 const yardsticks = await serve(fileURLToPath(new URL('bench', import.meta.url)), 0);
 const at = (server, path) => `http://127.0.0.1:${server.address().port}/${path}`;
 
@@ -57,6 +60,47 @@ try {
   yardsticks.close();
 }
 process.exitCode = rows.every(({ kept }) => kept) ? 0 : 1;
+
+/** A first visit on Slow 4G, with Brotli, until a click has crashed a server. */
+async function arriving() {
+  const server = await serve(folder, 0, { brotli: true });
+  const visit = async (address, locale, network) => {
+    const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale });
+    const page = await context.newPage();
+    const client = await context.newCDPSession(page);
+    await client.send('Network.enable');
+    if (network) await client.send('Network.emulateNetworkConditions', network);
+    await page.goto(at(server, address), { waitUntil: 'commit' });
+    const ms = await page.evaluate(crashAServer);
+    await context.close();
+    return ms / 1_000;
+  };
+  try {
+    for (const locale of ['en', 'zh-CN']) {
+      // The server compresses the files during this one.
+      await visit('', locale);
+      const times = [];
+      for (let round = 0; round < 5; round++) times.push(await visit('', locale, SLOW_4G));
+      note(`first visit on Slow 4G until a click works, ${locale}`, median(times), 's', ['at most', 4.3]);
+    }
+  } finally {
+    server.close();
+  }
+}
+
+/** Clicks a server as soon as it can be seen. Gives the time at which the page shows its crash. Runs in the page. */
+async function crashAServer() {
+  const find = async (selector) => {
+    for (; performance.now() < 60_000; await new Promise(requestAnimationFrame)) {
+      const found = document.querySelector('raft-playground')?.shadowRoot?.querySelector(selector);
+      if (found && getComputedStyle(found).visibility === 'visible') return found;
+    }
+    throw new Error(`${selector} did not appear`);
+  };
+  (await find('[data-server="3"]')).dispatchEvent(new MouseEvent('click', { bubbles: true, composed: true }));
+  await find('.ring .crashed');
+  return performance.now();
+}
 
 /** Five servers at the default speed, beside an empty page that moves 30 circles by hand. */
 async function playing() {
@@ -78,7 +122,7 @@ async function load() {
   note('messages in flight among 9 servers, at most', inFlight, 'on average', ['at most', 100]);
 }
 
-/** The article with all its clusters started and told to play, beside the same with only the one in sight. */
+/** The tutorial with all its clusters started and told to play, beside the same with only the one in sight. */
 async function reading() {
   const play = (selector) => (page) =>
     page.evaluate(async (selector) => {
@@ -95,8 +139,8 @@ async function reading() {
     rounds.one.push(await busy(at(dist, 'learn.html'), play('#break')));
     rounds.all.push(await busy(at(dist, 'learn.html'), play('figcaption + raft-playground')));
   }
-  note('main thread, the article with one figure playing', median(rounds.one) * 1000, 'ms a second');
-  note('main thread, the article with all figures playing', median(rounds.all) * 1000, 'ms a second');
+  note('main thread, the tutorial with one figure playing', median(rounds.one) * 1000, 'ms a second');
+  note('main thread, the tutorial with all figures playing', median(rounds.all) * 1000, 'ms a second');
   // They should cost the same. The budget leaves a tenth for noise.
   note('main thread, all figures to one', median(rounds.all) / median(rounds.one), 'times', ['at most', 1.1]);
 }

@@ -6,13 +6,14 @@
 // Answers may be read by any origin, because a sandboxed frame has none of its own.
 // Below /strict/ the same files come with the policy of a careful site.
 
-import { createReadStream } from 'node:fs';
+import { createReadStream, readFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { brotliCompressSync } from 'node:zlib';
 
-const TYPES = {
+export const TYPES = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -40,29 +41,35 @@ const POLICY = [
 ].join('; ');
 
 /** Serves a folder until the server that it resolves to is closed. Port 0 is any free one. */
-export function serve(folder, port) {
+export function serve(folder, port, { brotli = false } = {}) {
   const root = resolve(folder);
-  const server = createServer((request, response) => answer(root, request, response));
+  const compressed = brotli ? new Map() : undefined;
+  const server = createServer((request, response) => answer(root, request, response, compressed));
   return new Promise((done, failed) => {
     server.on('error', (error) => failed(new Error(`cannot serve ${root} on port ${port}: ${error.message}`)));
     server.listen(port, '127.0.0.1', () => done(server));
   });
 }
 
-async function answer(root, request, response) {
+/** `compressed` keeps the files that have been compressed, if the server compresses. */
+async function answer(root, request, response, compressed) {
   const found = await find(root, request.url).catch(() => undefined);
   if (!found) {
     response.writeHead(404, { 'content-type': 'text/plain' }).end('not found');
     return;
   }
+  if (compressed && !compressed.has(found.file)) compressed.set(found.file, brotliCompressSync(readFileSync(found.file)));
+  const body = compressed?.get(found.file);
   response.writeHead(200, {
     'access-control-allow-origin': '*',
     'cache-control': 'no-store',
-    'content-length': found.size,
+    'content-length': body?.length ?? found.size,
+    ...(body && { 'content-encoding': 'br' }),
     'content-type': TYPES[extname(found.file)] ?? 'application/octet-stream',
     ...(found.strict && { 'content-security-policy': POLICY }),
   });
   if (request.method === 'HEAD') response.end();
+  else if (body) response.end(body);
   else createReadStream(found.file).pipe(response);
 }
 

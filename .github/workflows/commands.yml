@@ -41,8 +41,8 @@ jobs:
               done
           - name: scenarios and traces
             run: |
-              cargo xtask play crates/raft-sim/scenarios/puzzles/not-yet.raft --search 2000
-              cargo xtask play crates/raft-sim/scenarios/elections/split-vote.raft --events --trace my.jsonl
+              cargo xtask play crates/raft-scenario/scenarios/puzzles/not-yet.raft --search 2000
+              cargo xtask play crates/raft-scenario/scenarios/elections/split-vote.raft --events --trace my.jsonl
               cargo xtask trace my.jsonl
               cargo install --locked --path crates/raft-trace
               raft-trace link my.jsonl --page https://example.org/raft/

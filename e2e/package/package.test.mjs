@@ -49,8 +49,7 @@ test('the packed file has what it needs and nothing else', () => {
   const texts = files.filter((name) => !name.endsWith('.wasm')).map((name) => readFileSync(join(installed, name), 'utf8'));
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
   assert.deepEqual(others, ['LICENSES.txt', 'README.md', 'frame.d.ts', 'index.d.ts', 'package.json']);
-  // The experiments run only from the folder.
-  for (const name of files.filter((name) => name.endsWith('.wasm') && name !== 'experiments.wasm')) {
+  for (const name of files.filter((name) => name.endsWith('.wasm'))) {
     assert.ok(texts.some((text) => text.includes(`import("./packed.${name}.js")`)), `no bundle would have ${name}`);
   }
   const licences = readFileSync(join(installed, 'LICENSES.txt'), 'utf8');
@@ -124,7 +123,7 @@ test('Vite builds it', async () => {
 
   // A download that fails can be tried again, although the bundler has renamed the file.
   const page = await browser.newPage();
-  await page.route('**/web-*.js', (route) => route.abort(), { times: 1 });
+  await page.route('**/bindings-*.js', (route) => route.abort(), { times: 1 });
   await page.goto(server.resolvedUrls.local[0]);
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.waitForFunction(() => document.title === '3 servers, term 0');

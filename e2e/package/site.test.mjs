@@ -80,7 +80,7 @@ for (const [name, launch] of Object.entries({
   });
 }
 
-test('the article runs from the folder on a disk', async () => {
+test('the tutorial runs from the folder on a disk', async () => {
   const page = await browser.newPage();
   await page.goto(pathToFileURL(`${target}site/learn.html`).href);
   await page.getByRole('button', { name: 'It has to wait for a third server' }).click();

@@ -1,5 +1,7 @@
 // The element in somebody's article: it fits in, loads when the reader comes near, and leaves nothing behind.
 
+import { readdirSync } from 'node:fs';
+
 import { expect, frames, Playground, test } from './playground.mjs';
 
 /** The example page with its first playground running. */
@@ -103,6 +105,7 @@ test('removed elements leave nothing behind @chromium', async ({ page }) => {
     }
     return last;
   };
+  const bindings = readdirSync(new URL('../../dist', import.meta.url)).find((name) => name.startsWith('bindings-'));
   const round = async () => {
     await page.evaluate(async () => {
       for (let nth = 0; nth < 25; nth++) {
@@ -115,7 +118,7 @@ test('removed elements leave nothing behind @chromium', async ({ page }) => {
       }
     });
     const { nodes, jsEventListeners } = await remaining();
-    const memory = await page.evaluate(async () => (await (await import('./web.js')).default()).memory.buffer.byteLength);
+    const memory = await page.evaluate(async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength, bindings);
     return { nodes, jsEventListeners, memory };
   };
   await round();
@@ -179,7 +182,7 @@ test('what was set before the script came counts, and without a value the defaul
 
 test('a failed download is told once, and tried again in a new place', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR/);
-  const scripts = /\/(web|surroundings)\.js/;
+  const scripts = /\/(bindings-\w+|folder)\.js/;
   await page.route(scripts, (route) => route.abort());
   await page.goto('example.html');
   const host = page.locator('#added');

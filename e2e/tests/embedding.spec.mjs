@@ -44,7 +44,7 @@ test('what the author wrote stays until they run', async ({ page }) => {
   for (const fallback of await fallbacks.all()) await expect(fallback).toBeHidden();
 });
 
-test('every method throws until the first picture is drawn @chromium', async ({ page }) => {
+test('every method throws until the first frame is drawn @chromium', async ({ page }) => {
   await page.goto('example.html');
   const early = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -79,11 +79,7 @@ test('without script the page is what the author wrote @chromium', async ({ brow
 
 isolated('they share one program, and nothing moves until somebody plays @chromium', async ({ page, watch }) => {
   const both = await openBoth(page);
-  // The program, and what the first picture does not need: each once.
-  const files = () => watch.requests.filter((address) => address.endsWith('.wasm')).map((address) => address.split('/').pop());
-  await expect.poll(files).toContain('split_late.wasm');
-  expect(new Set(files()).size).toBe(files().length);
-  expect(files()).not.toContain('split_scenario.wasm');
+  expect(watch.requests.filter((address) => address.endsWith('.wasm'))).toHaveLength(1);
   for (const playground of both) {
     await expect(playground.button('Play')).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);

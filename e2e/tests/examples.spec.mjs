@@ -225,8 +225,8 @@ isolated('what cannot be copied is shown @chromium', async ({ page }) => {
 });
 
 isolated('examples that do not come are told, and the next try loads them @chromium', async ({ page, watch }) => {
-  watch.expects(/examples\.en\.js|404|dynamically imported/);
-  await page.route('**/examples.en.js', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
+  watch.expects(/examples\.en-|404|dynamically imported/);
+  await page.route('**/examples.en-*.js', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   const playground = await Playground.openPaused(page);
   await playground.button('Examples').click();
   await expect(playground.host.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');

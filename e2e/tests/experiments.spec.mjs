@@ -43,7 +43,7 @@ isolated('a worker finds the native downtimes, and the longest one replays', asy
   await expect(experiment.locator('.legend')).toContainText('Diego Ongaro, CC BY 4.0');
   const boxes = () => Promise.all([experiment.boundingBox(), chart.boundingBox()]);
   const before = await boxes();
-  expect(watch.requests.join()).not.toContain('experiments.wasm');
+  expect(watch.requests.join()).not.toMatch(/experiments-\w+\.wasm/);
 
   const { medianUs, p90Us, p99Us, longestUs } = native.downtime;
   expect(await run(experiment, 'Run')).toEqual({

@@ -2,6 +2,7 @@
 // the same table on the Rust side.
 
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
 import { kindOf, parseLink } from '../../web/element/address.js';
 import { CODE_LEN_MAX } from '../../web/element/files.js';
@@ -11,6 +12,7 @@ const table = JSON.parse(readFileSync(new URL('../../crates/raft-playground/test
 
 test('scenarios are unpacked whoever packed them, and the program reads what this browser packs', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html#class');
+  await page.route('**/scenario.js', (route) => route.fulfill({ path: fileURLToPath(new URL('../../web/element/scenario.js', import.meta.url)) }));
   const call = (name, argument) => page.evaluate(async ([name, argument]) => (await import('./scenario.js'))[name](argument), [name, argument]);
   for (const { about, name, text } of table.scenarios) expect((await call('unpack', name)) ?? null, about).toBe(text);
 

@@ -1,4 +1,4 @@
-// The article “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without JavaScript.
+// The tutorial “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without JavaScript.
 // journeys/tutorial.spec.mjs has its words, guesses and exercises.
 
 import AxeBuilder from '@axe-core/playwright';
@@ -87,7 +87,7 @@ isolated('a later command or a click ends one that waits, and a mistake is named
 isolated('the page leads to it, and after one visit it needs no network @chromium', async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, 'index.html');
-  await expect(host.locator('dialog .to-article')).toHaveAttribute('href', 'learn.html');
+  await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
   await host.getByRole('link', { name: 'Raft in 30 minutes' }).click();
   await expect(page.locator('#offline')).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).analyze();

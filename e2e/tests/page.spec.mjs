@@ -75,7 +75,7 @@ isolated('a first picture stands there until the program runs, where the ring wi
 });
 
 isolated('a program that cannot be loaded leaves a message, the first picture and an event', async ({ page, watch }) => {
-  watch.expects(/web_bg\.wasm|[Ww]eb[Aa]ssembly|404/);
+  watch.expects(/_bg\.wasm|[Ww]eb[Aa]ssembly|404/);
   await page.addInitScript(() => {
     globalThis.seen = new Promise((resolve) => addEventListener('raft-error', (event) => resolve(event.detail.message)));
   });

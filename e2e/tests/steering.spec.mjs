@@ -57,11 +57,11 @@ test('a mistake in a scenario is shown @chromium', async ({ page }) => {
 });
 
 test('an example that does not come says so, and can be tried again @chromium', async ({ page, watch }) => {
-  watch.expects(/examples\.en\.js|ERR_FAILED/);
-  await page.route('**/examples.en.js*', (route) => route.abort());
+  watch.expects(/examples\.en-|ERR_FAILED/);
+  await page.route('**/examples.en-*.js*', (route) => route.abort());
   const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
   await playground.button('Try again').waitFor();
-  await page.unroute('**/examples.en.js*');
+  await page.unroute('**/examples.en-*.js*');
   await playground.button('Try again').click();
   await expect(playground.host.locator('.example')).toContainText('Two votes each');
 });
@@ -153,12 +153,12 @@ test('a page steers a frame, if that allows its origin @chromium', async ({ page
 test('one setting says where the files are, and a missing one is named @chromium', async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
   const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
-  await expect(lost.host.getByRole('alert')).toContainText(/\.js could not be loaded.*nowhere.*copy all files/);
+  await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all files/);
   await page.unrouteAll();
   const found = await write(page, `<meta name="raft-playground" content="/strict">${SCRIPT}<raft-playground></raft-playground>`);
   await found.ready();
   expect(await found.call('shareUrl')).toMatch(/\/strict\/#v1\./);
-  expect(watch.requests.filter((address) => /(?<!strict)\/\w+\.wasm$/.test(address))).toEqual([]);
+  expect(watch.requests.filter((address) => /(?<!strict|nowhere)\/[\w-]+\.wasm$/.test(address))).toEqual([]);
 });
 
 test('the whole page in an article has examples, and shares its language @chromium', async ({ page }) => {

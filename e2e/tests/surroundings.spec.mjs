@@ -25,29 +25,24 @@ isolated('paper gets the picture of the moment, dark on white @chromium', async 
   await page.emulateMedia({ media: 'print' });
   const sheet = first.host.locator('.sheet');
   const say = (event) => page.evaluate((event) => dispatchEvent(new Event(event)), event);
-  // What draws it comes when the browser has nothing else to do.
-  await expect(async () => {
-    await say('beforeprint');
-    await expect(sheet).toBeVisible({ timeout: 100 });
-  }).toPass();
+  await say('beforeprint');
+  await expect(sheet).toBeVisible();
   await expect(first.host.locator('.playground')).toBeHidden();
   await expect(sheet).toContainText('leader');
-  await expect(sheet.locator('canvas')).toBeVisible();
+  await expect(sheet.locator('svg > g'), 'the ring, what moves in it, and the logs').toHaveCount(await first.host.locator('.picture > :is(svg, .motion)').count() + 1);
   await expect(sheet.getByText('S1', { exact: true }).first()).toHaveCSS('fill', 'rgb(26, 29, 36)');
   await say('afterprint');
   await expect(first.host.locator('.playground')).toBeVisible();
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'dark');
 });
 
-isolated('paper gets the picture of one that nobody has turned to @chromium', async ({ page }) => {
+isolated('paper gets the picture of one that nobody has used @chromium', async ({ page }) => {
   await page.goto('example.html');
   const sheet = page.locator('#first .sheet');
   await expect(page.locator('#first .playground')).toBeVisible();
   await page.emulateMedia({ media: 'print' });
-  await expect(async () => {
-    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-    await expect(sheet).toContainText('follower', { timeout: 100 });
-  }).toPass();
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(sheet).toContainText('follower');
   await expect(page.locator('#first .transport')).toBeHidden();
 });
 

@@ -1,6 +1,8 @@
 // The attributes of the element: what they ask of the program, their properties, and misspelled names.
 
 import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
+import { COMMIT, VERSION } from "./built.js";
+import { followsPage, themeAround } from "./theme.js";
 
 // What the program reads of the element.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
@@ -17,9 +19,8 @@ const ASKED = [
 /**
  * @param {HTMLElement} element
  * @param {string} seed For an author who names none.
- * @param {typeof import("./surroundings.js") | undefined} surroundings
  */
-export function readAttributes(element, seed, surroundings) {
+export function readAttributes(element, seed) {
   const fullPage = element.hasAttribute("full-page");
   const { code, example } = asked(element);
   const attributes = LIVE.map((name) => [name, element.getAttribute(name)]).filter(([name]) => name !== "state" || !example);
@@ -31,7 +32,7 @@ export function readAttributes(element, seed, surroundings) {
   } else {
     // Somebody may put it elsewhere before its history is worth keeping: there it is the same.
     attributes.unshift(["seed", seed]);
-    if (followsPage(element)) attributes.push(["theme", surroundings?.themeAround(element) ?? ""]);
+    if (followsPage(element)) attributes.push(["theme", themeAround(element)]);
   }
   return {
     // What comes later counts, if it says anything.
@@ -40,13 +41,9 @@ export function readAttributes(element, seed, surroundings) {
     autoplay: element.hasAttribute("autoplay"),
     readonly: element.hasAttribute("readonly"),
     fullPage,
+    version: COMMIT ? `${VERSION} (${COMMIT})` : VERSION,
     plainAddress: fullPage && !location.search && !linked() && !linkedExample(),
   };
-}
-
-/** @param {HTMLElement} element */
-export function followsPage(element) {
-  return !element.hasAttribute("full-page") && ["", "auto"].includes(element.getAttribute("theme")?.trim() ?? "");
 }
 
 /**

@@ -12,7 +12,7 @@ const LOOK_US = 20_000;
 
 /**
  * Commands that need more than the element. Those with a second parameter need a value. They give false if the playground shows why they failed.
- * @type {Record<string, (life: Lifecycle, value: string) => unknown>}
+ * @type {Record<string, (instance: Lifecycle, value: string) => unknown>}
  */
 const MOVES = {
   play: ({ element }) => element.play(),
@@ -20,8 +20,11 @@ const MOVES = {
   step: ({ element }) => element.step(),
   seek: ({ playground }, time) => playground?.change("at", time),
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
-  until: (life, goal) => wait(life, goal),
-  do: (life, instruction) => ask(life, "do", instruction).then(() => life.element.play()),
+  until: (instance, goal) => wait(instance, goal),
+  do(instance, instruction) {
+    ask(instance, "do", instruction);
+    instance.element.play();
+  },
   reset({ element, opener }) {
     element.reset();
     return opener.done;
@@ -108,38 +111,39 @@ async function leader(element) {
 }
 
 /**
- * @param {Lifecycle} life
+ * @param {Lifecycle} instance
  * @param {string} goal
  */
-async function wait(life, goal) {
-  const chain = chains.get(life);
+async function wait(instance, goal) {
+  const chain = chains.get(instance);
   if (!chain) return;
   chain.isWaiting = true;
-  await playUntil(life, goal, chain.controller.signal);
+  await playUntil(instance, goal, chain.controller.signal);
   chain.isWaiting = false;
 }
 
 /**
  * Ends the commands of an earlier call. Gives the signal for those of this one.
- * @param {Lifecycle} life
+ * @param {Lifecycle} instance
  */
-async function takeOver(life) {
-  const [before, controller] = [chains.get(life), new AbortController()];
-  chains.set(life, { controller, isWaiting: false });
+function takeOver(instance) {
+  const [before, controller] = [chains.get(instance), new AbortController()];
+  chains.set(instance, { controller, isWaiting: false });
   before?.controller.abort();
-  if (before?.isWaiting) await ask(life, "forget", "").catch(() => {});
+  // A trace that was opened meanwhile waits for nothing.
+  if (before?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;
 }
 
 /**
  * Carries out commands, one after the other. The first one that fails is shown, and ends them; so does the next call.
- * @param {Lifecycle} life
+ * @param {Lifecycle} instance
  * @param {string} words
  */
-export async function run(life, words) {
+export async function run(instance, words) {
   const commands = words.trim().split(/\s*(?=--[a-z])/);
-  const signal = await takeOver(life);
-  life.playground?.report("", "");
+  const signal = takeOver(instance);
+  instance.playground?.report("", "");
   for (const command of commands) {
     signal.throwIfAborted();
     let hasFailed = false;
@@ -148,28 +152,19 @@ export async function run(life, words) {
       const act = [MOVES, CHANGES].find((table) => Object.hasOwn(table, name))?.[name];
       if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is no command.`);
       if (name in MOVES) {
-        hasFailed = (await MOVES[name](life, value)) === false;
+        hasFailed = (await MOVES[name](instance, value)) === false;
         // A frame would let time pass between two of these.
         if (name !== "do" && name !== "speed") await afterEvents();
       } else {
-        await CHANGES[name](life.element, value);
-        life.element.play();
+        await CHANGES[name](instance.element, value);
+        instance.element.play();
       }
     } catch (reason) {
       if (reason instanceof BadPhrase || (reason instanceof DOMException && reason.name === "AbortError")) throw reason;
-      if (reason instanceof NoRule) life.playground?.report("rule", reason.id);
-      else life.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
+      if (reason instanceof NoRule) instance.playground?.report("rule", reason.id);
+      else instance.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
       throw reason;
     }
     if (hasFailed) throw new Error(`"${command}" has failed.`);
   }
-}
-
-/**
- * Shows what the address of an article says about one of its playgrounds.
- * @param {Element} element
- * @param {Lifecycle["opener"]} opener
- */
-export function openFigure(element, opener) {
-  if (opener.link(location.hash)) element.scrollIntoView({ block: "center" });
 }

@@ -1,28 +1,31 @@
 // The class of <raft-playground>: what the browser and the scripts of the page call. `lifecycle.js` does the work.
 
 import { parseLink } from "./address.js";
-import { OBSERVED, takeOver } from "./attributes.js";
+import { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
+import { HISTORY, OBSERVED, languages, takeOver } from "./attributes.js";
+import { VERSION } from "./built.js";
+import { run } from "./commands.js";
 import { Lifecycle } from "./lifecycle.js";
-import { fetchShare, missing, steering } from "./program.js";
-
-// The build puts in the version of the page.
-const VERSION = "0.0.0";
+import { link } from "./links.js";
+import { ask } from "./phrases.js";
+import { drawing } from "./save.js";
+import { updateTheme } from "./theme.js";
 
 // Some servers run the modules of a page, and have no elements.
 export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   static version = VERSION;
   static observedAttributes = OBSERVED;
 
-  #life = new Lifecycle(this);
+  #lifecycle = new Lifecycle(this);
 
   /** Is fulfilled when the playground has started. Asking for it starts the playground before the reader comes near. */
   get ready() {
-    this.#life.loadAll();
-    return this.#life.ready;
+    this.#lifecycle.want();
+    return this.#lifecycle.ready;
   }
 
   /**
-   * A script that listens to what happens needs the whole program.
+   * A script that listens to what happens needs the playground to run.
    * @override
    * @param {string} event
    * @param {EventListenerOrEventListenerObject | null} listener
@@ -30,20 +33,20 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   addEventListener(event, listener, options) {
     super.addEventListener(event, /** @type {EventListener} */ (listener), options);
-    if (String(event).startsWith("raft-")) this.#life.loadAll();
+    if (String(event).startsWith("raft-")) this.#lifecycle.want();
   }
 
   connectedCallback() {
     takeOver(this);
-    this.#life.connected();
+    this.#lifecycle.connected();
   }
 
   adoptedCallback() {
-    this.#life.adopted();
+    this.#lifecycle.adopted();
   }
 
   disconnectedCallback() {
-    this.#life.disconnected();
+    this.#lifecycle.disconnected();
   }
 
   /**
@@ -52,29 +55,40 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string | null} value
    */
   attributeChangedCallback(name, before, value) {
-    this.#life.changed(name, before, value);
+    const { playground, opener, isEager } = this.#lifecycle;
+    // Setting the same example or puzzle again shows it again.
+    if (before === value && name !== "example" && name !== "puzzle") return;
+    if (!playground) {
+      if (HISTORY.includes(name)) this.#lifecycle.detachedState = undefined;
+      if (name === "loading" && this.isConnected && isEager) this.#lifecycle.start();
+      return;
+    }
+    if (name === "theme") updateTheme(this.#lifecycle);
+    else if (name === "lang") playground.change(name, value ?? languages(this)[0]);
+    else if (["example", "puzzle", "scenario", "state", "trace"].includes(name)) this.#lifecycle.whenReady(() => this.reset());
+    // An attribute that is removed has its default again.
+    else if (name !== "at") playground.change(name, name === "readonly" ? String(value !== null) : (value ?? ""));
+    if (["at", "seed", "nodes", "writes-per-second"].includes(name)) this.#lifecycle.whenReady(() => opener.goToStart());
   }
 
-  play() { this.#life.do((playground) => playground.play()); }
-  pause() { this.#life.do((playground) => playground.pause()); }
-  step() { this.#life.do((playground) => playground.step()); }
+  play() { this.#lifecycle.do((playground) => playground.play()); }
+  pause() { this.#lifecycle.do((playground) => playground.pause()); }
+  step() { this.#lifecycle.do((playground) => playground.step()); }
   /** @param {number} us */
   seek(us) {
     if (typeof us !== "number") throw new TypeError("seek(us): us must be a number of microseconds.");
     if (!Number.isFinite(us) || us < 0) throw new RangeError(`seek(us): us must be finite and not negative, and is ${us}.`);
-    this.#life.do((playground) => playground.seek(us));
+    this.#lifecycle.do((playground) => playground.seek(us));
   }
   /** @param {number} server */
   crash(server) {
-    const snapshot = this.snapshot();
-    steering.checkServer("crash(server)", server, snapshot);
-    this.#life.do((playground) => playground.crash(server));
+    checkServer("crash(server)", server, this.snapshot());
+    this.#lifecycle.do((playground) => playground.crash(server));
   }
   /** @param {number} server */
   restart(server) {
-    const snapshot = this.snapshot();
-    steering.checkServer("restart(server)", server, snapshot);
-    this.#life.do((playground) => playground.restart(server));
+    checkServer("restart(server)", server, this.snapshot());
+    this.#lifecycle.do((playground) => playground.restart(server));
   }
   /**
    * @param {string} key
@@ -82,9 +96,9 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   write(key, value) {
     const { leader } = this.snapshot();
-    steering.checkText("key", key, 1, 64);
-    steering.checkText("value", value, 0, 256);
-    this.#life.do((playground) => playground.write(key, value));
+    checkText("key", key, 1, 64);
+    checkText("value", value, 0, 256);
+    this.#lifecycle.do((playground) => playground.write(key, value));
     return leader !== null;
   }
   /**
@@ -93,51 +107,48 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   partition(groups) {
     const snapshot = this.snapshot();
-    steering.checkGroups(groups, snapshot);
+    checkGroups(groups, snapshot);
     const of = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-    this.#life.do((playground) => playground.partition(Int32Array.from(of)));
+    this.#lifecycle.do((playground) => playground.partition(Int32Array.from(of)));
   }
-  heal() { this.#life.do((playground) => playground.heal()); }
+  heal() { this.#lifecycle.do((playground) => playground.heal()); }
   /**
    * @param {string} id
    * @param {boolean} on
    */
   setRule(id, on) {
-    if (!this.#life.kept) this.#life.running();
-    steering.checkRule(id, on);
-    this.#life.do((playground) => playground.setRule(id, on));
+    if (!this.#lifecycle.detachedState) this.#lifecycle.running();
+    checkRule(id, on);
+    this.#lifecycle.do((playground) => playground.setRule(id, on));
   }
   /** Begins again, as the attributes say. */
-  reset() { this.#life.do((playground) => this.#life.opener.reset(playground)); }
+  reset() { this.#lifecycle.do((playground) => this.#lifecycle.opener.reset(playground)); }
   /**
    * Does what a button with this `command` does.
    * @param {string} words
    */
   async command(words) {
-    await this.ready.catch((reason) => {
-      this.#life.playground?.report("missing", missing);
-      throw reason;
-    });
-    await steering.run(this.#life, String(words));
+    await this.ready;
+    await run(this.#lifecycle, String(words));
   }
   /** @param {string} condition As in a scenario. */
-  holds(condition) { return this.ready.then(() => steering.ask(this.#life, "holds", String(condition))); }
-  snapshot() { return this.#life.kept?.snapshot ?? this.#life.running().snapshot(); }
-  getState() { return this.#life.kept?.code ?? this.#life.running().getState(); }
+  holds(condition) { return this.ready.then(() => ask(this.#lifecycle, "holds", String(condition))); }
+  snapshot() { return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.running().snapshot(); }
+  getState() { return this.#lifecycle.detachedState?.code ?? this.#lifecycle.running().getState(); }
   /** @param {string} code */
   setState(code) {
-    const playground = this.#life.running();
+    const playground = this.#lifecycle.running();
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
     return playground.setState(parseLink(code).code ?? code);
   }
   /** A link to this moment. */
   shareUrl() {
-    if (!this.#life.kept) this.#life.running();
-    return steering.link(this, "", this.#life.opener.traceAddress());
+    if (!this.#lifecycle.detachedState) this.#lifecycle.running();
+    return link(this, "", this.#lifecycle.opener.traceAddress());
   }
   /** The picture of this moment, with the logs. */
   async toSVG() {
     await this.ready;
-    return (await fetchShare()).drawing(this, this.#life.running()).svg;
+    return drawing(this, this.#lifecycle.running()).svg;
   }
 }

@@ -1,12 +1,8 @@
-// Opens files: those that the reader chooses, drops or pastes, and the trace that the address names. Loaded after the first
-// picture.
+// Opens files: those that the reader chooses, drops or pastes, and the trace that the address names.
 
 import { originOf } from "./address.js";
 
-/**
- * `traceCode` is the open trace as a link has it; it is empty if the trace is too long for that.
- * @typedef {import("./opener.js").Opener & { traceCode?: string }} Opener
- */
+/** @typedef {import("./opener.js").Opener} Opener */
 
 // Only a trace is longer.
 const SHORT_BYTES = 2_000_000;
@@ -91,10 +87,11 @@ export async function openFile(file, opener) {
 
 /**
  * Opens what is dropped on the page or pasted there, and the trace in its address, or the page for a class.
+ * Returns whether the address has a trace.
  * @param {Opener} opener
  * @param {string | null} asked
  */
-export function attend(opener, asked) {
+export function attachFileListeners(opener, asked) {
   /** @type {<Name extends keyof WindowEventMap>(name: Name, act: (event: WindowEventMap[Name]) => unknown, isFirst?: boolean) => void} */
   const on = (name, act, isFirst) => addEventListener(name, (event) => opener.isInPage() && act(event), isFirst);
   const openClass = () => location.hash === "#class" && opener.goTo({ id: "#class", step: 1 });
@@ -124,7 +121,9 @@ export function attend(opener, asked) {
     if (opener.traceCode === undefined || opener.hasTrace || !LINK.test(location.hash)) return;
     history.replaceState(history.state, "", location.href.split("#")[0]);
   }), true);
-  if (!openLink(location.hash, opener) && asked) openAddress(asked, opener);
+  if (openLink(location.hash, opener)) return true;
+  if (asked) openAddress(asked, opener);
+  return Boolean(asked);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Steers a playground in a frame from the page around it. `web/page/embed.js` is the other end.
 
-import { attendInvokers } from "./invokers.js";
+import { listenToInvokers } from "./invokers.js";
 import { METHODS } from "./methods.js";
 
 /** @typedef {{ resolve(result: unknown): void, reject(error: Error): void }} Call */
@@ -76,4 +76,4 @@ function handshake(frame, onMessage, onNext) {
   });
 }
 
-attendInvokers((target) => (target instanceof HTMLIFrameElement ? connect(target) : undefined));
+listenToInvokers((target) => (target instanceof HTMLIFrameElement ? connect(target) : undefined));

@@ -5,7 +5,7 @@
  * Hears the presses on all of them.
  * @param {(target: Element) => { command(words: string): Promise<unknown> } | undefined} playgroundOf
  */
-export function attendInvokers(playgroundOf) {
+export function listenToInvokers(playgroundOf) {
   // Not the event `command`, which older browsers lack; and before the routers of sites, which take all links.
   globalThis.addEventListener?.("click", (event) => {
     const invoker = event.composedPath().find((node) => node instanceof Element && node.matches("button[commandfor], a[href]"));

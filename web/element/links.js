@@ -1,9 +1,18 @@
 // The link to what an element shows, and the HTML that shows the same in another page.
 
-import { kindOf } from "./address.js";
-import { isOneFile, page } from "./folder.js";
+import { kindOf, namedFolder } from "./address.js";
+import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
+
+// `cargo xtask package --page` puts an address here, and `cargo xtask site` the path of the one file.
+const GIVEN_PAGE = "<page>";
+
+/** Then the page is also the frame, and there is no script to link to. */
+const isOneFile = GIVEN_PAGE.startsWith("/");
+
+/** The page to which links lead. A bundle may have none. */
+export const pageAddress = () => namedFolder() ?? (GIVEN_PAGE.startsWith("<") ? folder : new URL(GIVEN_PAGE, location.href).href);
 
 /**
  * The link to a trace, to a step of an example if the element shows exactly that, or else to this moment. Without a page it
@@ -13,7 +22,7 @@ import { isOneFile, page } from "./folder.js";
  * @param {string} [trace] its address
  */
 export function link(element, example, trace) {
-  const here = location.href.split("#")[0];
+  const [page, here] = [pageAddress(), location.href.split("#")[0]];
   if (trace?.includes("#trace=")) return page ? page + trace.slice(trace.indexOf("#trace=")) : here;
   if (trace) return page ? `${page}?trace=${encodeURIComponent(new URL(trace, document.baseURI).href)}` : here;
   return page ? page + moment(element, example) : `${here}${moment(element, example)}&figure=${figure(element)}`;
@@ -21,9 +30,9 @@ export function link(element, example, trace) {
 
 /**
  * The link that has the open trace in it; empty if the trace is too long for that.
- * @param {import("./files.js").Opener} opener
+ * @param {import("./opener.js").Opener} opener
  */
-export const traceLink = ({ traceCode }) => (traceCode ? `${page || location.href.split("#")[0]}#trace=${traceCode}` : "");
+export const traceLink = ({ traceCode }) => (traceCode ? `${pageAddress() ?? location.href.split("#")[0]}#trace=${traceCode}` : "");
 
 /**
  * @param {Element} element
@@ -41,7 +50,7 @@ const task = (element) => element.snapshot().task ?? "";
  * @param {Element} _element
  * @param {string} lesson with its first moment
  */
-export const lessonLink = (_element, lesson) => `${page ?? location.href.split("#")[0]}#${lesson}`;
+export const lessonLink = (_element, lesson) => `${pageAddress() ?? location.href.split("#")[0]}#${lesson}`;
 
 /** @param {Element} element */
 const figure = (element) => [...document.querySelectorAll("raft-playground")].indexOf(element) + 1;
@@ -54,7 +63,7 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  * @param {string} example
  */
 function frame(element, example) {
-  const address = `${isOneFile ? page : new URL("embed.html", page)}?lang=${element.snapshot().lang}${moment(element, example)}`;
+  const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}?lang=${element.snapshot().lang}${moment(element, example)}`;
   return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="424" frameborder="0" loading="lazy"></iframe>`;
 }
 
@@ -64,7 +73,7 @@ function frame(element, example) {
  */
 function tag(element, example) {
   const history = example ? `${kindOf(example)}="${escaped(example)}` : `state="${element.getState()}`;
-  return `<script type="module" src="${new URL("raft-playground.js", page)}"></script>\n` +
+  return `<script type="module" src="${new URL("raft-playground.js", pageAddress())}"></script>\n` +
     `<raft-playground ${history}${escaped(task(element))}" lang="${element.snapshot().lang}"></raft-playground>`;
 }
 

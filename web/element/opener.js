@@ -1,35 +1,41 @@
 // Opens what an element is to show: an example, a scenario, a recording or a trace.
 
-import { linkedExample, parseLink, query, restored } from "./address.js";
+import { linkedExample, parseLink, restored } from "./address.js";
 import { asked } from "./attributes.js";
-import { fetchFiles, fetchScenario, missing } from "./program.js";
+import { openAddress } from "./files.js";
+import { opened, pack, unpack } from "./scenario.js";
 
 export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
   example = "";
   hasTrace = false;
+  /**
+   * The open trace as a link has it. It is empty if the trace is too long for that.
+   * @type {string | undefined}
+   */
+  traceCode;
   // Is fulfilled when what `reset` has asked for is open: with false if it cannot be opened.
   done = Promise.resolve(true);
   /** @type {((isOpen: boolean) => void) | undefined} */
   #onDone;
-  #life;
+  #instance;
 
-  /** @param {import("./lifecycle.js").Lifecycle} life */
-  constructor(life) {
-    this.#life = life;
+  /** @param {import("./lifecycle.js").Lifecycle} instance */
+  constructor(instance) {
+    this.#instance = instance;
   }
 
   /** A page that has been replaced leaves the address and the files to the new one. */
   isInPage() {
-    return this.#life.element.isConnected;
+    return this.#instance.element.isConnected;
   }
 
   /** Opens what a playground that has just started cannot open by itself. Returns whether there is such a thing. */
   begin() {
-    const { element, kept, isPage } = this.#life;
-    if (kept) return this.#open({ trace: kept.trace, ...parseLink(`#example=${kept.example}`) });
+    const { element, detachedState, isPage } = this.#instance;
+    if (detachedState) return this.#open({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
     const example = isPage && linkedExample();
-    return this.#open({ ...asked(element), ...(example && { example }) }) || Boolean(isPage && query().get("trace"));
+    return this.#open({ ...asked(element), ...(example && { example }) });
   }
 
   /**
@@ -37,7 +43,7 @@ export class Opener {
    * @param {import("./web.js").Playground} playground
    */
   reset(playground) {
-    const { element } = this.#life;
+    const { element } = this.#instance;
     if (!element.hasAttribute("autoplay")) playground.pause();
     this.#onDone?.(false);
     this.done = new Promise((done) => (this.#onDone = done));
@@ -50,7 +56,7 @@ export class Opener {
 
   /** @param {Partial<ReturnType<typeof asked>>} wanted */
   #open({ trace, example, scenario }) {
-    if (trace) this.after(fetchFiles(), ({ openAddress }) => openAddress(trace, this));
+    if (trace) openAddress(trace, this);
     else if (example) this.goTo(example);
     else if (scenario) this.scenario(scenario);
     return Boolean(trace || example || scenario);
@@ -61,12 +67,12 @@ export class Opener {
    * @param {"example" | "trace" | "recording"} [kind]
    */
   opened(kind) {
-    const { element, playground, kept } = this.#life;
+    const { element, playground, detachedState } = this.#instance;
     if (kind === "trace") {
       this.hasTrace = true;
       const speed = element.getAttribute("speed");
       if (speed) playground?.change("speed", speed);
-      if (element.hasAttribute("autoplay") && this.traceAddress() && !kept) {
+      if (element.hasAttribute("autoplay") && this.traceAddress() && !detachedState) {
         playground?.seek(0);
         playground?.play();
       }
@@ -79,7 +85,7 @@ export class Opener {
 
   /** Goes to the time of the attribute `at`. */
   goToStart() {
-    const { element, playground } = this.#life;
+    const { element, playground } = this.#instance;
     const at = element.getAttribute("at");
     // An example would run on to its next caption.
     if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
@@ -87,7 +93,7 @@ export class Opener {
 
   /** The address of the trace, while that is open. */
   traceAddress() {
-    return (this.hasTrace && this.#life.element.getAttribute("trace")) || "";
+    return (this.hasTrace && this.#instance.element.getAttribute("trace")) || "";
   }
 
   /**
@@ -95,8 +101,8 @@ export class Opener {
    * @param {{ id: string, step: number, at?: number, proof?: string }} example
    */
   goTo({ id, step, at, proof }) {
-    if (!id.includes(".")) this.#life.playground?.openExample(id, step, at, proof);
-    else this.after(fetchScenario(), async ({ unpack }) => this.#life.playground?.playScenario(await unpack(id), id, step, at, proof));
+    if (!id.includes(".")) this.#instance.playground?.openExample(id, step, at, proof);
+    else unpack(id).then((text) => this.#instance.playground?.playScenario(text, id, step, at, proof));
   }
 
   /**
@@ -113,20 +119,18 @@ export class Opener {
 
   /** @param {string} link whose moment is being opened */
   lesson(link) {
-    this.#life.whenReady(() => this.#life.playground?.change("classroom", `#${restored(link)}`));
+    this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${restored(link)}`));
   }
 
   /** @param {string} code */
   code(code) {
-    this.#life.whenReady(() => this.#life.playground?.change("state", code));
+    this.#instance.whenReady(() => this.#instance.playground?.change("state", code));
   }
 
   /** @param {string} file */
   scenario(file) {
-    this.after(fetchScenario(), async ({ opened, pack }) => {
-      const { text, step } = opened(file);
-      this.#life.playground?.playScenario(text, await pack(text).catch(() => ""), step);
-    });
+    const { text, step } = opened(file);
+    pack(text).catch(() => "").then((id) => this.#instance.playground?.playScenario(text, id, step));
   }
 
   /**
@@ -134,21 +138,11 @@ export class Opener {
    * @param {import("./web.js").ShortFile} file
    */
   file(file) {
-    this.#life.playground?.openFile(file);
+    this.#instance.playground?.openFile(file);
   }
 
   /** @param {import("./web.js").TraceSource} source */
   trace(source) {
-    this.#life.playground?.readTrace(source);
-  }
-
-  /**
-   * Does something with a script, or tells that it did not come.
-   * @template Module
-   * @param {Promise<Module>} script
-   * @param {(module: Module) => unknown} act
-   */
-  after(script, act) {
-    script.then(act, () => this.#life.playground?.report("missing", missing));
+    this.#instance.playground?.readTrace(source);
   }
 }

@@ -3,13 +3,17 @@
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 /**
- * @param {Lifecycle} life
- * @param {import("./web.js").Phrase["kind"]} kind
+ * @param {Lifecycle} instance
+ * @param {import("./web.js").PhraseKind} kind
  * @param {string} text
- * @returns {Promise<boolean>}
  */
-export function ask(life, kind, text) {
-  return new Promise((resolve, reject) => life.running().phrase({ kind, text, resolve, reject: (why) => reject(new BadPhrase(why)) }));
+export function ask(instance, kind, text) {
+  const playground = instance.running();
+  try {
+    return playground.phrase(kind, text);
+  } catch (reason) {
+    throw new BadPhrase(/** @type {Error} */ (reason).message);
+  }
 }
 
 /** The playground has said why. */
@@ -17,12 +21,12 @@ export class BadPhrase extends Error {}
 
 /**
  * Plays until a goal is met, and pauses at exactly that moment.
- * @param {Lifecycle} life
+ * @param {Lifecycle} instance
  * @param {string} goal
  * @param {AbortSignal} signal ends the wait
  */
-export async function playUntil(life, goal, signal) {
-  await ask(life, "until", goal);
+export async function playUntil(instance, goal, signal) {
+  ask(instance, "until", goal);
   const over = new AbortController();
   try {
     await new Promise((resolve, reject) => {
@@ -33,8 +37,8 @@ export async function playUntil(life, goal, signal) {
         if (kind === "reached") resolve(true);
         if (kind === "interrupted") reject(new DOMException("The cluster was changed.", "AbortError"));
       };
-      life.element.addEventListener("raft-change", look, { signal: over.signal });
-      life.element.play();
+      instance.element.addEventListener("raft-change", look, { signal: over.signal });
+      instance.element.play();
     });
   } finally {
     over.abort();

@@ -23,7 +23,7 @@ const STYLES = [
  * @param {Element} shape
  * @returns {Element}
  */
-export function styled(shape) {
+function styled(shape) {
   const copy = /** @type {Element} */ (shape.cloneNode(false));
   const style = getComputedStyle(shape);
   for (const name of STYLES) copy.setAttribute(name, style.getPropertyValue(name));
@@ -41,7 +41,7 @@ export function styled(shape) {
  * @param {Record<string, string | number>} values
  * @param {...(Element | string)} content
  */
-export function shape(name, values, ...content) {
+function shape(name, values, ...content) {
   const made = document.createElementNS(SVG, name);
   for (const [key, value] of Object.entries(values)) made.setAttribute(key, String(value));
   made.append(...content);
@@ -133,14 +133,14 @@ function extent(ring) {
 /**
  * The ring and the logs as a picture that needs no style sheet.
  * @param {HTMLElement} playground
- * @param {Snapshot["servers"]} servers those with logs
- * @param {(canvas: HTMLCanvasElement) => Element} motion makes a shape of what is drawn on the canvas
+ * @param {Snapshot["servers"]} servers
+ * @param {Element | undefined} motion what is drawn on the canvas, as shapes
  */
 export function picture(playground, servers, motion) {
   const ring = playground.querySelector(".picture");
   const { side, above, below } = extent(ring);
   const width = WIDTH + 2 * side;
-  const height = above + below + (servers.length && LOGS.head + servers.length * LOGS.row + LOGS.margin);
+  const height = above + below + LOGS.head + servers.length * LOGS.row + LOGS.margin;
   const [stage, panel] = [ring?.parentElement ?? playground, playground].map((part) => getComputedStyle(part).backgroundColor);
   const drawn = shape(
     "svg",
@@ -150,9 +150,12 @@ export function picture(playground, servers, motion) {
   );
   for (const part of [...(ring?.children ?? [])]) {
     const canvas = part.querySelector("canvas");
-    if (canvas) drawn.append(motion(canvas));
-    else if (part.localName === "svg") drawn.append(shape("g", {}, ...styled(part).children));
+    const layer = canvas ? shape("svg", {}, motion ?? "") : part;
+    // The shapes are in the page for a moment, where the style sheet gives them their colours.
+    canvas?.after(layer);
+    if (layer.localName === "svg") drawn.append(shape("g", {}, ...styled(layer).children));
+    if (canvas) layer.remove();
   }
-  if (servers.length) drawn.append(shape("g", { transform: `translate(0 ${below})` }, logs(playground, servers)));
+  drawn.append(shape("g", { transform: `translate(0 ${below})` }, logs(playground, servers)));
   return drawn;
 }

@@ -3,14 +3,16 @@
 
 import { defineProperties } from "./attributes.js";
 import { RaftPlayground } from "./element.js";
-import { attendInvokers } from "./invokers.js";
+import { listenToInvokers } from "./invokers.js";
+import { listenToPrinting } from "./print.js";
 
 const { version } = RaftPlayground;
 const first = /** @type {{ version?: string } | undefined} */ (globalThis.customElements?.get("raft-playground"));
 if (!first) {
   defineProperties(RaftPlayground.prototype);
   globalThis.customElements?.define("raft-playground", RaftPlayground);
-  attendInvokers((target) => (target instanceof RaftPlayground ? target : undefined));
+  listenToPrinting();
+  listenToInvokers((target) => (target instanceof RaftPlayground ? target : undefined));
 } else if (first.version !== version) {
   const other = first.version ? `version ${first.version}` : "another version";
   console.warn(`This page loads <raft-playground> twice. It uses ${other}, which came first, and not version ${version}.`);

@@ -1,4 +1,4 @@
-// Examples that somebody has written: the text of the scenario travels in the link, packed. Loaded when one is opened or shared.
+// Examples that somebody has written: the text of the scenario travels in the link, packed.
 
 // The first version of packed scenarios.
 const VERSION = "s1.";
@@ -59,11 +59,8 @@ export function opened(file) {
 }
 
 /**
- * What to save so that an example opens again at this step: its scenario, which can be changed, too. Nothing if it has none.
- * @param {string} name
+ * The file of a scenario that opens at a step.
+ * @param {string} text
  * @param {string} step
  */
-export async function saved(name, step) {
-  const text = name.startsWith(VERSION) ? await unpack(name) : (await import("./sources.js")).default[name];
-  return text && `# Opens at step ${step}.\n${text}`;
-}
+export const saved = (text, step) => `# Opens at step ${step}.\n${text}`;

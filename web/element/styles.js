@@ -43,8 +43,6 @@ export const FRAME = `
     .sheet { display: block; break-inside: avoid; print-color-adjust: exact }
     .sheet svg { display: block; width: min(100%, 12cm); height: auto; margin: auto; overflow: visible }
     .sheet > svg > rect { fill: none }
-    .sheet canvas { display: block; width: 100%; height: 100% }
-    .sheet.dark canvas { filter: invert(1) hue-rotate(180deg) }
     .sheet + .place { display: none }
     .place:not(:has(.mount)) { height: auto }
   }
@@ -59,10 +57,10 @@ export const FRAME = `
   }`;
 
 /**
- * Of all elements that are in a document.
+ * The lifecycles of all elements that are in a document.
  * @type {Set<import("./lifecycle.js").Lifecycle>}
  */
-export const lives = new Set();
+export const instances = new Set();
 /** The style rules of the program. */
 let rules = "";
 /** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
@@ -90,11 +88,11 @@ export function sheetsOf(document) {
 
 /** @param {Document} document */
 function removeFrom(document) {
-  for (const { element } of [...lives]) if (element.ownerDocument === document) element.remove();
+  for (const { element } of [...instances]) if (element.ownerDocument === document) element.remove();
 }
 
-/** @param {string} added */
-export function addRules(added) {
-  rules += added;
-  for (const { element } of lives) sheetsOf(element.ownerDocument);
+/** @param {string} loaded */
+export function setRules(loaded) {
+  rules = loaded;
+  for (const { element } of instances) sheetsOf(element.ownerDocument);
 }

@@ -1,34 +1,23 @@
 // The types of web.js, which wasm-bindgen makes of `web/src/element/mod.rs` when the page is built.
 
-/** Starts the program. It loads each of its files with this function. `crates/xtask/src/split.rs` adds it. */
-export function start(fetchProgram: (file: string) => Promise<Response>): Promise<unknown>;
-
-export function styleSheet(): string;
-
-/** Gives the rules that are loaded later, once they are there. */
-export function onLateStyle(then: (rules: string) => void): void;
+/** Starts the program. */
+export default function init(from: { module_or_path: Response }): Promise<unknown>;
 
 /** The language in which an element with these attributes begins: `en` or `zh`. */
 export function languageOf(attributes: Attributes): string;
 
-/** Takes over the texts of a language: what `text.en.js` and `text.zh.js` export, or `texts.en.js` and `texts.zh.js`. */
-export function installTexts(lang: string, table: string, isWhole: boolean): void;
-
-/** Sets what loads the whole texts, together with what the first picture does not need. */
-export function onLate(loadTexts: () => Promise<unknown>): void;
+/** Takes over the texts of a language: what `texts.en.js` or `texts.zh.js` exports. */
+export function installTexts(lang: string, table: string): void;
 
 /** A headline, advice, and the label of a button that reloads the page; its texts must have been installed. */
 export function stoppedWords(lang: string): string[];
-
-/** Loads what the first picture does not need, and then tells whether it is there. */
-export function loadLate(then: (isThere: boolean) => void): void;
 
 export function onPanic(stopped: (reason: string) => void): void;
 
 export class Playground {
   /** A place in which playgrounds run, one after the other. */
   constructor(root: Element);
-  start(attributes: Attributes, notify: (...notice: Notice) => void): void;
+  start(attributes: Attributes, renderer: import("./canvas-renderer.js").CanvasRenderer, notify: (...notice: Notice) => void): void;
   /** Frees everything but the place. */
   stop(): void;
   play(): void;
@@ -42,20 +31,21 @@ export class Playground {
   crash(server: number): void;
   restart(server: number): void;
   write(key: string, value: string): boolean;
-  phrase(request: Phrase): void;
+  /** Throws if the text cannot be read or carried out. */
+  phrase(kind: PhraseKind, text: string): boolean;
   snapshot(): Snapshot;
-  getState(): string | undefined;
+  getState(): string;
   setState(code: string): boolean;
   /** Returns whether the value is valid. */
   change(name: string, value: string): boolean;
   /** Shows what has gone wrong, and sends the notice `error`. Without a kind, it takes that away. */
-  report(kind: "" | "missing" | "command" | "rule" | "no-leader" | "png", detail: string): void;
+  report(kind: "" | "command" | "rule" | "no-leader" | "png", detail: string): void;
   /** What moves in the ring, as shapes of SVG. */
   stillMotion(): Element | undefined;
   /** Answers the notice `texts`. */
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */
-  examplesArrived(lang: string, file: string | undefined): void;
+  examplesArrived(lang: string, file: object | undefined): void;
   openExample(id: string, step: number, at?: number, proof?: string): void;
   /** Plays the text of a scenario as an example with this name, at a step; nothing if it was damaged on its way. */
   playScenario(text: string | undefined, id: string, step: number, at?: number, proof?: string): void;
@@ -63,8 +53,13 @@ export class Playground {
   readTrace(source: TraceSource): void;
   /** Answers the notice `share`, with what could not be copied, and how long the link is. */
   shared(notCopied: string | undefined, length: number): void;
-  /** Has a worker of `beside.js` draw what moves in the ring. */
-  drawBeside(worker: Worker): void;
+  /** Has a worker of `canvas-worker.js` draw what moves in the ring. */
+  renderInWorker(worker: Worker): void;
+  openLesson(link: string): void;
+  storeVisit(): void;
+  restoreVisit(): void;
+  /** Offers to reload the page. */
+  outdated(): void;
   connected(connected: boolean): void;
 }
 
@@ -79,12 +74,7 @@ export interface Attributes {
 }
 
 /** A request in the language of scenarios. `until` makes time stop for a goal, and `forget` takes that back. */
-export interface Phrase {
-  kind: "do" | "holds" | "until" | "forget";
-  text: string;
-  resolve(isSo: boolean): void;
-  reject(why: string): void;
-}
+export type PhraseKind = "do" | "holds" | "until" | "forget";
 
 /** The file of a trace. The program calls its methods one after the other. */
 export interface TraceSource {
@@ -113,10 +103,8 @@ export interface ShortFile {
 
 /** The name of an event, and its detail. */
 export type Notice =
-  // The first picture is drawn, or another language is spoken.
+  // The first frame is drawn, or another language is spoken.
   | ["shown" | "lang", { lang: string; title: string }]
-  // The second file of the program is there.
-  | ["complete", null]
   | ["texts" | "examples", string]
   | ["share", [kind: string, example: string]]
   // What takes a while to open is open.
@@ -126,7 +114,7 @@ export type Notice =
   | ["chosen", Choice]
   | ["change", { kind: string; server: number | null; atUs: number; text: string }]
   | ["solved", { puzzle: string; moves: number; code: string }]
-  | ["error", { message: string }];
+  | ["error", string];
 
 /** An attribute that the reader has set on the page, and its value. */
 export type Choice = [name: string, value: string];

@@ -1,5 +1,7 @@
 // Defines <raft-experiment>. This script only keeps the place of each element, and loads the rest when the reader comes near.
 
+import { LoadError, loadScript } from "../element/loader.js";
+
 /** @typedef {import("./experiments-figure.js").Figure} Figure */
 
 // The height follows from the width alone, so nothing moves when the figure comes. `docs/experiments.md` has the same heights.
@@ -18,18 +20,9 @@ const FRAME = `
   .failure { margin: 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }`;
 
 const NOT_LOADED = {
-  en: ["The experiment could not be loaded.", "Try again"],
-  zh: ["实验加载失败。", "重试"],
+  en: ["The experiment could not be loaded.", "Try again", "Reload"],
+  zh: ["实验加载失败。", "重试", "重新加载"],
 };
-
-// Some browsers never ask for an address again after a failure.
-let failures = 0;
-
-/** @param {string} name of a file beside this one */
-const beside = (name) => new URL(failures ? `${name}?again=${failures}` : name, import.meta.url).href;
-
-/** @param {string} name of a script beside this one */
-const load = (name) => globalThis.raftExperimentFiles?.[name]() ?? import(beside(name));
 
 /** @param {string} className */
 const box = (className) => Object.assign(document.createElement("div"), { className });
@@ -91,16 +84,16 @@ class RaftExperiment extends HTMLElement {
     try {
       /** @type {[typeof import("./experiments-figure.js"), { default: import("./types.js").Published[] } | false]} */
       const [{ Figure }, published] = await Promise.all([
-        load("experiments-figure.js"),
-        this.getAttribute("name") === "downtime" && load("experiments-published.js"),
+        loadScript("experiments-figure.js"),
+        this.getAttribute("name") === "downtime" && loadScript("experiments-published.js"),
       ]);
       return (this.#figure = new Figure(this, this.#place, lang, published ? published.default : []));
     } catch (reason) {
-      failures += 1;
       this.#starting = undefined;
-      const [headline, again] = NOT_LOADED[lang];
-      const button = Object.assign(document.createElement("button"), { textContent: again });
-      button.addEventListener("click", () => this.#start().catch(() => {}));
+      const [headline, again, reload] = NOT_LOADED[lang];
+      const isOutdated = reason instanceof LoadError && reason.isOutdated;
+      const button = Object.assign(document.createElement("button"), { textContent: isOutdated ? reload : again });
+      button.addEventListener("click", () => (isOutdated ? location.reload() : this.#start().catch(() => {})));
       this.#failure.replaceChildren(`${headline} ${reason} `, button);
       this.#root.prepend(this.#failure);
       const detail = { message: String(reason) };

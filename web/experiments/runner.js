@@ -1,5 +1,6 @@
 // Makes a run without blocking the page: in a worker, or in short slices where the page may not start one.
 
+import { fetchWasm, startWorker } from "../element/loader.js";
 import { reports } from "./program.js";
 
 /** @import { Job, Report } from "./types.js" */
@@ -9,8 +10,6 @@ const SLICE_MS = 12;
 
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let program;
-/** @type {{ createScriptURL(address: string): string } | undefined} */
-let policy;
 // A refusal is reported to the site each time, so it is provoked only once.
 let hasWorkers = true;
 
@@ -35,9 +34,7 @@ export async function runJob(job, onReport, signal) {
 }
 
 async function compile() {
-  const address = new URL("experiments.wasm", import.meta.url);
-  const answer = await (globalThis.raftExperimentFiles?.["experiments.wasm"]() ?? fetch(address));
-  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  const answer = await fetchWasm("experiments.wasm");
   // Streaming would fail where a server sends the wrong MIME type.
   return WebAssembly.compile(await answer.arrayBuffer());
 }
@@ -51,7 +48,7 @@ async function compile() {
  * @returns {Promise<boolean>}
  */
 async function runInWorker(program, job, onReport, signal) {
-  const worker = startWorker();
+  const worker = tryWorker();
   if (!worker) return false;
   return new Promise((resolve, reject) => {
     signal.addEventListener("abort", () => resolve(true));
@@ -69,11 +66,9 @@ async function runInWorker(program, job, onReport, signal) {
 }
 
 /** None if the page's policy forbids it, or if the scripts come from another origin. */
-function startWorker() {
-  const address = new URL("experiments-worker.js", import.meta.url).href;
+function tryWorker() {
   try {
-    policy ??= /** @type {any} */ (globalThis).trustedTypes?.createPolicy("raft-experiment", { createScriptURL: () => address });
-    return new Worker(policy?.createScriptURL(address) ?? address, { type: "module" });
+    return startWorker("experiments-worker.js", "raft-experiment");
   } catch {
     return undefined;
   }

@@ -114,8 +114,3 @@ export interface Experiment {
   /** Its part of `raft-result`. */
   figures(run: Run): object;
 }
-
-declare global {
-  /** From a disk nothing can be loaded. There, `web/one-file/lesson.js` gives the files by their names. */
-  var raftExperimentFiles: Record<string, () => Promise<any>> | undefined;
-}

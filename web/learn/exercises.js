@@ -3,7 +3,7 @@
 import { all, filled, playgroundOf, sceneOf, sentencesOf, truths } from "./parts.js";
 import { noteDone, showProgress } from "./progress.js";
 
-export function attendExercises() {
+export function attachExerciseListeners() {
   showProgress();
   for (const exercise of all(document, ".exercise[data-run]")) {
     const choices = all(exercise, ":scope > button");

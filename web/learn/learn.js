@@ -1,11 +1,11 @@
-// The script of the article. It knows no words and no answers: both stand in the HTML, or come from the clusters. It uses only
+// The script of the tutorial. It knows no words and no answers: both stand in the HTML, or come from the clusters. It uses only
 // what docs/embedding.md describes.
 
-import { attendExercises } from "./exercises.js";
+import { attachExerciseListeners } from "./exercises.js";
 import { followFigures } from "./following.js";
 import { keepOffline, runFromDisk } from "./offline.js";
 
 followFigures();
-attendExercises();
+attachExerciseListeners();
 if (location.protocol === "file:") runFromDisk();
 else addEventListener("load", keepOffline);

@@ -1,4 +1,4 @@
-// The article without a network: kept by the browser after a visit, or opened from a disk.
+// The tutorial without a network: kept by the browser after a visit, or opened from a disk.
 
 /** The figures come first. */
 const SAVE_AFTER_MS = 3_000;

@@ -1,4 +1,4 @@
-// Finds the parts of the article.
+// Finds the parts of the tutorial.
 
 /** @typedef {import("../npm/index.js").RaftPlaygroundElement} Playground */
 

@@ -1,9 +1,3 @@
-// The files of the experiments, which lie beside `lesson.js` only when the build joins them.
+// The script of the experiments is beside `tutorial.js` only when the build joins them.
 
 declare module "*experiments.js" {}
-declare module "*experiments-figure.js" {}
-declare module "*experiments-published.js" {}
-declare module "*experiments.wasm.js" {
-  const packed: string;
-  export default packed;
-}

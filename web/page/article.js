@@ -1,6 +1,6 @@
 // Keeps a sentence of article.html true, whatever happens to its cluster.
 
-const playground = /** @type {import("./element.js").RaftPlayground} */ (document.querySelector("#one"));
+const playground = /** @type {import("../element/element.js").RaftPlayground} */ (document.querySelector("#one"));
 const sentence = /** @type {HTMLOutputElement} */ (document.querySelector("#now"));
 
 function describe() {

@@ -1,10 +1,10 @@
 // The playground in a frame: takes its options from the address, tells the page around how high it is, and lets that page
 // steer it. `web/element/frame.js` is the other end.
 
-import { originOf } from "./address.js";
-import { METHODS } from "./methods.js";
+import { originOf } from "../element/address.js";
+import { METHODS } from "../element/methods.js";
 
-const element = /** @type {import("./element.js").RaftPlayground} */ (document.createElement("raft-playground"));
+const element = /** @type {import("../element/element.js").RaftPlayground} */ (document.createElement("raft-playground"));
 const asked = new URLSearchParams(location.search.replaceAll("&amp;", "&"));
 const known = /** @type {{ observedAttributes: string[] }} */ (/** @type {unknown} */ (customElements.get("raft-playground")));
 const attributes = [...known.observedAttributes, "autoplay"];

@@ -27,7 +27,6 @@ crate::macros::texts! {
     first_steps = "Start here", "从这里开始";
     what_happened = "What happened", "发生了什么";
     nothing_happened = "Nothing has happened yet. Press Play, or do something to the cluster.", "还没有发生任何事。点“播放”，或对集群做点什么。";
-    events_loading = "Loading the events …", "正在加载事件……";
     /// What an entry without a command is called in a log.
     no_op = "no-op", "空条目";
     term_key = "T = term", "T = 任期";

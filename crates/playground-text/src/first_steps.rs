@@ -21,10 +21,9 @@ crate::macros::texts! {
     go_back_where = "drag below", "拖动下方时间轴";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
-    read_the_lesson = "Read: Raft in 30 minutes", "30 分钟读懂 Raft";
+    read_the_tutorial = "Read: Raft in 30 minutes", "30 分钟读懂 Raft";
     /// The file of that article in this language.
-    lesson_address = "learn.html", "learn.zh.html";
-    // The first picture needs none of those from here on.
+    tutorial_address = "learn.html", "learn.zh.html";
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
     no_majority = "That is no majority: it cannot commit.", "这一侧不过半，无法提交。";
     /// The network is cut so that no part of it has a majority of running servers.

@@ -101,7 +101,7 @@ impl Lang {
         self.about().tag
     }
 
-    /// The language in the names of files, as in `texts.zh.js`.
+    /// The language in the names of files, as in `texts.zh.txt`.
     #[must_use]
     pub fn file_tag(self) -> &'static str {
         if self == Lang::Zh { "zh" } else { self.tag() }

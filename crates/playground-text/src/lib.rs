@@ -5,8 +5,7 @@
 //! language, or if a template names an unknown argument or leaves one out. More languages are folders in `languages/`.
 //!
 //! Native programs contain all languages. The page contains none: it loads the table of the user's language from a file,
-//! and calls [`install`]. A shorter table, for [`install_first`], has the texts of the first picture. The last topic is in
-//! neither: the part of the page that shows traces contains its texts, and calls [`install_trace`].
+//! and calls [`install`].
 //!
 //! # Templates
 //!
@@ -32,8 +31,8 @@ mod translation;
 
 pub use lang::Lang;
 #[cfg(not(target_family = "wasm"))]
-pub use table::{all, first_table, missing, names, table};
-pub use table::{install, install_first, install_trace, is_installed};
+pub use table::{all, missing, names, table};
+pub use table::{install, is_installed};
 pub use text::{Arg, Text};
 #[cfg(not(target_family = "wasm"))]
 pub use translation::Translation;

@@ -64,7 +64,7 @@ macro_rules! texts {
 
         const _: () = $crate::template::check(stringify!($topic), TEMPLATES);
 
-        #[allow(dead_code, reason = "the page contains only some topics")]
+        #[allow(dead_code, reason = "the page loads the templates from a file")]
         pub(crate) const TEMPLATES: &[$crate::template::Template] = &[ $(
             $crate::template::Template {
                 name: stringify!($name),

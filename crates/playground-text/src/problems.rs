@@ -31,14 +31,14 @@ crate::macros::texts! {
 
     // The program itself.
     language_not_loaded = "The texts of the other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
-    part_not_loaded = "This part of the playground could not be loaded.", "演练场的这一部分无法加载。";
+    examples_not_loaded = "The examples could not be loaded.", "示例加载失败。";
     try_again = "Try again", "重试";
     stopped = "The playground has stopped.", "演练场停止运行了。";
     stopped_help = "This is a bug in the playground, not something you did. Reload the page to continue.", "这是程序的错误，与你的操作无关。请重新加载页面。";
+    outdated = "The playground has been updated. Reload the page to continue.", "演练场已更新，请重新加载页面。";
     reload = "Reload", "重新加载";
-    missing(why: &str) = "A part of the playground could not be loaded. {why}", "演练场有一部分无法加载。{why}";
 
-    // From here on, the first picture needs none.
+    // Commands, scripts and files.
     bad_at(given: &str) = "“{given}” is not a time: write it like 520 ms, 1.5 s, or 520000 for microseconds.",
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
     bad_command(given: &str, valid: &str) = "The command “{given}” does not exist, or its value does not fit. These work: {valid}",

@@ -100,6 +100,7 @@ const fn place_of(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize {
 }
 
 /// Replaces the names of the arguments by their indexes, as in `{0}`.
+#[cfg(not(target_family = "wasm"))]
 pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
     let mut text = String::new();
     let mut rest = template;

@@ -115,7 +115,7 @@ fn no_chinese_is_left_in_english() {
 fn no_english_is_left_in_chinese() {
     let allowed: BTreeSet<&str> = LATIN_IN_CHINESE.iter().copied().collect();
     for (name, text) in texts(Lang::Zh) {
-        if ["other_language", "switch_language", "lesson_address"].contains(&name) {
+        if ["other_language", "switch_language", "tutorial_address"].contains(&name) {
             continue;
         }
         let words = words(&text);
@@ -145,7 +145,7 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
     fs::create_dir_all(folder.join("languages/de")).unwrap();
     fs::write(folder.join("languages/de/texts.txt"), texts).unwrap();
     let output = Command::new(env!("CARGO"))
-        .args(["run", "--offline", "--example", "tables"])
+        .args(["run", "--offline", "--bin", "text-tables"])
         .arg(&folder)
         .env("PLAYGROUND_LANGUAGES", folder.join("languages"))
         .env("CARGO_TARGET_DIR", folder.join("target"))
@@ -153,7 +153,7 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
         .output()
         .unwrap();
     match output.status.success() {
-        true => Ok(["texts.zh.js", "texts.de.js"].map(|name| fs::read_to_string(folder.join(name)).unwrap())),
+        true => Ok(["texts.zh.txt", "texts.de.txt"].map(|name| fs::read_to_string(folder.join(name)).unwrap())),
         false => Err(String::from_utf8_lossy(&output.stderr).into()),
     }
 }

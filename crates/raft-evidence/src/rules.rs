@@ -13,7 +13,8 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use raft_core::{Random, Rule, Rules};
-use raft_sim::{Property, Timeline, scenarios};
+use raft_scenario::included;
+use raft_sim::{Property, Timeline};
 
 use crate::campaign::{self, Failure, Problem};
 use crate::reproduce::{Counterexample, Goal};
@@ -110,7 +111,7 @@ impl RuleSearch {
 
     /// The violation in the scenario with the rule's name.
     fn tell(&self) -> Option<Counterexample> {
-        let play = scenarios::named(self.rule.id())?.scenario().play();
+        let play = included::named(self.rule.id())?.scenario().play();
         let violation = *play.world.properties()?.violation(self.breaks)?;
         let mut timeline = Timeline::replay(play.recording);
         timeline.seek_to_event(violation.event);

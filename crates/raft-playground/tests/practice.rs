@@ -326,7 +326,7 @@ fn a_list_of_links_is_checked_row_by_row() {
     let unfinished = session.proof().unwrap();
     play(&mut session);
     let code = session.proof().unwrap();
-    let source = raft_sim::scenarios::named("next-in-line").unwrap().source;
+    let source = raft_scenario::included::named("next-in-line").unwrap().source;
     let easier = raft_sim::example_name(&source.replace("goal: S3 leads", "goal: S1 is down"));
     let mut list = ClassList::new(&format!(
         "A #puzzle=next-in-line&{code}\nB #puzzle=next-in-line&{unfinished}\nC #puzzle=a-tie&{code}\n\

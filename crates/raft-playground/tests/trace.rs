@@ -7,7 +7,7 @@ use raft_playground::model::trace::OpenTrace;
 use raft_playground::model::{Action, Membership, Role, Scene};
 use raft_playground::session::Player;
 use raft_playground::trace::{Opening, Viewer};
-use raft_sim::scenarios;
+use raft_scenario::included;
 
 use crate::limit::Limit;
 
@@ -23,7 +23,7 @@ fn open(text: &str) -> Result<Viewer, String> {
 }
 
 fn written(scenario: &str) -> String {
-    let play = scenarios::named(scenario).expect("it is included").scenario().play();
+    let play = included::named(scenario).expect("it is included").scenario().play();
     let mut text = String::new();
     play.recording.write_trace(play.end, |_, lines| text += lines);
     text

@@ -1332,7 +1332,7 @@ fn every_way_forward_stops_where_a_property_is_violated() {
 
 #[test]
 fn an_answer_from_the_past_is_told_with_the_answer_it_contradicts_and_accuses_who_gave_it() {
-    let play = raft_sim::scenarios::named("confirm-leadership-for-reads")
+    let play = raft_scenario::included::named("confirm-leadership-for-reads")
         .unwrap()
         .scenario()
         .play();
@@ -1367,7 +1367,7 @@ fn an_answer_from_the_past_is_told_with_the_answer_it_contradicts_and_accuses_wh
 #[test]
 fn the_answers_of_a_violation_stay_however_often_it_is_shown() {
     let mut told = 0;
-    for included in raft_sim::scenarios::all() {
+    for included in raft_scenario::included::all() {
         let play = included.scenario().play();
         let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
         let (mut session, _) = Session::with_code(&code).unwrap();

@@ -1,12 +1,11 @@
 //! Compares two branches of a history.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use raft_core::session::ClientId;
 use raft_core::{Index, Instant, NodeId, Position, Role, Term};
 
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Client, Event, Operation, Recording, Server, World, kv};
 
 /// The differences between two histories that start alike. In each pair the first value belongs to the first history.
@@ -83,7 +82,7 @@ pub enum Condition {
 
 impl Difference {
     /// Replays two recordings from a common checkpoint up to a time.
-    pub(crate) fn between(recordings: [&Recording; 2], start: &Player, at: Instant) -> Difference {
+    pub(crate) fn between(recordings: [&Recording; 2], start: &Replayer, at: Instant) -> Difference {
         let [mut one, mut other] = [Replay::new(recordings[0], start), Replay::new(recordings[1], start)];
         let first = loop {
             match [one.next_event(at), other.next_event(at)] {
@@ -95,11 +94,7 @@ impl Difference {
         one.player.advance_to(at, recordings[0], &mut ());
         other.player.advance_to(at, recordings[1], &mut ());
         let worlds = [&one.player.world, &other.player.world];
-        let ids: BTreeSet<NodeId> = worlds
-            .iter()
-            .flat_map(|world| world.servers())
-            .map(Server::id)
-            .collect();
+        let ids = sorted_once(worlds.iter().flat_map(|world| world.servers()).map(Server::id));
         Difference {
             first,
             at,
@@ -115,13 +110,13 @@ impl Difference {
 /// The replay of one history, event by event.
 struct Replay<'a> {
     recording: &'a Recording,
-    player: Player,
+    player: Replayer,
     /// Events of the latest step that have not been compared yet, latest first.
     events: Vec<Event>,
 }
 
 impl Replay<'_> {
-    fn new<'a>(recording: &'a Recording, start: &Player) -> Replay<'a> {
+    fn new<'a>(recording: &'a Recording, start: &Replayer) -> Replay<'a> {
         Replay {
             recording,
             player: start.clone(),
@@ -197,20 +192,24 @@ fn logs_differ_from(servers: [Option<&Server>; 2]) -> Option<Index> {
         .find(|&index| one.get(index) != other.get(index))
 }
 
+/// The items in order, each once.
+fn sorted_once<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut items: Vec<T> = items.collect();
+    items.sort_unstable();
+    items.dedup();
+    items
+}
+
 fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {
     let states = servers.map(|server| server.and_then(Server::state).cloned().unwrap_or_default());
-    let keys: BTreeSet<&Arc<str>> = states.iter().flat_map(kv::State::iter).map(|(key, _)| key).collect();
+    let keys = sorted_once(states.iter().flat_map(kv::State::iter).map(|(key, _)| key));
     let values = |key: &Arc<str>| [0, 1].map(|place: usize| states[place].get(key).cloned());
     let all = keys.into_iter().map(|key| (key.clone(), values(key)));
     all.filter(|(_, [one, other])| one != other).collect()
 }
 
 fn differing_clients(worlds: [&World; 2]) -> Vec<ClientDifference> {
-    let ids: BTreeSet<ClientId> = worlds
-        .iter()
-        .flat_map(|world| world.clients())
-        .map(Client::id)
-        .collect();
+    let ids = sorted_once(worlds.iter().flat_map(|world| world.clients()).map(Client::id));
     let call = |world: &World, id| {
         let mut clients = world.clients().iter();
         let call = clients.find(|client| client.id() == id)?.call()?;

@@ -107,12 +107,7 @@ impl EventQueue {
                 }
             }
         });
-        sort_by_departure(&mut removed);
+        removed.sort_by_cached_key(|in_flight| in_flight.id.0);
         removed
     }
-}
-
-/// A function of its own, because sorting is much code: generic callers would each have a copy.
-fn sort_by_departure(messages: &mut [InFlight]) {
-    messages.sort_by_key(|in_flight| in_flight.id);
 }

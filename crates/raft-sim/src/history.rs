@@ -99,7 +99,7 @@ impl History {
                     .map(|returned| (returned.by, call, Some(returned))),
             );
         }
-        all.sort_by_key(|&(event, ..)| event);
+        all.sort_by_cached_key(|&(event, ..)| event.0);
         all.into_iter().map(|(_, call, returned)| (call, returned)).collect()
     }
 }

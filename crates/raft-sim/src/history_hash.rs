@@ -23,7 +23,7 @@ mod reasons;
 mod settings;
 mod table;
 
-use raft_core::{Message, Term};
+use raft_core::Message;
 
 use crate::{Event, kv};
 use table::Hashed;
@@ -39,26 +39,12 @@ impl std::fmt::Display for TraceHash {
 }
 
 impl TraceHash {
-    /// Inlined, it would be copied to each place that emits an event: 3 KB in WebAssembly.
-    #[inline(never)]
     pub(crate) fn event(&mut self, event: &Event) {
-        self.event_head(event);
-        event.kind.add_to(self);
-    }
-
-    /// The same as [`TraceHash::event`] for the start of a server, with much less code.
-    pub(crate) fn started(&mut self, event: &Event, term: Term) {
-        self.event_head(event);
-        self.word(events::STARTED);
-        term.add_to(self);
-    }
-
-    /// What all events have.
-    fn event_head(&mut self, event: &Event) {
         event.id.add_to(self);
         event.at.add_to(self);
         event.cause.add_to(self);
         event.server.add_to(self);
+        event.kind.add_to(self);
     }
 
     /// Adds the whole content of a message, including its entries.

@@ -6,7 +6,7 @@
 //!
 //! - [`World`] is the cluster at one moment. [`Properties`] check it after each event.
 //! - [`Timeline`] is its history: it goes to any moment, and changes something there.
-//! - [`scenario`] is a language for scripts that people write, and [`Code`] a recording as a text for a link.
+//! - [`Code`] is a recording as a text for a link.
 //!
 //! ```
 //! use raft_sim::{Command, Config, Instant, NodeId, Timeline};
@@ -42,13 +42,11 @@ pub mod kv;
 pub mod linearizability;
 mod network;
 mod packet;
-mod player;
 mod properties;
 mod property;
 mod recording;
+mod replayer;
 mod saved_trace;
-pub mod scenario;
-pub mod scenarios;
 mod server;
 mod sorted_map;
 mod timeline;
@@ -70,6 +68,7 @@ pub use packet::{InFlight, Packet};
 pub use properties::Properties;
 pub use property::{Property, PropertyKind};
 pub use recording::Recording;
+pub use replayer::Replayer;
 pub use server::{Crash, Server};
 pub use timeline::{Branch, Cursor, Milestone, MilestoneKind, Timeline};
 pub use violation::{Fact, Violation};

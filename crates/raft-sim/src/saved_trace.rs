@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use raft_core::{AppendEntries, Body, Configuration, Entry, Index, Log, Message, NodeId, Payload, Role, Term};
 
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Event, EventKind, MessageId, Moment, Packet, Recording, Server, World, kv};
 
 impl Recording {
@@ -14,7 +14,7 @@ impl Recording {
     /// world after it.
     pub fn write_trace(&self, end: Moment, mut write: impl FnMut(&World, &str)) {
         let mut events = Vec::new();
-        let mut player = Player::with_observer(self, &mut events);
+        let mut player = Replayer::with_observer(self, &mut events);
         let mut shown = Vec::new();
         loop {
             let lines = lines(&player.world, &events, &mut shown);

@@ -12,7 +12,7 @@ mod queries;
 
 use raft_core::Instant;
 
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Command, Config, Event, EventId, Moment, Recording, World};
 use journal::Journal;
 
@@ -36,11 +36,11 @@ const ROUND_US: u64 = 100;
 pub struct Timeline {
     recording: Recording,
     /// The world at the cursor.
-    player: Player,
+    player: Replayer,
     /// The latest moment that has been reached.
     end: Moment,
     /// Oldest first. The first one is the start of the cluster.
-    checkpoints: Vec<Player>,
+    checkpoints: Vec<Replayer>,
     journal: Journal,
     /// The branches that were left, the one left longest ago first.
     branches: Vec<Branch>,
@@ -63,7 +63,7 @@ impl Timeline {
             seed,
             commands: Vec::new(),
         };
-        let player = Player::new(&recording);
+        let player = Replayer::new(&recording);
         Timeline {
             end: player.world.moment(),
             checkpoints: vec![player.clone()],

@@ -150,7 +150,7 @@ impl World {
             config: Arc::new(config),
         };
         for pos in 0..world.servers.len() {
-            world.start_new_server(pos, observer);
+            world.start_server(pos, None, observer);
         }
         world.start_workload();
         world.restart_liveness();
@@ -205,7 +205,7 @@ impl World {
     }
 
     /// Moves the clock forward. No step may be due until then.
-    pub(crate) fn idle_until(&mut self, at: Instant) {
+    pub fn idle_until(&mut self, at: Instant) {
         debug_assert!(
             self.next_step_at().is_none_or(|next| next > at || next <= self.now),
             "the clock must not pass a step"
@@ -243,18 +243,6 @@ impl World {
         kind: EventKind,
         observer: &mut dyn Observer,
     ) -> EventId {
-        self.emit_hashed(cause, server, kind, TraceHash::event, observer)
-    }
-
-    /// Like [`World::emit`], with another function that adds the event to the trace hash.
-    fn emit_hashed(
-        &mut self,
-        cause: Option<EventId>,
-        server: Option<NodeId>,
-        kind: EventKind,
-        add: impl FnOnce(&mut TraceHash, &Event),
-        observer: &mut dyn Observer,
-    ) -> EventId {
         self.events += 1;
         let event = Event {
             id: EventId(self.events),
@@ -266,7 +254,7 @@ impl World {
             server,
             kind,
         };
-        add(&mut self.trace_hash, &event);
+        self.trace_hash.event(&event);
         observer.observe(event);
         EventId(self.events)
     }

@@ -2,11 +2,10 @@
 //!
 //! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment; `violations.txt` has one
 //! for each property that a scenario violates. If a change gives recordings another history,
-//! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim --test integration same_bits::` writes the files again, and the commit message must
+//! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim -p raft-scenario --test integration same_bits::` writes the files again, and the commit message must
 //! mention it.
 
-use raft_sim::scenarios::{self, Included};
-use raft_sim::{Code, Property, Recording, Timeline, TraceHash};
+use raft_sim::{Code, Recording, Timeline, TraceHash};
 
 use crate::drawn;
 
@@ -50,15 +49,6 @@ fn write_anew() {
         timeline.seek(moment);
         line(recording, moment, timeline.world().trace_hash())
     });
-    let violations = Property::ALL.iter().filter_map(|property| {
-        let mut scenarios = scenarios::all().map(Included::scenario);
-        let play = scenarios.find(|it| it.violates().contains(property))?.play();
-        Some(line(play.recording, play.end, play.trace_hash))
-    });
-    let write = |name, lines: String| {
-        let path = format!("{}/tests/{name}", env!("CARGO_MANIFEST_DIR"));
-        std::fs::write(path, lines).expect("the table can be written");
-    };
-    write("same_bits.txt", random.collect());
-    write("violations.txt", violations.collect());
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/same_bits.txt");
+    std::fs::write(path, random.collect::<String>()).expect("the table can be written");
 }

@@ -22,7 +22,7 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         let (earlier, rest) = violations.split_at_mut(place);
         let violation = &mut rest[0];
         let (mut led_to, rule) = cause(history, violation, earlier, logs_differ);
-        led_to.sort_by_key(|step| step.event);
+        led_to.sort_by_cached_key(|step| step.event);
         led_to.dedup();
         led_to.retain(|step| !violation.contradiction.contains(step));
         (violation.led_to, violation.rule) = (led_to, rule);

@@ -4,7 +4,7 @@
 
 mod votes;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 
 use raft_core::Rule;
 
@@ -155,7 +155,7 @@ impl Violation {
     #[must_use]
     pub fn steps(&self) -> Vec<Step> {
         let mut steps = [&self.led_to[..], &self.contradiction].concat();
-        steps.sort_by_key(|step| step.event);
+        steps.sort_by_cached_key(|step| step.event);
         steps
     }
 }
@@ -188,7 +188,7 @@ pub fn verdict(history: &History) -> Verdict {
 pub struct Checker {
     state: State,
     /// The first leader of each term, and the event of its election.
-    leaders: BTreeMap<u64, (ServerId, u32)>,
+    leaders: HashMap<u64, (ServerId, u32)>,
     votes: HashMap<(ServerId, u64), Cast>,
     /// Whether the trace has the messages of elections. Otherwise the state of a server must show what it has promised.
     has_vote_messages: bool,
@@ -229,7 +229,7 @@ impl Checker {
         let mut messages = history.messages().iter().filter(|flight| flight.sent.is_some());
         Checker {
             state: State::new(history.servers().len()),
-            leaders: BTreeMap::new(),
+            leaders: HashMap::new(),
             votes: HashMap::new(),
             has_vote_messages: messages.any(|flight| is_vote(flight.message.kind)),
             servers: vec![Memory::default(); history.servers().len()],

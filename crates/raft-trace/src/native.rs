@@ -237,8 +237,10 @@ fn lower_case(key: &str) -> Cow<'_, str> {
 }
 
 pub(crate) fn letters(name: &str) -> String {
-    let letters = name.chars().filter(|letter| letter.is_alphanumeric());
-    letters.flat_map(char::to_lowercase).collect()
+    // The names that a trace can use are ASCII, and almost every line has one.
+    let mut letters = name.to_ascii_lowercase();
+    letters.retain(char::is_alphanumeric);
+    letters
 }
 
 pub(crate) fn role(name: &str) -> Option<Role> {

@@ -58,7 +58,7 @@ pub(crate) fn order(statements: &Statements, places: &[u32]) -> Order {
     };
     if times.iter().filter(is_late).count() * 100 > times.len() {
         times = on_one_clock(records, places, &offsets_by_messages(statements, places));
-        times.sort_by_key(|(_, at_ns)| *at_ns);
+        times.sort_by_cached_key(|(_, at_ns)| *at_ns);
     }
     let first = times.iter().map(|(_, at_ns)| *at_ns).min().unwrap_or(0);
     let mut latest_us = 0;

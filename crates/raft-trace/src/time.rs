@@ -39,19 +39,31 @@ pub(crate) fn logged(before: &[u8]) -> Option<i64> {
 /// A decimal number of units, perhaps with an exponent. A double would round nanoseconds since 1970.
 fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
     let (sign, unsigned) = digits.strip_prefix('-').map_or((1, digits), |rest| (-1, rest));
-    let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
-    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let digits = whole.bytes().chain(fraction.bytes());
-    if whole.is_empty() || !digits.clone().all(|byte| byte.is_ascii_digit()) {
-        return None;
+    let (whole, rest) = leading_digits(unsigned);
+    let (fraction, rest) = rest.strip_prefix('.').map_or(("", rest), leading_digits);
+    let exponent: i16 = match rest.as_bytes() {
+        _ if whole.is_empty() => return None,
+        [] => 0,
+        [b'e' | b'E', ..] => rest[1..].parse().ok()?,
+        _ => return None,
+    };
+    // So many digits are before the point when it counts nanoseconds.
+    let places = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.into());
+    let mut ns = 0_i64;
+    for place in 0..places {
+        let digit = whole
+            .as_bytes()
+            .get(place)
+            .or_else(|| fraction.as_bytes().get(place - whole.len()));
+        ns = ns
+            .checked_mul(10)?
+            .checked_add(digit.map_or(0, |digit| i64::from(digit - b'0')))?;
     }
-    // So many digits stand before the point when it counts nanoseconds.
-    let places = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.parse::<i16>().ok()?.into());
-    let mut digits = digits.chain(std::iter::repeat(b'0')).take(places);
-    let ns = digits.try_fold(0_i64, |ns, digit| {
-        ns.checked_mul(10)?.checked_add(i64::from(digit - b'0'))
-    })?;
     Some(sign * ns)
+}
+
+fn leading_digits(text: &str) -> (&str, &str) {
+    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
 /// A date such as `2026-12-21T12:35:27.125Z` or `2026-12-21 12:35:27,125+08:00`.

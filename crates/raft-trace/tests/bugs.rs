@@ -1,7 +1,7 @@
 //! Traces of programs with typical bugs: the simulation runs with one rule off. The first violation is the right one, and
 //! the rule that is off gets the blame.
 
-use raft_sim::scenarios;
+use raft_scenario::included;
 use raft_trace::{Guarantee, Reader, Violation};
 
 /// Keeps only what a program says that does not know of messages: the state of its servers.
@@ -34,7 +34,7 @@ fn check(text: &str) -> Vec<Violation> {
 
 /// The trace of the scenario in which a rule is off.
 fn written(rule: &str) -> String {
-    let play = scenarios::named(rule)
+    let play = included::named(rule)
         .expect("each rule has a scenario")
         .scenario()
         .play();
@@ -51,7 +51,7 @@ fn blamed(violations: &[Violation]) -> Option<&'static str> {
 #[test]
 fn the_rule_that_is_off_gets_the_blame() {
     let mut checked = 0;
-    for included in scenarios::all().filter(|included| included.chapter == "rules") {
+    for included in included::all().filter(|included| included.chapter == "rules") {
         let expected = match included.name {
             // The same mistake: the server answered before its term was saved.
             "write-term-with-entries" => "persist-vote",

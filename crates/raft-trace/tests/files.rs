@@ -2,12 +2,12 @@
 
 use std::io::Write as _;
 
-use raft_sim::scenarios;
+use raft_scenario::included;
 use raft_trace::{Guarantee, Problem, Reader, Role, Trace};
 
 /// The trace of an included scenario, or of the same with all rules on.
 fn written(name: &str, all_rules: bool) -> String {
-    let mut scenario = scenarios::named(name).expect("it is included").scenario();
+    let mut scenario = included::named(name).expect("it is included").scenario();
     if all_rules {
         scenario = scenario.with_all_rules();
     }

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use raft_core::Log;
-use raft_sim::scenario::{Play, Scenario};
-use raft_sim::{World, kv, scenarios};
+use raft_scenario::included;
+use raft_scenario::{Play, Scenario};
+use raft_sim::{World, kv};
 use raft_trace::{Guarantee, History, Reader, Role, ServerId, State, Violation, Vote};
 
 /// A server of the simulation, as far as a trace tells.
@@ -139,7 +140,7 @@ fn check(name: &str, scenario: &Scenario) -> Vec<String> {
 #[test]
 fn every_scenario_reads_back_as_it_was() {
     let mut problems = Vec::new();
-    for included in scenarios::all() {
+    for included in included::all() {
         let scenario = Scenario::parse(included.source).expect("it is included");
         problems.extend(check(included.name, &scenario));
         problems.extend(check(included.name, &scenario.with_all_rules()));

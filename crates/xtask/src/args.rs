@@ -8,7 +8,7 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 
 use crate::process::Outcome;
 use crate::{
-    bench, check, figure16, finish, fuzz, libraries, package, page, play, rules, screenshots, serve, servers, site,
+    bench, check, figure16, fuzz, hooks, libraries, package, page, play, rules, screenshots, serve, servers, site,
     size, systems, test, trace, verify,
 };
 
@@ -64,7 +64,8 @@ fn commands() -> Vec<(Command, Run)> {
                         .value_name("ADDRESS")
                         .value_parser(address)
                         .help("Where the page is, for the links that readers share"),
-                ),
+                )
+                .arg(switch("no-build", "Take the page that is in dist/, such as the one that was just tested")),
             package::run,
         ),
         (
@@ -74,10 +75,12 @@ fn commands() -> Vec<(Command, Run)> {
             systems::run,
         ),
         (
-            Command::new("finish")
-                .about("Carry out the last steps of a build of the page: Trunk calls this")
-                .hide(true),
-            finish::run,
+            Command::new("assets").about("Write the texts and examples of the page: Trunk calls this").hide(true),
+            hooks::assets,
+        ),
+        (
+            Command::new("finish").about("Add the scripts and licences to the page: Trunk calls this").hide(true),
+            hooks::finish,
         ),
         (
             Command::new("size").about("Build the page and compare the size of a first visit with the budget"),
@@ -107,7 +110,7 @@ fn commands() -> Vec<(Command, Run)> {
                         .value_name("FILE")
                         .required(true)
                         .value_parser(value_parser!(PathBuf))
-                        .help("The scenario; crates/raft-sim/scenarios has many"),
+                        .help("The scenario; crates/raft-scenario/scenarios has many"),
                 )
                 .arg(switch("code", "Print only the code of the recording"))
                 .arg(switch("events", "Print every event too"))

@@ -10,7 +10,6 @@ use crate::browser;
 use crate::page;
 use crate::process::{self, Outcome};
 use crate::say;
-use crate::split;
 use crate::tools;
 
 /// The comparison with the crate `raft`, in its own workspace because that crate needs `protoc`.
@@ -41,14 +40,13 @@ fn simulation() -> Outcome {
 
 /// Builds the simulation as WebAssembly with the profile and the optimisations of the page.
 fn world_as_wasm() -> Result<PathBuf, String> {
-    let build = format!("build {TURN} --message-format=json-render-diagnostics");
-    let messages = process::read(process::cargo(&build))?;
-    // Only the JSON message about this artifact contains its path, between quotes.
-    let built = messages.split('"').find(|word| word.ends_with("turn.wasm"));
-    let built = PathBuf::from(built.ok_or("cargo did not report the path of turn.wasm")?);
+    let built = process::artifact(&format!("build {TURN}"), &[], "turn.wasm")?;
     let small = built.with_extension("opt.wasm");
     let mut wasm_opt = process::script("wasm-opt");
-    wasm_opt.env("PATH", tools::path()).args(split::WASM_OPT).arg(&built);
+    wasm_opt
+        .env("PATH", tools::path())
+        .args(["-O2", "--low-memory-unused"])
+        .arg(&built);
     process::run(wasm_opt.arg("-o").arg(&small))?;
     Ok(small)
 }

@@ -39,6 +39,7 @@ pub(crate) fn write(folder: &Path, files: &Files) -> Outcome {
         if folder.exists() {
             fs::remove_dir_all(folder)?;
         }
+        fs::create_dir_all(folder)?;
         for (name, content) in files {
             let path = folder.join(name);
             fs::create_dir_all(path.parent().unwrap_or(folder))?;
@@ -47,6 +48,18 @@ pub(crate) fn write(folder: &Path, files: &Files) -> Outcome {
         Ok(())
     };
     write().map_err(|error: io::Error| format!("cannot write {}: {error}", folder.display()))
+}
+
+/// A file name without the hash of its content: `web.js` for `web-0123456789abcdef.js`.
+pub(crate) fn without_hash(name: &str) -> String {
+    let Some((stem, rest)) = name.rsplit_once('-') else {
+        return name.to_owned();
+    };
+    let ending = rest.trim_start_matches(|letter: char| letter.is_ascii_hexdigit());
+    match rest.len() - ending.len() {
+        8.. => [stem, ending].concat(),
+        _ => name.to_owned(),
+    }
 }
 
 /// With the highest quality. Node does it: everybody would wait half a minute for the crate `brotli` to compile.
@@ -92,6 +105,13 @@ mod tests {
             assert_eq!(read(&folder), Ok(files));
         }
         fs::remove_dir_all(folder).expect("it is there");
+    }
+
+    #[test]
+    fn only_a_hash_is_removed_from_a_name() {
+        assert_eq!(without_hash("web-0123456789abcdef_bg.wasm"), "web_bg.wasm");
+        assert_eq!(without_hash("canvas-worker-0123456789ab.js"), "canvas-worker.js");
+        assert_eq!(without_hash("learn-deaf.en.svg"), "learn-deaf.en.svg");
     }
 
     #[test]

@@ -4,10 +4,9 @@
 
 use std::fs;
 
-use crate::experiments;
 use crate::files::{self, Files};
 use crate::notices;
-use crate::package::{PAGE, packed, packed_programs};
+use crate::package::{PAGE, packed_programs};
 use crate::process;
 use crate::tools;
 
@@ -17,8 +16,8 @@ pub(crate) const NAME: &str = "raft-playground.html";
 /// Stands in the page for the joined scripts.
 const SCRIPT: &str = "<script src=\"main.js\"></script>";
 
-/// The same for the article, which loads it as a script when it is opened from a disk.
-pub(crate) const FOR_LESSON: &str = "learn-from-disk.js";
+/// The same for the tutorial, which loads it as a script when it is opened from a disk.
+pub(crate) const FOR_TUTORIAL: &str = "learn-from-disk.js";
 
 /// Makes the file from those of the built page.
 pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
@@ -33,11 +32,8 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
     Ok(format!("{html}<!--\n{licences}\n-->\n").into_bytes())
 }
 
-pub(crate) fn make_for_lesson(page: &Files) -> Result<Vec<u8>, String> {
-    let program = page.get(experiments::PROGRAM).ok_or("the page has no experiments")?;
-    let mut page = page.clone();
-    page.extend([packed(experiments::PROGRAM, program)]);
-    join(&page, "lesson.js", &format!("{NAME:?}")).map(String::into_bytes)
+pub(crate) fn make_for_tutorial(page: &Files) -> Result<Vec<u8>, String> {
+    join(page, "tutorial.js", &format!("{NAME:?}")).map(String::into_bytes)
 }
 
 /// One script of a file in `web/one-file/` and all that it imports. `address` is an expression for where its links lead.
@@ -49,6 +45,11 @@ fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
         *script = String::from_utf8_lossy(script).replace(PAGE, address).into_bytes();
     }
     parts.extend(packed_programs(page));
+    // The sources in `web/one-file/` know no hashes.
+    let plain = parts
+        .iter()
+        .map(|(name, script)| (files::without_hash(name), script.clone()));
+    parts.extend(plain.collect::<Files>());
     parts.extend(files::read(&process::root().join("web/one-file"))?);
     files::write(&folder, &parts)?;
     let mut esbuild = process::script("esbuild");

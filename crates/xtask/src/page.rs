@@ -10,58 +10,16 @@ use crate::process::{self, Outcome};
 use crate::say;
 use crate::tools;
 
-/// Set for the steps after the compiler, which Trunk calls.
-const QUICK: &str = "PLAYGROUND_QUICK";
-
-/// The version that the page shows, if that is not the one of the workspace.
-pub(crate) const VERSION: &str = "PLAYGROUND_VERSION";
-
-/// Compiles what has changed in a sixth of the time. The program is twice as large, and slower.
-const QUICK_PROFILE: [(&str, &str); 4] = [
-    (QUICK, "1"),
-    ("CARGO_PROFILE_PAGE_LTO", "off"),
-    ("CARGO_PROFILE_PAGE_CODEGEN_UNITS", "16"),
-    ("CARGO_PROFILE_PAGE_INCREMENTAL", "true"),
-];
-
 pub(crate) fn run(flags: &Flags) -> Outcome {
     tools::require(tools::FOR_PAGE)?;
-    match flags.get_flag("quick") {
-        true => process::run(quick(&mut trunk("build")?))?,
-        false => build()?,
-    }
+    process::run(trunk("build", !flags.get_flag("quick"))?)?;
     say::line(&format!("\nThe page is in {}.", dist_folder().display()));
     Ok(())
 }
 
-/// Builds the page. The tools must be installed.
+/// Builds what visitors get. The tools must be installed.
 pub(crate) fn build() -> Outcome {
-    run_build(&mut trunk("build")?)
-}
-
-/// Builds a page that shows this version, and not only that of the workspace.
-pub(crate) fn build_version(version: &str) -> Outcome {
-    run_build(trunk("build")?.env(VERSION, version))
-}
-
-/// Makes Trunk build for somebody who works on the page.
-pub(crate) fn quick(trunk: &mut Command) -> &mut Command {
-    say::step("building the page, not optimised: about 2 minutes at first, 20 seconds later");
-    trunk.envs(QUICK_PROFILE)
-}
-
-/// Makes Trunk build what visitors get.
-pub(crate) fn optimised(trunk: &mut Command) -> &mut Command {
-    say::step("building the page, optimised: about 4 minutes at first, 2 minutes later");
-    trunk
-}
-
-pub(crate) fn is_quick() -> bool {
-    std::env::var_os(QUICK).is_some()
-}
-
-fn run_build(trunk: &mut Command) -> Outcome {
-    process::run(optimised(trunk))
+    process::run(trunk("build", true)?)
 }
 
 pub(crate) fn dist_folder() -> PathBuf {
@@ -80,10 +38,16 @@ fn without_home() -> Option<String> {
 /// A Trunk command that does not download anything.
 ///
 /// Trunk passes `--offline` on to cargo, so this fetches the crates first.
-pub(crate) fn trunk(command: &str) -> Result<Command, String> {
+pub(crate) fn trunk(command: &str, is_release: bool) -> Result<Command, String> {
     process::run(process::cargo("fetch --locked --quiet --target wasm32-unknown-unknown"))?;
     let mut trunk = process::program("trunk");
-    trunk.args([command, "--release", "--locked", "--offline", "--skip-version-check"]);
+    trunk.args([command, "--locked", "--offline", "--skip-version-check"]);
+    if is_release {
+        say::step("building the page, optimised: about 4 minutes at first, 3 minutes later");
+        trunk.arg("--release");
+    } else {
+        say::step("building the page, not optimised: about 2 minutes at first, 20 seconds later");
+    }
     // Trunk and the tools that it calls are found on this path.
     trunk.env("PATH", tools::path());
     if let Some(flag) = without_home() {

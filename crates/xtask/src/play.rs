@@ -1,4 +1,4 @@
-//! `cargo xtask play FILE`: runs the example `play` of `raft-sim`, which plays a scenario from a file.
+//! `cargo xtask play FILE`: runs the example `play` of `raft-scenario`, which plays a scenario from a file.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -27,7 +27,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
 
 fn command(file: &Path, flags: &Flags) -> Command {
     let manifest = process::root().join("Cargo.toml");
-    let mut command = process::cargo("run --quiet --locked --package raft-sim --example play --manifest-path");
+    let mut command = process::cargo("run --quiet --locked --package raft-scenario --example play --manifest-path");
     command.arg(manifest).arg("--").arg(file);
     for name in ["all-rules", "events", "code"] {
         if flags.get_flag(name) {

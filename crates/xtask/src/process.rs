@@ -129,6 +129,20 @@ fn name(command: &Command) -> String {
     name.to_string_lossy().into_owned()
 }
 
+/// Runs a build command of cargo, and returns the path of the file with this name that it made.
+pub(crate) fn artifact(build: &str, last_args: &[&str], name: &str) -> Result<PathBuf, String> {
+    let messages = read(
+        cargo(build)
+            .arg("--message-format=json-render-diagnostics")
+            .args(last_args),
+    )?;
+    // Only the message about this artifact contains such a path, in quotes.
+    let built = messages.split('"').find(|word| word.ends_with(name));
+    built
+        .map(PathBuf::from)
+        .ok_or(format!("cargo did not report the path of {name}"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

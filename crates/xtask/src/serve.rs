@@ -24,11 +24,7 @@ const LOG: &str = "info,trunk::serve=warn";
 pub(crate) fn run(flags: &Flags) -> Outcome {
     let port = choose_port(flags.get_one("port").copied())?;
     tools::require(tools::FOR_PAGE)?;
-    let mut trunk = page::trunk("serve")?;
-    match flags.get_flag("optimised") {
-        false => page::quick(&mut trunk),
-        true => page::optimised(&mut trunk),
-    };
+    let trunk = page::trunk("serve", flags.get_flag("optimised"))?;
     let mut trunk = process::killed_with_us(trunk);
     trunk.args(["--address", "127.0.0.1", "--port", &port.to_string(), "--dist", FOLDER]);
     if std::env::var_os("RUST_LOG").is_none() {

@@ -13,7 +13,7 @@ use crate::tools;
 
 pub(crate) fn run(_: &Flags) -> Outcome {
     tools::require(tools::FOR_PAGE)?;
-    page::build_version(&version())?;
+    page::build()?;
     make()?;
     say::line(
         "\nThe site is in target/site. Any web server can serve it, at any path.\n\
@@ -22,25 +22,13 @@ pub(crate) fn run(_: &Flags) -> Outcome {
     Ok(())
 }
 
-/// With the commit, because every commit can be published.
-fn version() -> String {
-    let version = env!("CARGO_PKG_VERSION");
-    let mut git = process::program("git");
-    // In a container the repository often belongs to another user.
-    git.args(["-c", "safe.directory=*", "rev-parse", "--short", "HEAD"]);
-    match process::try_read(git) {
-        Some(commit) => format!("{version} ({})", commit.trim()),
-        None => version.to_owned(),
-    }
-}
-
 /// Makes the folder from the built page.
 pub(crate) fn make() -> Outcome {
     say::step("compressing the files: about 10 seconds");
     let mut site = Files::new();
     let mut page = files::read(&page::dist_folder())?;
     // No server sends it, so it needs no compressed copies.
-    site.insert(one_file::FOR_LESSON.to_owned(), one_file::make_for_lesson(&page)?);
+    site.insert(one_file::FOR_TUTORIAL.to_owned(), one_file::make_for_tutorial(&page)?);
     page.insert(one_file::NAME.to_owned(), one_file::make(&page)?);
     for (name, content) in page {
         site.insert(format!("{name}.br"), files::brotli(&content)?);

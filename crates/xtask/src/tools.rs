@@ -96,20 +96,6 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     }),
 };
 
-pub(crate) const WASM_SPLIT: Tool = Tool {
-    name: "wasm-split-cli 0.2.4",
-    purpose: "puts what the first picture does not need into a file of its own",
-    takes: "about 1 minute, once per machine",
-    source: Source::Program(Program {
-        package: "wasm_split_cli_support",
-        version: "0.2.4",
-        programs: &["wasm-split-cli"],
-        options: " --features build-binary",
-        is_optimised: true,
-        has_version_flag: false,
-    }),
-};
-
 pub(crate) const TYPOS: Tool = Tool {
     name: "typos 1.52.0",
     purpose: "checks the spelling",
@@ -274,7 +260,7 @@ pub(crate) const PROTOC: Tool = Tool {
 };
 
 /// The tools that build the page.
-pub(crate) const FOR_PAGE: &[&Tool] = &[&WASM_TARGET, &TRUNK, &WASM_BINDGEN, &WASM_SPLIT, &WASM_OPT];
+pub(crate) const FOR_PAGE: &[&Tool] = &[&WASM_TARGET, &TRUNK, &WASM_BINDGEN, &WASM_OPT];
 
 /// The tools that run the page in browsers.
 pub(crate) const FOR_BROWSERS: &[&Tool] = &[&BROWSER_TESTS, &CHROMIUM, &FIREFOX, &CHINESE_FONT];
@@ -314,7 +300,6 @@ pub(crate) fn path() -> OsString {
     let ours = [
         &TRUNK,
         &WASM_BINDGEN,
-        &WASM_SPLIT,
         &TYPOS,
         &CARGO_SHEAR,
         &CARGO_FUZZ,

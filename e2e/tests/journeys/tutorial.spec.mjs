@@ -243,7 +243,7 @@ async function measure(page, labels) {
   await expect(throughput.locator('.chart')).toBeVisible();
 }
 
-/** Opens the article with its stories sped up, and keeps the promise of each element's latest command. */
+/** Opens the tutorial with its stories sped up, and keeps the promise of each element's latest command. */
 async function open(page, file) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(file);

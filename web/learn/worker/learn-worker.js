@@ -1,4 +1,4 @@
-// The service worker of the article. The network always comes first, so that it changes nothing for a reader who has one.
+// The service worker of the tutorial. The network always comes first, so that it changes nothing for a reader who has one.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 

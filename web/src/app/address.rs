@@ -2,13 +2,12 @@
 
 use raft_playground::model::example::TOUR;
 
+use super::App;
 use super::host::Host;
-use super::{App, late};
 
 /// What the address has now.
 pub(super) struct Address {
     pub(super) seed: String,
-    /// None until the second file is loaded.
     pub(super) options: Vec<(&'static str, String)>,
     /// The open example and its step.
     pub(super) example: String,
@@ -43,7 +42,7 @@ impl App {
         let session = self.session.borrow();
         match &*self.address.example {
             "" => String::new(),
-            place if let Some(proof) = late::proof(&session) => {
+            place if let Some(proof) = session.proof() => {
                 [place.split('&').next().unwrap_or(place), "&", &proof].concat()
             }
             step if is_at_stop => step.to_owned(),

@@ -1,11 +1,10 @@
-//! Does what the user asks of lessons, and follows the keys of a remote. This code is in the second file.
+//! Does what the user asks of lessons, and follows the keys of a remote.
 
 use std::rc::Rc;
 
 use playground_text::lesson as words;
 use raft_playground::lesson::{Edit, Held, Lesson, Moment, Navigation, Place, Remote};
 use raft_playground::model::Selection;
-use raft_playground::model::opaque::Opaque;
 use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
@@ -14,28 +13,22 @@ use crate::guide::lesson;
 use crate::menus::share::Shared;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
-use crate::ui::lesson_intent::{LessonIntent, Request, Which};
+use crate::ui::lesson_intent::{LessonIntent, Which};
 use crate::ui::{Intent, Tab};
 
 impl App {
-    pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: &LessonIntent) {
+    pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
         let mut room = self.panels.classroom.as_deref().cloned().unwrap_or_default();
         let progress = |room: &Classroom| room.held.as_ref().map(|held| (held.nth(), held.is_over()));
         let before = progress(&room);
-        let step = match intent {
-            LessonIntent::Forward => self.follow_remote(&mut room, true),
-            LessonIntent::Backward => self.follow_remote(&mut room, false),
-            LessonIntent::TogglePointer => {
-                room.is_pointing ^= true;
-                None
-            }
-            LessonIntent::Script(notice) => self.on_notice(ctx, &mut room, notice),
-            LessonIntent::Lesson(request) => self.on_request(ctx, &mut room, (**request).clone()),
-        };
+        if !matches!(intent, LessonIntent::PageLeft) {
+            self.panels.shared = Shared::Nothing;
+        }
+        let step = self.carry_out(ctx, &mut room, intent);
         if self.appearance.is_full_page && progress(&room) != before {
             room.store_progress();
         }
-        self.panels.classroom = Some(Opaque::new(room));
+        self.panels.classroom = Some(Rc::new(room));
         match step {
             Some(Navigation::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
             Some(Navigation::Open(place)) => self.open_place(ctx, place),
@@ -43,51 +36,56 @@ impl App {
         }
     }
 
-    fn on_request(&mut self, ctx: &Context<App>, room: &mut Classroom, request: Request) -> Option<Navigation> {
+    fn carry_out(&mut self, ctx: &Context<App>, room: &mut Classroom, intent: LessonIntent) -> Option<Navigation> {
         let (lang, scene) = (self.ui.lang, self.player().scene());
         let open = scene.example.as_ref();
-        self.panels.shared = Shared::Nothing;
         let share = |kind: &str, lesson: &Lesson| {
             if let Some(link) = lesson.link() {
                 ctx.props().host.tell("share", &[kind, link.as_str()]);
             }
         };
-        match request {
-            Request::Look => {
+        match intent {
+            LessonIntent::Forward => return self.follow_remote(room, true),
+            LessonIntent::Backward => return self.follow_remote(room, false),
+            LessonIntent::TogglePointer => room.is_pointing ^= true,
+            LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, room, &link),
+            LessonIntent::PageLeft => self.store_visit(room),
+            LessonIntent::PageReloaded => return self.restore_visit(ctx, room),
+            LessonIntent::Look => {
                 room.problem = None;
                 room.read_stored();
-                self.handle_examples(ctx, examples::Msg::Load);
+                self.update_examples(ctx, examples::Msg::Load);
             }
-            Request::Keep if scene.trace.is_some() => room.problem = Some(words::no_trace()),
-            Request::Keep => {
+            LessonIntent::Keep if scene.trace.is_some() => room.problem = Some(words::no_trace()),
+            LessonIntent::Keep => {
                 let place = Place::of(self.session.get_mut(), open);
                 room.edit(Edit::Add(vec![Moment::at(place)]), lang);
             }
-            Request::Edit(edit) => room.edit(edit, lang),
-            Request::Undo => room.undo(),
-            Request::Show(nth) => return Some(Navigation::to(room.mine.moments.get(nth)?.place.clone(), open)),
-            Request::CopyLink => share("lesson", &room.mine),
-            Request::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
-            Request::Save => share("lesson-file", &room.mine),
-            Request::Hold(which) => {
+            LessonIntent::Edit(edit) => room.edit(edit, lang),
+            LessonIntent::Undo => room.undo(),
+            LessonIntent::Show(nth) => return Some(Navigation::to(room.mine.moments.get(nth)?.place.clone(), open)),
+            LessonIntent::CopyLink => share("lesson", &room.mine),
+            LessonIntent::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
+            LessonIntent::Save => share("lesson-file", &room.mine),
+            LessonIntent::Hold(which) => {
                 let mut held = self.lesson_of(room, which)?;
                 let place = held.go_to(held.nth())?;
                 self.hold(ctx, room, held);
                 return Some(Navigation::to(place, open));
             }
-            Request::Adopt(which) => {
+            LessonIntent::Adopt(which) => {
                 let moments = self.lesson_of(room, which)?.lesson().moments.clone();
                 room.edit(Edit::Add(moments), lang);
             }
-            Request::GoTo(nth) => return Some(Navigation::to(room.held.as_mut()?.go_to(nth)?, open)),
-            Request::GoBack => return Some(Navigation::to(room.held.as_mut()?.go_back(), open)),
-            Request::Close => room.held = None,
-            Request::AdoptAttempt => {
+            LessonIntent::GoTo(nth) => return Some(Navigation::to(room.held.as_mut()?.go_to(nth)?, open)),
+            LessonIntent::GoBack => return Some(Navigation::to(room.held.as_mut()?.go_back(), open)),
+            LessonIntent::Close => room.held = None,
+            LessonIntent::AdoptAttempt => {
                 room.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
                 ctx.link().send_message(Msg::Refresh);
             }
-            Request::ResumeExperiment => {
+            LessonIntent::ResumeExperiment => {
                 let (id, code, is_playing) = room.experiment.take()?;
                 // If that example could not be loaded, the user has opened another one.
                 open.filter(|open| open.example.id == id)?;
@@ -117,7 +115,7 @@ impl App {
             room.store_progress();
         }
         if has_examples {
-            self.handle_examples(ctx, examples::Msg::Load);
+            self.update_examples(ctx, examples::Msg::Load);
         }
     }
 
@@ -194,12 +192,12 @@ impl App {
         let open = self.drawing.scene.example.as_ref();
         if room.experiment.is_some() && open.is_some() {
             // The caption that is shown on the way there is not where the lesson was left.
-            self.ui.send(Request::ResumeExperiment);
+            self.ui.send(LessonIntent::ResumeExperiment);
             return false;
         }
         let attempt = self.drawing.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
         if room.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
-            self.ui.send(Request::AdoptAttempt);
+            self.ui.send(LessonIntent::AdoptAttempt);
         }
         let held = room.held.as_ref();
         let Some(held) = held.and_then(|held| held.after_seeing(&self.session.borrow(), open)) else {
@@ -207,7 +205,7 @@ impl App {
         };
         let mut room = room.clone();
         room.held = Some(held);
-        self.panels.classroom = Some(Opaque::new(room));
+        self.panels.classroom = Some(Rc::new(room));
         true
     }
 }

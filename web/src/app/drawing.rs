@@ -9,8 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::frames::{self, Frames};
-use super::late::Moment;
-use super::{App, Msg, late};
+use super::{App, Msg};
 use crate::page::painter::Painter;
 
 const ROUNDING_US_MAX: u64 = 100;
@@ -101,7 +100,7 @@ impl App {
             ctx.link().send_message(Msg::Resized);
         }
         let before = std::mem::replace(&mut self.drawing.scene, scene);
-        changed |= late::report(self, ctx, &before);
+        changed |= self.report(ctx, &before);
         let is_playing = self.drawing.scene.playing;
         self.viewport.is_asked_to_play &= is_playing;
         self.drawing
@@ -131,9 +130,6 @@ impl App {
     /// Like [`App::refresh`], and paints what moves if no render will.
     pub(super) fn show(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let (changed, now) = (self.refresh(ctx, pace), self.now());
-        if pace != Pace::Playing && self.needs_late() {
-            late::load();
-        }
         match pace {
             _ if changed => {}
             Pace::Playing => self.drawing.painter.paint(now),
@@ -159,7 +155,7 @@ impl App {
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
         } else {
-            late::arrange(self, Moment::LogsRendered(&scene));
+            self.logs_rendered(&scene);
         }
     }
 

@@ -4,11 +4,9 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::model::example::{Example, Library};
-use raft_playground::session::Action;
-use raft_playground::view::{Played, read_library};
+use raft_playground::view::Played;
 
 use super::practice;
-use crate::ui::lesson_intent::LessonIntent;
 
 /// What is known of the examples.
 #[derive(Default)]
@@ -16,8 +14,6 @@ pub(crate) struct Examples {
     /// In the order of the languages that were loaded.
     libraries: Vec<(Lang, Rc<Library>)>,
     pub(crate) state: Loading,
-    /// What was asked for before the second file, which handles it, was there.
-    pub(crate) waiting: Vec<Msg>,
     /// What is to be opened as soon as the examples are there: its id, and the index of a stop.
     wanted: Option<(String, Place)>,
     /// The last example of the user, and the language in which it was played.
@@ -45,17 +41,12 @@ pub(crate) enum Msg {
     /// Somebody opens the list.
     Load,
     /// The file of a language was loaded, or could not be.
-    Arrived(Lang, Option<String>),
+    Arrived(Lang, Option<Library>),
     /// Plays a scenario from a file or a link, and opens it. Nothing, if the link is damaged.
     Play(Option<Own>, Place),
     /// What has come of it. Without a place, it was played again in another language.
     Played(Box<Played>, Option<Place>),
     Open(String, Place),
-    ForgetSolved,
-    /// A lesson is a list of examples and other moments.
-    Classroom(LessonIntent),
-    /// These actions open an example, once the code for them is there.
-    Ready(Vec<Action>),
 }
 
 /// Where to open an example.
@@ -95,8 +86,7 @@ impl Examples {
         needs
     }
 
-    pub(crate) fn arrived(&mut self, lang: Lang, file: Option<&str>) {
-        let library = file.and_then(read_library);
+    pub(crate) fn arrived(&mut self, lang: Lang, library: Option<Library>) {
         self.state = if library.is_some() {
             Loading::Idle
         } else {

@@ -1,7 +1,7 @@
 //! Keeps the lights of the figure of the rules up to date while it is shown. They are not part of the scene: they go out as
-//! time passes, and cost nothing while nobody looks. This code is in the second file.
+//! time passes, and cost nothing while nobody looks.
 
-use raft_playground::model::opaque::Opaque;
+use std::rc::Rc;
 
 use super::App;
 
@@ -12,7 +12,7 @@ impl App {
         let lights = is_shown.then(|| self.session.get_mut().lights());
         let has_changed = lights.as_ref() != self.panels.lights.as_deref();
         if has_changed {
-            self.panels.lights = lights.map(Opaque::new);
+            self.panels.lights = lights.map(Rc::new);
         }
         if !is_shown {
             self.panels.clause = None;

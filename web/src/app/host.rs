@@ -1,6 +1,5 @@
 //! What the program tells the script of the element; `Notice` in `web.d.ts` lists it.
 
-use js_sys::{Array, Object, Reflect};
 use playground_text::{Lang, controls};
 use raft_playground::model::MarkKind;
 use raft_playground::session::Notice;
@@ -30,50 +29,13 @@ impl Host {
     }
 
     pub(super) fn error(&self, message: &str) {
-        self.tell("error", &object(&[("message", message)]));
+        self.tell("error", &message);
     }
 
     /// Makes the script dispatch an event.
-    pub(crate) fn tell(&self, event: &str, detail: &impl Detail) {
-        let _ = self.0.call2(&JsValue::NULL, &event.into(), &detail.to_js());
+    pub(crate) fn tell(&self, event: &str, detail: &impl Serialize) {
+        let _ = self.0.call2(&JsValue::NULL, &event.into(), &plain(detail));
     }
-}
-
-/// What a notice carries. Those of the first file do without `serde`, which would add a kilobyte to it.
-pub(crate) trait Detail {
-    fn to_js(&self) -> JsValue;
-}
-
-impl Detail for () {
-    fn to_js(&self) -> JsValue {
-        JsValue::NULL
-    }
-}
-
-impl Detail for &str {
-    fn to_js(&self) -> JsValue {
-        (*self).into()
-    }
-}
-
-impl Detail for [&str; 2] {
-    fn to_js(&self) -> JsValue {
-        self.iter().map(Detail::to_js).collect::<Array>().into()
-    }
-}
-
-impl Detail for JsValue {
-    fn to_js(&self) -> JsValue {
-        self.clone()
-    }
-}
-
-fn object(fields: &[(&str, &str)]) -> JsValue {
-    let object = Object::new().into();
-    for (name, value) in fields {
-        let _ = Reflect::set(&object, &name.to_js(), &value.to_js());
-    }
-    object
 }
 
 /// Serializes maps as objects, not as `Map`s.
@@ -120,7 +82,20 @@ impl Changed {
     }
 }
 
-/// The language of the playground, and the name of the page in it.
-pub(super) fn spoken(lang: Lang) -> JsValue {
-    object(&[("lang", lang.tag()), ("title", &controls::title().text(lang))])
+/// The detail of the notices `shown` and `lang`.
+#[derive(Serialize)]
+pub(super) struct Locale {
+    lang: &'static str,
+    /// The name of the page in that language.
+    title: String,
+}
+
+impl Locale {
+    pub(super) fn of(lang: Lang) -> Locale {
+        let title = controls::title().text(lang);
+        Locale {
+            lang: lang.tag(),
+            title,
+        }
+    }
 }

@@ -5,17 +5,20 @@ use std::rc::Rc;
 use playground_text::problems;
 use raft_playground::model::{Selection, TimePanel};
 use raft_playground::session::Action;
+use raft_playground::trace;
 use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Place};
-use super::host::spoken;
-use super::{App, Msg, late, traces};
+use super::host::Locale;
+use super::{App, Msg};
 use crate::guide::story;
 use crate::menus::share::Shared;
 use crate::menus::{help, menu};
 use crate::page::frame;
 use crate::page::options::{Theme, random_seed};
+use crate::ring::legend;
+use crate::ui::solved::Solved;
 use crate::ui::{Intent, Tab};
 
 impl App {
@@ -42,26 +45,24 @@ impl App {
             }
             Intent::Help => {
                 if let Some(root) = self.root.element() {
-                    late::when_loaded(&root.clone(), move || help::open(&root));
+                    help::open(&root);
                 }
             }
-            Intent::OpenMenu(shape, at) => late::when_loaded(&shape.clone(), move || menu::open(&shape, at)),
+            Intent::OpenMenu(shape, at) => menu::open(&shape, at),
             Intent::ToggleLecture => {
                 self.appearance.is_lecture = !self.appearance.is_lecture;
-                // The second file has its styles.
-                late::load();
                 if let Some(root) = self.root.element() {
                     frame::set_full_screen(&root, self.appearance.is_lecture);
                 }
                 // What has room changes even if the playground has had the whole screen before.
                 ctx.link().send_message(Msg::Resized);
             }
-            Intent::Classroom(intent) => self.update_examples(ctx, examples::Msg::Classroom(intent)),
+            Intent::Classroom(intent) => {
+                self.on_lesson_intent(ctx, intent);
+                self.refresh(ctx, Pace::Whole);
+            }
             Intent::Tab(tab) => {
                 self.panels.tab = tab;
-                if tab == Tab::Rules {
-                    late::load();
-                }
                 let shows_diagram = self.drawing.scene.diagram.is_some();
                 if self.appearance.frame.has_diagram_tab() && (tab == Tab::Time) != shows_diagram {
                     self.ui.send(Action::TogglePanel(TimePanel::Diagram));
@@ -71,13 +72,13 @@ impl App {
                 self.panels.signs = Rc::default();
                 let latest = match self.drawing.scene.trace {
                     Some(_) => Vec::new(),
-                    None => late::latest_messages(self.session.get_mut()),
+                    None => self.session.get_mut().latest_messages(),
                 };
-                late::add_signs(&mut self.panels.signs, &self.drawing.scene, &latest);
+                legend::add(&mut self.panels.signs, &self.drawing.scene, &latest);
             }
             Intent::Share("trace") => {
-                let history = Box::new(self.session.get_mut().recorded());
-                late::run(traces::Task::Write(history, host.clone()), ctx.link());
+                let (recording, until) = self.session.get_mut().recorded();
+                host.tell("share", &["trace", &trace::write(&recording, until)]);
             }
             Intent::Share(kind) => {
                 self.panels.shared = Shared::Nothing;
@@ -98,7 +99,10 @@ impl App {
                 self.panels.pointed = index;
                 self.panels.log_scroll.focus_moved();
             }
-            Intent::LogsScrolled => return late::arrange(self, late::Moment::LogsScrolled),
+            Intent::LogsScrolled => {
+                let root = self.root.element();
+                return root.is_some_and(|root| self.panels.log_scroll.measure(&root, self.drawing.is_rendering()));
+            }
             Intent::StoryScrolled(list) => {
                 let seen = story::Window::of(&list);
                 return std::mem::replace(&mut self.panels.lines, seen) != seen;
@@ -110,8 +114,8 @@ impl App {
             Intent::OpenExample(id, step) => {
                 self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Place::new(step, None, None)));
             }
-            Intent::CloseClass => self.panels.class = None,
-            Intent::ForgetSolved => self.update_examples(ctx, examples::Msg::ForgetSolved),
+            Intent::CloseClass => self.panels.shows_class = false,
+            Intent::ForgetSolved => Solved::forget(),
             Intent::Cancel => {
                 self.job.cancel();
                 // The address leads to what is open, and a script need not wait for `ready` any longer.
@@ -133,10 +137,6 @@ impl App {
         let (host, changes_cluster) = (&ctx.props().host, action.changes_cluster());
         if self.appearance.is_readonly && changes_cluster {
             return false;
-        }
-        if late::lacks_referee(&action) {
-            self.update_examples(ctx, examples::Msg::Ready(vec![action]));
-            return true;
         }
         // "Copied" was about what has been shown so far.
         self.panels.shared = Shared::Nothing;
@@ -166,7 +166,7 @@ impl App {
             // What is shown is no longer what the link shows, so the address no longer says so.
             host.chosen("state", "");
         }
-        late::keep_options(self, host);
+        self.keep_options(host);
         self.show(ctx, pace)
     }
 
@@ -183,7 +183,7 @@ impl App {
         self.appearance.next_lang = None;
         self.ui.lang = lang;
         self.announcer.text = AttrValue::default();
-        host.tell("lang", &spoken(lang));
+        host.tell("lang", &Locale::of(lang));
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }

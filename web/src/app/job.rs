@@ -3,12 +3,13 @@
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
-use std::time::Duration;
 
-use js_sys::Date;
+use js_sys::{Date, Promise};
 use playground_text::Text;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::MessageChannel;
 use yew::html::Scope;
-use yew::platform::time::sleep;
 
 use super::{App, Msg};
 
@@ -63,7 +64,7 @@ impl Worker {
                 self.show_at = now + PROGRESS_MS;
                 self.show(progress());
             }
-            sleep(Duration::ZERO).await;
+            next_task().await;
             self.rest_at = Date::now() + SLICE_MS;
         }
         self.progress.strong_count() > 0
@@ -83,4 +84,15 @@ impl Worker {
             self.app.send_message(result);
         }
     }
+}
+
+/// Lets the browser handle input and draw. A timeout would do that too, but browsers delay a chain of timeouts by 4 ms each,
+/// and by a second in a hidden tab.
+async fn next_task() {
+    let Ok(channel) = MessageChannel::new() else { return };
+    let received = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
+    if channel.port2().post_message(&JsValue::NULL).is_ok() {
+        let _ = JsFuture::from(received).await;
+    }
+    channel.port1().close();
 }

@@ -5,39 +5,21 @@ use std::rc::Rc;
 use playground_text::problems;
 use raft_playground::model::example::{CLASS, Example};
 use raft_playground::session::Action;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Loading};
-use super::{App, Msg, late, practice, script};
+use super::{App, Msg, practice, script};
 use crate::ui::Intent;
-use crate::ui::solved::Solved;
 
 impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
-        if matches!(msg, examples::Msg::Open(..)) {
-            // Nobody asked for what would happen until the example is there.
-            self.session.get_mut().update(Action::Pause);
-        }
-        match late::examples() {
-            Some(handle) => handle(self, ctx, msg),
-            None => self.examples.waiting.push(msg),
-        }
-        late::load();
-    }
-
-    /// This code is in the second file.
-    pub(super) fn handle_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let host = &ctx.props().host;
         let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         match msg {
             examples::Msg::Load => {}
-            examples::Msg::Classroom(intent) => {
-                self.on_lesson_intent(ctx, &intent);
-                self.refresh(ctx, Pace::Whole);
-                return;
-            }
-            examples::Msg::Arrived(lang, file) => self.examples.arrived(lang, file.as_deref()),
+            examples::Msg::Arrived(lang, library) => self.examples.arrived(lang, library),
             examples::Msg::Play(Some(own), place) => {
                 self.examples.keep_own(own.clone(), self.ui.lang);
                 self.play_own(ctx, own, Some(place));
@@ -56,20 +38,15 @@ impl App {
                     None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
                 }
             }
-            examples::Msg::Ready(actions) if actions.first().is_some_and(practice::lacks_referee) => {
-                self.session.get_mut().update(Action::Pause);
-                late::play(script::Task::Open(actions), self.job.begin(ctx.link()));
-            }
-            examples::Msg::Ready(actions) => {
-                let messages = actions.into_iter().map(|action| Intent::Act(action).into());
-                ctx.link()
-                    .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
-            }
             examples::Msg::Open(id, _) if id == CLASS => {
-                late::play(script::Task::ShowClass, self.job.begin(ctx.link()));
+                self.session.get_mut().update(Action::Pause);
+                self.panels.shows_class = true;
             }
-            examples::Msg::ForgetSolved => Solved::forget(),
-            examples::Msg::Open(id, place) => self.examples.want(id, place),
+            examples::Msg::Open(id, place) => {
+                // The old cluster should not play on while the examples load.
+                self.session.get_mut().update(Action::Pause);
+                self.examples.want(id, place);
+            }
         }
         if (tries_again || self.examples.state != Loading::Failed) && self.examples.needs_file(self.ui.lang) {
             host.ask_for_examples(self.ui.lang);
@@ -84,8 +61,7 @@ impl App {
 
     /// Plays an example of the user.
     pub(super) fn play_own(&mut self, ctx: &Context<App>, own: examples::Own, place: Option<examples::Place>) {
-        let lang = self.ui.lang;
-        late::play(script::Task::Play(own, lang, place), self.job.begin(ctx.link()));
+        spawn_local(script::play(own, self.ui.lang, place, self.job.begin(ctx.link())));
     }
 
     /// After another language was chosen, the open example speaks it as soon as its file is there.
@@ -121,8 +97,8 @@ fn open_example(ctx: &Context<App>, example: Rc<Example>, place: examples::Place
     };
     let between = place.us.map(|us| [Action::Pause, Action::SeekTo { us }]);
     let actions = std::iter::once(open).chain(between.into_iter().flatten());
-    let actions = actions
-        .chain(place.proof.map(|code| Action::OpenProof(code.into())))
-        .collect();
-    ctx.link().send_message(Msg::Examples(examples::Msg::Ready(actions)));
+    let actions = actions.chain(place.proof.map(|code| Action::OpenProof(code.into())));
+    let messages = actions.map(|action| Intent::Act(action).into());
+    ctx.link()
+        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
 }

@@ -1,14 +1,23 @@
-//! Opens the code of a link: a short history at once, a long one as a job. This code is in the second file.
+//! Opens the code of a link: a short history at once, a long one as a job.
 
+use playground_text::Text;
 use raft_playground::session::{Replay, Replaying, Session, link_problem};
 use yew::platform::spawn_local;
 
 use super::Msg;
 use super::job::Worker;
-use super::late::Opened;
 
 /// Nobody notices the replay of so many steps.
 const STEPS_AT_ONCE: u64 = 30_000;
+
+/// The result of opening a code.
+pub(crate) struct Opened {
+    /// If not, nothing has changed.
+    pub(crate) is_valid: bool,
+    /// Whether this is exactly what was shown where the code was made.
+    pub(crate) is_exact: bool,
+    pub(crate) problem: Option<Text>,
+}
 
 /// Without a worker, it replays all at once.
 pub(super) fn open(session: &mut Session, code: &str, worker: Option<Worker>) -> Opened {

@@ -12,16 +12,15 @@ pub(crate) mod host;
 mod intents;
 mod job;
 mod keyboard;
-pub(crate) mod late;
 mod library;
-mod links;
+pub(crate) mod links;
 pub(crate) mod mount_point;
-pub(crate) mod phrases;
+mod phrases;
 mod practice;
 mod reporting;
 mod root;
 mod script;
-mod snapshot;
+pub(crate) mod snapshot;
 mod traces;
 mod viewport_observer;
 mod visits;
@@ -36,6 +35,7 @@ use raft_playground::session::{Action, Player, Session};
 use raft_playground::view::DrawScheduler;
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::address::Address;
@@ -43,18 +43,16 @@ use crate::app::announcer::Announcer;
 use crate::app::drawing::{Drawing, Pace, Phase};
 use crate::app::examples::{Examples, Loading};
 use crate::app::frames::Frames;
-use crate::app::host::{Host, spoken};
+use crate::app::host::{Host, Locale};
 use crate::app::job::Job;
-use crate::app::late::{LoadState, Moment};
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
-use crate::guide::class;
 use crate::menus::share::Shared;
 use crate::page::options::{Options, Show, Theme};
 use crate::page::painter::{Now, Painter};
 use crate::page::state::{Appearance, Panels};
 use crate::page::{Page, frame};
-use crate::ring::easel::Easel;
+use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
 use crate::ring::ring_canvas::RingCanvas;
@@ -67,6 +65,7 @@ pub(crate) struct Settings {
     /// The width and the height of the place that it gets.
     pub(crate) size: (f64, f64),
     pub(crate) host: Host,
+    pub(crate) renderer: CanvasRenderer,
     pub(crate) link: mount_point::PlaygroundHandle,
 }
 
@@ -98,7 +97,7 @@ pub(crate) enum Msg {
     TextsArrived(bool),
     OnScreen(bool),
     /// A worker can draw what moves in the ring.
-    DrawBeside(Easel),
+    RenderInWorker(CanvasRenderer),
     Connected(bool),
     /// The live region may announce something again.
     PauseOver,
@@ -106,8 +105,6 @@ pub(crate) enum Msg {
     Resized,
     /// The log table shows this scene, and the browser has laid it out while it was idle.
     LogsRendered(Rc<Scene>),
-    /// The second file was loaded, or could not be.
-    Late,
     Examples(examples::Msg),
     ExampleOpened,
     /// Finds out what a file of `files.js` is.
@@ -124,8 +121,8 @@ pub(crate) enum Msg {
     /// Why the job has no result.
     Failed(Text),
     Shared(Shared),
-    /// The view of the page for a class has been loaded.
-    Class(Callback<class::Props, Html>),
+    /// Another build has been published, and a file of this one is gone.
+    Outdated,
 }
 
 impl From<Intent> for Msg {
@@ -158,6 +155,7 @@ pub(crate) struct App {
     job: Job,
     /// What could not be read or loaded.
     problems: Rc<[Text]>,
+    is_outdated: bool,
 
     ui: Ui,
     appearance: Appearance,
@@ -185,7 +183,7 @@ impl Component for App {
             session.update(Action::SetSlowdown { milli });
         }
         let job = Job::default();
-        let open = |code| late::open(&mut session, code, Some(job.begin(link)));
+        let open = |code| links::open(&mut session, code, Some(job.begin(link)));
         let opened = options.state.as_deref().map(open);
         if job.progress().is_some() {
             ctx.props().host.tell("busy", &());
@@ -200,16 +198,13 @@ impl Component for App {
         } else {
             Action::Pause
         });
-        if session.is_playing() {
-            late::load_engine();
-        }
         let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
-        let canvas = RingCanvas::new(Rc::clone(&scene));
+        let canvas = RingCanvas::new(Rc::clone(&scene), ctx.props().renderer.clone());
         let ui = Ui::new(options.lang, link.callback(Msg::User));
         App {
             address: Address {
                 seed: session.seed().to_string(),
-                options: late::options(&session),
+                options: session.options(),
                 example: String::new(),
             },
             session: RefCell::new(session),
@@ -218,6 +213,7 @@ impl Component for App {
             examples: Examples::default(),
             job,
             problems,
+            is_outdated: false,
             appearance: Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len())),
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
@@ -230,7 +226,7 @@ impl Component for App {
                 frames: Frames::new(link.callback(Msg::Frame)),
                 scene,
             },
-            root: Root::new(link, MessageDrag::new(canvas, ui.clone())),
+            root: Root::new(MessageDrag::new(canvas, ui.clone())),
             viewport: ViewportObserver::new(link),
             announcer: Announcer::new(link.callback(|()| Msg::PauseOver)),
             ui,
@@ -241,7 +237,7 @@ impl Component for App {
         let renders = self.handle(ctx, msg);
         if renders {
             self.drawing.begin_render();
-            late::arrange(self, Moment::BeforeRender);
+            self.before_render();
         }
         renders
     }
@@ -259,13 +255,14 @@ impl Component for App {
             library: self.examples.library(lang),
             has_library_failed: self.examples.state == Loading::Failed,
             progress: self.job.progress(),
-            late_part: late::parts(),
-            trace_view: late::trace_view,
+            version: &ctx.props().options.version,
         };
         let notes = html! {
             <>
-                if late::state() == LoadState::Failed && self.needs_late() || self.examples.is_missed() {
-                    { late::load_error(&self.ui, self.examples.is_missed()) }
+                if self.is_outdated {
+                    { alert(lang, &problems::outdated(), &problems::reload(), Callback::from(|_| dom::reload())) }
+                } else if self.examples.is_missed() {
+                    { alert(lang, &problems::examples_not_loaded(), &problems::try_again(), self.ui.click(Intent::LoadExamples)) }
                 }
                 if !self.problems.is_empty() {
                     <div class="problem" role="alert">
@@ -276,8 +273,7 @@ impl Component for App {
         };
         let content =
             html! { <>{ page.view(notes) }<div class="unseen" role="status">{ &self.announcer.text }</div></> };
-        let waits = late::state() == LoadState::NotLoaded && self.needs_late();
-        self.root.view(&page, waits, content, ctx.link())
+        self.root.view(&page, content, ctx.link())
     }
 
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
@@ -285,16 +281,13 @@ impl Component for App {
         self.end_render(ctx, &root);
         // Not before: an element that waits for an example shows itself when it hears of it.
         self.keep_example(&ctx.props().host);
-        late::arrange(self, Moment::Rendered);
-        late::run_pending();
+        self.panels.show_what_is_new(&root, &self.drawing.scene);
+        self.panels.focus.rendered(&root, &self.drawing.scene);
         if first {
             frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
-            ctx.props().host.tell("shown", &spoken(self.ui.lang));
-            if late::is_loaded() {
-                ctx.props().host.tell("complete", &());
-            }
+            ctx.props().host.tell("shown", &Locale::of(self.ui.lang));
             self.complain(ctx, Rc::clone(&self.problems));
         }
         self.viewport.observe_parts(&root);
@@ -329,7 +322,10 @@ impl App {
                 return false;
             }
             Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
-            Msg::LogsRendered(scene) => return late::arrange(self, Moment::LogsRendered(&scene)),
+            Msg::LogsRendered(scene) => {
+                self.logs_rendered(&scene);
+                return false;
+            }
             Msg::Play => {
                 self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
                 return self.show(ctx, Pace::Whole);
@@ -355,7 +351,7 @@ impl App {
                 }
                 return self.show(ctx, Pace::Whole);
             }
-            Msg::DrawBeside(worker) => self.drawing.painter.draw_beside(worker),
+            Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::Change(change) => {
                 // The script sets the theme of the page by itself, as soon as the playground is shown.
                 if !matches!(change, Change::Theme(_)) {
@@ -378,23 +374,9 @@ impl App {
                 self.appearance.next_lang = None;
                 self.complain(ctx, Rc::new([problems::language_not_loaded()]));
             }
-            Msg::Late => {
-                // Until now, nothing could change them.
-                self.address.options = late::options(self.session.get_mut());
-                self.session.get_mut().refresh();
-                if late::is_loaded() {
-                    host.tell("complete", &());
-                    for msg in std::mem::take(&mut self.examples.waiting) {
-                        self.update_examples(ctx, msg);
-                    }
-                }
-            }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
-            Msg::OpenFile(file) => late::play(script::Task::Identify(file, self.ui.lang), self.job.begin(ctx.link())),
-            Msg::ReadTrace(source) => {
-                late::run(traces::Task::Read(source, self.job.begin(ctx.link())), ctx.link());
-                late::load();
-            }
+            Msg::OpenFile(file) => spawn_local(script::identify(file, self.ui.lang, self.job.begin(ctx.link()))),
+            Msg::ReadTrace(source) => spawn_local(traces::read(source, self.job.begin(ctx.link()))),
             Msg::TraceOpened(player) => {
                 self.trace.replace(Some(player));
                 self.session.get_mut().update(Action::Pause);
@@ -415,7 +397,7 @@ impl App {
             }
             Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
             Msg::Shared(shared) => self.panels.shared = shared,
-            Msg::Class(view) => self.panels.class = Some(view),
+            Msg::Outdated => self.is_outdated = true,
         }
         self.refresh(ctx, Pace::Whole);
         true
@@ -425,18 +407,6 @@ impl App {
     fn player(&self) -> RefMut<'_, dyn Player> {
         let trace = RefMut::filter_map(self.trace.borrow_mut(), Option::as_deref_mut);
         trace.unwrap_or_else(|_| RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player))
-    }
-
-    /// Whether something is open whose view is in the second file.
-    pub(crate) fn needs_late(&self) -> bool {
-        let root = self.root.element();
-        let session = self.session.borrow();
-        session.needs_on_demand_code()
-            || session.is_playing() && !late::is_loaded()
-            || !self.drawing.scene.clients.is_empty()
-            || self.panels.tab == Tab::Rules
-            || !self.examples.waiting.is_empty()
-            || root.is_some_and(|root| late::is_pending_in(&root))
     }
 
     pub(crate) fn scene(&self) -> &Scene {
@@ -458,10 +428,10 @@ impl App {
     }
 
     /// Shows the history that a code describes. With the scope of this playground, a long one is replayed as a job.
-    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> late::Opened {
+    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::Opened {
         self.begin_anew();
         let worker = scope.map(|scope| self.job.begin(scope));
-        late::open(&mut self.session.borrow_mut(), code, worker)
+        links::open(&mut self.session.borrow_mut(), code, worker)
     }
 
     /// Lets the script read what is shown, or will be in the next frame.
@@ -479,8 +449,17 @@ impl App {
         self.problems = problems;
     }
 
+    pub(crate) fn still_motion(&self) -> Option<web_sys::Element> {
+        self.drawing.painter.still()
+    }
+
     pub(crate) fn now(&self) -> Now {
         let [us, end_us] = self.player().time_us();
         Now { us, end_us }
     }
+}
+
+/// A problem, with the button that solves it.
+fn alert(lang: Lang, problem: &Text, remedy: &Text, onclick: Callback<MouseEvent>) -> Html {
+    html! { <div class="problem" role="alert"><p>{ problem.text(lang) }</p><button {onclick}>{ remedy.text(lang) }</button></div> }
 }

@@ -1,13 +1,12 @@
-//! What the page does about puzzles besides showing them: finds the next one, and passes on that one is solved. This code is
-//! in the second file.
+//! What the page does about puzzles besides showing them: finds the next one, and passes on that one is solved.
 
 use std::rc::Rc;
 
 use raft_playground::model::example::{Example, Library, NEXT_PUZZLE};
-use raft_playground::session::{Action, Session, has_referee};
+use raft_playground::session::Session;
 use serde::Serialize;
 
-use super::host::{Host, plain};
+use super::host::Host;
 use crate::ui::solved::Solved;
 
 /// The detail of the event `solved`.
@@ -28,11 +27,6 @@ pub(super) fn find(library: &Library, id: &str) -> Option<Rc<Example>> {
     unsolved.or(library.puzzles().next()).cloned()
 }
 
-/// Whether an action has to wait for the code that judges goals.
-pub(super) fn lacks_referee(action: &Action) -> bool {
-    matches!(action, Action::OpenExample { example, .. } if example.has_goals() && !has_referee())
-}
-
 /// If the reader has just solved a puzzle, notes that and tells the script.
 pub(super) fn report(session: &mut Session, host: &Host, is_full_page: bool) {
     let Some(solution) = session.take_solution() else {
@@ -43,5 +37,5 @@ pub(super) fn report(session: &mut Session, host: &Host, is_full_page: bool) {
     if !puzzle.contains('.') {
         Solved::note(puzzle, moves, is_full_page);
     }
-    host.tell("solved", &plain(&Detail { puzzle, moves, code }));
+    host.tell("solved", &Detail { puzzle, moves, code });
 }

@@ -1,5 +1,5 @@
 //! Tells what has changed: to the page around the element, to screen readers, and to the panels, which keep their focus and
-//! their scroll positions. This code is in the second file.
+//! their scroll positions.
 
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
@@ -8,13 +8,13 @@ use raft_playground::view::{Change, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::host::{Changed, plain};
-use super::late::{self, Moment};
+use super::host::Changed;
 use super::{App, practice};
+use crate::ring::legend;
 use crate::ui::Intent;
 
 impl App {
-    /// See [`late::report`].
+    /// Reports what has changed since a scene. Returns whether the components have to render.
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
@@ -38,7 +38,7 @@ impl App {
             spoken.push(controls::new_branch());
         }
         for notice in &notices {
-            host.tell("change", &plain(&Changed::of(notice, lang)));
+            host.tell("change", &Changed::of(notice, lang));
         }
         // One event is enough to make a page look again.
         let is_news = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
@@ -46,38 +46,30 @@ impl App {
             .into_iter()
             .filter(is_news)
         {
-            host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
+            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
         }
         if let Some(change) = wait {
-            host.tell("change", &plain(&Changed::between_scenes(&change, now_us, lang)));
+            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
         }
         let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(said.map(|notice| notice.text));
         let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
         let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
-        let has_new_signs = has_legend && late::add_signs(&mut self.panels.signs, scene, &[]);
+        let has_new_signs = has_legend && legend::add(&mut self.panels.signs, scene, &[]);
         self.announcer.say(&spoken, lang) || has_new_signs || has_lesson_changed || has_new_lights
     }
 
-    /// See [`late::arrange`].
-    pub(super) fn arrange(&mut self, root: &Element, moment: Moment) -> bool {
-        if matches!(moment, Moment::BeforeRender) {
-            // A tab may have been chosen.
-            self.update_lights();
+    pub(super) fn before_render(&mut self) {
+        // A tab may have been chosen.
+        self.update_lights();
+        self.panels.focus.before_render(self.root.element().as_ref());
+    }
+
+    /// The log table shows this scene, and has been laid out.
+    pub(super) fn logs_rendered(&mut self, scene: &Scene) {
+        let root = self.root.element();
+        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs)) {
+            self.ui.send(Intent::LogsScrolled);
         }
-        let (panels, scene) = (&mut self.panels, &self.drawing.scene);
-        match moment {
-            Moment::BeforeRender => panels.focus.before_render(Some(root)),
-            Moment::Rendered => {
-                panels.show_what_is_new(root, scene);
-                panels.focus.rendered(root, scene);
-            }
-            Moment::LogsRendered(scene) if panels.log_scroll.rendered(root, &scene.logs) => {
-                self.ui.send(Intent::LogsScrolled);
-            }
-            Moment::LogsRendered(_) => {}
-            Moment::LogsScrolled => return panels.log_scroll.measure(root, self.drawing.is_rendering()),
-        }
-        false
     }
 }

@@ -1,35 +1,20 @@
-//! Reads and writes traces. This code is loaded for the first one.
+//! Reads a trace piece by piece.
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
 use playground_text::{Text, trace as words};
-use raft_playground::session::{Moment, Player, Recording};
-use raft_playground::trace::{Opening, write};
+use raft_playground::session::Player;
+use raft_playground::trace::Opening;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use yew::platform::spawn_local;
 
 use super::Msg;
-use super::host::Host;
 use super::job::Worker;
 
 /// The browser gives the file in pieces of megabytes. So much is read in about a millisecond.
 const PIECE_BYTES: usize = 16_384;
 
-pub(super) enum Task {
-    /// Reads a file from an object of `files.js`.
-    Read(JsValue, Worker),
-    /// Saves the simulation up to a moment.
-    Write(Box<(Recording, Moment)>, Host),
-}
-
-pub(super) fn run(task: Task) {
-    match task {
-        Task::Read(source, worker) => spawn_local(read(source, worker)),
-        Task::Write(history, host) => host.tell("share", &["trace", &write(&history.0, history.1)]),
-    }
-}
-
-async fn read(source: JsValue, mut worker: Worker) {
+/// Reads a `TraceSource` of `files.js`.
+pub(super) async fn read(source: JsValue, mut worker: Worker) {
     let opened = open(&source, &mut worker).await.transpose();
     // Ends the download, if that is not complete.
     let _ = call(&source, "stop").await;

@@ -1,4 +1,4 @@
-//! What `classroom.js` notices: a link is opened, the page is left, or it has been reloaded. This code is in the second file.
+//! What `lessons.js` notices: a link is opened, the page is left, or it has been reloaded.
 
 use std::rc::Rc;
 
@@ -15,25 +15,21 @@ use crate::ui::storage::Stored;
 const VISIT: Stored = Stored::in_tab("raft-playground-visit");
 
 impl App {
-    pub(super) fn on_notice(&mut self, ctx: &Context<App>, room: &mut Classroom, notice: &str) -> Option<Navigation> {
-        match notice {
-            "left" => self.store_visit(room),
-            "reloaded" => return self.restore(ctx, room, Visit::read(&VISIT.read()?)?),
-            // The script opens the moment of the link by itself.
-            link => match Lesson::in_link(link) {
-                Some(Ok(lesson)) => self.hold(ctx, room, Held::new(lesson)?),
-                Some(Err(error)) => {
-                    room.held = None;
-                    self.complain(ctx, Rc::new([error.problem()]));
-                }
-                // A task belongs to its own cluster, but a lesson can be left for a link and taken up again.
-                None => drop(room.held.take_if(|held| held.lesson().is_homework())),
-            },
+    /// The script opens the moment of the link by itself.
+    pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, room: &mut Classroom, link: &str) {
+        match Lesson::in_link(link).map(|lesson| lesson.map(Held::new)) {
+            Some(Ok(Some(held))) => self.hold(ctx, room, held),
+            Some(Ok(None)) => {}
+            Some(Err(error)) => {
+                room.held = None;
+                self.complain(ctx, Rc::new([error.problem()]));
+            }
+            // A task belongs to its own cluster, but a lesson can be left for a link and taken up again.
+            None => drop(room.held.take_if(|held| held.lesson().is_homework())),
         }
-        None
     }
 
-    fn store_visit(&mut self, room: &Classroom) {
+    pub(super) fn store_visit(&mut self, room: &Classroom) {
         let scene = self.player().scene();
         let visit = Visit {
             shows_first_steps: self.panels.tab == Tab::Start,
@@ -48,7 +44,8 @@ impl App {
         }
     }
 
-    fn restore(&mut self, ctx: &Context<App>, room: &mut Classroom, visit: Visit) -> Option<Navigation> {
+    pub(super) fn restore_visit(&mut self, ctx: &Context<App>, room: &mut Classroom) -> Option<Navigation> {
+        let visit = Visit::read(&VISIT.read()?)?;
         let session = self.session.get_mut();
         session.restore_first_steps(visit.first_steps);
         if session.chosen_slowdown_milli() != visit.slowdown_milli {

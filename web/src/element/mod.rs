@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use playground_text::{Lang, problems};
+use playground_text::{Lang, Text, problems};
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -10,11 +10,10 @@ use yew::{AppHandle, Renderer};
 
 use crate::app::host::Host;
 use crate::app::mount_point::{self, MountPoint};
-use crate::app::phrases::Request;
-use crate::app::{App, Change, Msg, Settings, examples, late};
+use crate::app::snapshot::snapshot;
+use crate::app::{App, Change, Msg, Settings, examples};
 use crate::menus::share::Shared;
 use crate::page::options::{self, Attributes, Show, random_seed};
-use crate::page::style;
 use crate::ui::lesson_intent::LessonIntent;
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
@@ -24,13 +23,6 @@ thread_local! {
     static ON_PANIC: Cell<Option<js_sys::Function>> = const { Cell::new(None) };
 }
 
-/// The style sheet that every shadow root with a playground adopts.
-#[wasm_bindgen(js_name = styleSheet)]
-#[must_use]
-pub fn style_sheet() -> String {
-    style::sheet()
-}
-
 /// The language of an element with these attributes. Its texts have to be installed before the element is created.
 #[wasm_bindgen(js_name = languageOf)]
 #[must_use]
@@ -38,24 +30,12 @@ pub fn language_of(attributes: &JsValue) -> String {
     Attributes::of(attributes).language().file_tag().to_owned()
 }
 
-/// Installs the texts of a language, which the script loads from a separate file: all of them, or those of the first
-/// picture.
+/// Installs the texts of a language, which the script loads from a separate file.
 #[wasm_bindgen(js_name = installTexts)]
-pub fn install_texts(tag: &str, table: &str, is_whole: bool) {
+pub fn install_texts(tag: &str, table: &str) {
     if let Some(lang) = Lang::from_tag(tag) {
-        let install = if is_whole {
-            playground_text::install
-        } else {
-            playground_text::install_first
-        };
-        install(lang, table);
+        playground_text::install(lang, table);
     }
-}
-
-/// Sets the function that loads the rest of the texts, and installs them. It gives a promise.
-#[wasm_bindgen(js_name = onLate)]
-pub fn on_late(load_texts: js_sys::Function) {
-    late::on_load(load_texts);
 }
 
 /// The texts of the panel that is shown after a panic. The script has to ask for them before, while the program still
@@ -67,18 +47,6 @@ pub fn stopped_words(tag: &str) -> Vec<String> {
     [problems::stopped(), problems::stopped_help(), problems::reload()]
         .map(|text| text.text(lang))
         .into()
-}
-
-/// Loads what the first picture does not need, and then calls a function with whether it is there.
-#[wasm_bindgen(js_name = loadLate)]
-pub fn load_late(then: js_sys::Function) {
-    late::load_then(then);
-}
-
-/// Sets the function to call with the style rules that are loaded later. They come after those of [`style_sheet`].
-#[wasm_bindgen(js_name = onLateStyle)]
-pub fn on_late_style(then: js_sys::Function) {
-    style::on_late(then);
 }
 
 /// Sets the function to call with the message of a panic. All playgrounds of the page share the program, so all of them
@@ -118,7 +86,7 @@ impl Playground {
 
     /// Starts a playground. `attributes` are those of the element, as text; `notify` is called with the name of an event
     /// and its detail.
-    pub fn start(&mut self, attributes: &JsValue, notify: js_sys::Function) {
+    pub fn start(&mut self, attributes: &JsValue, renderer: JsValue, notify: js_sys::Function) {
         let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
         self.turn += 1;
@@ -126,6 +94,7 @@ impl Playground {
             options: Attributes::of(attributes).parse(),
             size: (area.width(), area.height()),
             host: Host(notify),
+            renderer: renderer.unchecked_into(),
             link: self.app.clone(),
         };
         self.mount_point.update(mount_point::Props {
@@ -213,29 +182,39 @@ impl Playground {
     }
 
     /// Answers a request in the language of scenarios, see `phrases.js`.
-    pub fn phrase(&self, request: JsValue) {
-        if let Some(app) = self.app.get() {
-            late::ask(app, Request(request));
-        }
+    ///
+    /// # Errors
+    /// Why the text cannot be read or carried out.
+    pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
+        let answer = self.ask(|app| app.answer(kind, text));
+        answer
+            .ok_or_else(|| JsError::new("The playground has stopped."))?
+            .map_err(|problem| {
+                let error = JsError::new(&self.words(&problem));
+                // Only a script asks whether something holds, and the reader need not see its mistakes.
+                if kind != "holds" {
+                    self.send(Msg::Change(Change::Problem(problem)));
+                }
+                error
+            })
     }
 
     /// The current state as a plain object.
     #[must_use]
     pub fn snapshot(&self) -> JsValue {
-        self.ask(late::snapshot).flatten().unwrap_or(JsValue::NULL)
+        self.ask(snapshot).unwrap_or(JsValue::NULL)
     }
 
     /// What moves in the ring, as shapes of SVG.
     #[wasm_bindgen(js_name = stillMotion)]
     #[must_use]
     pub fn still_motion(&self) -> Option<Element> {
-        self.ask(late::still_motion).flatten()
+        self.ask(App::still_motion).flatten()
     }
 
     /// Shows what has gone wrong in the script. Without a kind, it takes that away.
     pub fn report(&self, kind: &str, detail: &str) {
         self.send(Msg::Change(match kind {
-            "missing" => Change::Problem(problems::missing(detail)),
             "command" => Change::Problem(problems::bad_command(detail, SOME_COMMANDS)),
             "rule" => Change::Problem(problems::bad_rule(detail)),
             "no-leader" => Change::Problem(problems::no_leader()),
@@ -248,7 +227,7 @@ impl Playground {
     #[wasm_bindgen(js_name = getState)]
     #[must_use]
     pub fn state(&self) -> Option<String> {
-        self.ask(|app| app.read(|session, _, _| late::code(session))).flatten()
+        self.ask(|app| app.read(|session, _, _| session.code()))
     }
 
     /// Opens a code. Returns whether the result is exactly what the playground showed that made the code.
@@ -265,10 +244,7 @@ impl Playground {
         let Some(opened) = self.ask(|app| app.open(code, scope.as_ref())) else {
             return Ok(false);
         };
-        let error = opened
-            .problem
-            .as_ref()
-            .and_then(|problem| self.ask(|app| app.read(|_, _, lang| problem.text(lang))));
+        let error = opened.problem.as_ref().map(|problem| self.words(problem));
         self.send(Msg::Change(opened.problem.map_or(Change::Done, Change::Problem)));
         match opened.is_valid {
             true => Ok(opened.is_exact),
@@ -285,10 +261,6 @@ impl Playground {
         // Without a value, it has its default again.
         let change = match name {
             "state" => return self.open_code(value, true).is_ok(),
-            "classroom" => {
-                self.send(Msg::User(LessonIntent::Script(value.into()).into()));
-                return true;
-            }
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),
             "speed" if value.is_empty() => Ok(done(Action::SetSlowdown {
                 milli: SLOWDOWN_MILLI_DEFAULT,
@@ -326,9 +298,12 @@ impl Playground {
 
     /// Answers a request for the examples in a language: the content of their file, or nothing if it could not be loaded.
     #[wasm_bindgen(js_name = examplesArrived)]
-    pub fn examples_arrived(&self, tag: &str, file: Option<String>) {
+    pub fn examples_arrived(&self, tag: &str, file: JsValue) {
         if let Some(lang) = Lang::from_tag(tag) {
-            self.send(Msg::Examples(examples::Msg::Arrived(lang, file)));
+            self.send(Msg::Examples(examples::Msg::Arrived(
+                lang,
+                serde_wasm_bindgen::from_value(file).ok(),
+            )));
         }
     }
 
@@ -344,10 +319,10 @@ impl Playground {
         self.send(Msg::ReadTrace(source));
     }
 
-    /// Has a worker draw what moves in the ring, see `beside.js`.
-    #[wasm_bindgen(js_name = drawBeside)]
-    pub fn draw_beside(&self, worker: JsValue) {
-        self.send(Msg::DrawBeside(worker.unchecked_into()));
+    /// Has a worker draw what moves in the ring, see `canvas-worker.js`.
+    #[wasm_bindgen(js_name = renderInWorker)]
+    pub fn render_in_worker(&self, worker: JsValue) {
+        self.send(Msg::RenderInWorker(worker.unchecked_into()));
     }
 
     /// Plays the text of a scenario as an example with this name, at a step from 1 on, or at a time in
@@ -379,6 +354,29 @@ impl Playground {
         )));
     }
 
+    /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
+    #[wasm_bindgen(js_name = openLesson)]
+    pub fn open_lesson(&self, link: &str) {
+        self.send(Msg::User(LessonIntent::LinkOpened(link.into()).into()));
+    }
+
+    /// Stores what the page shows, for a reload.
+    #[wasm_bindgen(js_name = storeVisit)]
+    pub fn store_visit(&self) {
+        self.send(Msg::User(LessonIntent::PageLeft.into()));
+    }
+
+    /// Brings back what the page showed before it was reloaded.
+    #[wasm_bindgen(js_name = restoreVisit)]
+    pub fn restore_visit(&self) {
+        self.send(Msg::User(LessonIntent::PageReloaded.into()));
+    }
+
+    /// Offers to reload the page, because another build has been published.
+    pub fn outdated(&self) {
+        self.send(Msg::Outdated);
+    }
+
     /// Sets whether the element is in the document. Outside it, the playground does not run.
     pub fn connected(&self, connected: bool) {
         self.send(Msg::Connected(connected));
@@ -389,6 +387,11 @@ impl Playground {
         let app = self.app.get()?;
         let app = app.get_component()?;
         Some(ask(&app))
+    }
+
+    fn words(&self, text: &Text) -> String {
+        self.ask(|app| app.read(|_, _, lang| text.text(lang)))
+            .unwrap_or_default()
     }
 
     fn send(&self, msg: Msg) {

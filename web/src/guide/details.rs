@@ -13,7 +13,6 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use playground_text::{Text, controls};
 use raft_playground::model::details::{Details, Line};
-use raft_playground::model::opaque::Opaque;
 use raft_playground::model::practice::Practice;
 use raft_playground::model::{LogRow, Selection};
 use raft_playground::session::{Action, Command};
@@ -25,12 +24,12 @@ use crate::ui::Ui;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) details: Option<Opaque<Details>>,
+    pub(crate) details: Option<Rc<Details>>,
     /// For the details of a write, where the logs have no place of their own.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether something else was open before.
     pub(crate) can_go_back: bool,
-    pub(crate) practice: Option<Opaque<Practice>>,
+    pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) ui: Ui,
 }
 

@@ -8,7 +8,6 @@ use std::rc::Rc;
 use playground_text::{Lang, Text, figure as words, story};
 use raft_playground::model::cluster::Cluster;
 use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
-use raft_playground::model::opaque::Opaque;
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command};
@@ -18,7 +17,7 @@ use crate::ui::{Intent, Part, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) lights: Opaque<Lights>,
+    pub(crate) lights: Rc<Lights>,
     pub(crate) cluster: Rc<Cluster>,
     /// The clause under the pointer or the focus. Its lines are shown instead of those that act.
     pub(crate) pointed: Option<Clause>,

@@ -39,14 +39,6 @@ pub(crate) struct Words {
 type Heading = (Text, (Text, bool), Option<Text>);
 
 impl Words {
-    /// Before the user can have done anything. The first picture needs no others.
-    pub(crate) fn at_first(scene: &Scene) -> Words {
-        Words {
-            heading: who_leads(scene),
-            steps: Default::default(),
-        }
-    }
-
     /// `has_logs`: whether the logs are in sight, and not in a tab of their own.
     pub(crate) fn of(scene: &Scene, has_logs: bool) -> Words {
         let written = if has_logs {
@@ -87,7 +79,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 { practice::then().text(ui.lang) }
                 <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
                 <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
-                { help::lesson_link(ui.lang) }
+                { help::tutorial_link(ui.lang) }
             </div>
             if props.done == [true; 4] { <p>{ words::all_done().text(ui.lang) }</p> }
         </section>

@@ -10,7 +10,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::menus::share::{self, Shared};
-use crate::ui::lesson_intent::{LessonIntent, Request};
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
 /// What a class has to read, in its order.
@@ -51,7 +51,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     { icon("‹", &words::backward(), LessonIntent::Backward.into(), ui) }
                     { icon("›", &words::forward(), LessonIntent::Forward.into(), ui) }
                 }
-                { icon("✕", &close, Request::Close.into(), ui) }
+                { icon("✕", &close, LessonIntent::Close.into(), ui) }
             </div>
             <p class="words-of-author scroller" {lang} aria-live="polite" tabindex={(!moment.note.is_empty()).then_some("0")}
                 hidden={moment.note.is_empty()}>{ moment.note.to_string() }</p>
@@ -78,14 +78,14 @@ fn progress(props: &Props) -> Html {
         let name = name(nth as u64 + 1, &title).text(ui.lang);
         html! {
             <button class={is_ticked.then_some("ticked")} aria-current={(nth == held.nth()).then_some("step")}
-                title={name.clone()} aria-label={name} onclick={ui.click(Request::GoTo(nth))} />
+                title={name.clone()} aria-label={name} onclick={ui.click(LessonIntent::GoTo(nth))} />
         }
     });
     html! {
         <div class="foot">
             <div class="moments">{ for lines }</div>
             if held.has_left() {
-                <button class="primary" onclick={ui.click(Request::GoBack)}>{ words::back_to_lesson().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.click(LessonIntent::GoBack)}>{ words::back_to_lesson().text(ui.lang) }</button>
             } else if held.is_over() {
                 <b role="status">{ words::over().text(ui.lang) }</b>
             }
@@ -99,7 +99,7 @@ fn hand_in(props: &Props) -> Html {
     html! {
         <div class="foot">
             <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.lang) }</button>
-            <button class="plain" onclick={ui.click(Request::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
+            <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
             <div class="shared lesson-status" role="status">{ share::result(&props.shared, ui) }</div>
         </div>
     }

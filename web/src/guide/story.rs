@@ -61,17 +61,6 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// What stands in its place until the list is loaded. `is_new` is whether nothing can have happened yet.
-pub(crate) fn before_loaded(&(is_new, lang): &(bool, Lang)) -> Html {
-    html! {
-        <section class="story">
-            <ol class="scroller" role="list">
-                if is_new { { nothing(lang) } } else { <li class="nothing">{ controls::events_loading().text(lang) }</li> }
-            </ol>
-        </section>
-    }
-}
-
 fn nothing(lang: Lang) -> Html {
     html! { <li class="nothing">{ controls::nothing_happened().text(lang) }</li> }
 }

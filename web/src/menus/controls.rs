@@ -7,7 +7,6 @@
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, help};
-use raft_playground::model::opaque::Opaque;
 use raft_playground::model::practice::{Practice, RowButton};
 use raft_playground::model::{Link, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
@@ -28,7 +27,7 @@ pub(crate) struct Now {
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would take back.
     pub(crate) undo: Option<Text>,
-    pub(crate) practice: Option<Opaque<Practice>>,
+    pub(crate) practice: Option<Rc<Practice>>,
     /// Whether the next line across the ring splits the cluster.
     pub(crate) draws_line: bool,
     pub(crate) ui: Ui,

@@ -6,7 +6,6 @@ use playground_text::{controls, examples as words, practice, problems};
 use raft_playground::model::example::{CLASS, Chapter, Example, Library};
 use raft_playground::model::example_search::Found;
 use raft_playground::session::Action;
-use raft_playground::view::search;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -80,7 +79,7 @@ fn on_search_key(event: &KeyboardEvent) {
 /// What has been found, or else the chapters.
 fn content(props: &Props, library: &Library) -> Html {
     let is_search = !props.query.trim().is_empty();
-    let found = search(library, &props.query);
+    let found = library.search(&props.query);
     html! {
         <>
             <span class="unseen" aria-live="polite">{ is_search.then(|| controls::results(found.len() as u64).text(props.ui.lang)) }</span>

@@ -1,5 +1,7 @@
 //! The help dialog: what to try first, what the pointer does, and the keyboard shortcuts.
 
+use std::rc::Rc;
+
 use playground_text::{Lang, Text, controls, first_steps, help};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
@@ -28,12 +30,6 @@ const GESTURES: [(MakeText, MakeText); 9] = [
 /// Keys that move the focus. They are not in [`ALL`], because they have no control.
 const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
 
-/// That of the workspace, if the build names no other.
-const VERSION: &str = match option_env!("PLAYGROUND_VERSION") {
-    Some(version) => version,
-    None => env!("CARGO_PKG_VERSION"),
-};
-
 /// Opens the dialog.
 pub(crate) fn open(root: &Element) {
     let dialog = root.query_selector("dialog").ok().flatten();
@@ -47,12 +43,13 @@ pub(crate) fn open(root: &Element) {
     }
 }
 
-pub(crate) fn dialog(&lang: &Lang) -> Html {
+pub(crate) fn dialog((lang, version): &(Lang, Rc<str>)) -> Html {
+    let lang = *lang;
     let key = |sign: String, does: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ does.text(lang) }</dd></div> };
     html! {
         <dialog aria-label={controls::help().text(lang)}>
             <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
-            <p>{ help::intro().text(lang) }{ " " }{ lesson_link(lang) }</p>
+            <p>{ help::intro().text(lang) }{ " " }{ tutorial_link(lang) }</p>
             <h3>{ help::by_hand().text(lang) }</h3>
             <dl class="by-hand">
                 { for GESTURES.into_iter().map(|(gesture, does)| html! {
@@ -67,15 +64,15 @@ pub(crate) fn dialog(&lang: &Lang) -> Html {
             // This method makes the browser close the dialog.
             <form method="dialog">
                 <button class="primary">{ controls::close().text(lang) }</button>
-                <small>{ help::version(VERSION).text(lang) }</small>
+                <small>{ help::version(version).text(lang) }</small>
             </form>
         </dialog>
     }
 }
 
-/// Leads to the article that lies beside the page.
-pub(crate) fn lesson_link(lang: Lang) -> Html {
-    html! { <a class="to-article" href={first_steps::lesson_address().text(lang)}>{ first_steps::read_the_lesson().text(lang) }</a> }
+/// Leads to the tutorial that lies beside the page.
+pub(crate) fn tutorial_link(lang: Lang) -> Html {
+    html! { <a class="to-tutorial" href={first_steps::tutorial_address().text(lang)}>{ first_steps::read_the_tutorial().text(lang) }</a> }
 }
 
 /// Whether a control has nothing to do in a trace.

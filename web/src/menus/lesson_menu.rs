@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::menus::controls::POINTER;
 use crate::menus::share::{self, Shared};
-use crate::ui::lesson_intent::{Request, Which};
+use crate::ui::lesson_intent::{LessonIntent, Which};
 use crate::ui::{Ui, dom, popover};
 
 #[derive(PartialEq)]
@@ -30,7 +30,7 @@ pub(crate) struct Props {
 /// Its place in the header, and that of the pointer in lecture mode.
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| Request::Look));
+    let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::Look));
     html! {
         <span class="to-lesson" onclick={on_open}>
             <button class="to-pointer" aria-pressed={props.is_pointing.to_string()} aria-keyshortcuts={POINTER.shortcut()}
@@ -55,10 +55,10 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
             <p class="hint" hidden={!is_empty}>{ words::how_to().text(ui.lang) }</p>
             <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
             <div class="ways" hidden={is_empty}>
-                { closing(ui, &words::hold(), Request::Hold(Which::Mine)) }
-                { button(ui, None, &words::copy_link(), Request::CopyLink) }
-                { button(ui, None, &words::save(), Request::Save) }
-                { button(ui, Some("plain"), &words::clear(), Request::Edit(Edit::Clear)) }
+                { closing(ui, &words::hold(), LessonIntent::Hold(Which::Mine)) }
+                { button(ui, None, &words::copy_link(), LessonIntent::CopyLink) }
+                { button(ui, None, &words::save(), LessonIntent::Save) }
+                { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
             <div class="shared lesson-status" role="status">{ status(props) }</div>
             { others(props) }
@@ -75,7 +75,7 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
             if let Some(Edit::Swap(_, to)) = edit {
                 focus_in_row(&event, to, &format!("[data-sign='{sign}']"));
             }
-            edit.clone().map(Request::Edit)
+            edit.clone().map(LessonIntent::Edit)
         });
         html! {
             <button class="icon" data-sign={sign} title={name.clone()} aria-label={name} aria-disabled={is_off.then_some("true")} onclick={on_click}>{ sign }</button>
@@ -91,8 +91,8 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
                 maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={keep_key}
                 oninput={on_input(ui, move |note| Edit::Note(nth, note))} />
             <div class="ways">
-                { button(ui, Some("plain"), &words::show(), Request::Show(nth)) }
-                { button(ui, Some("plain"), &words::homework_link(), Request::CopyHomework(nth)) }
+                { button(ui, Some("plain"), &words::show(), LessonIntent::Show(nth)) }
+                { button(ui, Some("plain"), &words::homework_link(), LessonIntent::CopyHomework(nth)) }
                 { icon("↑", words::earlier(), nth.checked_sub(1).map(|to| Edit::Swap(nth, to))) }
                 { icon("↓", words::later(), (nth + 1 < count).then_some(Edit::Swap(nth, nth + 1))) }
                 { icon("✕", words::remove(), Some(Edit::Remove(nth))) }
@@ -104,10 +104,10 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
 fn status(props: &Props) -> Html {
     let ui = &props.ui;
     match &props.problem {
-        _ if props.shared != Shared::Nothing => share::result_or_save(&props.shared, Request::Save.into(), ui),
+        _ if props.shared != Shared::Nothing => share::result_or_save(&props.shared, LessonIntent::Save.into(), ui),
         Some(problem) => html! { <p class="bad">{ problem.text(ui.lang) }</p> },
         None if props.can_undo => html! {
-            <>{ words::removed().text(ui.lang) }{ button(ui, Some("plain"), &words::undo(), Request::Undo) }</>
+            <>{ words::removed().text(ui.lang) }{ button(ui, Some("plain"), &words::undo(), LessonIntent::Undo) }</>
         },
         None => Html::default(),
     }
@@ -119,10 +119,10 @@ fn others(props: &Props) -> Html {
     let row = |name: String, about: Text, which: Which| {
         html! {
             <li>
-                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(Request::Hold(which))}>
+                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Hold(which))}>
                     <span>{ name }</span><small>{ about.text(ui.lang) }</small>
                 </button>
-                { button(ui, Some("plain"), &words::add_to_mine(), Request::Adopt(which)) }
+                { button(ui, Some("plain"), &words::add_to_mine(), LessonIntent::Adopt(which)) }
             </li>
         }
     };
@@ -141,11 +141,11 @@ fn others(props: &Props) -> Html {
     html! { <><h2>{ words::others().text(ui.lang) }</h2><ul>{ for ready.chain(last) }</ul></> }
 }
 
-fn button(ui: &Ui, class: Option<&'static str>, name: &Text, request: Request) -> Html {
+fn button(ui: &Ui, class: Option<&'static str>, name: &Text, request: LessonIntent) -> Html {
     html! { <button {class} onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
 }
 
-fn closing(ui: &Ui, name: &Text, request: Request) -> Html {
+fn closing(ui: &Ui, name: &Text, request: LessonIntent) -> Html {
     html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
 }
 
@@ -156,7 +156,7 @@ fn on_input(ui: &Ui, edit: impl Fn(Rc<str>) -> Edit + 'static) -> Callback<Input
             Some(line) => line.value(),
             None => field.unchecked_into::<web_sys::HtmlTextAreaElement>().value(),
         };
-        Some(Request::Edit(edit(text.into())))
+        Some(LessonIntent::Edit(edit(text.into())))
     })
 }
 
@@ -167,10 +167,10 @@ fn keep_key(event: KeyboardEvent) {
 }
 
 /// The title of the new moment can be typed at once.
-fn keep(event: &MouseEvent) -> Request {
+fn keep(event: &MouseEvent) -> LessonIntent {
     let rows = dom::closest(event, ".lesson-menu").and_then(|menu| menu.query_selector_all("ol > li").ok());
     focus_in_row(event, rows.map_or(0, |rows| rows.length() as usize), "input");
-    Request::Keep
+    LessonIntent::Keep
 }
 
 /// Moves the focus once the list has been rendered.

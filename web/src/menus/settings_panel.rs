@@ -6,7 +6,6 @@ use playground_text::{Lang, Text, cluster as words, examples as example_words, f
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::cluster::{Cluster, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::Setting;
-use raft_playground::model::opaque::Opaque;
 use raft_playground::model::practice::Practice;
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::session::{Action, Command, Rule};
@@ -21,7 +20,7 @@ pub(crate) struct Props {
     pub(crate) cluster: Rc<Cluster>,
     /// How all links and disks are set.
     pub(crate) settings: Rc<[Setting]>,
-    pub(crate) practice: Option<Opaque<Practice>>,
+    pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) ui: Ui,
 }
 

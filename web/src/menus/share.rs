@@ -6,7 +6,7 @@ use playground_text::{Text, lesson, share as words};
 use yew::prelude::*;
 
 use crate::menus::actions::close_menu;
-use crate::ui::lesson_intent::Request;
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
 /// Some mail and chat programs cut longer links.
@@ -41,7 +41,7 @@ pub(crate) fn menu(props: &Props) -> Html {
     };
     let on_lesson = ui.on(|event: MouseEvent| {
         close_menu(&event);
-        Request::Look
+        LessonIntent::Look
     });
     html! {
         <>

@@ -2,9 +2,8 @@
 
 use yew::prelude::*;
 
-use super::Page;
-use super::late_parts::Late;
 use super::options::Show;
+use super::{Page, parts};
 use crate::ui::Tab;
 
 /// The classes by which the style sheet arranges the parts.
@@ -31,12 +30,12 @@ pub(crate) fn view(page: &Page) -> Html {
             if show.has(Show::RING) { { page.stage(Html::default()) } }
             // Whoever can switch a rule off must see what breaks.
             if show.has(Show::GUARANTEES) || show.has(Show::RULES) {
-                <div class="tabs">{ page.late(Late::Verdict).html() }</div>
+                <div class="tabs">{ parts::verdict(page).html() }</div>
             }
             if show.has(Show::GUIDE) { { page.guide(tab).html() } }
             if show.has(Show::RULES) { { page.guide(Tab::Rules).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }
-            if show.has(Show::LOGS) { { page.late(Late::Logs).html() } }
+            if show.has(Show::LOGS) { { parts::logs(page).html() } }
             { page.opened(tab) }
             if has_controls || show.has(Show::TIME) { { page.transport().html() } }
         </>

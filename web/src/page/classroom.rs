@@ -1,4 +1,4 @@
-//! What the page knows of lessons, and what it stores of them. This code is in the second file.
+//! What the page knows of lessons, and what it stores of them.
 
 use std::rc::Rc;
 

@@ -3,12 +3,11 @@
 mod article;
 pub(crate) mod classroom;
 pub(crate) mod frame;
-pub(crate) mod late_parts;
 pub(crate) mod options;
 pub(crate) mod painter;
+mod parts;
 mod scrubbed_animation;
 pub(crate) mod state;
-pub(crate) mod style;
 
 use std::rc::Rc;
 
@@ -22,7 +21,6 @@ use yew::prelude::*;
 use crate::guide::{first_steps, goals, tabs, trace};
 use crate::menus::controls::Now;
 use crate::menus::{actions, header};
-use crate::page::late_parts::Late;
 use crate::page::options::Show;
 use crate::page::state::{Appearance, Panels};
 use crate::ring;
@@ -45,9 +43,7 @@ pub(crate) struct Page<'a> {
     pub(crate) has_library_failed: bool,
     /// How far the job is, if there is one.
     pub(crate) progress: Option<Text>,
-    /// Views from files that are loaded later, or what stands in for them.
-    pub(crate) late_part: fn(Late, &Page) -> Part,
-    pub(crate) trace_view: fn(&trace::Props) -> Html,
+    pub(crate) version: &'a Rc<str>,
 }
 
 impl Page<'_> {
@@ -84,16 +80,12 @@ impl Page<'_> {
                 <div key={show.0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
                     if show == Show::ALL { { self.whole() } } else { { article::view(self) } }
                 </div>
-                { self.late(Late::Menu).html() }
-                <div class="popover" id="signs" popover="auto">{ self.late(Late::Legend).html() }</div>
-                { self.late(Late::Help).html() }
-                { self.late(Late::Class).html() }
+                { parts::server_menu(self).html() }
+                <div class="popover" id="signs" popover="auto">{ parts::legend(self).html() }</div>
+                { parts::help(self).html() }
+                { parts::class(self).unwrap_or_default().html() }
             </>
         }
-    }
-
-    fn late(&self, part: Late) -> Part {
-        (self.late_part)(part, self)
     }
 
     fn header(&self) -> Part {
@@ -102,13 +94,13 @@ impl Page<'_> {
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
             menus: [
-                Late::LessonMenu,
-                Late::Examples,
-                Late::Share,
-                Late::Settings,
-                Late::Rules,
+                parts::lesson_menu,
+                parts::examples_menu,
+                parts::share_menu,
+                parts::settings_menu,
+                parts::rules_menu,
             ]
-            .map(|menu| self.late(menu)),
+            .map(|menu| menu(self)),
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
@@ -130,10 +122,10 @@ impl Page<'_> {
                 }),
             },
             has_rules: scene.trace.is_none(),
-            verdict: self.late(Late::Verdict),
+            verdict: parts::verdict(self),
             ui: self.ui.clone(),
         };
-        let logs = (frame.has_logs || tab == Tab::Logs).then(|| self.late(Late::Logs));
+        let logs = (frame.has_logs || tab == Tab::Logs).then(|| parts::logs(self));
         html! {
             <>
                 { self.stage(self.actions(true).html()) }
@@ -168,10 +160,10 @@ impl Page<'_> {
             <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.lang)}>
                 <div {class}>
                     { Part::new(ring::view, ring).html() }
-                    { self.late(Late::PartitionLine).html() }
-                    { self.late(Late::Highlights).html() }
+                    { parts::partition_line(self).html() }
+                    { parts::highlights(self).html() }
                     { Part::new(ring::motion, (servers.clone(), ui.clone())).html() }
-                    { self.late(Late::Clients).html() }
+                    { parts::clients(self).html() }
                     if self.partitioning.is_asked_for { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
                 </div>
                 { actions }
@@ -181,7 +173,7 @@ impl Page<'_> {
 
     /// The row below the ring. That of a trace is always there, to choose one of its runs.
     fn actions(&self, has_buttons: bool) -> Part {
-        let menus = || [Late::Presets, Late::MoreActions].map(|menu| self.late(menu));
+        let menus = || [parts::presets(self), parts::more_actions(self)];
         match &self.scene.trace {
             Some(open) => self.of_trace(trace::Panel::About(open.clone())),
             None if has_buttons => Part::new(actions::view, (self.now(), menus())),
@@ -195,48 +187,35 @@ impl Page<'_> {
 
     fn of_trace(&self, panel: trace::Panel) -> Part {
         let ui = self.ui.clone();
-        Part::new(self.trace_view, trace::Props { panel, ui })
+        Part::new(trace::view, trace::Props { panel, ui })
     }
 
     /// What the guide shows, if that is not the logs.
     fn guide(&self, tab: Tab) -> Part {
         match tab {
-            Tab::Start => self.late(Late::FirstSteps),
-            Tab::Story => self.late(Late::Story),
+            Tab::Start => parts::first_steps(self),
+            Tab::Story => parts::story(self),
             Tab::Example if let Some(open) = &self.scene.trace => self.of_trace(trace::Panel::Broken(open.clone())),
-            Tab::Example => self.late(Late::Example),
-            Tab::Rules => self.late(Late::Figure),
+            Tab::Example => parts::example_or_puzzle(self).unwrap_or_default(),
+            Tab::Rules => parts::figure(self).unwrap_or_default(),
             Tab::Logs | Tab::Time => Part::default(),
-        }
-    }
-
-    fn first_steps(&self, words: first_steps::Words) -> first_steps::Props {
-        let scene = self.scene;
-        first_steps::Props {
-            words,
-            done: scene.first_steps.map(|step| step.is_done),
-            needs_play: scene.leaders.is_empty() && !scene.playing,
-            is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
-            tour_step: self.panels.tour_step,
-            ui: self.ui.clone(),
         }
     }
 
     /// What was opened: a lesson above the guide, details and branches over it, the diagram above time or in its tab.
     fn opened(&self, tab: Tab) -> Html {
         let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
-        let diagram = has_diagram.then(|| self.late(Late::Diagram));
         let panels = [
-            Late::Lesson,
-            Late::Details,
-            Late::Guarantees,
-            Late::Branches,
-            Late::Prediction,
-            Late::Progress,
-            Late::Pointer,
-        ]
-        .map(|panel| self.late(panel));
-        html! { <>{ for panels.iter().map(Part::html) }{ diagram.unwrap_or_default().html() }</> }
+            parts::lesson(self),
+            Some(parts::details(self)),
+            parts::guarantees(self),
+            parts::branches(self),
+            parts::prediction(self),
+            parts::progress(self),
+            parts::pointer(self),
+            parts::diagram(self).filter(|_| has_diagram),
+        ];
+        html! { <>{ for panels.map(|panel| panel.unwrap_or_default().html()) }</> }
     }
 
     fn transport(&self) -> Part {
@@ -246,7 +225,7 @@ impl Page<'_> {
             slowdown_milli: scene.slowdown_milli,
             speed_steps: scene.trace.as_ref().map_or(SPEED_STEPS, |_| TRACE_SPEED_STEPS),
             lanes: self.lanes(),
-            history: [self.late(Late::Lanes), self.late(Late::Marks)],
+            history: [parts::past_lanes(self), parts::marks(self)],
             future_us: scene.future_us,
             branches: scene.branches,
             shows_branches: scene.branch_list.is_some(),

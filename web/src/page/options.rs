@@ -31,6 +31,7 @@ pub(crate) struct Attributes {
     is_plain_address: bool,
     /// The step of the tour at which the user left it.
     tour: Option<String>,
+    version: Option<String>,
 }
 
 /// The parsed attributes.
@@ -54,6 +55,8 @@ pub(crate) struct Options {
     pub(crate) is_plain_address: bool,
     /// The step of the tour at which the user left it; 1 if there is none.
     pub(crate) tour_step: usize,
+    /// The version and the commit of the build.
+    pub(crate) version: Rc<str>,
     /// A text for each invalid attribute.
     pub(crate) problems: Rc<[Text]>,
 }
@@ -131,6 +134,7 @@ impl Attributes {
             full_page: get("fullPage").is_truthy(),
             is_plain_address: get("plainAddress").is_truthy(),
             tour: text("tour"),
+            version: text("version"),
         }
     }
 
@@ -188,6 +192,7 @@ impl Attributes {
             readonly: self.readonly,
             full_page: self.full_page,
             is_plain_address: self.is_plain_address,
+            version: self.version.unwrap_or_default().into(),
             tour_step: self.tour.and_then(|step| step.parse().ok()).unwrap_or(1),
             problems: problems.into(),
         }

@@ -17,7 +17,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use crate::page::scrubbed_animation::{AnimationProgress, Keyframe, ScrubbedAnimation};
-use crate::ring::easel::Easel;
+use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::ring_canvas::RingCanvas;
 use crate::ring::server::shows_countdown;
 use crate::ui::dom;
@@ -186,7 +186,7 @@ impl Painter {
     }
 
     /// Has a worker draw on the canvas.
-    pub(crate) fn draw_beside(&mut self, worker: Easel) {
+    pub(crate) fn render_in_worker(&mut self, worker: CanvasRenderer) {
         self.canvas.borrow_mut().move_to(worker);
     }
 

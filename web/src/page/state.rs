@@ -7,16 +7,14 @@ use playground_text::Lang;
 use raft_playground::layout::{Frame, RingRoom};
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
-use raft_playground::model::opaque::Opaque;
 use raft_playground::model::{Scene, Sign};
 use web_sys::Element;
-use yew::{Callback, Html};
 
 use super::classroom::Classroom;
 use super::frame;
 use super::options::{Options, Show, Theme};
 use crate::guide::panel_focus::PanelFocus;
-use crate::guide::{class, details, story};
+use crate::guide::{details, story};
 use crate::logs::log_scroll::LogScroll;
 use crate::menus::share::Shared;
 use crate::time::branches;
@@ -92,15 +90,15 @@ pub(crate) struct Panels {
     /// What is typed into the search for examples.
     pub(crate) query: Rc<str>,
     pub(crate) shared: Shared,
-    /// The view of the page for a class, while that is open.
-    pub(crate) class: Option<Callback<class::Props, Html>>,
+    /// Whether the page that checks the solutions of a class is open.
+    pub(crate) shows_class: bool,
     /// None until somebody turns to lessons.
-    pub(crate) classroom: Option<Opaque<Classroom>>,
+    pub(crate) classroom: Option<Rc<Classroom>>,
     pub(crate) log_scroll: LogScroll,
     /// The index of the logs under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
     /// What is lit in the figure of the rules, while that is shown.
-    pub(crate) lights: Option<Opaque<Lights>>,
+    pub(crate) lights: Option<Rc<Lights>>,
     /// Its clause under the pointer or the focus.
     pub(crate) clause: Option<Clause>,
     /// How much of the list of events is rendered.

@@ -1,8 +1,8 @@
 //! The ring, in three layers: the servers and their links, above them the canvas with messages and timers, and at the top
 //! the words. When something moves in one layer, the browser does not repaint the others.
 
+pub(crate) mod canvas_renderer;
 pub(crate) mod clients;
-pub(crate) mod easel;
 pub(crate) mod glyph;
 pub(crate) mod legend;
 pub(crate) mod links;

@@ -2,7 +2,7 @@
 //! and the path of the selected message.
 //!
 //! The painter passes each moment to [`RingCanvas::show`], which makes a list of what is to be seen and has it drawn only if
-//! it differs from the last one, see [`crate::ring::easel`]. The shapes of messages are drawn once, see [`crate::ring::sprites`], and
+//! it differs from the last one, see [`crate::ring::canvas_renderer`]. The shapes of messages are drawn once, see [`crate::ring::sprites`], and
 //! then copied.
 
 mod still;
@@ -16,7 +16,7 @@ use raft_playground::model::{Message, Role, Scene, Server, TimerKind};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
-use crate::ring::easel::{Easel, Marks};
+use crate::ring::canvas_renderer::{CanvasRenderer, Marks};
 use crate::ring::look::{Colour, Look};
 use crate::ring::server;
 use crate::ring::sprites::{Shape, Sprites};
@@ -37,8 +37,8 @@ const SLOW_US: u64 = 1_500_000;
 /// The canvas of one playground.
 pub(crate) struct RingCanvas {
     surface: Option<Surface>,
-    /// Draws beside the page, once it can.
-    worker: Option<Easel>,
+    /// In the page at first, and in a worker once that has started.
+    renderer: CanvasRenderer,
     /// Read from the style sheet; `None` if it may have changed.
     look: Option<Look>,
     /// The classes and the theme for which it was read.
@@ -58,7 +58,6 @@ struct Surface {
     /// The element with the canvas in it.
     holder: Element,
     canvas: HtmlCanvasElement,
-    easel: Easel,
     /// The element that the canvas covers. It has the size of the ring.
     picture: Element,
 }
@@ -73,10 +72,10 @@ struct Shown {
     timers_us: u64,
 }
 
-/// What is being made ready for the easel.
+/// What is being made ready for the renderer.
 struct Draft<'a> {
     look: &'a Look,
-    easel: &'a Easel,
+    renderer: &'a CanvasRenderer,
     sprites: &'a mut Sprites,
     marks: Marks,
 }
@@ -90,10 +89,10 @@ pub(crate) enum Aim {
 }
 
 impl RingCanvas {
-    pub(crate) fn new(scene: Rc<Scene>) -> Rc<RefCell<RingCanvas>> {
+    pub(crate) fn new(scene: Rc<Scene>, renderer: CanvasRenderer) -> Rc<RefCell<RingCanvas>> {
         let canvas = RingCanvas {
             surface: None,
-            worker: None,
+            renderer,
             look: None,
             styled_by: String::new(),
             sprites: Sprites::default(),
@@ -135,7 +134,7 @@ impl RingCanvas {
 
     /// Puts up a canvas in this element.
     fn put_up(&mut self, holder: Option<Element>) {
-        self.surface = holder.and_then(|holder| Surface::new(holder, self.worker.as_ref()));
+        self.surface = holder.and_then(|holder| Surface::new(holder, &self.renderer));
         self.look = None;
         if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
             observer.sizes.disconnect();
@@ -144,8 +143,8 @@ impl RingCanvas {
     }
 
     /// From now on a worker draws, on a canvas of its own. It removes the one before as soon as its own shows something.
-    pub(crate) fn move_to(&mut self, worker: Easel) {
-        self.worker = Some(worker);
+    pub(crate) fn move_to(&mut self, worker: CanvasRenderer) {
+        self.renderer = worker;
         self.put_up(self.surface.as_ref().map(|surface| surface.holder.clone()));
         self.draw();
     }
@@ -179,14 +178,14 @@ impl RingCanvas {
                 return;
             };
             surface.resize(&look);
-            surface.easel.set_look(&look);
+            self.renderer.set_look(&look);
             self.sprites.clear();
             self.look = Some(look);
         }
         let Some(look) = &self.look else { return };
         let mut draft = Draft {
             look,
-            easel: &surface.easel,
+            renderer: &self.renderer,
             sprites: &mut self.sprites,
             marks: Marks::default(),
         };
@@ -194,7 +193,7 @@ impl RingCanvas {
         let marks = draft.marks;
         // A canvas of another size shows nothing until it is drawn.
         if marks != self.drawn || is_new {
-            surface.easel.draw(&marks);
+            self.renderer.draw(&marks);
             self.drawn = marks;
         }
     }
@@ -267,18 +266,16 @@ impl RingCanvas {
 }
 
 impl Surface {
-    fn new(holder: Element, worker: Option<&Easel>) -> Option<Surface> {
+    fn new(holder: Element, renderer: &CanvasRenderer) -> Option<Surface> {
         let canvas = holder.owner_document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         let content = canvas.transfer_control_to_offscreen().ok()?;
-        let easel = worker.cloned().unwrap_or_else(Easel::new);
-        easel.take(&content);
+        renderer.take(&content);
         holder.append_child(&canvas).ok()?;
         Some(Surface {
             picture: holder.parent_element()?,
             holder,
             canvas,
-            easel,
         })
     }
 
@@ -370,7 +367,7 @@ fn timer_stroke(server: &Server, kind: TimerKind) -> (f64, Colour) {
 
 impl Draft<'_> {
     fn shape(&mut self, shape: Shape, at: Point, opacity: f64) {
-        if let Some((sprite, half)) = self.sprites.get(shape, self.look, self.easel) {
+        if let Some((sprite, half)) = self.sprites.get(shape, self.look, self.renderer) {
             let (x, y) = (at.x - half, at.y - half);
             self.marks.picture(sprite, Point { x, y }, opacity);
         }

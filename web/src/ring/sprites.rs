@@ -1,5 +1,5 @@
 //! The shapes on the canvas of the ring. Each is drawn once as a small picture and then copied, which takes a browser
-//! much less time than drawing its outlines in every frame. The [easel](crate::ring::easel) keeps the pictures.
+//! much less time than drawing its outlines in every frame. The [renderer](crate::ring::canvas_renderer) keeps the pictures.
 
 use js_sys::Array;
 use raft_playground::layout::Ring;
@@ -7,7 +7,7 @@ use raft_playground::model::{Message, MessageKind};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ImageBitmap, OffscreenCanvas, OffscreenCanvasRenderingContext2d, Path2d};
 
-use crate::ring::easel::Easel;
+use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::glyph::{self, SIGN_Y};
 use crate::ring::look::{Colour, Look};
 use crate::ring::server;
@@ -53,11 +53,11 @@ pub(crate) struct Sprites(Vec<Shape>);
 
 impl Sprites {
     /// The number of the picture of a shape, and the distance from its corner to its middle.
-    pub(crate) fn get(&mut self, shape: Shape, look: &Look, easel: &Easel) -> Option<(usize, f64)> {
+    pub(crate) fn get(&mut self, shape: Shape, look: &Look, renderer: &CanvasRenderer) -> Option<(usize, f64)> {
         let half = (HALF * look.unit * look.shapes).ceil();
         let number = self.0.iter().position(|drawn| *drawn == shape).unwrap_or(self.0.len());
         if number == self.0.len() {
-            easel.add(&draw(shape, look, half)?);
+            renderer.add(&draw(shape, look, half)?);
             self.0.push(shape);
         }
         Some((number, half))

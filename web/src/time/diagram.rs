@@ -170,7 +170,7 @@ fn wheel(event: &WheelEvent, from_us: u64, window_us: u64) -> Option<Action> {
         // A touchpad sends many small steps, a wheel a few large ones.
         let before = picture
             .get_attribute("data-turned")
-            .and_then(|turned| turned.parse().ok());
+            .map(|turned| js_sys::parse_float(&turned));
         let turned = before.unwrap_or(0.0) + event.delta_y();
         let zooms = turned.abs() >= ZOOM_STEP_PX;
         let _ = picture.set_attribute("data-turned", &(if zooms { 0.0 } else { turned }).to_string());
@@ -263,7 +263,7 @@ fn drag(event: &PointerEvent, window_us: u64) -> Option<Action> {
     let width = picture.get_bounding_client_rect().width().max(1.0);
     let by_us = f64::from(moved) / width * window_us as f64;
     Some(Action::MoveDiagram(Some(
-        (from_us.parse::<f64>().ok()? - by_us).max(0.0) as u64,
+        from_us.parse::<u64>().ok()?.saturating_add_signed(-by_us as i64),
     )))
 }
 

@@ -172,13 +172,6 @@ fn lane((lane, row, span_us): &(Lane, u64, u64)) -> Html {
     }
 }
 
-/// The lanes of servers that have only waited so far.
-pub(crate) fn waiting(&servers: &u64) -> Html {
-    let class = classes!("stretch", role_class(Role::Follower), term_class(0));
-    let rows = (0..servers).map(|row| (LANE_HEIGHT_PX * row + 6).to_string());
-    html! { <g>{ for rows.map(|y| html! { <rect class={class.clone()} {y} height="5" width="100%" /> }) }</g> }
-}
-
 /// A lane in which nothing has happened.
 fn empty(row: u64) -> Html {
     html! { <rect class="lane" y={(LANE_HEIGHT_PX * row + 6).to_string()} height="4" width="100%" /> }

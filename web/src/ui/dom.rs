@@ -50,3 +50,7 @@ pub(crate) fn media(query: &str) -> bool {
     let list = web_sys::window().and_then(|window| window.match_media(query).ok().flatten());
     list.is_some_and(|list| list.matches())
 }
+
+pub(crate) fn reload() {
+    let _ = web_sys::window().map(|window| window.location().reload());
+}

@@ -3,25 +3,20 @@
 use std::rc::Rc;
 
 use raft_playground::lesson::Edit;
-use raft_playground::model::opaque::Opaque;
 
 use super::Intent;
 
-/// What the first file has to know of it.
+/// Moments are given by their index.
 #[derive(Clone)]
 pub(crate) enum LessonIntent {
     /// The keys of a presenter's remote.
     Forward,
     Backward,
     TogglePointer,
-    /// What `classroom.js` has noticed.
-    Script(Rc<str>),
-    Lesson(Opaque<Request>),
-}
-
-/// Moments are given by their index.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) enum Request {
+    /// A link was opened, which may contain a lesson.
+    LinkOpened(Rc<str>),
+    PageLeft,
+    PageReloaded,
     /// The user opens the menu.
     Look,
     Keep,
@@ -56,11 +51,5 @@ pub(crate) enum Which {
 impl From<LessonIntent> for Intent {
     fn from(intent: LessonIntent) -> Intent {
         Intent::Classroom(intent)
-    }
-}
-
-impl From<Request> for Intent {
-    fn from(request: Request) -> Intent {
-        LessonIntent::Lesson(Opaque::new(request)).into()
     }
 }

@@ -1,14 +1,11 @@
-//! Examples: recorded histories with captions. The build makes them of the scenarios in `raft-sim`, one file per language.
-//!
-//! A file has one record per line. Its fields are separated by `FIELD`, and `BREAK` stands for a line break in a text.
+//! Examples: recorded histories with captions. The build makes them of the scenarios in `raft-sim`, one JSON file per language.
 
-use std::fmt::Write as _;
 use std::rc::Rc;
 
 use raft_sim::{Instant, Moment};
+use serde::{Deserialize, Serialize};
 
 use super::example_search::Index;
-use super::opaque::Opaque;
 use super::practice::{Exercise, Hint, Puzzle, Subject};
 
 /// The tour through Raft that comes with the page.
@@ -20,20 +17,18 @@ pub const CLASS: &str = "#class";
 /// Precedes the name of a rule's example in the name of its version with the rule on.
 const WITH: &str = "with-";
 
-const FIELD: char = '\u{1f}';
-const BREAK: char = '\u{1e}';
-
 /// All examples in one language.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Library {
     pub chapters: Vec<Chapter>,
     /// Words that mean the same, for the search: a line for each meaning.
     pub synonyms: Rc<str>,
+    #[serde(skip)]
     pub(super) index: Index,
 }
 
 /// Examples about one topic.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
     pub title: Rc<str>,
     /// Whether it leads through examples of other chapters. The search finds them there.
@@ -42,7 +37,7 @@ pub struct Chapter {
 }
 
 /// A recorded history with captions.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Example {
     /// As in links to it.
     pub id: Rc<str>,
@@ -66,7 +61,7 @@ impl Example {
     /// What it has as a puzzle, if it is one.
     #[must_use]
     pub fn puzzle(&self) -> Option<&Puzzle> {
-        match self.stops.first()?.exercise.as_deref()? {
+        match self.stops.first()?.exercise.as_ref()? {
             Exercise::Goals { puzzle, .. } => puzzle.as_ref(),
             Exercise::Choices { .. } => None,
         }
@@ -98,7 +93,7 @@ impl Example {
 }
 
 /// A moment at which time stops for a caption.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
     /// The moment: the number of steps, and the time in microseconds.
     pub step: u64,
@@ -110,7 +105,7 @@ pub struct Stop {
     pub servers: Vec<u64>,
     pub entries: Vec<u64>,
     pub clients: Vec<u64>,
-    pub exercise: Option<Opaque<Exercise>>,
+    pub exercise: Option<Exercise>,
 }
 
 impl Stop {
@@ -125,7 +120,7 @@ impl Stop {
     /// The words of its goals.
     #[must_use]
     pub fn goals(&self) -> &[Rc<str>] {
-        match self.exercise.as_deref() {
+        match self.exercise.as_ref() {
             Some(Exercise::Goals { words, .. }) => words,
             _ => &[],
         }
@@ -134,7 +129,7 @@ impl Stop {
     /// The possible answers to its question, and the place of the right one.
     #[must_use]
     pub fn choices(&self) -> Option<(&[Rc<str>], usize)> {
-        match self.exercise.as_deref()? {
+        match self.exercise.as_ref()? {
             Exercise::Choices { words, right } => Some((words, *right)),
             Exercise::Goals { .. } => None,
         }
@@ -202,163 +197,6 @@ impl Library {
 
     fn examples(&self) -> impl Iterator<Item = &Rc<Example>> {
         self.chapters.iter().flat_map(|chapter| &chapter.examples)
-    }
-
-    /// Reads a file that [`Library::write`] has written. `None` if it is damaged.
-    #[must_use]
-    pub fn read(file: &str) -> Option<Library> {
-        let mut library = Library::default();
-        // The example that is being read, and whether its version with the rule is.
-        let mut example = Example::default();
-        let mut with_rule = None;
-        let finish = |library: &mut Library, example: &mut Example, with_rule: &mut Option<Example>| {
-            example.with_rule = with_rule.take().map(Rc::new);
-            if !example.id.is_empty() {
-                library
-                    .chapters
-                    .last_mut()?
-                    .examples
-                    .push(Rc::new(std::mem::take(example)));
-            }
-            Some(())
-        };
-        for record in file.lines() {
-            let mut fields = record.split(FIELD);
-            let kind = fields.next()?;
-            let mut text = || Some(Rc::from(fields.next()?.replace(BREAK, "\n")));
-            match kind {
-                "synonyms" => library.synonyms = text()?,
-                "chapter" | "course" => {
-                    finish(&mut library, &mut example, &mut with_rule)?;
-                    library.chapters.push(Chapter {
-                        title: text()?,
-                        is_course: kind == "course",
-                        examples: Vec::new(),
-                    });
-                }
-                "example" => {
-                    finish(&mut library, &mut example, &mut with_rule)?;
-                    example = Example {
-                        id: text()?,
-                        title: text()?,
-                        text: text()?,
-                        code: text()?,
-                        also: text()?,
-                        ..Example::default()
-                    };
-                }
-                "question" => example.questions.push((text()?, text()?)),
-                "outcome" => example.outcomes.push([text()?, text()?, text()?]),
-                "with" => {
-                    with_rule = Some(Example {
-                        code: text()?,
-                        id: example.id_with_rule(),
-                        title: example.title.clone(),
-                        outcomes: example.outcomes.clone(),
-                        ..Example::default()
-                    });
-                }
-                "stop" => {
-                    let mut number = || text()?.parse().ok();
-                    let (step, us, asks) = (number()?, number()?, number()?);
-                    let mut numbers = || -> Option<Vec<u64>> {
-                        let list = text()?;
-                        let numbers = list.split(',').filter(|number| !number.is_empty());
-                        numbers.map(|number| number.parse().ok()).collect()
-                    };
-                    let (servers, entries, clients) = (numbers()?, numbers()?, numbers()?);
-                    with_rule.as_mut().unwrap_or(&mut example).stops.push(Stop {
-                        step,
-                        us,
-                        text: text()?,
-                        is_question: asks == 1,
-                        servers,
-                        entries,
-                        clients,
-                        exercise: None,
-                    });
-                }
-                "choices" | "goals" => {
-                    let (first, words) = (text()?, text()?.lines().map(Rc::from).collect());
-                    let exercise = if kind == "choices" {
-                        let right = first.parse().ok()?;
-                        Exercise::Choices { words, right }
-                    } else {
-                        let (task, puzzle) = (first, text().zip(text()));
-                        let puzzle =
-                            puzzle.and_then(|(moves, hint)| moves.parse().ok().map(|moves| Puzzle { moves, hint }));
-                        Exercise::Goals { task, words, puzzle }
-                    };
-                    example.stops.last_mut()?.exercise = Some(Opaque::new(exercise));
-                }
-                _ => return None,
-            }
-        }
-        finish(&mut library, &mut example, &mut with_rule)?;
-        Some(library)
-    }
-
-    #[must_use]
-    pub fn write(&self) -> String {
-        let mut file = String::new();
-        let mut record = |fields: &[&str]| {
-            let fields: Vec<String> = fields
-                .iter()
-                .map(|field| field.replace('\n', &BREAK.to_string()))
-                .collect();
-            let _ = writeln!(file, "{}", fields.join(&FIELD.to_string()));
-        };
-        let list = |numbers: &[u64]| numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
-        record(&["synonyms", &self.synonyms]);
-        for chapter in &self.chapters {
-            record(&[if chapter.is_course { "course" } else { "chapter" }, &chapter.title]);
-            for example in &chapter.examples {
-                record(&[
-                    "example",
-                    &example.id,
-                    &example.title,
-                    &example.text,
-                    &example.code,
-                    &example.also,
-                ]);
-                for (question, answer) in &example.questions {
-                    record(&["question", question, answer]);
-                }
-                for [name, off, on] in &example.outcomes {
-                    record(&["outcome", name, off, on]);
-                }
-                for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
-                    if !Rc::ptr_eq(part, example) {
-                        record(&["with", &part.code]);
-                    }
-                    for stop in &part.stops {
-                        record(&[
-                            "stop",
-                            &stop.step.to_string(),
-                            &stop.us.to_string(),
-                            if stop.is_question { "1" } else { "0" },
-                            &list(&stop.servers),
-                            &list(&stop.entries),
-                            &list(&stop.clients),
-                            &stop.text,
-                        ]);
-                        match stop.exercise.as_deref() {
-                            Some(Exercise::Choices { words, right }) => {
-                                record(&["choices", &right.to_string(), &words.join("\n")]);
-                            }
-                            Some(Exercise::Goals { task, words, puzzle }) => match puzzle {
-                                Some(it) => {
-                                    record(&["goals", task, &words.join("\n"), &it.moves.to_string(), &it.hint]);
-                                }
-                                None => record(&["goals", task, &words.join("\n")]),
-                            },
-                            None => {}
-                        }
-                    }
-                }
-            }
-        }
-        file
     }
 }
 

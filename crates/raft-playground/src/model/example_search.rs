@@ -36,7 +36,7 @@ impl Library {
         // A single Chinese character that no example has says nothing.
         let is_telling = |term: &Rc<str>| term.chars().count() > 1 || index.spread.contains_key(term);
         let asked = index.lexicon.terms_of_query(query).into_iter().filter(is_telling);
-        let asked: BTreeSet<Rc<str>> = asked.collect();
+        let asked = set_of(asked);
         let total: f32 = asked.iter().map(|term| index.weight(term)).sum();
         let mut found: Vec<(f32, &Entry, Option<usize>)> = Vec::new();
         let mut known = 0.0;
@@ -64,11 +64,12 @@ impl Library {
             return Vec::new();
         }
         // A stable sort: what is equally good keeps the order of the chapters.
-        found.sort_by(|one, other| other.0.total_cmp(&one.0));
+        // Scores are positive, and positive floats are ordered like their bits.
+        found.sort_by_cached_key(|(score, ..)| u32::MAX - score.to_bits());
         let least = found.first().map_or(0.0, |(score, ..)| score * SHARE_MIN);
         let (mut named, others): (Vec<_>, Vec<_>) = found.into_iter().partition(|(_, entry, _)| is_named(entry));
         // The shorter a title, the more of it was typed.
-        named.sort_by_key(|(_, entry, _)| entry.title.len());
+        named.sort_by_cached_key(|(_, entry, _)| entry.title.len());
         let named = named.into_iter().map(|(_, entry, _)| Found {
             example: entry.example.clone(),
             question: None,
@@ -130,7 +131,7 @@ impl Contents {
         let entries: Vec<Entry> = examples.map(|example| Entry::new(example, &mut lexicon)).collect();
         let mut spread = BTreeMap::new();
         for entry in &entries {
-            let terms: BTreeSet<&Rc<str>> = entry.phrases.iter().flat_map(|phrase| &phrase.terms).collect();
+            let terms = set_of(entry.phrases.iter().flat_map(|phrase| phrase.terms.iter().cloned()));
             for term in terms {
                 *spread.entry(term.clone()).or_insert(0.0) += 1.0;
             }
@@ -166,7 +167,7 @@ impl Entry {
         let share = if example.puzzle().is_some() { 0.6 } else { 1.0 };
         let mut add = |text: &str, worth: f32, question| {
             phrases.push(Phrase {
-                terms: lexicon.terms(text).into_iter().collect(),
+                terms: set_of(lexicon.terms(text)),
                 worth: worth * share,
                 question,
             });
@@ -185,6 +186,12 @@ impl Entry {
             phrases,
         }
     }
+}
+
+fn set_of(terms: impl IntoIterator<Item = Rc<str>>) -> BTreeSet<Rc<str>> {
+    let mut set = BTreeSet::new();
+    set.extend(terms);
+    set
 }
 
 #[cfg(test)]

@@ -22,7 +22,6 @@ mod log;
 pub mod menu;
 mod message;
 pub mod network;
-pub mod opaque;
 pub mod practice;
 pub mod property;
 pub mod rules;

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use playground_text::Text;
+use serde::{Deserialize, Serialize};
 
 use super::Action;
 
 /// What a caption asks of the reader.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Exercise {
     /// To predict what the next caption says.
     Choices {
@@ -17,7 +18,7 @@ pub enum Exercise {
     },
     /// To bring something about: a step of the tour, or a puzzle.
     Goals {
-        /// For [`raft_sim::scenario::Task::parse`].
+        /// For [`raft_scenario::Task::parse`].
         task: Rc<str>,
         words: Vec<Rc<str>>,
         puzzle: Option<Puzzle>,
@@ -25,7 +26,7 @@ pub enum Exercise {
 }
 
 /// What a puzzle has besides its goals. The captions after its first one show a solution, and the last says why it works.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Puzzle {
     /// The fewest that are known.
     pub moves: u64,

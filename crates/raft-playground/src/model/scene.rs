@@ -12,7 +12,6 @@ use super::example::OpenExample;
 use super::first_steps::FirstStep;
 use super::menu::ServerMenu;
 use super::network::Setting;
-use super::opaque::Opaque;
 use super::practice::{Practice, Prediction};
 use super::trace::TraceHandle;
 use super::{Client, Lane, Link, LogRow, Mark, Message, Property, Seen, Server, Story, StoryKind};
@@ -62,7 +61,7 @@ pub struct Scene {
     /// The menu of the marked server.
     pub menu: Option<Rc<ServerMenu>>,
     /// The details of the selection, if it still exists.
-    pub details: Option<Opaque<Details>>,
+    pub details: Option<Rc<Details>>,
     /// What [`Action::Undo`](super::Action::Undo) would take back, as in "crash of S3".
     pub undo: Option<Text>,
     /// Write a value that is committed; crash a leader; cut a leader off from the majority and write to both sides; go
@@ -71,7 +70,7 @@ pub struct Scene {
     /// The open example.
     pub example: Option<OpenExample>,
     /// How far the reader is with what is asked, if anything is.
-    pub practice: Option<Opaque<Practice>>,
+    pub practice: Option<Rc<Practice>>,
     /// The open trace: then everything else is from it, and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,

@@ -1,16 +1,38 @@
 //! What a screen reader says besides the notices: what the user has just done, and what has come of a request.
 
 use playground_text::{Text, controls};
-use raft_sim::EventKind;
+use raft_sim::{EventKind, Timeline};
 
 use super::Session;
-use crate::explain::story::Line;
+use crate::explain::story::{Line, Narrator};
 use crate::model::StoryKind;
 use crate::model::details::{EventDetails, Statement};
 
-/// The last action of the user, until it is announced.
+/// The story of the history, and how much of it has been announced.
 #[derive(Debug)]
-pub(super) enum Done {
+pub(super) struct Narration {
+    pub(super) narrator: Narrator,
+    /// Whether the narrator may not know what led to the cursor: a seek does not wait for it.
+    pub(super) is_behind: bool,
+    /// The last event for which [`Session::notices`] was called.
+    pub(super) last_announced: u64,
+    /// Until it is announced.
+    pub(super) last_action: Option<LastAction>,
+}
+
+impl Narration {
+    pub(super) fn new(timeline: &Timeline) -> Narration {
+        Narration {
+            narrator: Narrator::new(timeline),
+            is_behind: false,
+            last_announced: timeline.world().events(),
+            last_action: None,
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(super) enum LastAction {
     Stepped,
     /// One command, which was this step.
     Command(u64),
@@ -22,13 +44,16 @@ pub(super) enum Done {
 impl Session {
     /// See [`Player::announcements`](super::Player::announcements).
     pub(super) fn take_announcements(&mut self) -> Vec<Text> {
-        let done = self.done.take().and_then(|done| self.describe(done));
+        let done = self.narration.last_action.take().and_then(|done| self.describe(done));
         // Automatic clients commit all the time.
         let is_quiet = self.timeline.recording().config.workload.is_none();
         let is_result = |line: &&Line| {
             matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
         };
-        let lines = self.narrator.lines_between(self.last_announced, self.world().events());
+        let lines = self
+            .narration
+            .narrator
+            .lines_between(self.narration.last_announced, self.world().events());
         let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
         // Where the absence of a rule has decided, the reason is the news.
         let decided = lines
@@ -39,24 +64,26 @@ impl Session {
         done.into_iter().chain(reasons).chain(results).collect()
     }
 
-    fn describe(&self, done: Done) -> Option<Text> {
-        let line = |step| Some(self.narrator.line_of_step(step, None)?.story.what.clone());
+    fn describe(&self, done: LastAction) -> Option<Text> {
+        let line = |step| Some(self.narration.narrator.line_of_step(step, None)?.story.what.clone());
         let change = || self.last_change_name().map(controls::done);
         // A notice says these, in the order in which they happened.
         let is_notice = |line: &Line| matches!(line.story.kind, StoryKind::Crashed | StoryKind::Restarted);
         match done {
-            Done::Stepped => line(self.world().steps()).or_else(|| self.first_event_of_step()),
-            Done::Command(step) if self.narrator.line_of_step(step, None).is_some_and(is_notice) => None,
-            Done::Command(step) => line(step).or_else(change),
-            Done::Commands => change(),
-            Done::Undone(change) => Some(controls::undone(change)),
+            LastAction::Stepped => line(self.world().steps()).or_else(|| self.first_event_of_step()),
+            LastAction::Command(step) if self.narration.narrator.line_of_step(step, None).is_some_and(is_notice) => {
+                None
+            }
+            LastAction::Command(step) => line(step).or_else(change),
+            LastAction::Commands => change(),
+            LastAction::Undone(change) => Some(controls::undone(change)),
         }
     }
 
     fn first_event_of_step(&self) -> Option<Text> {
         let step = self.world().steps();
         let event = self.timeline.events().iter().find(|event| event.step == step)?;
-        match EventDetails::of(&self.timeline, &self.narrator, event.id.0)?.what {
+        match EventDetails::of(&self.timeline, &self.narration.narrator, event.id.0)?.what {
             Statement::Plain(what) => Some(what),
             _ => None,
         }
@@ -107,7 +134,7 @@ mod tests {
         check(
             session,
             Action::Isolate { server: 1 },
-            &["Done: change the links of S1"],
+            &["LastAction: change the links of S1"],
         );
     }
 

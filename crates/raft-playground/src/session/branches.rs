@@ -7,7 +7,32 @@ use raft_sim::Timeline;
 use super::Session;
 use crate::model::branches::Comparison;
 use crate::model::{Selection, TimePanel};
-use crate::view::on_demand;
+use crate::view::DiagramView;
+
+/// What is open above the timeline.
+#[derive(Debug)]
+pub(super) struct TimeView {
+    pub(super) panel: TimePanel,
+    pub(super) diagram: DiagramView,
+    /// The branch to compare with the current one, by its index in the list.
+    pub(super) compared: Option<usize>,
+    pub(super) comparison: Option<Rc<Comparison>>,
+}
+
+impl TimeView {
+    pub(super) fn new() -> TimeView {
+        TimeView {
+            panel: TimePanel::Nothing,
+            diagram: DiagramView::new(),
+            compared: None,
+            comparison: None,
+        }
+    }
+
+    pub(super) fn toggle(&mut self, panel: TimePanel) {
+        self.panel = if panel == self.panel { TimePanel::Nothing } else { panel };
+    }
+}
 
 impl Session {
     /// Goes to the end of a branch. The current branch becomes the last one of the list.
@@ -23,16 +48,16 @@ impl Session {
         if !switch(&mut self.timeline) {
             return false;
         }
-        self.compared = None;
-        self.diagram.invalidate();
+        self.time_view.compared = None;
+        self.time_view.diagram.invalidate();
         self.builder.mark_history_changed();
         let end = self.timeline.end();
         // The story remains valid up to where the branches diverge.
         if let Some(parting) = self.timeline.recording().diverges_at(&left) {
             self.timeline.seek(parting);
-            self.narrator.forget_future(&self.timeline);
+            self.narration.narrator.forget_future(&self.timeline);
             self.forget_future_events();
-            if self.narrator.covers_cursor(&self.timeline) {
+            if self.narration.narrator.covers_cursor(&self.timeline) {
                 self.advance_to_step(end.step);
             }
         }
@@ -43,14 +68,16 @@ impl Session {
 
     /// Updates the comparison, but not while the session plays: it replays both branches.
     pub(super) fn update_comparison(&mut self) {
-        let place = self.compared.filter(|_| self.panel == TimePanel::Branches);
+        let place = self
+            .time_view
+            .compared
+            .filter(|_| self.time_view.panel == TimePanel::Branches);
         let now = self.now_us();
         let is_of_now =
             |it: &Rc<Comparison>| Some(it.place) == place && (self.playback.is_playing() || it.at_us == now);
-        if !self.comparison.as_ref().is_some_and(is_of_now) {
-            let comparison = place.zip(on_demand::installed());
-            let comparison = comparison.and_then(|(place, on_demand)| (on_demand.comparison)(&self.timeline, place));
-            self.comparison = comparison.map(Rc::new);
+        if !self.time_view.comparison.as_ref().is_some_and(is_of_now) {
+            let comparison = place.and_then(|place| Comparison::of(&self.timeline, place));
+            self.time_view.comparison = comparison.map(Rc::new);
         }
     }
 }

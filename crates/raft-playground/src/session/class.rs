@@ -1,6 +1,6 @@
 //! Checks the links to solutions that a class has handed in, one by one, so that a page can answer in between.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{HashMap, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ pub struct ClassList {
     pub rows: Vec<CheckedLink>,
     waiting: VecDeque<Handed>,
     /// The puzzles whose texts are in the links, by their names. A class has the same one many times.
-    custom: BTreeMap<String, Option<Rc<Example>>>,
+    custom: HashMap<String, Option<Rc<Example>>>,
 }
 
 /// A link of the list, or a line without one.

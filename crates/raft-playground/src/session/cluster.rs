@@ -3,7 +3,8 @@
 use raft_core::{Rule, Rules, Settings};
 use raft_sim::{Config, Timeline, Workload};
 
-use super::{Session, later};
+use super::Session;
+use super::examples::{ExampleState, Open};
 use crate::view::links::slowest_disk;
 
 /// The maximum for the automatic workload, per second of cluster time. The cluster may answer fewer.
@@ -34,7 +35,7 @@ impl Session {
     /// The configuration for a new cluster.
     pub(super) fn config(&self) -> Config {
         let now = self.current_config();
-        let Some(ClosedExample { before, left }) = &self.closed_example else {
+        let ExampleState::Closed(ClosedExample { before, left }) = &self.example else {
             return now;
         };
         let (mut changed, before) = (now.clone(), before.clone());
@@ -59,14 +60,14 @@ impl Session {
 
     /// After an example was closed: the cluster that the next one would be.
     pub(super) fn next_cluster(&self) -> Option<Timeline> {
-        let next = later::installed()?.next_cluster;
-        self.closed_example.as_ref().map(|_| next(self))
+        matches!(self.example, ExampleState::Closed(_)).then(|| Timeline::new(self.config(), self.seed()))
     }
 
     /// Closes the example. Its cluster goes on.
     pub(super) fn close_example(&mut self) {
-        let Some(open) = self.example.take() else { return };
-        let (before, config) = open.into_configs();
+        let Some((before, config)) = self.example.open().map(Open::configs) else {
+            return;
+        };
         let left = Config {
             // Only a new cluster changes these, so the user has chosen them if they are not those of the example.
             servers: config.servers,
@@ -74,7 +75,7 @@ impl Session {
             snapshot_every: config.snapshot_every,
             ..self.current_config()
         };
-        self.closed_example = Some(ClosedExample { before, left });
+        self.example = ExampleState::Closed(ClosedExample { before, left });
     }
 
     /// The configuration with which the cluster started, but with its current settings, rules, network and disks.
@@ -98,11 +99,12 @@ impl Session {
         let old = std::mem::replace(self, Session::with_config(config, seed));
         self.playback = old.playback.clone();
         self.playback.drop_remainder();
-        self.panel = old.panel;
-        self.marked = old.marked.filter(|&server| self.exists(server));
+        self.time_view.panel = old.time_view.panel;
+        self.selected.server = old.selected.server.filter(|&server| self.exists(server));
         self.first_steps = old.first_steps.in_another_cluster();
-        self.asks_questions = old.asks_questions;
-        self.example = old.example;
+        self.questions = old.questions.in_another_cluster();
+        self.example = old.example.if_open();
+        self.awaited = old.awaited;
         self.changes = old.changes;
         self.changes.replace_cluster(old.timeline);
     }

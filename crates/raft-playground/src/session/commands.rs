@@ -6,7 +6,6 @@ use raft_sim::{ClientId, Command, Config, Operation, Server, kv};
 use super::Session;
 use crate::model::Selection;
 use crate::model::network::Preset;
-use crate::view::on_demand;
 
 /// The write button uses these keys in turn.
 const KEYS: [&str; 3] = ["x", "y", "z"];
@@ -39,8 +38,8 @@ impl Session {
         if to.is_some_and(|server| !self.exists(server.0)) {
             return;
         }
-        if matches!(self.selection, Selection::Write { .. }) {
-            self.selection = Selection::LatestWrite;
+        if matches!(self.selected.current, Selection::Write { .. }) {
+            self.selected.current = Selection::LatestWrite;
         }
         let write = Command::put(self.own_client(), key, value);
         self.record(match to {
@@ -81,7 +80,7 @@ impl Session {
     pub(super) fn partition(&mut self, preset: Preset) {
         let (servers, leader) = (self.world().servers().len(), self.world().leader());
         let leader = leader.map(|leader| leader.0);
-        let plan = on_demand::installed().and_then(|on_demand| (on_demand.plan)(preset, servers as u64, leader));
+        let plan = preset.plan(servers as u64, leader);
         self.commands(plan.map(|plan| plan.commands).unwrap_or_default());
     }
 
@@ -115,7 +114,7 @@ impl Session {
             let is_timeout = matches!(command, Command::TimeOut { .. });
             // The timer is due at this very moment. Who looks at it while time stands wants to see what follows, and so
             // does who is to be asked about it.
-            let shows_result = is_timeout && (!self.playback.is_playing() || self.asks_questions);
+            let shows_result = is_timeout && (!self.playback.is_playing() || self.questions.are_on());
             if self.record(command) && shows_result && self.timeline.next_step_at() == Some(self.world().now()) {
                 self.step_and_check();
             }
@@ -129,14 +128,14 @@ impl Session {
             return false;
         }
         // The list of branches may change.
-        self.compared = None;
-        self.diagram.invalidate();
+        self.time_view.compared = None;
+        self.time_view.diagram.invalidate();
         self.builder.mark_history_changed();
-        self.narrator.forget_future(&self.timeline);
+        self.narration.narrator.forget_future(&self.timeline);
         self.forget_future_events();
         self.before_command(&command);
         self.record_change(command);
-        self.narrator.update(&self.timeline);
+        self.narration.narrator.update(&self.timeline);
         true
     }
 

@@ -5,9 +5,10 @@
 use std::rc::Rc;
 
 use raft_core::Instant;
-use raft_sim::scenario::Verdict;
+use raft_scenario::Verdict;
 use raft_sim::{Code, Config, Moment, Recording, Timeline};
 
+use super::cluster::ClosedExample;
 use super::goals::GoalAttempt;
 use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
 use crate::explain::story::Narrator;
@@ -18,6 +19,60 @@ const LEAD_IN_US: u64 = 150_000;
 /// How long it takes to run to the next stop, in real time.
 const RUN_US_MIN: u64 = 1_200_000;
 const RUN_US_MAX: u64 = 2_500_000;
+
+#[derive(Debug, Default)]
+#[allow(clippy::large_enum_variant, reason = "a session has only one")]
+pub(super) enum ExampleState {
+    #[default]
+    None,
+    Open(Open),
+    /// Its cluster goes on, but the next cluster does not inherit its settings.
+    Closed(ClosedExample),
+}
+
+impl ExampleState {
+    pub(super) fn open(&self) -> Option<&Open> {
+        let ExampleState::Open(open) = self else { return None };
+        Some(open)
+    }
+
+    pub(super) fn open_mut(&mut self) -> Option<&mut Open> {
+        let ExampleState::Open(open) = self else { return None };
+        Some(open)
+    }
+
+    /// What remains for another cluster.
+    pub(super) fn if_open(self) -> ExampleState {
+        if self.open().is_some() {
+            self
+        } else {
+            ExampleState::None
+        }
+    }
+}
+
+/// Whether time runs to the next stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Run {
+    Stopped,
+    /// After Play.
+    AtUsersSpeed,
+    /// After Next, at a speed that gets there in a few seconds.
+    At {
+        slowdown_milli: u64,
+    },
+}
+
+/// Who decides the speed while the example is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Speed {
+    /// Nobody has asked for one.
+    Default,
+    /// The one that suits the step of the tour, or the puzzle.
+    Suggested { slowdown_milli: u64 },
+    /// The user has set one, so the example suggests none.
+    Chosen,
+}
 
 #[derive(Debug)]
 pub(super) struct Open {
@@ -32,26 +87,38 @@ pub(super) struct Open {
     pub(super) goal_attempt: Option<Box<GoalAttempt>>,
     /// The last question that the user has answered: how many stops were reached there, and the choice.
     guess: Option<(usize, usize)>,
-    /// While time runs to the next stop: the speed, if it is not the user's. See [`Session::set_slowdown`].
-    run: Option<Option<u64>>,
+    run: Run,
     /// Whether the user goes on without the captions.
     is_free: bool,
-    /// In the tour: whether the user has just tried to write while nobody led.
-    wrote_early: bool,
-    /// The speed that suits the step of the tour, or the puzzle.
-    slowdown_milli: Option<u64>,
-    /// Whether the user has set the speed, so that the example does not.
-    has_chosen_speed: bool,
+    speed: Speed,
 }
 
 impl Open {
     /// The configuration from before the example, and that of the example.
-    pub(super) fn into_configs(self) -> (Config, Config) {
-        (self.config_before, self.recording.config)
+    pub(super) fn configs(&self) -> (Config, Config) {
+        (self.config_before.clone(), self.recording.config.clone())
     }
 
     pub(super) fn suggest_slowdown(&mut self, milli: Option<u64>) {
-        self.slowdown_milli = milli.filter(|_| !self.has_chosen_speed);
+        if self.speed != Speed::Chosen {
+            self.speed = milli.map_or(Speed::Default, |slowdown_milli| Speed::Suggested { slowdown_milli });
+        }
+    }
+
+    fn suggested_slowdown(&self) -> Option<u64> {
+        let Speed::Suggested { slowdown_milli } = self.speed else {
+            return None;
+        };
+        Some(slowdown_milli)
+    }
+
+    fn is_running(&self) -> bool {
+        self.run != Run::Stopped
+    }
+
+    /// The stop whose caption is shown.
+    fn stop(&self) -> Option<&Stop> {
+        self.example.stops.get(self.reached.checked_sub(1)?)
     }
 
     /// The user begins an attempt at the puzzle.
@@ -62,7 +129,7 @@ impl Open {
 
     /// Time stands, and so many stops are behind.
     fn reach(&mut self, reached: usize) {
-        (self.reached, self.run, self.goal_attempt) = (reached, None, None);
+        (self.reached, self.run, self.goal_attempt) = (reached, Run::Stopped, None);
         if self.kind == Kind::Tour {
             self.suggest_slowdown(tour::slowdown_milli(&self.example, reached));
         }
@@ -76,7 +143,7 @@ impl Open {
 impl Session {
     /// Takes the history of an example that will be opened next, so that this need not replay it.
     pub fn take_history(&mut self, timeline: Option<Box<Timeline>>) {
-        self.replayed = timeline;
+        self.prepared_history = timeline;
     }
 
     /// Opens an example and runs to its first stop, or goes to a later one.
@@ -85,17 +152,18 @@ impl Session {
             return;
         };
         let recording = code.recording;
-        let replayed = self.replayed.take();
+        let replayed = self.prepared_history.take();
         let replayed = replayed.filter(|timeline| *timeline.recording() == recording);
         self.close_example();
         let config_before = self.config();
         let old = std::mem::replace(self, Session::with_config(recording.config.clone(), recording.seed));
         self.timeline = replayed.map_or_else(|| Timeline::replay(recording.clone()), |timeline| *timeline);
-        self.narrator = Narrator::new(&self.timeline);
+        self.narration.narrator = Narrator::new(&self.timeline);
         self.builder.mark_history_changed();
         self.playback.set_slowdown(old.playback.slowdown_milli());
-        self.panel = old.panel;
-        self.asks_questions = old.asks_questions;
+        self.time_view.panel = old.time_view.panel;
+        self.questions = old.questions.in_another_cluster();
+        self.awaited = old.awaited;
         self.first_steps = old.first_steps.in_another_cluster();
         self.changes = old.changes;
         // Nobody misses a cluster in which nothing has happened, such as the one that the link of an example replaces.
@@ -103,7 +171,7 @@ impl Session {
             self.changes.replace_cluster(old.timeline);
         }
         let first = example.stops.first().map_or(0, |stop| stop.us);
-        self.example = Some(Open {
+        self.example = ExampleState::Open(Open {
             kind: match example.puzzle() {
                 Some(_) => Kind::Puzzle,
                 None if example.has_goals() => Kind::Tour,
@@ -111,15 +179,16 @@ impl Session {
             },
             goal_attempt: None,
             guess: None,
-            slowdown_milli: None,
             example,
             recording,
             config_before,
             reached: 0,
-            run: None,
+            run: Run::Stopped,
             is_free: false,
-            wrote_early: false,
-            has_chosen_speed: self.playback.slowdown_milli() != SLOWDOWN_MILLI_DEFAULT,
+            speed: match self.playback.slowdown_milli() {
+                SLOWDOWN_MILLI_DEFAULT => Speed::Default,
+                _ => Speed::Chosen,
+            },
         });
         // A link may name a step that the example does not have.
         let stop = stop.min(self.last_stop());
@@ -145,17 +214,18 @@ impl Session {
         }
         let now = self.now_us();
         let has_left = self.has_left_example();
-        let Some(open) = &mut self.example else { return };
+        let Some(open) = self.example.open_mut() else { return };
         let Some(next) = open.next() else { return };
-        if open.run.is_some() || has_left || next.at.0 <= now {
+        if open.is_running() || has_left || next.at.0 <= now {
             let stop = open.reached;
             return self.go_to_stop(stop);
         }
         let us = next.at.0.saturating_sub(now).max(1);
         let real_us = (us * self.playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
         open.goal_attempt = None;
-        let of_tour = open.slowdown_milli.filter(|_| open.kind == Kind::Tour);
-        open.run = Some(of_tour.or(Some((real_us * 1_000 / us).max(1))));
+        let of_tour = open.suggested_slowdown().filter(|_| open.kind == Kind::Tour);
+        let slowdown_milli = of_tour.unwrap_or((real_us * 1_000 / us).max(1));
+        open.run = Run::At { slowdown_milli };
         self.playback.drop_remainder();
         self.playback.play();
     }
@@ -169,13 +239,13 @@ impl Session {
         }
         let has_left = self.has_left_example();
         let stops = |open: &&mut Open| !has_left && open.kind != Kind::Tour && open.next().is_some();
-        if let Some(open) = self.example.as_mut().filter(stops) {
-            open.run = Some(None);
+        if let Some(open) = self.example.open_mut().filter(stops) {
+            open.run = Run::AtUsersSpeed;
         }
     }
 
     fn last_stop(&self) -> usize {
-        let stops = self.example.as_ref().map_or(0, |open| open.example.stops.len());
+        let stops = self.example.open().map_or(0, |open| open.example.stops.len());
         stops.saturating_sub(1)
     }
 
@@ -190,17 +260,17 @@ impl Session {
     }
 
     fn is_puzzle(&self) -> bool {
-        self.example.as_ref().is_some_and(|open| open.kind == Kind::Puzzle)
+        self.example.open().is_some_and(|open| open.kind == Kind::Puzzle)
     }
 
     /// Notes the user's answer to the question of the current caption, and runs on.
     pub(super) fn choose(&mut self, choice: usize) {
         let has_left = self.has_left_example();
-        let Some(open) = self.example.as_mut().filter(|open| !has_left && open.run.is_none()) else {
+        let Some(open) = self.example.open_mut().filter(|open| !has_left && !open.is_running()) else {
             return;
         };
-        let stop = open.reached.checked_sub(1).map(|last| &open.example.stops[last]);
-        if stop
+        if open
+            .stop()
             .and_then(Stop::choices)
             .is_some_and(|(words, _)| choice < words.len())
         {
@@ -211,16 +281,16 @@ impl Session {
 
     /// What the user chose at the question that time runs from, or that the current caption answers.
     pub(super) fn guess(&self) -> Option<usize> {
-        let open = self.example.as_ref()?;
+        let open = self.example.open()?;
         let (asked, choice) = open.guess?;
-        (asked + 1 == open.reached || asked == open.reached && open.run.is_some()).then_some(choice)
+        (asked + 1 == open.reached || asked == open.reached && open.is_running()).then_some(choice)
     }
 
     fn show_stop(&mut self, stop: usize) {
         if self.is_another_history() {
             self.return_to_example();
         }
-        let Some(open) = &mut self.example else { return };
+        let Some(open) = self.example.open_mut() else { return };
         let Some(target) = open.example.stops.get(stop) else {
             return;
         };
@@ -235,12 +305,12 @@ impl Session {
     /// Whether the cluster is that of an example, and not the user's own.
     #[must_use]
     pub fn shows_example(&self) -> bool {
-        let open = self.example.as_ref();
+        let open = self.example.open();
         open.is_some_and(|open| open.kind != Kind::Tour && (open.goal_attempt.is_some() || !self.has_left_example()))
     }
 
     fn return_to_example(&mut self) {
-        let Some(open) = &self.example else { return };
+        let Some(open) = self.example.open() else { return };
         let recording = open.recording.clone();
         let branches = self.timeline.branches().iter();
         let place = branches.rev().position(|branch| branch.recording == recording);
@@ -249,9 +319,9 @@ impl Session {
             None => {
                 let left = std::mem::replace(&mut self.timeline, Timeline::replay(recording));
                 self.changes.replace_cluster(left);
-                self.narrator = Narrator::new(&self.timeline);
+                self.narration.narrator = Narrator::new(&self.timeline);
                 self.builder.mark_history_changed();
-                self.diagram.invalidate();
+                self.time_view.diagram.invalidate();
             }
         }
     }
@@ -269,9 +339,9 @@ impl Session {
 
     /// Goes on from here without the captions.
     pub(super) fn leave_example(&mut self) {
-        if let Some(open) = self.example.as_mut().filter(|open| open.goal_attempt.is_none()) {
+        if let Some(open) = self.example.open_mut().filter(|open| open.goal_attempt.is_none()) {
             open.is_free = true;
-            open.run = None;
+            open.run = Run::Stopped;
             self.playback.play();
         }
     }
@@ -281,13 +351,13 @@ impl Session {
         let Ok((mut session, _)) = Session::with_code(code) else {
             return;
         };
-        session.example = self.example.take();
+        session.example = std::mem::take(&mut self.example).if_open();
         self.replace_with(session);
         self.update(crate::model::Action::Pause);
     }
 
     pub(super) fn forward(&mut self) {
-        let is_guided = self.example.as_ref().is_some_and(|open| open.next().is_some()) && !self.has_left_example();
+        let is_guided = self.example.open().is_some_and(|open| open.next().is_some()) && !self.has_left_example();
         if is_guided {
             self.next_stop();
         } else {
@@ -298,7 +368,7 @@ impl Session {
     pub(super) fn backward(&mut self) {
         let reached = self
             .example
-            .as_ref()
+            .open()
             .filter(|_| !self.has_left_example())
             .map(|open| open.reached);
         match reached {
@@ -309,34 +379,31 @@ impl Session {
 
     fn has_left_example(&self) -> bool {
         self.example
-            .as_ref()
+            .open()
             .is_some_and(|open| open.is_free || open.kind == Kind::Puzzle && open.goal_attempt.is_some())
             || self.is_another_history()
     }
 
     /// Whether the cluster is no longer that of the open example.
     fn is_another_history(&self) -> bool {
-        let open = self.example.as_ref();
+        let open = self.example.open();
         open.is_some_and(|open| open.recording != *self.timeline.recording())
     }
 
     /// After something else than time has moved the cursor: which captions lie behind it, and no more running.
-    pub(super) fn settle_example(&mut self) {
+    pub(super) fn find_caption(&mut self) {
         if self.has_left_example() || self.tour_step().is_some() {
             // The next stop is not in another history.
             let has_no_stop = !self.playback.is_playing() || self.is_another_history();
-            if let Some(open) = self.example.as_mut().filter(|_| has_no_stop) {
-                open.run = None;
+            if let Some(open) = self.example.open_mut().filter(|_| has_no_stop) {
+                open.run = Run::Stopped;
             }
             return;
         }
         let now = self.timeline.moment();
-        let Some(open) = &mut self.example else { return };
-        let is_running = open.run.is_some() && self.playback.is_playing();
-        let is_shown = open
-            .reached
-            .checked_sub(1)
-            .map(|last| open.example.stops[last].moment());
+        let Some(open) = self.example.open_mut() else { return };
+        let is_running = open.is_running() && self.playback.is_playing();
+        let is_shown = open.stop().map(Stop::moment);
         let is_behind = |stop: &&Stop| stop.moment() <= now;
         let behind = open.example.stops.iter().take_while(is_behind).count();
         // Several stops can be at the same moment: then the one that was shown remains.
@@ -346,18 +413,21 @@ impl Session {
             open.reached = behind;
         }
         if !is_running {
-            open.run = None;
+            open.run = Run::Stopped;
         }
     }
 
     /// The speed while time runs to a stop, in thousandths of real time.
     pub(super) fn slowdown_of_run(&self) -> Option<u64> {
-        self.example.as_ref()?.run.flatten()
+        let Run::At { slowdown_milli } = self.example.open()?.run else {
+            return None;
+        };
+        Some(slowdown_milli)
     }
 
     /// The speed of the user, or that of the example.
     pub(super) fn current_slowdown(&self) -> u64 {
-        let of_example = self.example.as_ref().and_then(|open| open.slowdown_milli);
+        let of_example = self.example.open().and_then(Open::suggested_slowdown);
         of_example.unwrap_or(self.playback.slowdown_milli())
     }
 
@@ -368,20 +438,20 @@ impl Session {
     }
 
     pub(super) fn note_chosen_speed(&mut self) {
-        if let Some(open) = &mut self.example {
-            (open.has_chosen_speed, open.slowdown_milli) = (true, None);
+        if let Some(open) = self.example.open_mut() {
+            open.speed = Speed::Chosen;
         }
     }
 
     /// Where time will stop.
     pub(super) fn end_of_run(&self) -> Option<Moment> {
-        let open = self.example.as_ref()?;
-        open.run.and_then(|_| open.next())
+        let open = self.example.open()?;
+        open.next().filter(|_| open.is_running())
     }
 
     /// Time has come to the next stop, or the user has done a step of the tour.
     pub(super) fn arrive_at_stop(&mut self) {
-        if let Some(open) = &mut self.example {
+        if let Some(open) = self.example.open_mut() {
             open.reach(open.reached + 1);
         }
     }
@@ -390,30 +460,20 @@ impl Session {
     pub(super) fn tour_step(&self) -> Option<usize> {
         let open = self
             .example
-            .as_ref()
-            .filter(|open| open.kind == Kind::Tour && open.run.is_none())?;
+            .open()
+            .filter(|open| open.kind == Kind::Tour && !open.is_running())?;
         Some(open.reached)
-    }
-
-    pub(super) fn note_early_write(&mut self, is_early: bool) {
-        if let Some(open) = &mut self.example {
-            open.wrote_early = is_early;
-        }
-    }
-
-    pub(super) fn wrote_too_early(&self) -> bool {
-        self.example.as_ref().is_some_and(|open| open.wrote_early)
     }
 
     /// In the tour, the goals of a step count from the cursor on: when the step begins, and again if the user goes back
     /// before that, or to another cluster.
     pub(super) fn begin_tour_step(&mut self) {
         let (recording, now) = (self.timeline.recording(), self.timeline.moment());
-        let (Some(step), Some(open)) = (self.tour_step(), &mut self.example) else {
+        let (Some(step), Some(open)) = (self.tour_step(), self.example.open_mut()) else {
             return;
         };
         let is_valid = |attempt: &mut GoalAttempt| {
-            attempt.begin <= now && attempt.referee.verdict(recording, now) != Verdict::OtherStart
+            attempt.begin <= now && attempt.judge.verdict(recording, now) != Verdict::OtherStart
         };
         if !open.goal_attempt.as_deref_mut().is_some_and(is_valid) {
             let exercise = step
@@ -426,13 +486,13 @@ impl Session {
 
     /// The same example in another language.
     pub(super) fn translate_example(&mut self, example: Rc<Example>) {
-        if let Some(open) = self.example.as_mut().filter(|open| open.example.code == example.code) {
+        if let Some(open) = self.example.open_mut().filter(|open| open.example.code == example.code) {
             open.example = example;
         }
     }
 
     pub(super) fn shown_example(&self) -> Option<OpenExample> {
-        let open = self.example.as_ref()?;
+        let open = self.example.open()?;
         Some(OpenExample {
             example: open.example.clone(),
             address: match self.attempt().map(|attempt| &attempt.link) {
@@ -441,16 +501,11 @@ impl Session {
                 Some(Some(code)) => format!("{}&{code}", open.example.id).into(),
             },
             reached: open.reached,
-            is_running: open.run.is_some(),
+            is_running: open.is_running(),
             has_left: open.kind != Kind::Tour && open.goal_attempt.is_none() && self.has_left_example(),
             kind: open.kind,
-            is_at_stop: {
-                let stop = open
-                    .reached
-                    .checked_sub(1)
-                    .map(|last| open.example.stops[last].moment());
-                stop == Some(self.timeline.moment()) && !self.is_another_history() || self.attempt().is_some()
-            },
+            is_at_stop: open.stop().map(Stop::moment) == Some(self.timeline.moment()) && !self.is_another_history()
+                || self.attempt().is_some(),
             hint: self.hint(),
             subject: self.tour_subject(),
         })
@@ -508,11 +563,6 @@ mod tests {
 
     fn shown(session: &mut Session) -> OpenExample {
         session.scene().example.clone().unwrap()
-    }
-
-    #[test]
-    fn a_damaged_file_is_no_library() {
-        assert_eq!(Library::read("a page that says: not found"), None);
     }
 
     #[test]
@@ -606,7 +656,7 @@ mod tests {
     fn dragging_the_time_changes_the_caption() {
         let library = library(Lang::En);
         let mut session = open(&library, "partition", 3);
-        let stops = session.example.as_ref().unwrap().example.stops.clone();
+        let stops = session.example.open().unwrap().example.stops.clone();
         session.update(Action::SeekTo { us: stops[1].us + 1 });
         assert_eq!(shown(&mut session).reached, 2);
         session.update(Action::SeekTo { us: 0 });

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use raft_core::{Index, Node, NodeId, Payload, Term};
-use raft_sim::scenario::{ClientState, Condition, ServerState, Who};
+use raft_scenario::{ClientState, Condition, ServerState, Who};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links};
@@ -460,7 +460,7 @@ mod tests {
         session.update(Action::Play);
         for _ in 0..2_000 {
             session.tick(FRAME_US);
-            session.refresh();
+            session.scene_cache.invalidate_all();
             if stage(session, place) != before {
                 return stage(session, place);
             }

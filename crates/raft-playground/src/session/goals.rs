@@ -6,14 +6,12 @@ use std::rc::Rc;
 
 use playground_text::Text;
 use raft_core::Instant;
-use raft_sim::scenario::Verdict;
+use raft_scenario::{Judge, Task, Verdict};
 use raft_sim::{Moment, Recording};
 
 use super::Session;
 use super::phrases::{Awaited, Wait};
-use super::referee::{self, Referee};
 use crate::model::Selection;
-use crate::model::opaque::Opaque;
 use crate::model::practice::{Exercise, Hint, Practice, Reply};
 
 /// Another way to a goal may take two elections longer than the known one.
@@ -22,7 +20,7 @@ const PATIENCE_US: u64 = 600_000;
 /// The reader's attempt at the goals of a caption.
 #[derive(Debug)]
 pub(super) struct GoalAttempt {
-    pub(super) referee: Box<dyn Referee>,
+    pub(super) judge: Judge,
     pub(super) begin: Moment,
     /// At the cursor.
     pub(super) verdict: Verdict,
@@ -42,7 +40,7 @@ impl GoalAttempt {
             return None;
         };
         Some(Box::new(GoalAttempt {
-            referee: referee::new(task, recording, begin)?,
+            judge: Judge::new(&Task::parse(task).ok()?, recording, begin),
             begin,
             verdict: Verdict::Open { moves: 0 },
             shows_hint: false,
@@ -59,11 +57,11 @@ impl GoalAttempt {
 
 impl Session {
     pub(super) fn goal_attempt(&self) -> Option<&GoalAttempt> {
-        self.example.as_ref()?.goal_attempt.as_deref()
+        self.example.open()?.goal_attempt.as_deref()
     }
 
     pub(super) fn goal_attempt_mut(&mut self) -> Option<&mut GoalAttempt> {
-        self.example.as_mut()?.goal_attempt.as_deref_mut()
+        self.example.open_mut()?.goal_attempt.as_deref_mut()
     }
 
     /// While time runs: goes to the first moment up to a time at which there is something to read, and stops there. Returns
@@ -76,7 +74,7 @@ impl Session {
         };
         self.advance_to_step(stop.step);
         self.timeline.seek(stop);
-        self.narrator.update(&self.timeline);
+        self.narration.narrator.update(&self.timeline);
         self.playback.pause();
         if caption == Some(stop) {
             self.arrive_at_stop();
@@ -91,12 +89,12 @@ impl Session {
     fn goals_met_before(&mut self, us: u64) -> Option<Moment> {
         let attempt = self
             .example
-            .as_mut()?
+            .open_mut()?
             .goal_attempt
             .as_mut()
             .filter(|attempt| !attempt.is_solved())?;
         let (step, at) = (u64::MAX, Instant(us));
-        match attempt.referee.verdict(self.timeline.recording(), Moment { step, at }) {
+        match attempt.judge.verdict(self.timeline.recording(), Moment { step, at }) {
             Verdict::Solved { at, .. } => Some(at),
             _ => None,
         }
@@ -106,11 +104,11 @@ impl Session {
     pub(super) fn check_goals(&mut self) {
         self.begin_tour_step();
         let (recording, now) = (self.timeline.recording(), self.timeline.moment());
-        let Some(attempt) = self.example.as_mut().and_then(|open| open.goal_attempt.as_mut()) else {
+        let Some(attempt) = self.example.open_mut().and_then(|open| open.goal_attempt.as_mut()) else {
             return;
         };
         let was_solved = attempt.is_solved();
-        attempt.verdict = attempt.referee.verdict(recording, now);
+        attempt.verdict = attempt.judge.verdict(recording, now);
         if was_solved || !attempt.is_solved() {
             return;
         }
@@ -129,8 +127,8 @@ impl Session {
         match reply {
             Reply::Choose(choice) => self.choose(choice),
             Reply::Predict(choice) => self.predict(choice),
-            Reply::Dismiss => self.question = None,
-            Reply::ToggleQuestions => (self.asks_questions, self.question) = (!self.asks_questions, None),
+            Reply::Dismiss => self.questions.close(),
+            Reply::ToggleQuestions => self.questions.toggle(),
             Reply::ShowHint => self
                 .goal_attempt_mut()
                 .into_iter()
@@ -150,7 +148,7 @@ impl Session {
 
     /// Whether more time has passed since the last move than the whole solution takes.
     fn has_waited_enough(&self, attempt: &GoalAttempt) -> bool {
-        let end = self.example.as_ref().and_then(|open| open.example.stops.last());
+        let end = self.example.open().and_then(|open| open.example.stops.last());
         let solution_us = end.map_or(0, |end| end.us.saturating_sub(attempt.begin.at.0));
         let mut moves = self.timeline.recording().commands.iter().map(|(moment, _)| moment.at.0);
         let last_us = moves.rfind(|&us| us <= self.now_us()).unwrap_or_default();
@@ -158,18 +156,18 @@ impl Session {
     }
 
     /// None: nothing is asked of the reader.
-    pub(super) fn shown_practice(&self) -> Option<Opaque<Practice>> {
+    pub(super) fn shown_practice(&self) -> Option<Rc<Practice>> {
         let now = self.timeline.moment();
         let practice = Practice {
             goals: self
                 .goal_attempt()
-                .map_or_else(Vec::new, |attempt| attempt.referee.percents(now)),
+                .map_or_else(Vec::new, |attempt| attempt.judge.percents(now)),
             attempt: self.shown_attempt(),
             guess: self.guess(),
-            asks_questions: self.asks_questions,
+            asks_questions: self.questions.are_on(),
             prediction: self.shown_prediction(),
             ..self.limits()
         };
-        (practice != Practice::default()).then(|| Opaque::new(practice))
+        (practice != Practice::default()).then(|| Rc::new(practice))
     }
 }

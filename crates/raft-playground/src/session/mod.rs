@@ -8,11 +8,9 @@ mod branches;
 mod class;
 mod cluster;
 mod commands;
-mod engine;
 mod examples;
 mod first_steps;
 mod goals;
-mod later;
 mod links;
 mod notices;
 mod options;
@@ -22,7 +20,6 @@ mod player;
 mod playing;
 mod predictions;
 mod puzzles;
-mod referee;
 mod scene_cache;
 mod seeking;
 mod selecting;
@@ -30,8 +27,6 @@ mod sharing;
 pub(crate) mod speed;
 mod tour;
 mod undo;
-
-use std::rc::Rc;
 
 use raft_core::Instant;
 use raft_sim::{Timeline, World};
@@ -42,14 +37,11 @@ pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Mom
 
 pub use class::{CheckedLink, ClassList};
 pub use cluster::WRITES_PER_SECOND_MAX;
-pub use engine::install as install_engine;
-pub use later::install as install_later;
 pub use notices::Notice;
 pub use options::{OPTIONS, parse_nodes, parse_seed, parse_writes, read_options};
 pub use phrases::Wait;
 pub use player::Player;
 pub use puzzles::{Solution, check_solution};
-pub use referee::{install as install_referee, is_installed as has_referee};
 pub use sharing::{Replay, Replaying, link_problem};
 pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
@@ -61,15 +53,18 @@ pub use undo::SetAside;
 pub use crate::model::Action;
 
 use crate::explain::event::select_vote;
-use crate::explain::story::Narrator;
-use crate::model::branches::Comparison;
+use crate::model::MessageKind;
 use crate::model::figure::Lights;
-use crate::model::opaque::Opaque;
-use crate::model::{MessageKind, Selection, TimePanel};
-use crate::view::{Builder, DiagramView, latest_kinds, lights, menu};
+use crate::view::{Builder, latest_kinds, lights, menu};
+use announcements::Narration;
+use branches::TimeView;
+use examples::ExampleState;
 use first_steps::FirstSteps;
+use phrases::Awaited;
 use playback::Playback;
+use predictions::Questions;
 use scene_cache::SceneCache;
+use selecting::Selected;
 use undo::Changes;
 
 /// A session starts this long before the first election timeout.
@@ -80,42 +75,37 @@ const OPENING_US: u64 = 20_000;
 pub struct Session {
     timeline: Timeline,
     playback: Playback,
-    selection: Selection,
-    /// What was selected before, the latest last.
-    trail: Vec<Selection>,
-    /// The server that keys are for.
-    marked: Option<u64>,
-    /// The message that the user drags back, and its delay if the user lets go now.
-    held: Option<(u64, u64)>,
-    /// Whether time stands only so that a write can be followed, and is to go on when its details are closed.
-    is_held_by_write: bool,
-    /// Whether the followed write was just found to make no progress soon.
-    is_stuck: bool,
-    panel: TimePanel,
-    diagram: DiagramView,
-    /// The branch to compare with the current one, as in `Branch::place`.
-    compared: Option<usize>,
-    comparison: Option<Rc<Comparison>>,
+    /// What the user did to the cluster, for undo.
     changes: Changes,
+    selected: Selected,
+    time_view: TimeView,
+    feedback: Feedback,
+    narration: Narration,
+
     first_steps: FirstSteps,
-    example: Option<examples::Open>,
-    awaited: phrases::Awaited,
-    /// Whether the page asks what the running cluster does next.
-    asks_questions: bool,
-    question: Option<Opaque<predictions::Asked>>,
-    closed_example: Option<cluster::ClosedExample>,
-    /// The history of the next example, if it is a long one.
-    replayed: Option<Box<Timeline>>,
-    narrator: Narrator,
-    /// Whether the narrator may not know what led to the cursor.
-    is_story_due: bool,
-    /// What the user has done before the code for it was there.
-    waiting: Vec<Action>,
-    /// The last event for which [`Session::notices`] was called.
-    last_announced: u64,
-    done: Option<announcements::Done>,
+    example: ExampleState,
+    /// The history of the next example, if it has been played already.
+    prepared_history: Option<Box<Timeline>>,
+    awaited: Awaited,
+    questions: Questions,
+
     builder: Builder,
     scene_cache: SceneCache,
+}
+
+/// What the page shows about the last action, until the next one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Feedback {
+    None,
+    /// The user drags a message back, and would delay it by this much on release.
+    DraggedMessage {
+        message: u64,
+        by_us: u64,
+    },
+    /// The followed write will make no progress soon.
+    WriteIsStuck,
+    /// In the tour, the user tried to write while nobody led.
+    WroteTooEarly,
 }
 
 impl Session {
@@ -135,29 +125,16 @@ impl Session {
         let timeline = Timeline::new(config, seed);
         let mut session = Session {
             playback: Playback::new(SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN),
-            selection: Selection::Nothing,
-            trail: Vec::new(),
-            marked: None,
-            held: None,
-            is_held_by_write: false,
-            is_stuck: false,
-            panel: TimePanel::Nothing,
-            diagram: DiagramView::new(),
-            compared: None,
-            comparison: None,
             changes: Changes::default(),
+            selected: Selected::default(),
+            time_view: TimeView::new(),
+            feedback: Feedback::None,
+            narration: Narration::new(&timeline),
             first_steps: FirstSteps::default(),
-            example: None,
-            awaited: phrases::Awaited::Nothing,
-            asks_questions: false,
-            question: None,
-            closed_example: None,
-            replayed: None,
-            narrator: later::installed().map_or_else(Narrator::default, |later| (later.narrator)(&timeline)),
-            is_story_due: later::installed().is_none(),
-            waiting: Vec::new(),
-            last_announced: timeline.world().events(),
-            done: None,
+            example: ExampleState::None,
+            prepared_history: None,
+            awaited: Awaited::Nothing,
+            questions: Questions::Off,
             builder: Builder::default(),
             scene_cache: SceneCache::default(),
             timeline,
@@ -169,56 +146,46 @@ impl Session {
 
     /// Carries out an action. An action that is impossible at the moment is ignored.
     pub fn update(&mut self, action: Action) {
-        match later::installed() {
-            Some(later) => {
-                self.do_what_waits();
-                (later.update)(self, action);
-            }
-            None => self.wait_with(action),
-        }
-    }
-
-    /// Keeps an action for later, but for those that need no more code.
-    fn wait_with(&mut self, action: Action) {
-        match action {
-            Action::Play if self.waiting.is_empty() => self.playback.play(),
-            Action::Pause if self.waiting.is_empty() => self.playback.pause(),
-            Action::TogglePlay if self.waiting.is_empty() && self.playback.is_playing() => self.playback.pause(),
-            Action::TogglePlay if self.waiting.is_empty() => self.playback.play(),
-            Action::SetSlowdown { milli } => self.set_slowdown(milli),
-            action => self.waiting.push(action),
-        }
+        self.begin_action(&action);
+        let leader = self.world().leader();
+        self.carry_out(action);
+        self.follow_cursor();
+        self.ask_about_commands(leader);
         self.scene_cache.invalidate_all();
     }
 
-    fn do_what_waits(&mut self) {
-        if let Some(later) = later::installed() {
-            for action in std::mem::take(&mut self.waiting) {
-                (later.update)(self, action);
-            }
-        }
-    }
-
-    /// What [`Session::update`] does.
-    fn carry_out(&mut self, action: Action) {
-        self.held = None;
-        self.is_stuck = false;
+    /// Ends what lasts only until the next action of this kind.
+    fn begin_action(&mut self, action: &Action) {
+        self.feedback = Feedback::None;
         self.changes.begin();
         if !matches!(action, Action::SeekTo { .. }) {
             self.complete_story();
         }
-        let is_early = self.is_too_early(&action);
-        self.note_early_write(is_early);
-        let (was_at, leader) = (self.selection, self.world().leader());
-        if action.changes_cluster() || action.moves_time() {
-            self.goal_attempt_mut()
-                .into_iter()
-                .for_each(|attempt| attempt.refusal = None);
+        if action.moves_time() {
+            self.playback.forget_write();
         }
-        let ends_wait = self.awaited.is_goal() && (action.changes_cluster() || action.begins_anew());
-        self.is_held_by_write &= !action.moves_time();
+        if let Some(attempt) = self
+            .goal_attempt_mut()
+            .filter(|_| action.changes_cluster() || action.moves_time())
+        {
+            attempt.refusal = None;
+        }
+        if self.awaited.is_goal() && (action.changes_cluster() || action.begins_anew()) {
+            self.awaited = Awaited::Over(Wait::Interrupted);
+        }
+    }
+
+    /// Works out what follows from the recording and the cursor: the caption that has been reached, the goals that are met,
+    /// and whether the open question is still about this history.
+    fn follow_cursor(&mut self) {
+        self.find_caption();
+        self.check_goals();
+        self.close_outdated_question();
+    }
+
+    fn carry_out(&mut self, action: Action) {
         match action {
-            _ if is_early => {}
+            _ if self.is_too_early(&action) => self.feedback = Feedback::WroteTooEarly,
             Action::Play => self.play(),
             Action::Pause => self.playback.pause(),
             Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
@@ -233,9 +200,9 @@ impl Session {
             Action::GoToEvent { event } => self.go_to_event(event),
             Action::NextStage => self.next_stage(),
 
-            Action::Select(selection) => self.select(selection),
-            Action::Back => self.go_back(),
-            Action::Mark { server } if self.exists(server) => self.marked = Some(server),
+            Action::Select(selection) => self.change_selection(|session| session.select(selection)),
+            Action::Back => self.change_selection(Session::go_back),
+            Action::Mark { server } if self.exists(server) => self.selected.server = Some(server),
             Action::Mark { .. } => {}
             Action::NextMessage { back } => self.next_message(back),
             Action::SelectNextEvent { forward } => self.select_next_event(forward),
@@ -244,7 +211,7 @@ impl Session {
                     self.select(selection);
                 }
             }
-            Action::DragMessage { message, by_us } => self.held = Some((message, by_us)),
+            Action::DragMessage { message, by_us } => self.feedback = Feedback::DraggedMessage { message, by_us },
 
             Action::Do(command) => self.command(command),
             Action::DoAll(commands) => self.commands(commands),
@@ -293,11 +260,13 @@ impl Session {
                 self.restart_with(|config| config.snapshot_every = (entries > 0).then_some(entries));
             }
 
-            Action::TogglePanel(panel) if panel == self.panel => self.panel = TimePanel::Nothing,
-            Action::TogglePanel(panel) => self.panel = panel,
-            Action::MoveDiagram(from_us) => self.diagram.window.look(from_us),
+            Action::TogglePanel(panel) => self.time_view.toggle(panel),
+            Action::MoveDiagram(from_us) => self.time_view.diagram.window.look(from_us),
             Action::ZoomDiagram { closer, about_us } => {
-                self.diagram.window.zoom(closer, about_us, self.world().now().0);
+                self.time_view
+                    .diagram
+                    .window
+                    .zoom(closer, about_us, self.world().now().0);
             }
             Action::CycleBranches => self.switch_to_branch(0),
             Action::SwitchBranch(place) => self.switch_to_branch(place),
@@ -305,17 +274,9 @@ impl Session {
                 if place.is_some() {
                     self.playback.pause();
                 }
-                self.compared = place;
+                self.time_view.compared = place;
             }
         }
-        if ends_wait {
-            self.awaited = phrases::Awaited::Over(Wait::Interrupted);
-        }
-        self.go_on_after_write(was_at);
-        self.settle_example();
-        self.check_goals();
-        self.settle_question(leader);
-        self.scene_cache.invalidate_all();
     }
 
     fn set_slowdown(&mut self, milli: u64) {

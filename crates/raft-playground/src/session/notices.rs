@@ -18,13 +18,17 @@ pub struct Notice {
 impl Session {
     /// What has happened since the last call, oldest first. Events that the cursor jumped over are not included.
     pub fn notices(&mut self) -> Vec<Notice> {
-        if self.is_story_due {
+        if self.narration.is_behind {
             return Vec::new();
         }
         let until = self.world().events();
-        let lines = self.narrator.lines_between(self.last_announced, until).iter();
+        let lines = self
+            .narration
+            .narrator
+            .lines_between(self.narration.last_announced, until)
+            .iter();
         let notices = lines.filter_map(|line| notice(&line.story)).collect();
-        self.last_announced = until;
+        self.narration.last_announced = until;
         notices
     }
 }

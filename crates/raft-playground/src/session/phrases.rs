@@ -1,13 +1,10 @@
 //! What the text around a playground asks of it in the language of scenarios: do this, is that so, play until.
-//!
-//! This needs the parser of scenarios, so the page calls it only from the file that has the parser.
 
 use playground_text::{Lang, Text, problems};
 use raft_core::Instant;
+use raft_scenario::{Judge, Phrase, PhraseError, Verdict};
 use raft_sim::Moment;
-use raft_sim::scenario::{Phrase, PhraseError, Verdict};
 
-use super::referee::Referee;
 use super::{Action, Session};
 use crate::view::in_language;
 
@@ -16,7 +13,7 @@ use crate::view::in_language;
 pub(super) enum Awaited {
     #[default]
     Nothing,
-    Goal(Box<dyn Referee>),
+    Goal(Box<Judge>),
     /// The page has not been told yet.
     Over(Wait),
 }
@@ -83,11 +80,11 @@ impl Session {
     }
 
     pub(super) fn awaited_before(&mut self, us: u64) -> Option<Moment> {
-        let Awaited::Goal(referee) = &mut self.awaited else {
+        let Awaited::Goal(judge) = &mut self.awaited else {
             return None;
         };
         let (step, at) = (u64::MAX, Instant(us));
-        match referee.verdict(self.timeline.recording(), Moment { step, at }) {
+        match judge.verdict(self.timeline.recording(), Moment { step, at }) {
             Verdict::Solved { at, .. } => Some(at),
             _ => None,
         }

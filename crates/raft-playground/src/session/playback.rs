@@ -8,18 +8,26 @@ const CATCH_UP_US_MAX: u64 = 250_000;
 /// Converts the real time between frames into time of the history.
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
-    is_playing: bool,
+    state: State,
     slowdown_milli: u64,
     slowdown_milli_min: u64,
     /// The real time that has not filled a whole microsecond of the history yet, in thousandths of a microsecond.
     remainder_milli: u64,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum State {
+    Playing,
+    Paused,
+    /// Only while the user follows a write. Time resumes when its details are closed.
+    PausedForWrite,
+}
+
 impl Playback {
     /// Paused. `slowdown_milli_min` is the fastest speed that can be set.
     pub(crate) fn new(slowdown_milli: u64, slowdown_milli_min: u64) -> Playback {
         Playback {
-            is_playing: false,
+            state: State::Paused,
             slowdown_milli,
             slowdown_milli_min,
             remainder_milli: 0,
@@ -27,15 +35,34 @@ impl Playback {
     }
 
     pub(crate) fn is_playing(&self) -> bool {
-        self.is_playing
+        self.state == State::Playing
     }
 
     pub(crate) fn play(&mut self) {
-        self.is_playing = true;
+        self.state = State::Playing;
     }
 
     pub(crate) fn pause(&mut self) {
-        self.is_playing = false;
+        if self.is_playing() {
+            self.state = State::Paused;
+        }
+    }
+
+    pub(crate) fn pause_for_write(&mut self) {
+        if self.is_playing() {
+            self.state = State::PausedForWrite;
+        }
+    }
+
+    pub(crate) fn is_paused_for_write(&self) -> bool {
+        self.state == State::PausedForWrite
+    }
+
+    /// Time will not resume by itself any more.
+    pub(crate) fn forget_write(&mut self) {
+        if self.is_paused_for_write() {
+            self.state = State::Paused;
+        }
     }
 
     /// The speed that was set. An example can override it.

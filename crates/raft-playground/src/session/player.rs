@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::{Notice, Session, later};
+use super::{Notice, Session};
 use crate::model::{Action, Scene};
 
 /// A history with a cursor in it.
@@ -58,8 +58,11 @@ impl Player for Session {
     }
 
     fn announcements(&mut self) -> Vec<Text> {
-        let later = later::installed().filter(|_| !self.is_story_due);
-        later.map_or_else(Vec::new, |later| (later.announcements)(self))
+        if self.narration.is_behind {
+            Vec::new()
+        } else {
+            self.take_announcements()
+        }
     }
 
     fn notices(&mut self) -> Vec<Notice> {

@@ -5,25 +5,27 @@
 use raft_core::Instant;
 use raft_sim::EventKind;
 
-use super::{Session, later};
+use super::Session;
 use crate::model::Selection;
 
 impl Session {
-    /// What [`Session::tick`] does while the session plays.
-    pub(super) fn run(&mut self, elapsed_us: u64) {
+    /// Advances a playing session by `elapsed_us` of real time, the time since the last frame.
+    ///
+    /// The result depends only on the total time, not on the number of frames.
+    pub fn tick(&mut self, elapsed_us: u64) {
+        if !self.playback.is_playing() {
+            return;
+        }
         self.complete_story();
-        let later = later::installed();
-        let of_run = later.and_then(|later| (later.slowdown_of_run)(self));
+        let of_run = self.slowdown_of_run().or(self.slowdown_of_prediction());
         let slowdown_milli = of_run.unwrap_or(self.current_slowdown());
         let us = self.playback.advance_us(elapsed_us, slowdown_milli);
         let before = (self.world().steps(), self.span_us());
         let to = self.now_us() + us;
-        if !later.is_some_and(|later| (later.stop_before)(self, to)) {
+        if !self.stop_before(to) {
             self.play_to(to);
         }
-        if let Some(later) = later {
-            (later.check_steps)(self);
-        }
+        self.check_steps();
         self.scene_cache.frame_took(elapsed_us);
         // The diagram moves on even if nothing happens.
         if before != (self.world().steps(), self.span_us()) || self.has_left_diagram() {

@@ -6,15 +6,22 @@ use raft_sim::{Command, Moment};
 
 use super::Session;
 use crate::model::Selection;
-use crate::model::opaque::Opaque;
 use crate::model::practice::Prediction;
 use crate::view::questions::{self, Question};
 
 /// After a guess, the answer comes within this much real time.
 const WAIT_US_MAX: u64 = 5_000_000;
 
-/// The open question.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Whether the page asks what the running cluster does next.
+#[derive(Debug)]
+pub(super) enum Questions {
+    Off,
+    /// The user's next command may raise a question.
+    On,
+    Open(Box<Asked>),
+}
+
+#[derive(Debug)]
 pub(super) struct Asked {
     question: Question,
     guess: Option<usize>,
@@ -22,25 +29,51 @@ pub(super) struct Asked {
     commands: Vec<(Moment, Command)>,
 }
 
+impl Questions {
+    pub(super) fn are_on(&self) -> bool {
+        !matches!(self, Questions::Off)
+    }
+
+    pub(super) fn toggle(&mut self) {
+        *self = if self.are_on() { Questions::Off } else { Questions::On };
+    }
+
+    pub(super) fn close(&mut self) {
+        *self = self.in_another_cluster();
+    }
+
+    pub(super) fn in_another_cluster(&self) -> Questions {
+        if self.are_on() { Questions::On } else { Questions::Off }
+    }
+
+    fn open(&self) -> Option<&Asked> {
+        let Questions::Open(asked) = self else { return None };
+        Some(asked)
+    }
+}
+
 impl Session {
-    /// After an action: asks about the commands that it has recorded, or closes a question about another history. Before
-    /// the action, `leader` led.
-    pub(super) fn settle_question(&mut self, leader: Option<NodeId>) {
+    /// Closes a question about another history or a later moment, and an answered one when time goes on.
+    pub(super) fn close_outdated_question(&mut self) {
         let (recorded, now) = (&self.timeline.recording().commands, self.timeline.moment());
-        self.question
-            .take_if(|asked| asked.commands != *recorded || now < asked.question.asked_at);
-        let is_over = self.unanswered().is_none() && self.playback.is_playing();
-        self.question.take_if(|_| is_over);
+        let is_elsewhere = |asked: &Asked| asked.commands != *recorded || now < asked.question.asked_at;
+        if self.questions.open().is_some_and(is_elsewhere) || self.unanswered().is_none() && self.playback.is_playing()
+        {
+            self.questions.close();
+        }
+    }
+
+    /// Asks about the commands that the current action has recorded. Before the action, `leader` led.
+    pub(super) fn ask_about_commands(&mut self, leader: Option<NodeId>) {
         // The tour and the puzzles have questions of their own.
-        let commands = self
-            .changes
-            .just_recorded()
-            .filter(|_| self.asks_questions && self.goal_attempt().is_none());
+        let asks = self.questions.are_on() && self.goal_attempt().is_none();
+        let commands = self.changes.just_recorded().filter(|_| asks);
         if let Some(question) = commands.and_then(|commands| questions::after(&self.timeline, commands, leader)) {
-            self.question = Some(Opaque::new(Asked {
+            let (guess, commands) = (None, self.timeline.recording().commands.clone());
+            self.questions = Questions::Open(Box::new(Asked {
                 question,
-                guess: None,
-                commands: recorded.clone(),
+                guess,
+                commands,
             }));
             self.playback.pause();
             self.select(Selection::Nothing);
@@ -48,10 +81,11 @@ impl Session {
     }
 
     pub(super) fn predict(&mut self, choice: usize) {
-        let is_open = |asked: &&Asked| asked.guess.is_none() && choice < asked.question.choices.len();
-        if let Some(asked) = self.unanswered().filter(is_open) {
-            let guess = Some(choice);
-            self.question = Some(Opaque::new(Asked { guess, ..asked.clone() }));
+        let is_open = |asked: &Asked| asked.guess.is_none() && choice < asked.question.choices.len();
+        if self.unanswered().is_some_and(is_open)
+            && let Questions::Open(asked) = &mut self.questions
+        {
+            asked.guess = Some(choice);
             self.playback.play();
         }
     }
@@ -71,7 +105,7 @@ impl Session {
     }
 
     pub(super) fn shown_prediction(&self) -> Option<Prediction> {
-        let Asked { question, guess, .. } = self.question.as_deref()?;
+        let Asked { question, guess, .. } = self.questions.open()?;
         Some(Prediction {
             question: question.words.clone(),
             choices: question.choices.clone(),
@@ -81,7 +115,7 @@ impl Session {
     }
 
     fn unanswered(&self) -> Option<&Asked> {
-        let asked = self.question.as_deref();
+        let asked = self.questions.open();
         asked.filter(|asked| self.timeline.moment() < asked.question.decided_at)
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, practice as words};
 use raft_core::{Instant, NodeId, ReadMode, Rule};
-use raft_sim::scenario::Verdict;
+use raft_scenario::Verdict;
 use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
 
 use super::goals::GoalAttempt;
@@ -12,10 +12,11 @@ use super::undo::Changes;
 use super::{Session, sharing, speed};
 use crate::explain::story::Narrator;
 use crate::model::example::Example;
+use crate::model::menu::ServerMenu;
 use crate::model::network::Preset;
 use crate::model::practice::{Attempt, Outcome, Practice, RowButton};
 use crate::model::{Action, Selection};
-use crate::view::{menu, objections, on_demand};
+use crate::view::{menu, objections};
 
 /// A puzzle runs so fast that its solution takes at most this much real time, unless the reader has chosen a speed.
 const SOLUTION_US_MAX: u64 = 15_000_000;
@@ -45,7 +46,7 @@ pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
         return Outcome::Void(words::no_puzzle());
     };
     match read_proof(code) {
-        Ok((recording, until)) => objections::outcome(attempt.referee.verdict(&recording, until)),
+        Ok((recording, until)) => objections::outcome(attempt.judge.verdict(&recording, until)),
         Err(why) => Outcome::Void(why),
     }
 }
@@ -73,7 +74,7 @@ impl Session {
 
     /// Goes to the start of the open puzzle, without any move.
     pub(super) fn begin_attempt(&mut self) {
-        let Some(open) = &mut self.example else { return };
+        let Some(open) = self.example.open_mut() else { return };
         let Some(mut attempt) = begin(&open.example, &open.recording) else {
             return;
         };
@@ -84,7 +85,7 @@ impl Session {
             .take(5)
             .find(|milli| solution_us * milli / 1_000 <= SOLUTION_US_MAX);
         open.suggest_slowdown(slowdown.or(Some(1_000)));
-        let (start, begin) = (attempt.referee.start().clone(), attempt.begin);
+        let (start, begin) = (attempt.judge.start().clone(), attempt.begin);
         open.begin_attempt(attempt);
         self.show_history(start, begin);
     }
@@ -100,7 +101,7 @@ impl Session {
             Ok(proof) => proof,
             Err(why) => return attempt.refusal = Some(why),
         };
-        let end = match attempt.referee.verdict(&recording, until) {
+        let end = match attempt.judge.verdict(&recording, until) {
             Verdict::Solved { at, .. } => at,
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
             // Nothing says that such a history can be shown.
@@ -126,12 +127,12 @@ impl Session {
     /// Nothing before it can be undone, so that one undo too many does not leave the puzzle.
     fn show_history(&mut self, recording: Recording, moment: Moment) {
         self.timeline = Timeline::replay(recording);
-        self.narrator = Narrator::new(&self.timeline);
+        self.narration.narrator = Narrator::new(&self.timeline);
         self.changes = Changes::default();
         self.playback.pause();
-        self.compared = None;
+        self.time_view.compared = None;
         self.builder.mark_history_changed();
-        self.diagram.invalidate();
+        self.time_view.diagram.invalidate();
         self.timeline.seek(moment);
         self.select(Selection::Nothing);
         self.finish_jump();
@@ -162,7 +163,7 @@ impl Session {
         };
         self.goal_attempt_mut()?.told = Some(verdict);
         Some(Solution {
-            puzzle: self.example.as_ref()?.example.id.clone(),
+            puzzle: self.example.open()?.example.id.clone(),
             moves,
             code: self.proof()?,
         })
@@ -195,7 +196,7 @@ impl Session {
         if now < attempt.begin && !commands.is_empty() {
             return Some(words::before_start());
         }
-        let objection = attempt.referee.objection(self.timeline.recording(), now, commands)?;
+        let objection = attempt.judge.objection(self.timeline.recording(), now, commands)?;
         Some(objections::why_not(objection))
     }
 
@@ -203,7 +204,7 @@ impl Session {
         let attempt = self.attempt()?;
         Some(Attempt {
             outcome: objections::outcome(attempt.verdict),
-            allowed: attempt.referee.allowed().map_or_else(Vec::new, objections::allowed),
+            allowed: attempt.judge.allowed().map_or_else(Vec::new, objections::allowed),
             shows_hint: attempt.shows_hint,
             is_from_link: attempt.link.is_some(),
             refusal: attempt.refusal.clone(),
@@ -215,10 +216,12 @@ impl Session {
         if self.attempt().is_none() {
             return Practice::default();
         }
-        let menu = self.marked.zip(on_demand::installed());
-        let menu = menu.and_then(|(server, on_demand)| (on_demand.menu)(self.world(), server));
+        let menu = self
+            .selected
+            .server
+            .and_then(|server| ServerMenu::of(self.world(), server));
         let items = menu.into_iter().flat_map(|menu| menu.rows).flat_map(|row| row.items);
-        let of_details = match self.selection {
+        let of_details = match self.selected.current {
             Selection::Message(id) => vec![Command::Drop { message: MessageId(id) }],
             Selection::Link(a, b) => [(a, b), (b, a)]
                 .map(|(from, to)| (NodeId(from), NodeId(to)))

@@ -6,9 +6,10 @@
 
 use std::rc::Rc;
 
-use super::{Session, later};
-use crate::model::{Scene, Selection, TimePanel};
-use crate::view::{View, on_demand};
+use super::{Feedback, Session};
+use crate::model::branches::Branches;
+use crate::model::{Scene, TimePanel};
+use crate::view::View;
 
 /// The shortest time between two updates of these parts, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
@@ -135,19 +136,6 @@ impl Session {
         self.scene_cache.ring_only.insert(scene).clone()
     }
 
-    /// Makes the next scene complete although nothing has changed, and does what has waited for more code.
-    pub fn refresh(&mut self) {
-        self.do_what_waits();
-        self.scene_cache.invalidate_all();
-    }
-
-    /// Whether something is open, or was done, whose code is not loaded yet, see [`install_later`](super::install_later).
-    #[must_use]
-    pub fn needs_on_demand_code(&self) -> bool {
-        let is_open = self.selection != Selection::Nothing || self.marked.is_some() || self.panel != TimePanel::Nothing;
-        (is_open || !self.waiting.is_empty()) && on_demand::installed().is_none()
-    }
-
     /// Whether the cursor has left the window of a diagram that follows it.
     pub(super) fn has_left_diagram(&self) -> bool {
         let diagram = self.builder.last().diagram.as_ref();
@@ -155,24 +143,25 @@ impl Session {
     }
 
     fn build_scene(&mut self, ring_only: bool) -> Rc<Scene> {
-        let later = later::installed();
-        let shows_branches = self.panel == TimePanel::Branches && !ring_only;
-        let branch_list = on_demand::installed().filter(|_| shows_branches);
+        let shows_branches = self.time_view.panel == TimePanel::Branches && !ring_only;
         let mut view = View {
             ring_only,
-            branch_list: branch_list.map(|it| (it.branches)(&self.timeline, self.comparison.clone())),
-            held: self.held,
-            is_stuck: self.is_stuck,
+            branch_list: shows_branches.then(|| Branches::of(&self.timeline, self.time_view.comparison.clone())),
+            held: match self.feedback {
+                Feedback::DraggedMessage { message, by_us } => Some((message, by_us)),
+                _ => None,
+            },
+            is_stuck: self.feedback == Feedback::WriteIsStuck,
             next_write: if ring_only {
                 Default::default()
             } else {
                 self.next_write()
             },
             next_read: if ring_only { String::new() } else { self.next_read() },
-            selection: self.selection,
+            selection: self.selected.current,
             can_go_back: self.can_go_back(),
-            marked: self.marked,
-            undo: later.and_then(|later| (later.undoable)(self)),
+            marked: self.selected.server,
+            undo: self.last_change_name(),
             first_steps: Default::default(),
             example: None,
             practice: None,
@@ -181,10 +170,13 @@ impl Session {
             span_us: self.span_us(),
             branches: self.timeline.branches().len() as u64,
         };
-        if let Some(later) = later.filter(|_| !ring_only) {
-            (later.add_guidance)(self, &mut view);
+        if !ring_only {
+            view.first_steps = self.show_first_steps();
+            view.example = self.shown_example();
+            view.practice = self.shown_practice();
         }
-        let diagram = (self.panel == TimePanel::Diagram && !ring_only).then_some(&mut self.diagram);
-        self.builder.build(&self.timeline, &self.narrator, &view, diagram)
+        let diagram = (self.time_view.panel == TimePanel::Diagram && !ring_only).then_some(&mut self.time_view.diagram);
+        self.builder
+            .build(&self.timeline, &self.narration.narrator, &view, diagram)
     }
 }

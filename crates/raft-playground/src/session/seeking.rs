@@ -3,8 +3,8 @@
 use raft_core::Instant;
 use raft_sim::{Event, EventId, Moment};
 
-use super::announcements::Done;
-use super::{Session, later};
+use super::Session;
+use super::announcements::LastAction;
 use crate::explain::story::{Narrator, STORY_US};
 
 /// How far one seek may go beyond the end of the history; more would take too long.
@@ -16,13 +16,13 @@ const BRANCH_ROOM_MAX: u64 = 20;
 
 impl Session {
     pub(super) fn step_forward(&mut self) {
-        self.done = Some(Done::Stepped);
+        self.narration.last_action = Some(LastAction::Stepped);
         self.playback.pause();
         self.step_and_check();
     }
 
     pub(super) fn step_back(&mut self) {
-        self.done = Some(Done::Stepped);
+        self.narration.last_action = Some(LastAction::Stepped);
         self.playback.pause();
         let Moment { step, at } = self.timeline.moment();
         if let Some(step) = step.checked_sub(1) {
@@ -35,8 +35,8 @@ impl Session {
         if at < end.at {
             self.timeline.seek_to(at);
             self.playback.drop_remainder();
-            self.last_announced = self.world().events();
-            self.is_story_due = true;
+            self.narration.last_announced = self.world().events();
+            self.narration.is_behind = true;
         } else {
             self.go_to(end);
             self.advance_to(us.min(self.span_us().max(end.at.0 + SEEK_AHEAD_US_MAX)));
@@ -47,26 +47,11 @@ impl Session {
     /// Completes the story after a seek. A pointer that drags the time does not wait for it: it takes longer than the
     /// seek.
     pub(super) fn complete_story(&mut self) {
-        if self.is_story_due
-            && let Some(later) = later::installed()
-        {
-            self.is_story_due = false;
-            (later.complete_story)(self);
-        }
-    }
-
-    /// What [`Session::complete_story`] does if it is due.
-    pub(super) fn tell_until_now(&mut self) {
-        // The lines may be the first ones, and nobody has heard of them.
-        let announced = self.last_announced;
-        self.go_to(self.timeline.moment());
-        self.last_announced = announced;
-    }
-
-    /// Tells what the last step was about.
-    fn tell(&mut self) {
-        if let Some(later) = later::installed() {
-            (later.tell)(&mut self.narrator, &self.timeline);
+        if std::mem::take(&mut self.narration.is_behind) {
+            // The last lines may not have been announced yet.
+            let announced = self.narration.last_announced;
+            self.go_to(self.timeline.moment());
+            self.narration.last_announced = announced;
         }
     }
 
@@ -78,7 +63,7 @@ impl Session {
     }
 
     fn moment_of(&self, event: u64) -> Option<Moment> {
-        if let [line] = self.narrator.lines_between(event.checked_sub(1)?, event) {
+        if let [line] = self.narration.narrator.lines_between(event.checked_sub(1)?, event) {
             let Event { step, at, .. } = line.event;
             return Some(Moment { step, at });
         }
@@ -88,7 +73,7 @@ impl Session {
 
     /// Goes to a moment before the end of the history.
     pub(super) fn go_to(&mut self, moment: Moment) {
-        if !self.narrator.covers_time(moment.at) {
+        if !self.narration.narrator.covers_time(moment.at) {
             self.restart_story_before(moment);
             self.advance_to_step(moment.step);
         }
@@ -100,27 +85,27 @@ impl Session {
     pub(super) fn finish_jump(&mut self) {
         self.playback.drop_remainder();
         let moment = self.timeline.moment();
-        if !self.narrator.covers_cursor(&self.timeline) {
+        if !self.narration.narrator.covers_cursor(&self.timeline) {
             self.restart_story_before(moment);
             self.advance_to_step(moment.step);
             self.timeline.seek(moment);
         }
-        self.narrator.update(&self.timeline);
+        self.narration.narrator.update(&self.timeline);
         // In a quiet period the latest lines are older: replay more to find them, which is fast there.
-        if !self.narrator.covers_time(moment.at) {
+        if !self.narration.narrator.covers_time(moment.at) {
             self.timeline.seek_to(Instant(moment.at.0.saturating_sub(STORY_US)));
-            self.narrator = Narrator::new(&self.timeline);
+            self.narration.narrator = Narrator::new(&self.timeline);
             self.advance_to_step(moment.step);
             self.timeline.seek(moment);
-            self.narrator.update(&self.timeline);
+            self.narration.narrator.update(&self.timeline);
         }
-        self.last_announced = self.world().events();
+        self.narration.last_announced = self.world().events();
     }
 
     /// Clears the story, and moves the cursor back to where it must start to be complete at `moment`.
     fn restart_story_before(&mut self, moment: Moment) {
         self.timeline.seek_before(moment);
-        self.narrator = Narrator::new(&self.timeline);
+        self.narration.narrator = Narrator::new(&self.timeline);
     }
 
     /// Advances to a time, step by step for the story.
@@ -130,7 +115,7 @@ impl Session {
             self.step();
         }
         self.timeline.advance_to(at);
-        self.tell();
+        self.narration.narrator.update(&self.timeline);
     }
 
     pub(super) fn advance_to_step(&mut self, step: u64) {
@@ -141,7 +126,7 @@ impl Session {
 
     pub(super) fn step(&mut self) {
         self.timeline.step_forward();
-        self.tell();
+        self.narration.narrator.update(&self.timeline);
     }
 
     /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It keeps room

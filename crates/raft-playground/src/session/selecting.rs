@@ -3,7 +3,7 @@
 use raft_core::{Index, Node, Term};
 use raft_sim::{Server, World};
 
-use super::Session;
+use super::{Feedback, Session};
 use crate::model::{Selection, TimePanel};
 use crate::view::{followed, in_flight};
 
@@ -12,29 +12,41 @@ const TRAIL_MAX: usize = 20;
 /// How far ahead to search for the next message or the next stage of a write, in cluster time.
 const AHEAD_US_MAX: u64 = 2_000_000;
 
+#[derive(Debug, Default)]
+pub(super) struct Selected {
+    pub(super) current: Selection,
+    /// What was selected before, the latest last.
+    trail: Vec<Selection>,
+    /// The server that keys act on.
+    pub(super) server: Option<u64>,
+}
+
 impl Session {
     pub(super) fn select(&mut self, selection: Selection) {
-        let before = self.selection;
-        self.selection = match selection {
+        let before = self.selected.current;
+        self.selected.current = match selection {
             Selection::Server(server) if !self.exists(server) => Selection::Nothing,
             selection => selection,
         };
-        if let Selection::Server(server) = self.selection {
-            self.marked = Some(server);
+        if let Selection::Server(server) = self.selected.current {
+            self.selected.server = Some(server);
         }
-        match self.selection {
-            Selection::Nothing => self.trail.clear(),
+        match self.selected.current {
+            Selection::Nothing => {
+                self.selected.trail.clear();
+                self.playback.forget_write();
+            }
             selection if selection == before || before == Selection::Nothing => {}
             _ => {
-                if self.trail.len() == TRAIL_MAX {
-                    self.trail.remove(0);
+                if self.selected.trail.len() == TRAIL_MAX {
+                    self.selected.trail.remove(0);
                 }
-                self.trail.push(before);
+                self.selected.trail.push(before);
             }
         }
         // They would cover it.
-        if self.selection != Selection::Nothing && self.panel == TimePanel::Branches {
-            self.panel = TimePanel::Nothing;
+        if self.selected.current != Selection::Nothing && self.time_view.panel == TimePanel::Branches {
+            self.time_view.panel = TimePanel::Nothing;
         }
         // A message would arrive before the user has read it.
         if matches!(selection, Selection::Message(_)) {
@@ -44,20 +56,20 @@ impl Session {
 
     /// Selects what was selected before, as far as it still exists, or nothing.
     pub(super) fn go_back(&mut self) {
-        self.selection = loop {
-            match self.trail.pop() {
-                Some(before) if before == self.selection || self.is_gone(before) => {}
+        self.selected.current = loop {
+            match self.selected.trail.pop() {
+                Some(before) if before == self.selected.current || self.is_gone(before) => {}
                 before => break before.unwrap_or_default(),
             }
         };
-        if let Selection::Server(server) = self.selection {
-            self.marked = Some(server);
+        if let Selection::Server(server) = self.selected.current {
+            self.selected.server = Some(server);
         }
     }
 
     pub(super) fn can_go_back(&self) -> bool {
-        let mut before = self.trail.iter();
-        before.any(|&before| before != self.selection && !self.is_gone(before))
+        let mut before = self.selected.trail.iter();
+        before.any(|&before| before != self.selected.current && !self.is_gone(before))
     }
 
     /// Whether it is a message that is not in flight.
@@ -88,8 +100,8 @@ impl Session {
             }
             _ => false,
         };
-        let selection_is_future = is_future(&self.selection);
-        self.trail.retain(|selection| !is_future(selection));
+        let selection_is_future = is_future(&self.selected.current);
+        self.selected.trail.retain(|selection| !is_future(selection));
         if selection_is_future {
             self.go_back();
         }
@@ -111,16 +123,16 @@ impl Session {
         }
         let (messages, requests) = in_flight(&self.timeline, None, None);
         let ids = || messages.iter().chain(&requests).map(|message| message.id);
-        let next = match self.selection {
+        let next = match self.selected.current {
             Selection::Message(selected) if back => ids().filter(|&id| id < selected).max(),
             Selection::Message(selected) => ids().filter(|&id| id > selected).min(),
             _ => None,
         };
         // After the last one comes the first again.
         let first = || if back { ids().max() } else { ids().min() };
-        match (next.or_else(first), self.selection) {
+        match (next.or_else(first), self.selected.current) {
             // Going through the messages leaves no trail.
-            (Some(id), Selection::Message(_)) => self.selection = Selection::Message(id),
+            (Some(id), Selection::Message(_)) => self.selected.current = Selection::Message(id),
             (Some(id), _) => self.select(Selection::Message(id)),
             (None, _) => {}
         }
@@ -129,14 +141,14 @@ impl Session {
     /// Selects the next event of the diagram after the selected one, or after the cursor.
     pub(super) fn select_next_event(&mut self, forward: bool) {
         let scene = self.scene();
-        let from = match self.selection {
+        let from = match self.selected.current {
             Selection::Event(event) => event,
             _ => self.world().events(),
         };
         let diagram = scene.diagram.as_ref();
         if let Some(event) = diagram.and_then(|diagram| diagram.next_to(Some(from), forward)) {
-            match self.selection {
-                Selection::Event(_) => self.selection = Selection::Event(event),
+            match self.selected.current {
+                Selection::Event(_) => self.selected.current = Selection::Event(event),
                 _ => self.select(Selection::Event(event)),
             }
         }
@@ -144,18 +156,17 @@ impl Session {
 
     /// Writes, and stops time to follow the write stage by stage.
     pub(super) fn write_and_follow(&mut self) {
-        self.is_held_by_write |= self.playback.is_playing();
-        self.playback.pause();
+        self.playback.pause_for_write();
         self.select(Selection::LatestWrite);
         self.write_next();
     }
 
-    /// Lets time go on if the details of a write have been closed and only they held it.
-    pub(super) fn go_on_after_write(&mut self, before: Selection) {
-        if self.selection == Selection::Nothing
-            && std::mem::take(&mut self.is_held_by_write)
-            && matches!(before, Selection::LatestWrite | Selection::Write { .. })
-        {
+    /// The user changes the selection. If that closes the details of a write that has paused time, time resumes.
+    pub(super) fn change_selection(&mut self, change: impl FnOnce(&mut Session)) {
+        let follows_write = matches!(self.selected.current, Selection::LatestWrite | Selection::Write { .. });
+        let may_resume = follows_write && self.playback.is_paused_for_write();
+        change(self);
+        if may_resume && self.selected.current == Selection::Nothing {
             self.playback.play();
         }
     }
@@ -163,17 +174,17 @@ impl Session {
     /// Advances until the followed write makes progress. Stays where it is if that takes too long.
     pub(super) fn next_stage(&mut self) {
         self.playback.pause();
-        let Some(write) = followed(&self.timeline, self.selection) else {
+        let Some(write) = followed(&self.timeline, self.selected.current) else {
             return;
         };
         // Pins the selection: clients of the workload soon write again.
         if !write.is_own(&self.timeline) {
-            self.selection = write.selection();
+            self.selected.current = write.selection();
         }
         let until = self.world().now().after_us(AHEAD_US_MAX);
         match write.next_progress(&self.timeline, until) {
             Some(moment) => self.play_to_step(moment.step),
-            None => self.is_stuck = true,
+            None => self.feedback = Feedback::WriteIsStuck,
         }
     }
 }

@@ -66,7 +66,7 @@ impl Replaying {
             let code = self.conversion.advance(Replaying::STEPS)?;
             let mut session = Session::with_config(code.recording.config.clone(), code.recording.seed);
             session.timeline = Timeline::replay(code.recording.clone());
-            session.narrator = Narrator::new(&session.timeline);
+            session.narration.narrator = Narrator::new(&session.timeline);
             self.replay = Some((code, session));
             return None;
         };
@@ -141,7 +141,7 @@ impl Session {
     pub fn replace_with(&mut self, mut session: Session) {
         session.playback.set_slowdown(self.playback.slowdown_milli());
         *self = Session {
-            asks_questions: self.asks_questions,
+            questions: self.questions.in_another_cluster(),
             first_steps: std::mem::take(&mut self.first_steps).in_another_cluster(),
             ..session
         };

@@ -4,8 +4,8 @@
 use raft_core::{Index, NodeId, Payload};
 use raft_sim::{Command, Server, ServerSummary, World};
 
-use super::Session;
 use super::first_steps::has_leader_in_minority;
+use super::{Feedback, Session};
 use crate::model::Action;
 use crate::model::example::{Example, TOUR};
 use crate::model::practice::{Hint, Subject};
@@ -81,7 +81,7 @@ impl Session {
         Some(match (step.hint)(&self.situation()) {
             Some(hint) => hint,
             None if self.playback.is_playing() => Hint::Watch,
-            None if self.wrote_too_early() => Hint::PlayBeforeWriting,
+            None if self.feedback == Feedback::WroteTooEarly => Hint::PlayBeforeWriting,
             None => Hint::Play,
         })
     }
@@ -93,7 +93,7 @@ impl Session {
     }
 
     fn step_to_do(&self) -> Option<&'static TourStep> {
-        self.example.as_ref().filter(|open| &*open.example.id == TOUR)?;
+        self.example.open().filter(|open| &*open.example.id == TOUR)?;
         STEPS.get(self.tour_step()?.checked_sub(1)?)
     }
 

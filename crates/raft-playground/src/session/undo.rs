@@ -8,7 +8,7 @@ use raft_core::NodeId;
 use raft_sim::{Command, Links, Moment, Operation, Recording, Timeline};
 
 use super::Session;
-use super::announcements::Done;
+use super::announcements::LastAction;
 use crate::explain::story::Narrator;
 use crate::model::{Selection, label};
 
@@ -119,7 +119,7 @@ impl Session {
         {
             commands.push(command.clone());
             timeline.record(command);
-            self.done = Some(Done::Commands);
+            self.narration.last_action = Some(LastAction::Commands);
             return;
         }
         let (end, at) = (timeline.end(), timeline.moment());
@@ -135,7 +135,7 @@ impl Session {
             at,
         });
         self.changes.continues = true;
-        self.done = Some(Done::Command(timeline.world().steps()));
+        self.narration.last_action = Some(LastAction::Command(timeline.world().steps()));
         if self.changes.all.len() > CHANGES_MAX {
             self.changes.all.remove(0);
         }
@@ -152,7 +152,7 @@ impl Session {
         let Some(last) = self.changes.last(self.timeline.recording()) else {
             return;
         };
-        self.done = Some(Done::Undone(self.changes.all[last].name()));
+        self.narration.last_action = Some(LastAction::Undone(self.changes.all[last].name()));
         match &self.changes.all[last] {
             // It stays in the list: the user can return to its branch.
             Change::Commands {
@@ -184,11 +184,11 @@ impl Session {
 
     fn return_to_cluster(&mut self, timeline: Timeline) {
         self.timeline = timeline;
-        self.narrator = Narrator::new(&self.timeline);
+        self.narration.narrator = Narrator::new(&self.timeline);
         self.select(Selection::Nothing);
-        self.marked = self.marked.filter(|&server| self.exists(server));
-        self.compared = None;
-        self.diagram.invalidate();
+        self.selected.server = self.selected.server.filter(|&server| self.exists(server));
+        self.time_view.compared = None;
+        self.time_view.diagram.invalidate();
         self.builder.mark_history_changed();
         self.finish_jump();
     }

@@ -1,6 +1,5 @@
 //! Short names for servers: a trace can call them anything.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::layout::{ems, shortened};
@@ -28,7 +27,8 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
             .iter()
             .map(|name| if is_long(name) { cut(name) } else { name.to_string() });
         let short: Vec<String> = short.collect();
-        (short.iter().collect::<BTreeSet<_>>().len() == names.len()).then_some(short)
+        let is_unique = |(nth, name)| !short[..nth].contains(name);
+        short.iter().enumerate().all(is_unique).then_some(short)
     });
     let numbered = (1..)
         .zip(&own)

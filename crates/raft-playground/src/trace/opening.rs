@@ -191,7 +191,7 @@ impl Check {
         // What was broken first comes first.
         let mut guarantees = Guarantee::ALL.to_vec();
         let place = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
-        guarantees.sort_by_key(|guarantee| place(guarantee).unwrap_or(violations.len()));
+        guarantees.sort_by_cached_key(|guarantee| place(guarantee).unwrap_or(violations.len()));
         let properties = guarantees.into_iter().map(|guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);

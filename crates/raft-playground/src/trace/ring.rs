@@ -1,6 +1,5 @@
 //! The ring of a trace.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use playground_text::{Text, ring as ring_words, trace as words};
@@ -14,7 +13,7 @@ use crate::model::{DiskState, Link, Membership, Role, Server, VoteMark, VoteStat
 pub(super) fn leaders(state: &State) -> Vec<u64> {
     let leads = |(_, server): &(u64, &TracedServer)| server.role == TracedRole::Leader;
     let mut leaders: Vec<(u64, &TracedServer)> = (1..).zip(state.servers()).filter(leads).collect();
-    leaders.sort_by_key(|(_, server)| std::cmp::Reverse(server.term));
+    leaders.sort_by_cached_key(|(_, server)| u64::MAX - server.term.unwrap_or(0));
     leaders.into_iter().map(|(id, _)| id).collect()
 }
 
@@ -56,7 +55,7 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
         .iter()
         .filter(|it| (it.event as usize) < state.position());
     let steps = broken.flat_map(|violation| &violation.contradiction);
-    let guilty: BTreeSet<ServerId> = steps.map(|step| step.server).collect();
+    let guilty: Vec<ServerId> = steps.map(|step| step.server).collect();
     let server = |(place, server): (usize, &TracedServer)| {
         let id = ServerId(place as u16);
         let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;

@@ -15,7 +15,6 @@ use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::Logs;
 use super::marks::marks;
-use super::on_demand;
 use super::properties::{properties, seen};
 use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
@@ -25,9 +24,9 @@ use crate::model::cluster::Cluster;
 use crate::model::details::Details;
 use crate::model::example::OpenExample;
 use crate::model::first_steps::FirstStep;
-use crate::model::opaque::Opaque;
+use crate::model::menu::ServerMenu;
 use crate::model::practice::Practice;
-use crate::model::{Lane, Scene, Selection};
+use crate::model::{Scene, Selection};
 
 /// What the session adds to a scene.
 #[derive(Clone, Debug)]
@@ -46,7 +45,7 @@ pub(crate) struct View {
     pub(crate) undo: Option<Text>,
     pub(crate) first_steps: [FirstStep; 4],
     pub(crate) example: Option<OpenExample>,
-    pub(crate) practice: Option<Opaque<Practice>>,
+    pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) playing: bool,
     pub(crate) slowdown_milli: u64,
     pub(crate) span_us: u64,
@@ -86,10 +85,7 @@ impl Builder {
         let last = self.last.clone();
         let mut scene = self.animated_parts(timeline, view);
         if !view.ring_only {
-            scene = match on_demand::installed() {
-                Some(on_demand) => (on_demand.other_parts)(self, scene, timeline, narrator, view, diagram),
-                None => self.first_parts(scene, lanes(timeline), view),
-            };
+            scene = self.other_parts(scene, timeline, narrator, view, diagram);
         }
         if scene != *last {
             self.last = Rc::new(scene);
@@ -120,24 +116,8 @@ impl Builder {
         }
     }
 
-    /// What else the first picture needs.
-    fn first_parts(&self, animated_parts: Scene, lanes: Vec<Lane>, view: &View) -> Scene {
-        let last = &self.last;
-        Scene {
-            lanes: shared(&last.lanes, thinned(lanes, &last.lanes, view.span_us)),
-            next_write: (
-                shared_str(&last.next_write.0, &view.next_write.0),
-                shared_str(&last.next_write.1, &view.next_write.1),
-            ),
-            next_read: shared_str(&last.next_read, &view.next_read),
-            slowdown_milli: view.slowdown_milli,
-            span_us: view.span_us,
-            ..animated_parts
-        }
-    }
-
     /// All other parts.
-    pub(super) fn other_parts(
+    fn other_parts(
         &mut self,
         animated_parts: Scene,
         timeline: &Timeline,
@@ -155,12 +135,8 @@ impl Builder {
             Selection::Event(event) => Some(event),
             _ => None,
         };
-        let diagram = diagram
-            .zip(on_demand::installed())
-            .map(|(diagram, on_demand)| (on_demand.diagram)(diagram, timeline, &lanes, selected));
-        let first_parts = self.first_parts(animated_parts, lanes, view);
-        let menu = view.marked.zip(on_demand::installed());
-        let mut menu = menu.and_then(|(marked, on_demand)| (on_demand.menu)(world, marked));
+        let diagram = diagram.map(|diagram| diagram.diagram(timeline, &lanes, selected));
+        let mut menu = view.marked.and_then(|marked| ServerMenu::of(world, marked));
         if let Some((menu, practice)) = menu.as_mut().zip(view.practice.as_ref()) {
             menu.limit(practice);
         }
@@ -190,7 +166,15 @@ impl Builder {
             branches: view.branches,
             diagram: shared_rc(last.diagram.as_ref(), diagram),
             branch_list: shared_rc(last.branch_list.as_ref(), view.branch_list.clone()),
-            ..first_parts
+            lanes: shared(&last.lanes, thinned(lanes, &last.lanes, view.span_us)),
+            next_write: (
+                shared_str(&last.next_write.0, &view.next_write.0),
+                shared_str(&last.next_write.1, &view.next_write.1),
+            ),
+            next_read: shared_str(&last.next_read, &view.next_read),
+            slowdown_milli: view.slowdown_milli,
+            span_us: view.span_us,
+            ..animated_parts
         }
     }
 }
@@ -219,16 +203,16 @@ fn details(
     timeline: &Timeline,
     narrator: &Narrator,
     view: &View,
-    last: Option<&Opaque<Details>>,
+    last: Option<&Rc<Details>>,
     same_history: bool,
-) -> Option<Opaque<Details>> {
+) -> Option<Rc<Details>> {
     // The causes of an event never change, and finding them can take a while.
     if let (Selection::Event(id), Some(last), true) = (view.selection, last, same_history)
         && matches!(&**last, Details::Event(details) if details.event == id)
     {
         return Some(last.clone());
     }
-    let mut details = (on_demand::installed()?.details)(
+    let mut details = Details::of(
         timeline,
         narrator,
         view,
@@ -243,6 +227,6 @@ fn details(
     }
     match last.filter(|last| ***last == details) {
         Some(last) => Some(last.clone()),
-        None => Some(Opaque::new(details)),
+        None => Some(Rc::new(details)),
     }
 }

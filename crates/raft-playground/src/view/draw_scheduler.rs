@@ -2,18 +2,8 @@
 //! turns, so that no frame has to draw all of them.
 
 use std::rc::Rc;
-use std::sync::OnceLock;
 
 use crate::model::Scene;
-
-/// The code for it comes with the code that lets time run. Until then all is drawn at once.
-static CHOOSE: OnceLock<Choose> = OnceLock::new();
-
-type Choose = fn(&mut DrawScheduler, Turn, &Rc<Scene>, &Rc<Scene>) -> Rc<Scene>;
-
-pub(crate) fn install() {
-    CHOOSE.get_or_init(|| DrawScheduler::choose);
-}
 
 /// Why there is a new scene to draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,15 +44,6 @@ pub struct DrawScheduler {
 impl DrawScheduler {
     /// The scene to draw in the next frame. Returns `latest` itself when all parts are up to date.
     pub fn next_scene(&mut self, turn: Turn, shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-        #[cfg(not(target_family = "wasm"))]
-        install();
-        match CHOOSE.get() {
-            Some(choose) => choose(self, turn, shown, latest),
-            None => latest.clone(),
-        }
-    }
-
-    fn choose(&mut self, turn: Turn, shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
         match turn {
             Turn::Playing => self.next_while_playing(shown, latest),
             Turn::Seeking => ring_first(shown, latest),

@@ -1,7 +1,7 @@
 //! Finds out what a file is that somebody opens. The parser of scenarios decides first: a scenario can quote JSON and links.
 
 use playground_text::{Lang, Text, problems};
-use raft_sim::scenario::{Decoder, Scenario, decode};
+use raft_scenario::{Decoder, Scenario, decode};
 
 use super::script::in_language;
 

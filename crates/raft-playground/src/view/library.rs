@@ -3,11 +3,10 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
+use raft_scenario::{LocalizedText, Scenario};
 use raft_sim::Moment;
-use raft_sim::scenario::{LocalizedText, Scenario};
 
 use crate::model::example::{Example, Stop};
-use crate::model::opaque::Opaque;
 use crate::model::practice::{Exercise, Puzzle};
 
 #[cfg(not(target_family = "wasm"))]
@@ -20,8 +19,8 @@ mod included {
 
     use playground_text::{Translation, examples as words};
     use raft_core::Rule;
-    use raft_sim::scenario::Play;
-    use raft_sim::scenarios::{CHAPTERS, Included, SYNONYMS};
+    use raft_scenario::Play;
+    use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
     use raft_sim::{Code, Timeline};
 
     use super::*;
@@ -36,16 +35,10 @@ mod included {
     /// If a scenario does not do what it says, or cannot be recorded.
     #[must_use]
     pub fn library(lang: Lang) -> Library {
-        // As text, because several threads share it.
+        // As JSON, because a library cannot be shared between threads.
         static FILES: OnceLock<[String; Lang::ALL.len()]> = OnceLock::new();
-        let files = FILES.get_or_init(|| {
-            libraries().map(|library| {
-                let file = library.write();
-                debug_assert_eq!(Library::read(&file), Some(library), "a library survives its file");
-                file
-            })
-        });
-        Library::read(&files[lang.index()]).expect("a library can be read")
+        let files = FILES.get_or_init(|| libraries().map(|it| serde_json::to_string(&it).expect("it is plain data")));
+        serde_json::from_str(&files[lang.index()]).expect("it was written just now")
     }
 
     /// Plays all scenarios, once for all languages.
@@ -83,7 +76,7 @@ mod included {
         }
         for (number, stop) in (1..).zip(&mut example.stops) {
             replace(&format!("caption.{number}"), &mut stop.text);
-            let Some(mut exercise) = stop.exercise.as_deref().cloned() else {
+            let Some(mut exercise) = stop.exercise.as_ref().cloned() else {
                 continue;
             };
             let (name, all) = match &mut exercise {
@@ -96,7 +89,7 @@ mod included {
             for (nth, words) in (1..).zip(all) {
                 replace(&format!("{name}.{number}.{nth}"), words);
             }
-            stop.exercise = Some(Opaque::new(exercise));
+            stop.exercise = Some(exercise);
         }
         for (number, (question, answer)) in (1..).zip(&mut example.questions) {
             replace(&format!("question.{number}"), question);
@@ -206,7 +199,7 @@ mod included {
 /// The example that a played scenario makes. `code` is its recording at the first stop.
 pub(super) fn told(
     scenario: &Scenario,
-    stops: &[raft_sim::scenario::Stop],
+    stops: &[raft_scenario::Stop],
     end: Moment,
     code: Rc<str>,
     lang: Lang,
@@ -219,7 +212,7 @@ pub(super) fn told(
         .into()
     };
     let local = |text: &LocalizedText| in_lang(text, lang);
-    let exercise = |stop: &raft_sim::scenario::Stop| match stop.right_choice {
+    let exercise = |stop: &raft_scenario::Stop| match stop.right_choice {
         _ if !stop.task.goals.is_empty() => Some(Exercise::Goals {
             task: stop.task.source.as_str().into(),
             words: stop.task.goals.iter().map(|goal| local(&goal.words)).collect(),
@@ -233,8 +226,8 @@ pub(super) fn told(
             right,
         }),
     };
-    let stop = |stop: &raft_sim::scenario::Stop| Stop {
-        exercise: exercise(stop).map(Opaque::new),
+    let stop = |stop: &raft_scenario::Stop| Stop {
+        exercise: exercise(stop),
         text: local(&stop.text),
         is_question: stop.is_question,
         servers: stop.servers.iter().map(|server| server.0).collect(),

@@ -43,7 +43,7 @@ impl Item {
 
 impl ServerMenu {
     /// `None` if there is no such server.
-    pub(super) fn of(world: &World, server: u64) -> Option<ServerMenu> {
+    pub(crate) fn of(world: &World, server: u64) -> Option<ServerMenu> {
         let rows = rows(world, world.server(NodeId(server))?);
         Some(ServerMenu { server, rows })
     }

@@ -20,7 +20,6 @@ mod logs;
 mod marks;
 pub(crate) mod menu;
 pub(crate) mod objections;
-pub(crate) mod on_demand;
 #[cfg(not(target_family = "wasm"))]
 mod outcomes;
 mod properties;
@@ -36,13 +35,11 @@ pub use changes::{Change, changes};
 pub(crate) use cluster::refusal as switch_refusal;
 pub(crate) use details::followed;
 pub(crate) use diagram::DiagramView;
-pub(crate) use draw_scheduler::install as install_draw_scheduler;
 pub use draw_scheduler::{DrawScheduler, Turn};
 pub use file::File;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;
-pub use on_demand::{install as install_on_demand, read_library, search};
 pub(crate) use script::in_language;
 pub use script::{Played, Script};

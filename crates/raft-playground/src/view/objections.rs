@@ -1,7 +1,7 @@
 //! Words for what a puzzle allows, and for why an attempt does not count.
 
 use playground_text::{Text, practice as words, story};
-use raft_sim::scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
+use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
 
 use crate::model::practice::Outcome;
 

@@ -1,7 +1,7 @@
 //! Plays the text of a scenario piece by piece, so that the page can answer in between.
 
 use playground_text::{Lang, Text, examples as words, problems};
-use raft_sim::scenario::{Failure, FailureKind, Play, Playing, Scenario, in_chinese};
+use raft_scenario::{Failure, FailureKind, Play, Playing, Scenario, in_chinese};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::library::told;

@@ -8,7 +8,7 @@ use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command, Session};
 use raft_playground::view::lights;
-use raft_sim::scenarios::all;
+use raft_scenario::included::all;
 use raft_sim::{Timeline, World};
 
 fn clauses() -> impl Iterator<Item = Clause> {

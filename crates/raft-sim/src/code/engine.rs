@@ -4,7 +4,7 @@
 //! are recorded again, at the same times.
 
 use super::Code;
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Moment, Recording};
 
 /// The version of the engine. It is raised with every change that gives a recording another history, which is when
@@ -36,7 +36,7 @@ pub struct Conversion {
     again: Recording,
     /// Whether that is complete, so that the player looks for the moment to show.
     is_recorded: bool,
-    player: Player,
+    player: Replayer,
 }
 
 impl Conversion {
@@ -49,7 +49,7 @@ impl Conversion {
             commands: Vec::new(),
         };
         Conversion {
-            player: Player::new(&again),
+            player: Replayer::new(&again),
             code,
             end,
             again,
@@ -81,7 +81,7 @@ impl Conversion {
                 player.step(again, &mut ());
             }
             self.is_recorded = true;
-            *player = Player::new(again);
+            *player = Replayer::new(again);
             return None;
         }
         Some(Code {
@@ -98,8 +98,14 @@ impl Conversion {
 
 /// Replays up to a moment of another history: everything before its time, and at its time until the number of steps is
 /// the same. Returns where it has arrived, or nothing if it has come to the step `pause` first.
-fn approach(player: &mut Player, moment: Moment, recording: &Recording, steps_max: u64, pause: u64) -> Option<Moment> {
-    let is_due = |player: &Player| {
+fn approach(
+    player: &mut Replayer,
+    moment: Moment,
+    recording: &Recording,
+    steps_max: u64,
+    pause: u64,
+) -> Option<Moment> {
+    let is_due = |player: &Replayer| {
         let world = &player.world;
         let comes = player.next_step_at(recording).is_some_and(|next| next <= moment.at);
         comes && (world.steps() < moment.step || world.now() < moment.at)

@@ -6,11 +6,9 @@ use super::TraceHash;
 use super::table::{Hashed, variants};
 use crate::EventKind;
 
-pub(super) const STARTED: u64 = 3;
-
 variants!(EventKind {
     1 = Commanded(command),
-    STARTED = Started { term },
+    3 = Started { term },
     // The lost term and vote follow from earlier events.
     4 = Crashed { kept, had, on_disk; lost_term, lost_vote },
     5 = TimerFired,

@@ -6,7 +6,7 @@ use raft_core::{NodeId, Reason};
 
 use super::Timeline;
 use super::milestones::{Milestone, MilestoneKind};
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Event, EventId, EventKind};
 
 impl Timeline {
@@ -145,9 +145,9 @@ impl Timeline {
             .partition_point(|checkpoint| checkpoint.world.events() < id.0);
         let mut player = match before.checked_sub(1) {
             Some(pos) => self.checkpoints[pos].clone(),
-            None => Player::with_observer(&self.recording, &mut events),
+            None => Replayer::with_observer(&self.recording, &mut events),
         };
-        let is_before = |player: &Player| player.world.steps() < self.end.step && player.world.events() < id.0;
+        let is_before = |player: &Replayer| player.world.steps() < self.end.step && player.world.events() < id.0;
         while is_before(&player) && player.step(&self.recording, &mut events) {}
         events
     }

@@ -3,12 +3,12 @@
 use raft_core::Instant;
 
 use super::Timeline;
-use crate::player::Player;
+use crate::Replayer;
 use crate::{Event, World};
 
 /// A second cursor of a [`Timeline`].
 #[derive(Clone, Debug)]
-pub struct Cursor(Player);
+pub struct Cursor(Replayer);
 
 impl Timeline {
     /// A second cursor, somewhere before a time.

@@ -142,7 +142,7 @@ impl World {
     fn restart(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
         let Some(pos) = self.position(server) else { return };
         if self.servers[pos].running.is_none() {
-            self.start_server(pos, cause, observer);
+            self.start_server(pos, Some(cause), observer);
         }
     }
 
@@ -318,7 +318,7 @@ impl World {
                 self.network.cut(other, id);
             }
         }
-        self.start_server(self.servers.len() - 1, cause, observer);
+        self.start_server(self.servers.len() - 1, Some(cause), observer);
     }
 
     /// Passes an administrator's request to the leader.

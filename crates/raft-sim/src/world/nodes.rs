@@ -6,47 +6,24 @@ use super::{Cause, World};
 use crate::{EventId, EventKind, Observer, Properties, Server, kv};
 
 impl World {
-    /// Starts a server of a new cluster. Nothing can be wrong with an empty log, and no timer is due. So this needs little
-    /// code, and a page can show a cluster before it has the code that runs it.
-    pub(super) fn start_new_server(&mut self, pos: usize, observer: &mut dyn Observer) {
-        let term = self.start_node(pos);
-        let started = self.emit_hashed(
-            None,
-            Some(self.servers[pos].id()),
-            EventKind::Started { term },
-            |hash, event| hash.started(event, term),
-            observer,
-        );
-        self.start_timer(pos, started);
-    }
-
-    pub(super) fn start_server(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
-        let term = self.start_node(pos);
-        let id = self.servers[pos].id();
-        let started = self.emit(Some(cause), Some(id), EventKind::Started { term }, observer);
+    /// Starts a server from its disk. The servers of a new cluster have no `cause`.
+    pub(super) fn start_server(&mut self, pos: usize, cause: Option<EventId>, observer: &mut dyn Observer) {
+        let (settings, seed) = (self.settings_at(pos), self.random.next_u64());
+        let server = &mut self.servers[pos];
+        server.start(settings, seed);
+        let (id, term) = (server.id(), server.disk().stable().hard_state.current_term);
+        let started = self.emit(cause, Some(id), EventKind::Started { term }, observer);
         // The log on disk can differ from what the server had in memory before the crash, so all of it is compared
         // again.
         self.check_properties(started, observer, |_, servers, found| {
             Properties::log_changed(servers, pos, Index(1), found);
         });
-        self.start_timer(pos, started);
-    }
-
-    /// Returns the term on the server's disk.
-    fn start_node(&mut self, pos: usize) -> Term {
-        let seed = self.random.next_u64();
-        let settings = self.settings_at(pos);
-        self.servers[pos].start(settings, seed);
-        self.servers[pos].disk().stable().hard_state.current_term
-    }
-
-    fn start_timer(&mut self, pos: usize, cause: EventId) {
         let server = &mut self.servers[pos];
         let now = server.clock.shows_at(self.now);
         if let Some(running) = &mut server.running {
             running.node.start_timer(now);
         }
-        self.update_timer(pos, cause);
+        self.update_timer(pos, started);
     }
 
     /// Calls a node with an input, or lets its timers expire, and carries out the effects.

@@ -5,14 +5,21 @@ use std::collections::BTreeSet;
 use crate::metadata::{Metadata, Package};
 
 /// For each of our packages, the others on which it may depend, dev-dependencies included. Nothing may depend on `web`,
-/// `raft-evidence` or `xtask`.
+/// `page-assets`, `raft-evidence` or `xtask`.
 const MAY_USE: &[(&str, &[&str])] = &[
     ("raft-core", &[]),
     ("raft-sim", &["raft-core"]),
+    ("raft-scenario", &["raft-core", "raft-sim"]),
     ("playground-text", &[]),
     (
         "raft-playground",
-        &["playground-text", "raft-core", "raft-sim", "raft-trace"],
+        &[
+            "playground-text",
+            "raft-core",
+            "raft-scenario",
+            "raft-sim",
+            "raft-trace",
+        ],
     ),
     (
         "raft-evidence",
@@ -21,11 +28,16 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-experiments",
             "raft-playground",
+            "raft-scenario",
             "raft-sim",
         ],
     ),
     ("raft-experiments", &["raft-core", "raft-sim"]),
-    ("raft-trace", &["playground-text", "raft-core", "raft-sim"]),
+    (
+        "raft-trace",
+        &["playground-text", "raft-core", "raft-scenario", "raft-sim"],
+    ),
+    ("page-assets", &["playground-text", "raft-playground", "raft-scenario"]),
     ("web", &["playground-text", "raft-playground"]),
     ("xtask", &[]),
 ];
@@ -34,6 +46,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
 const LIBRARIES: &[&str] = &[
     "raft-core",
     "raft-sim",
+    "raft-scenario",
     "raft-playground",
     "raft-trace",
     "raft-experiments",

@@ -1,7 +1,7 @@
 //! Why a client got no answer in time. The simulator does not record this as a cause of the timeout, but it is what
 //! users ask.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
@@ -169,17 +169,17 @@ fn server_fault<'a>(
 /// The faults in the cluster that commands have caused.
 #[derive(Default)]
 struct Faults {
-    idle: BTreeSet<(NodeId, Idle)>,
+    idle: HashSet<(NodeId, Idle)>,
     /// Links that are cut, by sender and receiver.
-    cut: BTreeSet<(NodeId, NodeId)>,
+    cut: HashSet<(NodeId, NodeId)>,
     /// Whether all messages are lost.
     loses_all: bool,
     /// Links that lose all messages.
-    loses: BTreeSet<(NodeId, NodeId)>,
+    loses: HashSet<(NodeId, NodeId)>,
 }
 
 /// Why a server does not respond, or cannot write.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Idle {
     Down,
     Paused,

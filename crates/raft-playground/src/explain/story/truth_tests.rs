@@ -2,7 +2,7 @@
 
 use playground_text::Lang;
 use raft_core::{Node, Position, Rule, Term};
-use raft_sim::scenarios::{all, named};
+use raft_scenario::included::{all, named};
 use raft_sim::{Command, Config, Recording, Timeline, World, kv};
 
 use super::*;

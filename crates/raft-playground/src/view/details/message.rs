@@ -14,9 +14,8 @@ use crate::view::in_flight;
 impl MessageDetails {
     pub(super) fn of(timeline: &Timeline, id: u64, held: Option<(u64, u64)>) -> Option<MessageDetails> {
         let (messages, requests) = in_flight(timeline, held, None);
-        let mut ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
-        ids.sort_unstable();
-        let nth = ids.binary_search(&id).ok()? as u64 + 1;
+        let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
+        let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
         let mut shown: Vec<Message> = messages.into_iter().chain(requests).collect();
         let message = shown.iter().find(|message| message.id == id)?.clone();
@@ -28,7 +27,7 @@ impl MessageDetails {
             .map(|copy| copy.id.0)
             .collect();
         shown.retain(|message| copies.contains(&message.id));
-        shown.sort_unstable_by_key(|message| message.id);
+        shown.sort_by_cached_key(|message| message.id);
         let mut fields = Fields::default();
         let title = match &packet.packet {
             Packet::Raft(message) => {

@@ -1,0 +1,40 @@
+//! Writes the data of the page that only Rust can work out into a folder: the examples, their scenarios, the colours, and
+//! the pictures of the tutorial. `web/build.mjs` turns them into files of the page.
+
+mod pictures;
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::path::PathBuf;
+use std::{env, fs};
+
+use playground_text::Lang;
+use raft_playground::palette::{Theme, custom_properties, term_rules};
+use raft_playground::view::library;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let folder = PathBuf::from(env::args_os().nth(1).ok_or("name the folder to write to")?);
+    for lang in Lang::ALL {
+        let name = format!("examples.{}.json", lang.file_tag());
+        fs::write(folder.join(name), serde_json::to_string(&library(lang))?)?;
+    }
+    let sources: BTreeMap<_, _> = raft_scenario::included::all().map(|it| (it.name, it.source)).collect();
+    fs::write(folder.join("sources.json"), serde_json::to_string(&sources)?)?;
+    fs::write(folder.join("palette.css"), palette())?;
+    for picture in pictures::all() {
+        let (name, picture) = picture?;
+        fs::write(folder.join(name), picture)?;
+    }
+    Ok(())
+}
+
+fn palette() -> String {
+    let (light, dark) = (custom_properties(Theme::Light), custom_properties(Theme::Dark));
+    format!(
+        ".playground {{ color-scheme: light; {light} }}
+         @media (prefers-color-scheme: dark) {{ .playground[data-theme=auto] {{ color-scheme: dark; {dark} }} }}
+         .playground[data-theme=dark] {{ color-scheme: dark; {dark} }}
+         {}",
+        term_rules(),
+    )
+}

@@ -1,0 +1,102 @@
+//! Draws the still pictures of the tutorial, which replace its figures without JavaScript, and on paper.
+//!
+//! A picture shows its figure after the commands in `data-picture`, or else after those of its exercise. It fails if an
+//! exercise does not have exactly one right choice, or if a marked word depends on what the reader did before.
+
+mod markup;
+mod svg;
+
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::session::{Action, Session, Wait};
+use raft_playground::view::Script;
+
+use markup::Figure;
+
+const PAGES: [(&str, Lang, &str); 2] = [
+    ("learn.html", Lang::En, include_str!("../../../web/learn/learn.html")),
+    (
+        "learn.zh.html",
+        Lang::Zh,
+        include_str!("../../../web/learn/learn.zh.html"),
+    ),
+];
+const FRAME_US: u64 = 100_000;
+/// No reader waits longer for an answer.
+const FRAMES_MAX: usize = 300;
+
+/// The name and the content of each picture.
+pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
+    PAGES.into_iter().flat_map(|(file, lang, html)| {
+        markup::figures(html).map(move |figure| {
+            let picture = picture(&figure, lang).map_err(|why| format!("{file}, figure `{}`: {why}", figure.id))?;
+            Ok((format!("learn-{}.{}.svg", figure.id, lang.file_tag()), picture))
+        })
+    })
+}
+
+fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
+    if figure.parts.contains("rules") {
+        return Ok(svg::draw_rules(lang));
+    }
+    for commands in &figure.words {
+        check_word(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
+    }
+    let mut session = play(figure, figure.exercise.as_deref(), lang)?;
+    let mut right = 0;
+    for choice in &figure.choices {
+        right += usize::from(session.holds(choice, lang).map_err(|why| why.text(lang))?);
+    }
+    if figure.exercise.is_some() && right != 1 {
+        return Err(format!("{right} choices of its exercise are right"));
+    }
+    if let Some(commands) = &figure.picture {
+        session = play(figure, Some(commands), lang)?;
+    }
+    let now_us = session.now_us();
+    Ok(svg::draw(&session.scene(), now_us, figure.parts.contains("logs"), lang))
+}
+
+/// Readers press words in any order. So each must start over, set its own speed, and get to its end.
+fn check_word(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
+    if !commands.starts_with("--reset --speed=") {
+        return Err("a marked word must begin with `--reset --speed=`".to_owned());
+    }
+    play(figure, Some(commands), lang).map(drop)
+}
+
+/// The figure at its start, or after commands.
+fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
+    let played = Script::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
+    let played = played.map_err(|why| why.text(lang))?;
+    if let Some(failure) = played.failure {
+        return Err(failure.text(lang));
+    }
+    let (mut session, example) = (Session::new(0), Rc::new(played.example));
+    session.update(Action::OpenExample { example, stop: 0 });
+    if let Some(us) = figure.at_us {
+        session.update(Action::SeekTo { us });
+    }
+    session.update(Action::Pause);
+    for command in commands.unwrap_or_default().split("--").map(str::trim) {
+        match command.split_once('=') {
+            Some(("do", instruction)) => {
+                session.perform(instruction, lang).map_err(|why| why.text(lang))?;
+                session.update(Action::Play);
+            }
+            Some(("until", goal)) => {
+                session.stop_when(goal, lang).map_err(|why| why.text(lang))?;
+                session.update(Action::Play);
+                (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
+                if session.take_wait() != Some(Wait::Reached) {
+                    return Err(format!("`{goal}` does not come true in time"));
+                }
+            }
+            Some(("speed", _)) => {}
+            None if matches!(command, "" | "reset") => {}
+            _ => return Err(format!("only the browser knows the command `--{command}`")),
+        }
+    }
+    Ok(session)
+}

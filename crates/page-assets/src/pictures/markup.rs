@@ -1,0 +1,57 @@
+//! Finds the figures in the tutorial. It reads our own markup, not all of HTML.
+
+/// A `<raft-playground>`, and the exercise that follows it in its scene.
+pub(crate) struct Figure {
+    pub(crate) id: String,
+    pub(crate) scenario: String,
+    pub(crate) at_us: Option<u64>,
+    /// As in the attribute `show`.
+    pub(crate) parts: String,
+    /// The commands that lead to the moment of the picture.
+    pub(crate) picture: Option<String>,
+    /// The commands that answer the question.
+    pub(crate) exercise: Option<String>,
+    /// The condition of each choice.
+    pub(crate) choices: Vec<String>,
+    /// The commands of each marked word that acts on the figure.
+    pub(crate) words: Vec<String>,
+}
+
+pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
+    let elements = html.split("<raft-playground").skip(1);
+    // A puzzle makes no sense as a picture.
+    elements.filter(|rest| attribute(rest, "puzzle").is_none()).map(|rest| {
+        let tag = between(rest, "", ">").unwrap_or_default();
+        let id = attribute(tag, "id").unwrap_or_default();
+        let words = html
+            .split("<button")
+            .filter(|button| button.starts_with(&format!(" commandfor=\"{id}\"")))
+            .filter_map(|button| attribute(button, "command"))
+            .collect();
+        let exercise = between(rest, "<fieldset", "</fieldset>").unwrap_or_default();
+        let choices = exercise
+            .split("<button")
+            .filter_map(|button| attribute(button, "data-if"));
+        Figure {
+            id,
+            scenario: between(rest, "text/x-raft\">", "</script>")
+                .unwrap_or_default()
+                .to_owned(),
+            at_us: attribute(tag, "at").and_then(|at| Some(at.strip_suffix(" ms")?.parse::<u64>().ok()? * 1_000)),
+            parts: attribute(tag, "show").unwrap_or_default(),
+            picture: attribute(tag, "data-picture"),
+            exercise: attribute(exercise, "data-run"),
+            choices: choices.collect(),
+            words,
+        }
+    })
+}
+
+fn attribute(tag: &str, name: &str) -> Option<String> {
+    let value = between(tag, &format!(" {name}=\""), "\"")?;
+    Some(value.replace("&gt;", ">").replace("&lt;", "<"))
+}
+
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(text.split_once(start)?.1.split_once(end)?.0)
+}

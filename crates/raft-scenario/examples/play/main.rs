@@ -1,0 +1,158 @@
+//! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page:
+//!
+//! ```text
+//! cargo run -p raft-scenario --example play -- FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL]
+//!     [--trace=OUT] [--search=N]
+//! ```
+//!
+//! `--all-rules` switches all rules on, `--events` prints all events, and `--seed` changes the random numbers, which a
+//! good script tolerates. `--code` prints only the code of the recording, and `--page` sets the address of the page in
+//! the link. `--trace` writes the history to a file as a trace. `--search` makes so many attempts at a
+//! puzzle, to find shorter solutions and ways around its idea. The exit code is 1 if the script has failures, and 2 if
+//! the file cannot be played.
+
+mod report;
+mod text;
+
+use std::ffi::OsString;
+use std::io::Write as _;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use raft_scenario::Scenario;
+
+const USAGE: &str =
+    "usage: play FILE [--all-rules] [--events] [--seed=N] [--code] [--page=URL] [--trace=OUT] [--search=N]";
+
+/// The usual address of `cargo xtask serve`.
+const PAGE: &str = "http://127.0.0.1:8080/";
+
+#[derive(Default)]
+struct Options {
+    file: Option<PathBuf>,
+    all_rules: bool,
+    events: bool,
+    code: bool,
+    seed: Option<u64>,
+    search: Option<u64>,
+    page: Option<String>,
+    trace: Option<String>,
+}
+
+fn main() -> ExitCode {
+    let played = parse(std::env::args_os().skip(1)).and_then(|options| play(&options));
+    match played {
+        Ok(code) => code,
+        Err(message) => {
+            // A closed pipe must not cause a panic, here and below.
+            let _ = writeln!(std::io::stderr(), "{}", plain(&message));
+            ExitCode::from(2)
+        }
+    }
+}
+
+fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
+    let mut options = Options::default();
+    for word in args {
+        let arg = word.to_string_lossy();
+        match arg.split_once('=') {
+            _ if arg == "--all-rules" => options.all_rules = true,
+            _ if arg == "--events" => options.events = true,
+            _ if arg == "--code" => options.code = true,
+            Some(("--seed", seed)) => {
+                let seed = seed
+                    .parse()
+                    .map_err(|_| format!("the seed must be a number, not \"{seed}\"\n{USAGE}"));
+                options.seed = Some(seed?);
+            }
+            Some(("--search", attempts)) => {
+                let attempts = attempts
+                    .parse()
+                    .map_err(|_| format!("the attempts must be a number, not \"{attempts}\"\n{USAGE}"));
+                options.search = Some(attempts?);
+            }
+            Some(("--page", page)) => options.page = Some(page.to_string()),
+            Some(("--trace", file)) => options.trace = Some(file.to_string()),
+            _ if arg.starts_with("--") => return Err(format!("there is no flag \"{arg}\"\n{USAGE}")),
+            _ if options.file.is_some() => {
+                return Err(format!("there can be only one file, so \"{arg}\" is too many\n{USAGE}"));
+            }
+            _ => options.file = Some(word.into()),
+        }
+    }
+    Ok(options)
+}
+
+fn play(options: &Options) -> Result<ExitCode, String> {
+    let path = options
+        .file
+        .as_ref()
+        .ok_or_else(|| format!("the file is missing\n{USAGE}"))?;
+    let file = &path.display().to_string();
+    let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
+    let saved = text::read(&bytes).map_err(|error| format!("{file}: {error}"))?;
+    let mut scenario = Scenario::parse(&saved.text).map_err(|error| format!("{file}: {error}"))?;
+    if saved.is_guess {
+        let encoding = saved.encoding;
+        let note = format!("{file} was read as {encoding}. If the title looks wrong, save the file as UTF-8.");
+        let _ = writeln!(std::io::stderr(), "{}", plain(&note));
+    }
+    if options.all_rules {
+        scenario = scenario.with_all_rules();
+    }
+    scenario.seed = options.seed.unwrap_or(scenario.seed);
+    let play = scenario.play();
+    if let Some(file) = &options.trace {
+        let mut trace = String::new();
+        play.recording.write_trace(play.end, |_, lines| trace += lines);
+        std::fs::write(file, trace).map_err(|error| format!("cannot write {file}: {error}"))?;
+    }
+    if options.search.is_some() && scenario.puzzle.is_none() {
+        return Err(format!(
+            "{file} has no \"goal:\" in its head, so there is nothing to search for"
+        ));
+    }
+    let findings = options.search.and_then(|attempts| scenario.search(attempts));
+    let mut out = String::new();
+    if options.events {
+        play.events.iter().for_each(|event| report::event(event, &mut out));
+    }
+    if options.code {
+        out += &(report::code(&play)? + "\n");
+    } else {
+        report::end(&scenario, &play, &mut out);
+        report::failures(file, &play, &mut out);
+        // The text knows nothing of other seeds and rules.
+        let is_as_written = !options.all_rules && options.seed.is_none();
+        let link = match is_as_written && !play.stops.is_empty() {
+            true => Ok(format!("example={}", raft_sim::example_name(&saved.text))),
+            false => report::code(&play),
+        };
+        match link {
+            Ok(link) => {
+                let page = options.page.as_deref().unwrap_or(PAGE);
+                if let Some(findings) = &findings {
+                    let name = raft_sim::example_name(&saved.text);
+                    report::findings(findings, &format!("{page}#puzzle={name}"), &mut out);
+                }
+                out += &format!("\nTo see it while `cargo xtask serve` is running: {page}#{link}\n");
+            }
+            Err(reason) => out += &format!("\n{reason}\n"),
+        }
+    }
+    let _ = std::io::stdout().write_all(plain(&out).as_bytes());
+    let has_found = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
+    Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
+}
+
+/// A title must not control the terminal, nor turn the words after it.
+fn plain(text: &str) -> String {
+    let shown = |letter: char| match letter {
+        '\n' | '\t' => letter.to_string(),
+        '\0'..' ' | '\x7f'..='\u{9f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+            letter.escape_default().to_string()
+        }
+        _ => letter.to_string(),
+    };
+    text.chars().map(shown).collect()
+}

@@ -1,0 +1,94 @@
+//! Describes the result of a scenario.
+
+use std::fmt::Write as _;
+
+use raft_scenario::{Findings, Play, Scenario};
+use raft_sim::{Code, Event, EventKind, Index, Server};
+
+pub(crate) fn event(event: &Event, out: &mut String) {
+    // Timers and writes are left out, because the decisions that follow say more.
+    let server = event.server.map_or_else(|| "  ".to_string(), |id| format!("S{id}"));
+    let at = event.at.0;
+    let _ = match &event.kind {
+        EventKind::Because(reason) => writeln!(out, "{at:>9} {server} {reason:?}"),
+        EventKind::WriteIssued { .. } | EventKind::TimerFired => Ok(()),
+        kind => writeln!(out, "{at:>9} {server}   {kind:?}"),
+    };
+    if let Some(rule) = event.missing_rule {
+        let _ = writeln!(out, "{at:>9} {server}   because the rule {} is off", rule.id());
+    }
+}
+
+/// Adds the state of the cluster at the end.
+pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
+    let ms = play.end.at.0 / 1_000;
+    let _ = writeln!(out, "{}: after {ms} ms", scenario.title.en);
+    for server in play.world.servers() {
+        let _ = writeln!(out, "{}", condition(server));
+    }
+    let properties = play.world.properties().into_iter();
+    for violation in properties.flat_map(raft_sim::Properties::violations) {
+        let (at, property, facts) = (violation.at.0, violation.property.id(), &violation.facts);
+        let _ = writeln!(out, "{property} was violated after {at} us: {facts:?}");
+    }
+}
+
+fn condition(server: &Server) -> String {
+    let Some(node) = server.node() else {
+        return format!("S{}: down", server.id());
+    };
+    let role = format!("{:?}", node.role());
+    let role = role.split(['(', ' ']).next().unwrap_or_default();
+    let mut parts = vec![format!("S{}: {role} in term {}", node.id(), node.current_term())];
+    parts.extend(node.voted_for().map(|id| format!("voted for S{id}")));
+    let terms: Vec<String> = node
+        .log()
+        .iter_from(Index(1))
+        .map(|(_, entry)| entry.term.to_string())
+        .collect();
+    if !terms.is_empty() {
+        parts.push(format!("log {} ({} committed)", terms.join(" "), node.commit_index()));
+    }
+    let state = server.state().into_iter().flat_map(raft_sim::kv::State::iter);
+    parts.extend(state.map(|(key, value)| format!("{key}={value}")));
+    parts.join(", ")
+}
+
+/// Adds the failures.
+pub(crate) fn failures(file: &str, play: &Play, out: &mut String) {
+    *out += match play.failures.len() {
+        0 => "\nNo failures.\n",
+        1 => "\n1 failure:\n",
+        _ => "\nFailures:\n",
+    };
+    for failure in &play.failures {
+        let _ = writeln!(out, "{file}: {failure}\n    ({})", failure.situation);
+    }
+}
+
+/// Adds what a search has found, with links that begin with that of the puzzle.
+pub(crate) fn findings(findings: &Findings, puzzle: &str, out: &mut String) {
+    let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
+    for (found, what) in [
+        (&findings.shorter, "with fewer moves"),
+        (&findings.around, "without its idea"),
+    ] {
+        let _ = match found {
+            Some(found) => writeln!(out, "One did so {what}, in {}: {puzzle}&{}", found.moves, found.code()),
+            None => writeln!(out, "None did so {what}."),
+        };
+    }
+}
+
+/// The code of the history, which shows its last moment.
+///
+/// # Errors
+///
+/// The history is too long for a code.
+pub(crate) fn code(play: &Play) -> Result<String, String> {
+    let text = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+    match Code::decode(&text) {
+        Ok(_) => Ok(text),
+        Err(error) => Err(format!("This history is too long for a link: {error}")),
+    }
+}

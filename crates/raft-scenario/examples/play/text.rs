@@ -1,0 +1,11 @@
+//! The tables of the encodings for the library's decoder.
+
+use encoding_rs::Encoding;
+use raft_scenario::{Saved, decode};
+
+pub(crate) fn read(bytes: &[u8]) -> Result<Saved, String> {
+    decode(bytes, &|label, bytes| {
+        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
+        (!had_errors).then(|| text.into_owned())
+    })
+}

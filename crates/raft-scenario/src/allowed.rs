@@ -1,0 +1,296 @@
+//! What the reader of a puzzle may do, and how moves are counted.
+//!
+//! Both follow from the recorded commands alone, so a link can be checked like a reader's clicks.
+
+use raft_core::{Change, NodeId};
+
+use crate::error::ParseError;
+use crate::line::Line;
+use crate::who::Who;
+use raft_sim::{Command, Links, Moment, Operation};
+
+/// A kind of command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "`NAMES` has their words")]
+pub enum Tool {
+    Crash,
+    Restart,
+    Pause,
+    TimeOut,
+    Write,
+    Read,
+    CutLinks,
+    HealLinks,
+    /// Any number of links at once, both cutting and healing.
+    Partition,
+    Messages,
+    Network,
+    Clocks,
+    Disks,
+    Snapshots,
+    Members,
+    Transfer,
+    EraseDisks,
+    Rules,
+    Options,
+}
+
+const NAMES: &[(&[&str], Tool)] = &[
+    (&["crash"], Tool::Crash),
+    (&["restart"], Tool::Restart),
+    (&["pause"], Tool::Pause),
+    (&["time out"], Tool::TimeOut),
+    (&["write"], Tool::Write),
+    (&["read"], Tool::Read),
+    (&["cut links", "cut a link"], Tool::CutLinks),
+    (&["heal links", "heal a link"], Tool::HealLinks),
+    (&["partition"], Tool::Partition),
+    (&["disturb messages", "messages"], Tool::Messages),
+    (&["change the network", "network"], Tool::Network),
+    (&["change clocks", "clocks"], Tool::Clocks),
+    (&["change disks", "disks"], Tool::Disks),
+    (&["take snapshots", "take a snapshot", "snapshots"], Tool::Snapshots),
+    (&["change the members", "members"], Tool::Members),
+    (&["transfer leadership"], Tool::Transfer),
+    (&["erase disks"], Tool::EraseDisks),
+    (&["switch rules", "rules"], Tool::Rules),
+    (&["set options", "options"], Tool::Options),
+];
+
+/// "everything" leaves these out: with them it is no longer the Raft of the puzzle.
+const BEYOND_EVERYTHING: [Tool; 3] = [Tool::EraseDisks, Tool::Rules, Tool::Options];
+
+/// The commands of one click are at most so many microseconds apart, because the timeline rounds their times.
+const CLICK_US_MAX: u64 = 100;
+
+/// What a puzzle allows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Allowed {
+    /// Whether the puzzle says "everything".
+    pub is_everything: bool,
+    /// In the order of the puzzle.
+    pub permits: Vec<Permit>,
+}
+
+/// A tool that is allowed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Permit {
+    /// The tool.
+    pub tool: Tool,
+    /// For how many moves; none: any number.
+    pub times_max: Option<u64>,
+    /// The servers that it must leave alone, with their links.
+    pub except: Vec<NodeId>,
+}
+
+/// Why a move is not allowed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Objection {
+    /// The number of the move, from 1.
+    pub nth: u64,
+    /// What it uses.
+    pub tool: Tool,
+    /// What it exceeds; none: the tool is not allowed at all.
+    pub limit: Option<Limit>,
+}
+
+/// A limit of a [`Permit`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    /// The tool is allowed only so many times.
+    Times(u64),
+    /// It must leave this server alone.
+    Server(NodeId),
+}
+
+impl Allowed {
+    /// "crash once, cut links except those of S4".
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Allowed, ParseError> {
+        let mut allowed = Allowed {
+            is_everything: false,
+            permits: Vec::new(),
+        };
+        loop {
+            if line.accept("everything") {
+                allowed.is_everything = true;
+            } else {
+                allowed.permits.push(Permit::parse(line)?);
+            }
+            if !line.accept_sign(",") && !line.accept("and") {
+                line.accept_sign(".");
+                return line.expect_end().map(|()| allowed);
+            }
+        }
+    }
+
+    /// The permit for a tool, if there is one.
+    #[must_use]
+    pub fn permit(&self, tool: Tool) -> Option<Permit> {
+        let named = self.permits.iter().find(|permit| permit.tool == tool).cloned();
+        let is_included = self.is_everything && !BEYOND_EVERYTHING.contains(&tool);
+        named.or(is_included.then(|| Permit {
+            tool,
+            times_max: None,
+            except: Vec::new(),
+        }))
+    }
+
+    /// How many moves these commands are. A move is what one click can do: both directions of a link, for example, and
+    /// where partitions are allowed, all links that change at one moment.
+    ///
+    /// # Errors
+    ///
+    /// The first move that is not allowed.
+    pub fn count_moves(&self, commands: &[(Moment, Command)]) -> Result<u64, Objection> {
+        let has_partitions = self.permit(Tool::Partition).is_some();
+        let mut moves: Vec<Tool> = Vec::new();
+        // The commands of the current moment that may be the first half of a move.
+        let (mut halves, mut last): (Vec<&Command>, Option<Moment>) = (Vec::new(), None);
+        for (moment, command) in commands {
+            let tool = match Tool::of(command) {
+                Tool::CutLinks | Tool::HealLinks if has_partitions => Tool::Partition,
+                tool => tool,
+            };
+            let is_next = |last: Moment| moment.step == last.step + 1 && moment.at <= last.at.after_us(CLICK_US_MAX);
+            let is_same_moment = last.replace(*moment).is_some_and(is_next);
+            halves.retain(|_| is_same_moment);
+            let continues = match halves.iter().position(|first| is_other_half(first, command)) {
+                _ if tool == Tool::Partition => is_same_moment && moves.last() == Some(&tool),
+                Some(place) => {
+                    halves.swap_remove(place);
+                    true
+                }
+                None => {
+                    halves.push(command);
+                    false
+                }
+            };
+            moves.extend((!continues).then_some(tool));
+            let object = |limit| Objection {
+                nth: moves.len() as u64,
+                tool,
+                limit,
+            };
+            let permit = self.permit(tool).ok_or_else(|| object(None))?;
+            if let Some(&server) = permit.except.iter().find(|&&server| touches(command, server)) {
+                return Err(object(Some(Limit::Server(server))));
+            }
+            let is_exceeded = |&max: &u64| moves.iter().filter(|&&other| other == tool).count() as u64 > max;
+            if let Some(max) = permit.times_max.filter(is_exceeded) {
+                return Err(object(Some(Limit::Times(max))));
+            }
+        }
+        Ok(moves.len() as u64)
+    }
+}
+
+impl Permit {
+    fn parse(line: &mut Line<'_>) -> Result<Permit, ParseError> {
+        let named = NAMES.iter().find(|(names, _)| line.accept_any(names));
+        let &(_, tool) = named.ok_or_else(|| line.expected("a kind of move, like \"crash\" or \"cut links\""))?;
+        let times_max = if line.accept("once") {
+            Some(1)
+        } else if line.accept("twice") {
+            Some(2)
+        } else if line.is_at_digit() {
+            let times = line.integer("a number")?;
+            line.expect("times")?;
+            Some(times)
+        } else {
+            None
+        };
+        let mut except = Vec::new();
+        if line.accept_any(&["except", "but not"]) {
+            let _is_optional = line.accept("those of");
+            let start = *line;
+            except = match Who::parse_joined(line)? {
+                Who::Server(id) => vec![id],
+                Who::List(ids) => ids,
+                _ => return Err(start.expected("a list of servers")),
+            };
+        }
+        Ok(Permit {
+            tool,
+            times_max,
+            except,
+        })
+    }
+}
+
+impl Tool {
+    /// The tool that a command uses.
+    #[must_use]
+    pub fn of(command: &Command) -> Tool {
+        match command {
+            Command::Crash { .. } | Command::CrashWhileWriting { .. } | Command::FailWrite { .. } => Tool::Crash,
+            Command::Restart { .. } => Tool::Restart,
+            Command::Pause { .. } | Command::Resume { .. } => Tool::Pause,
+            Command::TimeOut { .. } => Tool::TimeOut,
+            Command::Ask { operation, .. } => match operation {
+                Operation::Write(_) => Tool::Write,
+                Operation::Read { .. } => Tool::Read,
+            },
+            Command::Cut { .. } => Tool::CutLinks,
+            Command::Heal { .. } => Tool::HealLinks,
+            Command::Partition { .. } | Command::HealAll => Tool::Partition,
+            Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. } => Tool::Messages,
+            Command::SetLatency { .. }
+            | Command::SetLoss { .. }
+            | Command::SetDuplication { .. }
+            | Command::SetReordering { .. } => Tool::Network,
+            Command::SetDrift { .. } | Command::SetClock { .. } => Tool::Clocks,
+            Command::SetDisk { .. } | Command::StallDisk { .. } | Command::UnstallDisk { .. } => Tool::Disks,
+            Command::TakeSnapshot { .. } => Tool::Snapshots,
+            Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Tool::Members,
+            Command::TransferLeadership { .. } | Command::TransferLeadershipAt { .. } => Tool::Transfer,
+            Command::EraseDisk { .. } => Tool::EraseDisks,
+            Command::SetRule { .. } => Tool::Rules,
+            Command::SetSettings(_) | Command::SetServerSettings { .. } => Tool::Options,
+        }
+    }
+
+    /// As a script calls it.
+    pub(crate) fn name(self) -> &'static str {
+        let named = NAMES.iter().find(|(_, tool)| *tool == self);
+        named.map_or("", |(names, _)| names[0])
+    }
+}
+
+/// The link that a command changes, if it is a single one.
+fn link(command: &Command) -> Option<(NodeId, NodeId)> {
+    match *command {
+        Command::Cut { from, to } | Command::Heal { from, to } => Some((from, to)),
+        Command::SetLatency { on, .. }
+        | Command::SetLoss { on, .. }
+        | Command::SetDuplication { on, .. }
+        | Command::SetReordering { on, .. } => match on {
+            Links::One { from, to } => Some((from, to)),
+            Links::All => None,
+        },
+        _ => None,
+    }
+}
+
+/// Whether one click sends both commands.
+fn is_other_half(first: &Command, second: &Command) -> bool {
+    match (first, second) {
+        (Command::UnstallDisk { .. }, Command::SetDisk { .. }) => first.server() == second.server(),
+        _ => {
+            let is_same_kind = std::mem::discriminant(first) == std::mem::discriminant(second);
+            is_same_kind && link(first).is_some_and(|(from, to)| link(second) == Some((to, from)))
+        }
+    }
+}
+
+/// Whether a command can affect a server or one of its links. One that names no server can affect all.
+fn touches(command: &Command, server: NodeId) -> bool {
+    match (command, link(command)) {
+        (_, Some((from, to))) => from == server || to == server,
+        (Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. }, _) => match change {
+            Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => *id == server,
+            _ => true,
+        },
+        (Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. }, _) => *to == server,
+        _ => command.server().is_none_or(|id| id == server),
+    }
+}

@@ -1,0 +1,302 @@
+//! Parses conditions. What they say about a server is parsed in `server`.
+
+use super::{ClientState, Condition, Members, Membership, ServerEvent, ServerState};
+use crate::error::{ParseError, ParseErrorKind};
+use crate::instruction::{Instruction, drift_ppm};
+use crate::line::Line;
+use crate::message_filter::MessageFilter;
+use crate::times::Times;
+use crate::who::Who;
+use raft_sim::{ClientId, Config, Property};
+
+impl Condition {
+    /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited`: a step waits
+    /// for them.
+    pub(crate) fn parse_all(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {
+        let mut groups = vec![Condition::parse_group(line, is_awaited)?];
+        while line.accept("or") {
+            groups.push(Condition::parse_group(line, is_awaited)?);
+        }
+        match groups.len() {
+            1 => Ok(groups.remove(0)),
+            _ => Ok(vec![Condition::Either(groups)]),
+        }
+    }
+
+    fn parse_group(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {
+        let mut conditions = vec![Condition::parse(line, is_awaited)?];
+        loop {
+            let before = *line;
+            if line.accept("and") {
+                let mut ahead = *line;
+                match Condition::parse(line, is_awaited) {
+                    Ok(condition) => conditions.push(condition),
+                    // "expect S1 leads and crash S2".
+                    Err(_) if Instruction::parse(&mut ahead).is_ok() => {
+                        *line = before;
+                        return Ok(conditions);
+                    }
+                    Err(error) => return Err(error),
+                }
+                continue;
+            }
+            // After a comma an action can follow, too.
+            let after_comma = |line: &mut Line<'_>| {
+                line.expect_sign(",")?;
+                Condition::parse(line, is_awaited)
+            };
+            match line.optional(after_comma) {
+                Some(condition) => conditions.push(condition),
+                None => return Ok(conditions),
+            }
+        }
+    }
+
+    /// Any number of "not" results in at most one: a condition must not nest as deep as a text is long.
+    fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
+        let mut is_so = true;
+        while line.accept("not") {
+            is_so = !is_so;
+        }
+        let condition = Condition::parse_positive(line, is_awaited)?;
+        Ok(if is_so {
+            condition
+        } else {
+            Condition::Not(Box::new(condition))
+        })
+    }
+
+    fn parse_positive(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
+        if line.accept("nothing violated") {
+            return Ok(Condition::NothingViolated);
+        }
+        if line.accept("violated") {
+            let mut violated = vec![property(line)?];
+            while line.accept_sign(",") {
+                violated.push(property(line)?);
+            }
+            return Ok(Condition::Violated(violated));
+        }
+        if line.accept("held") {
+            return Ok(Condition::Not(Box::new(Condition::Violated(vec![property(line)?]))));
+        }
+        if line.accept("seen") {
+            return property(line).map(Condition::Seen);
+        }
+        if line.accept_any(&["the members are", "members are"]) {
+            return Members::parse(line).map(Condition::Members);
+        }
+        if line.accept("the disk of") {
+            let who = Who::parse_joined(line)?;
+            line.expect("is stalled")?;
+            return Ok(Condition::Server(who, ServerState::DiskIsStalled));
+        }
+        if line.accept("the clock of") {
+            let who = Who::parse_joined(line)?;
+            line.expect("runs")?;
+            return Ok(Condition::Server(who, ServerState::ClockRuns(drift_ppm(line)?)));
+        }
+        let leader = |line: &mut Line<'_>| {
+            line.expect("the leader is")?;
+            line.server()
+        };
+        if let Some(id) = line.optional(leader) {
+            return Ok(Condition::Server(Who::Server(id), ServerState::Leads(None)));
+        }
+        if line.accept_any(&["there is a leader", "a leader is elected"]) {
+            return Ok(Condition::Server(Who::Anybody, ServerState::Leads(None)));
+        }
+        if line.accept_any(&["there is no leader", "no leader"]) {
+            return Ok(Condition::NobodyLeads);
+        }
+        if line.accept("two servers lead") {
+            return Ok(Condition::TwoLead);
+        }
+        if line.accept("the vote is split") {
+            return Ok(Condition::SplitVote);
+        }
+        if line.accept("a write vanished") {
+            return Ok(Condition::WriteVanished);
+        }
+        if line.accept("nobody") {
+            return Ok(
+                match Condition::parse_of_servers(line, vec![Who::Anybody], is_awaited)? {
+                    Condition::Server(_, ServerState::Leads(None)) => Condition::NobodyLeads,
+                    condition => Condition::Not(Box::new(condition)),
+                },
+            );
+        }
+        if line.accept_any(&["a client", "any client"]) {
+            let of = Condition::parse_of_client(line, is_awaited)?;
+            let each = (1..=Config::CLIENTS_MAX).map(|client| vec![of(ClientId(client))]);
+            return Ok(Condition::Either(each.collect()));
+        }
+        if let Some(client) = line.optional(Line::client) {
+            return Ok(Condition::parse_of_client(line, is_awaited)?(client));
+        }
+        if let Some(subjects) = line.optional(Condition::one_of) {
+            return Condition::parse_of_servers(line, subjects, is_awaited);
+        }
+        let start = *line;
+        let who = Who::parse_joined(line);
+        if who.is_err()
+            && let Some(filter) = start.clone().optional(in_flight)
+        {
+            *line = start;
+            let _is_the_same = in_flight(line);
+            return Ok(Condition::InFlight(filter));
+        }
+        let who = who.map_err(|error| match error.kind {
+            ParseErrorKind::Expected { .. } => {
+                let what = "a server, \"somebody\", \"nobody\", a client, \"not\", \"violated\" or \"seen\"";
+                let error = line.expected(what);
+                let said = line.rest_as_written().to_ascii_lowercase();
+                match ["a new leader", "new leader", "another leader"]
+                    .iter()
+                    .any(|new| said.starts_with(new))
+                {
+                    true => error.with_hint(
+                        "write \"somebody leads\", or \"S2 or S3 leads\" while the old leader may still be one",
+                    ),
+                    false => error,
+                }
+            }
+            _ => error,
+        })?;
+        let mut subjects = vec![who];
+        while line.accept("or") {
+            subjects.push(Who::parse(line)?);
+        }
+        Condition::parse_of_servers(line, subjects, is_awaited)
+    }
+
+    /// What follows the name of a client, as a condition for any client.
+    fn parse_of_client(
+        line: &mut Line<'_>,
+        is_awaited: bool,
+    ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
+        let heard = ClientState::parse(line)?;
+        let times = match heard {
+            ClientState::Waits | ClientState::Believes(_) => None,
+            _ => Times::parse(line, is_awaited)?,
+        };
+        Ok(move |client| match times {
+            Some(times) => Condition::ClientTimes(client, heard.clone(), times),
+            None => Condition::Client(client, heard.clone()),
+        })
+    }
+
+    /// "S1, S2 or S3": the commas also mean "or".
+    fn one_of(line: &mut Line<'_>) -> Result<Vec<Who>, ParseError> {
+        let first = match Who::parse(line)? {
+            Who::List(ids) => ids,
+            _ => return Err(line.expected("a list of servers")),
+        };
+        line.accept_sign(",");
+        line.expect("or")?;
+        let mut subjects: Vec<Who> = first.into_iter().map(Who::Server).collect();
+        subjects.push(Who::parse(line)?);
+        Ok(subjects)
+    }
+
+    /// The same condition for one server, or for at least one of several.
+    fn parse_of_servers(
+        line: &mut Line<'_>,
+        mut subjects: Vec<Who>,
+        is_awaited: bool,
+    ) -> Result<Condition, ParseError> {
+        let condition: Box<dyn Fn(Who) -> Condition> = if let Some(membership) = Membership::parse(line) {
+            Box::new(move |who| Condition::Member(who, membership))
+        } else if let Some(event_kind) = ServerEvent::parse(line)? {
+            match Times::parse(line, is_awaited)? {
+                Some(times) => Box::new(move |who| Condition::HappenedTimes(who, event_kind.clone(), times)),
+                None => Box::new(move |who| Condition::Happened(who, event_kind.clone())),
+            }
+        } else {
+            let state = ServerState::parse(line)?;
+            Box::new(move |who| Condition::Server(who, state.clone()))
+        };
+        Ok(match subjects.len() {
+            1 => condition(subjects.remove(0)),
+            _ => Condition::Either(subjects.into_iter().map(|who| vec![condition(who)]).collect()),
+        })
+    }
+}
+
+/// "a vote from S3 to S1 is in flight".
+fn in_flight(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
+    let _article = line.accept_any(&["a", "an", "the"]);
+    let filter = MessageFilter::parse(line)?;
+    line.expect("is in flight").map(|()| filter)
+}
+
+fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
+    let found = Property::ALL.iter().find(|property| line.accept(property.id()));
+    found.copied().ok_or_else(|| line.unknown("property"))
+}
+
+impl ClientState {
+    fn parse(line: &mut Line<'_>) -> Result<ClientState, ParseError> {
+        if line.accept("waits") {
+            return Ok(ClientState::Waits);
+        }
+        if line.accept("asked again") {
+            return Ok(ClientState::AskedAgain);
+        }
+        if line.accept_any(&["believes", "thinks"]) {
+            let _is_optional = line.accept("that");
+            if line.accept_any(&["nobody leads", "there is no leader"]) {
+                return Ok(ClientState::Believes(None));
+            }
+            let leader = Who::parse(line)?;
+            line.expect("leads")?;
+            return Ok(ClientState::Believes(Some(leader)));
+        }
+        if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
+            let by = if line.accept("by") {
+                Some(Who::parse(line)?)
+            } else {
+                None
+            };
+            let to = if line.accept("to") {
+                Some(Who::parse(line)?)
+            } else {
+                None
+            };
+            return Ok(ClientState::TurnedAway { by, to });
+        }
+        line.accept("was told")
+            .then_some(())
+            .ok_or_else(|| line.expected("a condition of a client, like \"waits\" or \"was told x=1\""))?;
+        if line.accept("not as expected") {
+            return Ok(ClientState::NotAsExpected);
+        }
+        for (words, stale) in [
+            ("a value", None),
+            ("a stale value", Some(true)),
+            ("a fresh value", Some(false)),
+        ] {
+            if line.accept(words) {
+                return Ok(ClientState::ToldAnyValue(stale));
+            }
+        }
+        let stale = if line.accept("stale") {
+            Some(true)
+        } else if line.accept("fresh") {
+            Some(false)
+        } else {
+            None
+        };
+        if line.accept("no") {
+            let key = line.word("a key")?.into();
+            return Ok(ClientState::Told {
+                key,
+                value: None,
+                stale,
+            });
+        }
+        let (key, value) = line.key_value()?;
+        let value = Some(value);
+        Ok(ClientState::Told { key, value, stale })
+    }
+}

@@ -1,0 +1,285 @@
+//! Parses what a condition says about a server.
+
+use super::{Belief, DenialReason, Members, Membership, ServerEvent, ServerState};
+use crate::error::ParseError;
+use crate::instruction::{Request, members};
+use crate::line::Line;
+use crate::message_filter::MessageFilter;
+use crate::refusal::describe_request;
+use crate::who::Who;
+
+impl Members {
+    pub(super) fn parse(line: &mut Line<'_>) -> Result<Members, ParseError> {
+        let (members, names_learners) = members(line)?;
+        Ok(Members {
+            ids: members.members().collect(),
+            learners: names_learners.then(|| members.learners().to_vec()),
+        })
+    }
+}
+
+impl Membership {
+    pub(super) fn parse(line: &mut Line<'_>) -> Option<Membership> {
+        const WAYS: &[(&[&str], Membership)] = &[
+            (&["is a member", "is member"], Membership::Member),
+            (&["is a voter", "is voter"], Membership::Voter),
+            (&["is a learner", "is learner"], Membership::Learner),
+            (&["is no member", "is not a member"], Membership::Stranger),
+        ];
+        let way = WAYS.iter().find(|(words, _)| line.accept_any(words));
+        way.map(|(_, membership)| *membership)
+    }
+}
+
+/// The states that need no more words.
+const STATES: &[(&[&str], ServerState)] = &[
+    (&["is a follower", "is follower"], ServerState::Follows(None)),
+    (&["waits"], ServerState::Waits),
+    (&["is down"], ServerState::IsDown),
+    (&["is up", "is running"], ServerState::IsUp),
+    (&["is paused"], ServerState::IsPaused),
+    (&["is writing", "writes to its disk"], ServerState::Writes),
+    (&["asks for pre-votes"], ServerState::AsksForPreVotes),
+    (&["is in joint consensus"], ServerState::IsJoint),
+    (&["is isolated", "is cut off"], ServerState::IsIsolated),
+    (&["has all matched"], ServerState::AllMatched),
+    (&["has committed an entry of its term"], ServerState::HasCommittedInTerm),
+    (&["has a value"], ServerState::AnyValue),
+    (&["logged a value"], ServerState::LoggedAnyValue),
+    (&["has a lease"], ServerState::HasLease),
+    (
+        &["has its vote on disk", "has its term and vote on disk"],
+        ServerState::HasVoteOnDisk,
+    ),
+];
+
+impl ServerState {
+    pub(super) fn parse(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        if let Some((_, state)) = STATES.iter().find(|(words, _)| line.accept_any(words)) {
+            return Ok(state.clone());
+        }
+        if line.accept_any(&[
+            "leads",
+            "is the leader",
+            "is leader",
+            "becomes the leader",
+            "becomes leader",
+        ]) {
+            return line.optional_term().map(ServerState::Leads);
+        }
+        if line.accept_any(&["stands", "is a candidate", "is candidate"]) {
+            return line.optional_term().map(ServerState::Stands);
+        }
+        if line.accept("follows") {
+            return Ok(ServerState::Follows(line.optional(Who::parse)));
+        }
+        if line.accept_any(&["believes", "thinks"]) {
+            return Belief::parse(line).map(ServerState::Believes);
+        }
+        if line.accept_any(&["committed entry", "committed"]) {
+            return line.index().map(ServerState::Committed);
+        }
+        if line.accept_any(&["can reach", "reaches"]) {
+            return Who::parse(line).map(|who| ServerState::Reaches(who, true));
+        }
+        if line.accept_any(&["cannot reach", "can not reach"]) {
+            return Who::parse(line).map(|who| ServerState::Reaches(who, false));
+        }
+        if line.accept("is in term") {
+            return line.term().map(ServerState::InTerm);
+        }
+        if line.accept("voted for") {
+            let nobody = line.accept("nobody");
+            return Ok(ServerState::VotedFor(if nobody {
+                None
+            } else {
+                Some(Who::parse(line)?)
+            }));
+        }
+        if line.accept("is past term") {
+            return line.term().map(ServerState::PastTerm);
+        }
+        if line.accept("lacks entry") {
+            let index = line.index()?;
+            let term = line.optional_term()?;
+            let error = line.expected("the end of the condition");
+            if line.accept("on disk") {
+                return Err(error.with_hint("write it like \"not S1 has entry 2 on disk\""));
+            }
+            return Ok(ServerState::Lacks { index, term });
+        }
+        if line.accept("logged") {
+            return line.key_value().map(|(key, value)| ServerState::Logged(key, value));
+        }
+        line.accept("has").then_some(()).ok_or_else(|| {
+            let error = line.expected("a condition of a server, like \"leads\" or \"has entry 2\"");
+            let mut words = line.rest_as_written().split([' ', '\'', '’']).take(2);
+            match words.any(|word| ["not", "doesn", "isn", "didn", "hasn", "never"].contains(&word)) {
+                true => error.with_hint("\"not\" stands before the server, like \"not S1 leads\""),
+                false => error,
+            }
+        })?;
+        ServerState::parse_has(line)
+    }
+
+    fn parse_has(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        if let Some((key, value)) = line.optional(Line::key_value) {
+            return Ok(ServerState::Value(key, Some(value)));
+        }
+        if line.accept("no") {
+            return Ok(ServerState::Value(line.word("a key")?.into(), None));
+        }
+        if line.accept_any(&["the log of", "the same log as"]) {
+            return Who::parse(line).map(ServerState::SameLog);
+        }
+        if line.accept("log") {
+            let mut terms = Vec::new();
+            while let Some(term) = line.optional(Line::term) {
+                terms.push(term);
+                line.accept_sign(",");
+            }
+            return Ok(ServerState::Log(terms));
+        }
+        if line.accept_any(&["committed entry", "committed"]) {
+            return line.index().map(ServerState::Committed);
+        }
+        if line.accept("a snapshot") {
+            let last = match line.accept_any(&["up to entry", "up to"]) {
+                true => Some(line.index()?),
+                false => None,
+            };
+            return Ok(ServerState::HasSnapshot(last));
+        }
+        if line.accept("entry") {
+            let index = line.index()?;
+            let term = line.optional_term()?;
+            let on_disk = line.accept("on disk");
+            return Ok(ServerState::Entry { index, term, on_disk });
+        }
+        let what = "a number of entries, \"entry\", \"log\", \"committed\", or a key and a value";
+        let entries = line.integer(what)?;
+        if line.accept("votes") {
+            return Ok(ServerState::HasVotes(entries));
+        }
+        line.expect("entries")?;
+        Ok(ServerState::Entries(entries))
+    }
+}
+
+impl Belief {
+    fn parse(line: &mut Line<'_>) -> Result<Belief, ParseError> {
+        let _is_optional = line.accept("that");
+        if line.accept_any(&["the members are", "members are"]) {
+            return Members::parse(line).map(Belief::Members);
+        }
+        if line.accept_any(&["nobody leads", "there is no leader"]) {
+            return Ok(Belief::Leader(None));
+        }
+        if line.accept("it leads") {
+            return Ok(Belief::LeadsItself);
+        }
+        if line.accept("the leader is") {
+            return Ok(Belief::Leader(Some(Who::parse(line)?)));
+        }
+        let who = Who::parse_joined(line)?;
+        if let Some(membership) = Membership::parse(line) {
+            return Ok(Belief::Member(who, membership));
+        }
+        if line.accept_any(&["leads", "is the leader"]) {
+            return Ok(Belief::Leader(Some(who)));
+        }
+        if line.accept_any(&["has entry", "has entries up to"]) {
+            return Ok(Belief::HasEntry(who, line.index()?));
+        }
+        Err(line.expected("\"leads\", \"is a voter\", \"is a learner\", \"is no member\" or \"has entry 2\""))
+    }
+}
+
+/// The events that need no more words.
+const EVENTS: &[(&[&str], ServerEvent)] = &[
+    (&["became a candidate", "stood"], ServerEvent::Stood),
+    (&["met a higher term"], ServerEvent::MetHigherTerm),
+    (&["refused"], ServerEvent::Refused),
+    (&["held a commit back"], ServerEvent::HeldBack),
+    (&["installed a snapshot"], ServerEvent::Installed),
+    (&["lost its quorum"], ServerEvent::LostQuorum),
+    (&["delayed a read", "put a read off"], ServerEvent::PutReadOff),
+    (&["read by lease"], ServerEvent::ReadByLease),
+    (&["crashed"], ServerEvent::Crashed),
+    (&["restarted", "started"], ServerEvent::Restarted),
+    (&["was paused"], ServerEvent::Paused),
+    (&["resumed", "was resumed"], ServerEvent::Resumed),
+    (&["failed to write"], ServerEvent::WriteFailed),
+    (&["took a snapshot"], ServerEvent::TookSnapshot),
+    (&["stepped down"], ServerEvent::SteppedDown),
+];
+
+impl ServerEvent {
+    /// None: the text does not continue with an event.
+    pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<ServerEvent>, ParseError> {
+        let event_kind = if line.accept("granted") {
+            ServerEvent::Granted(Who::parse(line)?)
+        } else if line.accept("denied") {
+            let to = Who::parse(line)?;
+            let because = if line.accept("because of its") || line.accept("because of the") {
+                Some(DenialReason::parse(line)?)
+            } else {
+                None
+            };
+            ServerEvent::Denied(to, because)
+        } else if line.accept("was elected") {
+            ServerEvent::Elected(line.optional_term()?)
+        } else if line.accept("gave way to") {
+            ServerEvent::GaveWay(Who::parse(line)?)
+        } else if line.accept_any(&["rejected the term of", "refused the term of"]) {
+            ServerEvent::RefusedTerm(Who::parse(line)?)
+        } else if line.accept_any(&["rejected the entries of", "refused the entries of"]) {
+            ServerEvent::RefusedLog(Who::parse(line)?)
+        } else if line.accept("refused to") {
+            let start = *line;
+            let request = Request::parse(line)?.and_then(|(request, _)| request.plain_command());
+            let what = request.and_then(|command| describe_request(&command));
+            ServerEvent::RefusedTo(what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?)
+        } else if line.accept_any(&["removed", "cut off"]) {
+            let entries = line.integer("a number of entries")?;
+            line.accept("entries");
+            ServerEvent::Cut(entries)
+        } else if line.accept("applied") {
+            ServerEvent::Applied(line.index()?)
+        } else if line.accept("ignored") {
+            ServerEvent::Ignored(Who::parse(line)?)
+        } else if line.accept("sent") {
+            ServerEvent::Sent(MessageFilter::parse(line)?)
+        } else if line.accept("got") {
+            ServerEvent::Got(MessageFilter::parse(line)?)
+        } else if line.accept("missed") {
+            ServerEvent::Missed(MessageFilter::parse(line)?)
+        } else if line.accept("began to transfer leadership to") {
+            ServerEvent::BeganTransfer(Who::parse(line)?)
+        } else if line.accept("gave up the transfer to") {
+            ServerEvent::AbandonedTransfer(Who::parse(line)?)
+        } else if line.accept("would vote for") {
+            ServerEvent::GrantedPreVote(Who::parse(line)?)
+        } else {
+            let event = EVENTS.iter().find(|(words, _)| line.accept_any(words));
+            return Ok(event.map(|(_, event)| event.clone()));
+        };
+        Ok(Some(event_kind))
+    }
+}
+
+impl DenialReason {
+    fn parse(line: &mut Line<'_>) -> Result<DenialReason, ParseError> {
+        for (word, because) in [
+            ("log", DenialReason::Log),
+            ("vote", DenialReason::Vote),
+            ("term", DenialReason::Term),
+            ("leader", DenialReason::Leader),
+        ] {
+            if line.accept(word) {
+                return Ok(because);
+            }
+        }
+        Err(line.expected("\"log\", \"vote\", \"term\" or \"leader\""))
+    }
+}

@@ -1,0 +1,143 @@
+//! Errors in the text of a scenario, with a hint how to fix them.
+
+use std::fmt;
+
+use raft_sim::ConfigError;
+
+/// Why a text is not a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParseError {
+    /// The line, from 1.
+    pub line: usize,
+    /// The column in characters, from 1.
+    pub column: usize,
+    /// What is wrong.
+    pub kind: ParseErrorKind,
+    /// How to fix it, if `kind` does not say.
+    pub hint: Option<String>,
+}
+
+/// What is wrong with a text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ParseErrorKind {
+    /// Something else is expected here.
+    Expected {
+        /// What is expected. Keywords are in quotation marks.
+        what: String,
+        /// What was found; empty: the end of the line.
+        found: String,
+    },
+    /// There is nothing with this name.
+    Unknown {
+        /// What the name should stand for.
+        what: &'static str,
+        /// The name.
+        name: String,
+    },
+    /// A colon is missing.
+    NoColon,
+    /// A line begins like a comment in another language.
+    OtherComment {
+        /// How it begins.
+        mark: &'static str,
+    },
+    /// The unit after a number is missing.
+    NoUnit {
+        /// The number.
+        number: String,
+    },
+    /// There is a comma inside a number.
+    Comma,
+    /// There is another sign between the thousands of a number.
+    Thousands,
+    /// A number is too large.
+    TooLarge {
+        /// The maximum.
+        max: u64,
+    },
+    /// A time is longer than an hour.
+    TooLong,
+    /// A range of times starts with the longer one.
+    ReversedRange,
+    /// The same heading or setting appears twice.
+    Repeated(&'static str),
+    /// A part of the scenario is missing.
+    Missing(&'static str),
+    /// A heading or a setting comes after the first step.
+    AfterFirstStep,
+    /// A line is indented, so it continues the line above, which makes no sense.
+    Indented,
+    /// Several servers are to be added or removed by one change.
+    OneAtATime,
+    /// This setting is the same for all servers.
+    SameForAll,
+    /// There is a heartbeat timeout, but the standard election has none.
+    Contradiction,
+    /// A question has only one choice, or too many.
+    NumberOfChoices,
+    /// A puzzle has no caption before its solution, or several.
+    NumberOfTasks,
+    /// The cluster cannot be simulated. The position is the first setting after which it could not.
+    Config(ConfigError),
+}
+
+impl ParseError {
+    /// An error of a whole line.
+    pub(crate) fn in_line(line: usize, kind: ParseErrorKind) -> ParseError {
+        ParseError {
+            line,
+            column: 1,
+            kind,
+            hint: None,
+        }
+    }
+
+    /// Adds a hint how to fix the error.
+    #[must_use]
+    pub(crate) fn with_hint(self, hint: impl Into<String>) -> ParseError {
+        ParseError {
+            hint: Some(hint.into()),
+            ..self
+        }
+    }
+}
+
+impl fmt::Display for ParseError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}, column {}: {}", self.line, self.column, self.kind)?;
+        match &self.hint {
+            Some(hint) => write!(f, "; {hint}"),
+            None => Ok(()),
+        }
+    }
+}
+
+impl fmt::Display for ParseErrorKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Expected { what, found } if found.is_empty() => write!(f, "expected {what}, but the line ends"),
+            Self::Expected { what, found } => write!(f, "expected {what}, found \"{found}\""),
+            Self::Unknown { what, name } => write!(f, "there is no {what} \"{name}\""),
+            Self::NoColon => f.write_str("a colon is missing"),
+            Self::NoUnit { number } => write!(f, "the unit after {number} is missing"),
+            Self::OtherComment { mark } => write!(f, "\"{mark}\" begins no line of a scenario"),
+            Self::Thousands => f.write_str("the thousands of a number are written without a sign between them"),
+            Self::Comma => f.write_str("there is a comma inside a number"),
+            Self::TooLarge { max } => write!(f, "the number is too large: it can be at most {max}"),
+            Self::TooLong => f.write_str("the time is too long: it can be at most an hour, \"3600 s\""),
+            Self::ReversedRange => f.write_str("the shorter time must come first"),
+            Self::Repeated(what) => write!(f, "{what} appears twice"),
+            Self::Missing(what) => write!(f, "{what} is missing"),
+            Self::AfterFirstStep => f.write_str("this must come before the first step"),
+            Self::Indented => f.write_str("this line is indented, so it belongs to the line above"),
+            Self::OneAtATime => f.write_str("a leader adds and removes one server at a time"),
+            Self::SameForAll => f.write_str("this is the same for all servers"),
+            Self::Contradiction => f.write_str("the standard election has no heartbeat timeout"),
+            Self::NumberOfChoices => f.write_str("a question has two to four choices"),
+            Self::NumberOfTasks => f.write_str("exactly one caption stands before the solution: the task"),
+            Self::Config(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for ParseError {}

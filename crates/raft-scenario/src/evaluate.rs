@@ -1,0 +1,300 @@
+//! Evaluates conditions: are they true in a cluster and its history?
+
+use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
+
+use crate::condition::{Belief, ClientState, Condition, Members, Membership, ServerState};
+use crate::happened::{Happened, Part};
+use crate::who::Who;
+use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
+
+/// What conditions are evaluated against.
+#[derive(Clone, Copy)]
+pub(crate) struct View<'a> {
+    pub(crate) world: &'a World,
+    pub(crate) happened: &'a Happened,
+    /// Where the events begin that count.
+    pub(crate) since: Part,
+}
+
+impl Condition {
+    /// Whether it is true of a cluster whose past is not known: nothing counts as having happened.
+    #[must_use]
+    pub fn holds_in(&self, world: &World) -> bool {
+        self.holds(View {
+            world,
+            happened: &Happened::default(),
+            since: Part::FIRST,
+        })
+    }
+
+    pub(crate) fn holds(&self, view: View<'_>) -> bool {
+        let View { world, happened, since } = view;
+        happened.add_work(1);
+        match self {
+            Condition::Not(condition) => !condition.holds(view),
+            Condition::Either(groups) => groups
+                .iter()
+                .any(|conditions| conditions.iter().all(|condition| condition.holds(view))),
+            Condition::Server(who, state) => who.holds_for(world, |id| {
+                let server = world.server(id);
+                server.is_some_and(|server| state.holds(server, view))
+            }),
+            Condition::Happened(who, event) => who.holds_for(world, |id| happened.times(event, id, since, world) > 0),
+            Condition::HappenedTimes(who, event, times) => {
+                let count = |id| happened.times(event, id, since, world);
+                match who {
+                    Who::Anybody => times.fit(who.ids(world).into_iter().map(count).sum()),
+                    who => who.holds_for(world, |id| times.fit(count(id))),
+                }
+            }
+            Condition::Client(client, ClientState::Waits) => {
+                let mut clients = world.clients().iter();
+                clients.any(|state| state.id() == *client && state.call().is_some())
+            }
+            Condition::Client(client, ClientState::Believes(leader)) => {
+                let mut clients = world.clients().iter();
+                let client = clients.find(|state| state.id() == *client);
+                names(leader.as_ref(), client.and_then(Client::known_leader), world)
+            }
+            Condition::Client(client, heard) => happened.times_at_client(*client, heard, since, world) > 0,
+            Condition::ClientTimes(client, heard, times) => {
+                times.fit(happened.times_at_client(*client, heard, since, world))
+            }
+            Condition::Member(who, membership) => {
+                let configuration = configuration(world);
+                who.holds_for(world, |id| membership.is_that_of(id, &configuration))
+            }
+            Condition::Members(members) => members.are_those_of(&configuration(world)),
+            Condition::InFlight(filter) => {
+                let mut in_flight = world.in_flight().inspect(|_| happened.add_work(1));
+                in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
+            }
+            Condition::NobodyLeads => world.leader().is_none(),
+            Condition::TwoLead => {
+                let nodes = world.servers().iter().filter_map(Server::node);
+                nodes.filter(|node| node.leader_state().is_some()).count() >= 2
+            }
+            Condition::SplitVote => is_vote_split(world),
+            Condition::WriteVanished => happened.has_write_vanished(world),
+            Condition::Violated(violated) => violated.iter().all(|&property| is_violated(world, property)),
+            Condition::NothingViolated => {
+                let properties = world.properties();
+                properties.is_some_and(|properties| properties.violations().next().is_none())
+            }
+            Condition::Seen(property) => match property.kind() {
+                PropertyKind::Sometimes => {
+                    let properties = world.properties();
+                    properties.is_some_and(|properties| properties.seen(*property).is_some())
+                }
+                PropertyKind::Always | PropertyKind::Eventually => is_violated(world, *property),
+            },
+        }
+    }
+}
+
+/// The current configuration: that of the leader, or else of the server with the most up-to-date log.
+pub(crate) fn configuration(world: &World) -> Configuration {
+    let leader = world.leader().and_then(|id| world.server(id));
+    let end = |server: &&Server| {
+        let log = server.node().map_or(&server.disk().stable().log, Node::log);
+        (log.term_at(log.last_index()), log.last_index())
+    };
+    let server = leader.or_else(|| world.servers().iter().max_by_key(end));
+    server.map(Server::configuration).unwrap_or_default()
+}
+
+/// Whether these words name the server that is meant; without words, whether none is.
+fn names(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
+    match (who, meant) {
+        (None, meant) => meant.is_none(),
+        (Some(who), Some(id)) => who.ids(world).contains(&id),
+        (Some(_), None) => false,
+    }
+}
+
+fn is_vote_split(world: &World) -> bool {
+    let configuration = configuration(world);
+    let vote = |id: &NodeId| {
+        let node = world.server(*id)?.node()?;
+        Some((node.current_term(), node.voted_for()?))
+    };
+    let votes: Option<Vec<(Term, NodeId)>> = configuration.voters().iter().map(vote).collect();
+    votes.is_some_and(|votes| {
+        let count = |vote| votes.iter().filter(|&other| other == vote).count();
+        votes
+            .iter()
+            .all(|vote| vote.0 == votes[0].0 && count(vote) < configuration.majority())
+    })
+}
+
+fn is_violated(world: &World, property: Property) -> bool {
+    let properties = world.properties();
+    properties.is_some_and(|properties| properties.violation(property).is_some())
+}
+
+impl Members {
+    fn are_those_of(&self, configuration: &Configuration) -> bool {
+        let learners = self.learners.as_deref();
+        configuration.members().eq(self.ids.iter().copied())
+            && learners.is_none_or(|learners| learners == configuration.learners())
+    }
+}
+
+impl Belief {
+    /// Whether a server that is up believes this.
+    fn is_held_by(&self, node: &Node<kv::Command>, world: &World) -> bool {
+        match self {
+            Belief::Members(members) => members.are_those_of(node.configuration()),
+            Belief::Member(who, membership) => {
+                who.holds_for(world, |id| membership.is_that_of(id, node.configuration()))
+            }
+            Belief::LeadsItself => node.leader() == Some(node.id()),
+            Belief::Leader(who) => names(who.as_ref(), node.leader(), world),
+            Belief::HasEntry(who, index) => node.leader_state().is_some_and(|leader| {
+                who.holds_for(world, |id| match id == node.id() {
+                    true => node.log().last_index() >= *index,
+                    false => leader.progress.get(id).is_some_and(|peer| peer.match_index >= *index),
+                })
+            }),
+        }
+    }
+}
+
+impl Membership {
+    fn is_that_of(self, id: NodeId, configuration: &Configuration) -> bool {
+        match self {
+            Membership::Member => configuration.contains(id),
+            Membership::Voter => configuration.is_voter(id),
+            Membership::Learner => configuration.contains(id) && !configuration.is_voter(id),
+            Membership::Stranger => !configuration.contains(id),
+        }
+    }
+}
+
+impl ServerState {
+    fn holds(&self, server: &Server, view: View<'_>) -> bool {
+        let View { world, happened, .. } = view;
+        let Some(node) = server.node() else {
+            return self.holds_down(server);
+        };
+        let in_term = |term: &Option<Term>| term.is_none_or(|term| node.current_term() == term);
+        match self {
+            ServerState::Leads(term) => matches!(node.role(), Role::Leader(_)) && in_term(term),
+            ServerState::Stands(term) => matches!(node.role(), Role::Candidate(_)) && in_term(term),
+            ServerState::Follows(of) => match (node.role(), of) {
+                (Role::Follower(_), None) => true,
+                (Role::Follower(follower), Some(who)) => follower.leader.is_some_and(|id| who.ids(world).contains(&id)),
+                _ => false,
+            },
+            ServerState::Waits => matches!(node.role(), Role::Follower(follower) if follower.waits_to_stand),
+            ServerState::IsDown => false,
+            ServerState::IsUp => true,
+            ServerState::IsPaused => server.is_paused(),
+            ServerState::DiskIsStalled => server.disk().is_stalled(),
+            ServerState::Writes => server.disk().pending() > 0,
+            ServerState::ClockRuns(ppm) => server.clock().drift_ppm() == *ppm,
+            ServerState::AsksForPreVotes => matches!(node.role(), Role::PreCandidate(_)),
+            ServerState::HasVotes(votes) => match node.role() {
+                Role::Candidate(candidate) => {
+                    let granted = candidate.votes.values().filter(|&&granted| granted).count();
+                    granted as u64 == *votes
+                }
+                _ => false,
+            },
+            ServerState::HasCommittedInTerm => {
+                let is_leader = matches!(node.role(), Role::Leader(_));
+                is_leader && node.log().term_at(node.commit_index()) == Some(node.current_term())
+            }
+            ServerState::HasLease => {
+                let lease = node.leader_state().and_then(|leader| leader.lease);
+                lease.is_some_and(|lease| !lease.is_due(server.clock().shows_at(world.now())))
+            }
+            ServerState::HasVoteOnDisk => server.volatile_state() == (None, None),
+            ServerState::HasSnapshot(last) => has_snapshot(node.snapshot(), *last),
+            ServerState::IsJoint => node.configuration().is_joint(),
+            ServerState::Believes(belief) => belief.is_held_by(node, world),
+            ServerState::Reaches(who, is_so) => {
+                who.holds_for(world, |id| world.network().is_cut(server.id(), id) != *is_so)
+            }
+            ServerState::IsIsolated => {
+                let is_cut = |from, to| from == to || world.network().is_cut(from, to);
+                let mut others = world.servers().iter().map(Server::id);
+                others.all(|id| is_cut(server.id(), id) && is_cut(id, server.id()))
+            }
+            ServerState::InTerm(term) => node.current_term() == *term,
+            ServerState::PastTerm(term) => node.current_term() > *term,
+            ServerState::Lacks { index, term } => lacks(node.log(), *index, *term),
+            ServerState::VotedFor(who) => match (node.voted_for(), who) {
+                (None, None) => true,
+                (Some(id), Some(who)) => who.ids(world) == [id],
+                _ => false,
+            },
+            ServerState::Entries(entries) => node.log().last_index().0 == *entries,
+            ServerState::Entry { index, term, on_disk } => {
+                let has = node.log().last_index() >= *index;
+                let of_term = term.is_none_or(|term| node.log().term_at(*index) == Some(term));
+                has && of_term && (!on_disk || node.durable_index() >= *index)
+            }
+            // The comparison ends at the first difference, so the length of the log does not matter.
+            ServerState::Log(terms) => {
+                let log = node.log().iter_from(Index(1)).map(|(_, entry)| entry.term);
+                log.eq(terms.iter().copied())
+            }
+            ServerState::SameLog(who) => {
+                let same = |id: &NodeId| {
+                    let other = world.server(*id).and_then(Server::node);
+                    other.is_some_and(|other| happened.have_same_log(node, other))
+                };
+                let ids = who.ids(world);
+                !ids.is_empty() && ids.iter().all(same)
+            }
+            ServerState::Logged(key, value) => happened.has_logged(node, key, value),
+            ServerState::LoggedAnyValue => {
+                let mut entries = node.log().iter_from(Index(1));
+                entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
+            }
+            ServerState::AnyValue => server.state().is_some_and(|state| state.iter().next().is_some()),
+            ServerState::Committed(index) => node.commit_index() >= *index,
+            ServerState::Value(key, value) => server.state().and_then(|state| state.get(key)) == value.as_ref(),
+            ServerState::AllMatched => node.leader_state().is_some_and(|leader| {
+                let last = node.log().last_index();
+                let members = node.configuration().members().filter(|&id| id != node.id());
+                let mut matched = members.map(|id| leader.progress.get(id).map(|peer| peer.match_index));
+                matched.all(|matched| matched == Some(last))
+            }),
+        }
+    }
+
+    /// Of a server that is down, only the disk is known.
+    fn holds_down(&self, server: &Server) -> bool {
+        let stable = server.disk().stable();
+        match self {
+            ServerState::IsDown | ServerState::HasVoteOnDisk => true,
+            ServerState::DiskIsStalled => server.disk().is_stalled(),
+            ServerState::ClockRuns(ppm) => server.clock().drift_ppm() == *ppm,
+            ServerState::HasSnapshot(last) => has_snapshot(&stable.snapshot, *last),
+            ServerState::IsJoint => server.configuration().is_joint(),
+            ServerState::InTerm(term) => stable.hard_state.current_term == *term,
+            ServerState::PastTerm(term) => stable.hard_state.current_term > *term,
+            ServerState::Lacks { index, term } => lacks(&stable.log, *index, *term),
+            ServerState::Entries(entries) => stable.log.last_index().0 == *entries,
+            ServerState::Entry { index, term, .. } => {
+                let has = stable.log.last_index() >= *index;
+                has && term.is_none_or(|term| stable.log.term_at(*index) == Some(term))
+            }
+            _ => false,
+        }
+    }
+}
+
+fn has_snapshot(snapshot: &Snapshot, last: Option<Index>) -> bool {
+    match last {
+        Some(last) => snapshot.last.index == last,
+        None => snapshot.last.index > Index(0),
+    }
+}
+
+fn lacks(log: &Log<kv::Command>, index: Index, term: Option<Term>) -> bool {
+    let is_other = |term: Term| log.term_at(index) != Some(term);
+    log.last_index() < index || term.is_some_and(is_other)
+}

@@ -1,0 +1,178 @@
+//! What was not as a script says.
+
+use std::fmt;
+
+use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
+
+use crate::allowed::Objection;
+use raft_sim::Property;
+
+/// Something that was not as a script says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The line; zero: the whole script.
+    pub line: usize,
+    /// The text of the line.
+    pub text: String,
+    /// When it failed.
+    pub at: Instant,
+    /// What failed.
+    pub kind: FailureKind,
+    /// The state of the cluster at that time, in the words of a script: what the condition asks about, or else the
+    /// roles of all servers. For a server that does not exist, the servers that do. For a script that was stopped, what
+    /// became too much, and how to get by with less.
+    pub situation: String,
+}
+
+/// What failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FailureKind {
+    /// A step waited in vain. Its actions were carried out all the same.
+    TimedOut,
+    /// A step waited in vain: the condition had become true before the last `when` began to wait, and not again.
+    TrueTooEarly,
+    /// The time of a step had already passed.
+    TimePassed,
+    /// An instruction names a server that does not exist, and was not carried out; or it changes links of one that was
+    /// never added.
+    NoServer(NodeId),
+    /// An instruction asks a server that is down or paused, and was not carried out.
+    NotActive(NodeId),
+    /// A server was to crash in the middle of a disk write, but writes nothing, and was left alone.
+    NotWriting(NodeId),
+    /// A server refused what an instruction asks it to do.
+    Refused {
+        /// The server; none: there was no leader.
+        by: Option<NodeId>,
+        /// The request, in the words of a script.
+        request: String,
+        /// The reason.
+        why: Refusal,
+        /// If another change is under way: the entry with which it ends.
+        wait_for: Option<Index>,
+    },
+    /// An instruction matches no server, and was not carried out.
+    NoMatch,
+    /// An instruction matches no message in flight, and was not carried out.
+    NoMessage,
+    /// A setting does not fit the others, and was not changed.
+    Settings(SettingsError),
+    /// An expectation is false.
+    False,
+    /// A property was violated unexpectedly.
+    Violated(Property),
+    /// The script took too many steps, or too much of something else that the situation names, and was stopped.
+    TooManySteps,
+    /// So many choices of a question are true at the next caption, and not exactly one.
+    TrueChoices(usize),
+    /// The solution of a puzzle does not meet its goals.
+    NotSolved,
+    /// A move of the solution is not allowed.
+    NotAllowed(Objection),
+    /// The solution has so many moves, and the puzzle says something else.
+    OtherMoves(u64),
+    /// The goals of a puzzle are met without any move.
+    SolvesItself,
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Failure {
+            line, text, at, kind, ..
+        } = self;
+        let text = short(text);
+        if *line > 0 {
+            write!(f, "line {line}, ")?;
+        }
+        write!(f, "at {} ms: ", at.0 as f64 / 1_000.0)?;
+        match kind {
+            FailureKind::TimedOut => write!(
+                f,
+                "this did not happen in time, so the script continued without it: {text}"
+            ),
+            FailureKind::TrueTooEarly => {
+                write!(
+                    f,
+                    "this happened before the last \"when\" began to wait, and not again: {text}"
+                )
+            }
+            FailureKind::TimePassed => write!(f, "this time had already passed: {text}"),
+            FailureKind::NoServer(id) => write!(f, "there is no S{id}: {text}"),
+            FailureKind::NotActive(id) => write!(f, "S{id} is down or paused: {text}"),
+            FailureKind::NotWriting(id) => {
+                write!(f, "S{id} writes nothing; wait with \"when S{id} is writing\": {text}")
+            }
+            FailureKind::Refused { by: None, request, .. } => {
+                let wait = "when the leader has committed an entry of its term";
+                write!(f, "there is no leader to {request}; wait with \"{wait}\"")
+            }
+            FailureKind::Refused {
+                by: Some(by),
+                request,
+                why,
+                wait_for,
+            } => {
+                write!(f, "S{by} refused to {request}: {}; ", reason(*why))?;
+                match wait_for {
+                    _ if *why == Refusal::NothingCommittedInTerm => {
+                        write!(f, "wait with \"when S{by} has committed an entry of its term\"")
+                    }
+                    Some(index) => write!(f, "wait with \"when S{by} has committed {index}\""),
+                    None => write!(f, "if that is intended, add \"expect S{by} refused\""),
+                }
+            }
+            FailureKind::NoMatch => write!(f, "no server matches at this time: {text}"),
+            FailureKind::NoMessage => write!(
+                f,
+                "no such message is in flight; \"the next\" selects one that is sent later: {text}"
+            ),
+            FailureKind::Settings(error) => write!(f, "this cannot be set, because {error}: {text}"),
+            FailureKind::False => write!(f, "this is not true: {text}"),
+            FailureKind::Violated(property) => {
+                let id = property.id();
+                write!(
+                    f,
+                    "{id} was violated; if that is intended, add \"expect violated {id}\""
+                )
+            }
+            FailureKind::TrueChoices(count) => {
+                write!(
+                    f,
+                    "exactly one choice must be true at the next caption, but {count} are: {text}"
+                )
+            }
+            FailureKind::NotSolved => f.write_str("the solution does not reach the goal"),
+            FailureKind::NotAllowed(Objection { nth, tool, .. }) => {
+                write!(f, "\"may\" does not allow move {nth} of the solution: {}", tool.name())
+            }
+            FailureKind::OtherMoves(moves) => {
+                write!(f, "the solution has another number of moves; write \"moves: {moves}\"")
+            }
+            FailureKind::SolvesItself => f.write_str("the goal is reached without any move"),
+            FailureKind::TooManySteps => write!(f, "the script was stopped here, because it takes too much: {text}"),
+        }
+    }
+}
+
+/// Why a server refused. "It" is the server.
+fn reason(why: Refusal) -> String {
+    match why {
+        Refusal::NotLeader { leader: Some(leader) } => format!("it does not lead; the leader is S{leader}"),
+        Refusal::NotLeader { leader: None } => "it does not lead, and knows no leader".to_string(),
+        Refusal::Transferring { to } => format!("it is transferring its leadership to S{to}"),
+        Refusal::ChangeUnderWay { index } => format!("the change of the members in entry {index} is not complete yet"),
+        Refusal::NothingCommittedInTerm => "it has not committed an entry of its term yet".to_string(),
+        Refusal::NoVoters => "no voter would be left".to_string(),
+        Refusal::NotAVoter => "only another voter can become leader".to_string(),
+        Refusal::NoChange | Refusal::NoLeases | Refusal::TooMuchUncommitted { .. } => why.to_string(),
+    }
+}
+
+/// The beginning of a line, which can be as long as a book.
+fn short(text: &str) -> String {
+    const CHARS_MAX: usize = 200;
+    match text.char_indices().nth(CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_string(),
+    }
+}

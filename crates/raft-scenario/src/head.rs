@@ -1,0 +1,374 @@
+//! The head of a scenario: titles, texts and settings.
+
+use raft_core::Instant;
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::instruction::Instruction;
+use crate::line::Line;
+use crate::setting::Setting;
+use crate::task::Task;
+use crate::{Action, Caption, LocalizedText, Puzzle, Question, Scenario, Step, When};
+use raft_sim::Config;
+
+/// How long a step waits, in microseconds, unless the scenario says otherwise.
+const WAIT_US_MAX: u64 = 5_000_000;
+
+#[derive(Default)]
+pub(crate) struct Head {
+    title: Translated,
+    text: Translated,
+    keywords: Translated,
+    /// Questions and answers in English and Chinese, each kind in its order.
+    questions: [Vec<Option<String>>; 4],
+    /// The lines where they begin.
+    lines_of_questions: [Vec<usize>; 4],
+    /// Each setting with its line.
+    settings: Vec<(usize, Setting)>,
+    /// Settings of single servers and links, each with its line and text. They are carried out before the script.
+    of_servers: Vec<(usize, String, Action)>,
+    seed: Option<u64>,
+    wait_us_max: Option<u64>,
+    puzzle: PuzzleLines,
+}
+
+/// What only a puzzle has.
+#[derive(Default)]
+struct PuzzleLines {
+    task: Task,
+    idea: Task,
+    moves: Option<u64>,
+    hint: Translated,
+    learned: Translated,
+    /// The line that says `solution:`.
+    solution: Option<usize>,
+}
+
+#[derive(Default)]
+struct Translated {
+    en: Option<String>,
+    zh: Option<String>,
+}
+
+/// The title or the text in one language.
+pub(crate) type Part = fn(&mut Head) -> &mut Option<String>;
+
+/// The headings of titles and texts, and what an error calls them.
+pub(crate) const HEADINGS: &[(&[&str], &str, Part)] = &[
+    (&["title"], "the title", |head| &mut head.title.en),
+    (&["标题", "標題"], "the Chinese title", |head| &mut head.title.zh),
+    (&["text", "description"], "the text", |head| &mut head.text.en),
+    (&["说明", "說明"], "the Chinese text", |head| &mut head.text.zh),
+    (&["keywords"], "the keywords", |head| &mut head.keywords.en),
+    (&["关键词", "關鍵詞"], "the Chinese keywords", |head| {
+        &mut head.keywords.zh
+    }),
+    (&["hint"], "the hint", |head| &mut head.puzzle.hint.en),
+    (&["提示"], "the Chinese hint", |head| &mut head.puzzle.hint.zh),
+    (&["learned"], "\"learned\"", |head| &mut head.puzzle.learned.en),
+    (&["收获", "收穫"], "\"收获\"", |head| &mut head.puzzle.learned.zh),
+];
+
+/// The same for what can appear several times.
+const REPEATABLE: [(&[&str], Part); 4] = [
+    (&["question"], |head| last(&mut head.questions[0])),
+    (&["问题", "問題"], |head| last(&mut head.questions[1])),
+    (&["answer"], |head| last(&mut head.questions[2])),
+    (&["回答", "答案"], |head| last(&mut head.questions[3])),
+];
+
+/// The last one of a list, which is never empty once one has begun.
+fn last(texts: &mut Vec<Option<String>>) -> &mut Option<String> {
+    if texts.is_empty() {
+        texts.push(None);
+    }
+    let place = texts.len() - 1;
+    &mut texts[place]
+}
+
+/// All names of headings: what begins with one belongs to the head.
+pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
+    let once = HEADINGS.iter().flat_map(|(names, ..)| *names);
+    once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names)).copied()
+}
+
+/// What an indented line continues.
+#[derive(Clone, Copy)]
+pub(crate) enum Continues {
+    Nothing,
+    Text(Part),
+    Step,
+    /// A caption whose first line is indented this far.
+    Caption {
+        indentation: usize,
+        is_chinese: bool,
+    },
+}
+
+/// An error: the line that begins here repeats another one.
+fn repeated(start: Line<'_>, what: &'static str) -> ParseError {
+    let error = start.error(ParseErrorKind::Repeated(what));
+    error.with_hint("remove one of the two lines")
+}
+
+impl Head {
+    pub(crate) fn parse(&mut self, line: &mut Line<'_>, continues: Continues) -> Result<Continues, ParseError> {
+        let start = *line;
+        for (names, what, of) in HEADINGS {
+            if line.accept_any(names) {
+                line.expect_colon(&start)?;
+                let text = of(self);
+                if text.is_some() {
+                    return Err(repeated(start, what));
+                }
+                *text = Some(line.rest_as_written().to_string());
+                return Ok(Continues::Text(*of));
+            }
+        }
+        for (place, (names, of)) in REPEATABLE.into_iter().enumerate() {
+            if line.accept_any(names) {
+                line.expect_colon(&start)?;
+                self.questions[place].push(Some(line.rest_as_written().to_string()));
+                self.lines_of_questions[place].push(start.number());
+                return Ok(Continues::Text(of));
+            }
+        }
+        // Without a colon, "My crash" is rather a title than a misspelt "may".
+        let is_prose = !line.rest_as_written().contains([':', '：']);
+        if !is_prose && self.puzzle.task.parse_line(line)? {
+            return Ok(Continues::Nothing);
+        }
+        if line.accept("idea") {
+            line.expect_colon(&start)?;
+            return self.puzzle.idea.parse_goal(line).map(|()| Continues::Nothing);
+        }
+        if line.accept("moves") {
+            line.expect_colon(&start)?;
+            if self.puzzle.moves.replace(line.integer("a number")?).is_some() {
+                return Err(repeated(start, "\"moves\""));
+            }
+        } else if line.accept("seed") {
+            line.expect_colon(&start)?;
+            let seed = line.integer_up_to(u64::MAX, "a number")?;
+            if self.seed.replace(seed).is_some() {
+                return Err(repeated(start, "the seed"));
+            }
+        } else if line.accept("patience") {
+            line.expect_colon(&start)?;
+            let us = line.time_us()?;
+            if self.wait_us_max.replace(us).is_some() {
+                return Err(repeated(start, "the patience"));
+            }
+        } else if Instruction::is_change_of_links(start) {
+            let change = Instruction::parse_link_change(line)?.expect("it begins so");
+            let text = line.written_since(&start).to_string();
+            self.of_servers.push((start.number(), text, Action::Do(change)));
+        } else {
+            let (setting, whose) = Setting::parse(line)?.ok_or_else(|| {
+                let what = "a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\"";
+                let error = hint_at_time(start, start.expected(what));
+                let written = start.rest_as_written();
+                let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
+                match continues {
+                    Continues::Nothing if is_prose && is_first && error.hint.is_none() => {
+                        error.with_hint(format!("write \"title: {written}\""))
+                    }
+                    Continues::Text(_) if is_prose && error.hint.is_none() => {
+                        error.with_hint("indent the lines that continue a text")
+                    }
+                    _ => error,
+                }
+            })?;
+            if let Some(who) = whose {
+                let action = Action::Do(Instruction::set_of(who, setting));
+                let text = line.written_since(&start).to_string();
+                self.of_servers.push((start.number(), text, action));
+                line.expect_end()?;
+                return Ok(Continues::Nothing);
+            }
+            let is_same = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
+            let mut others = self.settings.iter().map(|(_, other)| other);
+            if others.clone().any(is_same) {
+                return Err(repeated(start, "this setting"));
+            }
+            if others.any(|other| other.contradicts(&setting)) {
+                return Err(start.error(ParseErrorKind::Contradiction));
+            }
+            self.settings.push((start.number(), setting));
+        }
+        line.accept_sign(".");
+        line.expect_end()?;
+        Ok(Continues::Nothing)
+    }
+
+    /// Skips the word that begins the solution of a puzzle, if it follows. `script` is what stands above it.
+    pub(crate) fn begins_solution(&mut self, line: &mut Line<'_>, script: &[Step]) -> Result<bool, ParseError> {
+        let start = *line;
+        if !line.accept("solution") {
+            return Ok(false);
+        }
+        if self.puzzle.solution.replace(start.number()).is_some() {
+            return Err(repeated(start, "the solution"));
+        }
+        match script.iter().flat_map(Step::captions).count() {
+            1 => Ok(true),
+            _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
+        }
+    }
+
+    pub(crate) fn finish(self, mut script: Vec<Step>, last_line: usize) -> Result<Scenario, ParseError> {
+        let config = self.config()?;
+        let title = self.title.words().ok_or_else(|| {
+            let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
+            missing(1, "the title", hint)
+        })?;
+        let alone = alone(&self.lines_of_questions);
+        let questions = questions(self.questions).ok_or_else(|| {
+            let hint = "each question needs an answer, in the same languages";
+            missing(alone.unwrap_or(last_line), "an answer", hint)
+        })?;
+        if script.is_empty() {
+            let hint = "add a step, like \"at 0 ms: time out S1\"";
+            return Err(missing(last_line, "the script", hint));
+        }
+        if let Some((line, text, _)) = self.of_servers.first() {
+            let first = Step {
+                line: *line,
+                text: text.clone(),
+                when: When::At(Instant(0)),
+                actions: self.of_servers,
+            };
+            script.insert(0, first);
+        }
+        Ok(Scenario {
+            puzzle: self.puzzle.finish(&mut script, last_line)?,
+            title,
+            text: self.text.words().unwrap_or_default(),
+            questions,
+            keywords: self.keywords.words().unwrap_or_default(),
+            config,
+            seed: self.seed.unwrap_or(1),
+            wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
+            script,
+        })
+    }
+
+    /// The configuration that all settings result in. It must be valid only after the last one. If it is not, the error
+    /// has the line of the first setting after which the same thing was wrong.
+    fn config(&self) -> Result<Config, ParseError> {
+        let mut config = Config::default();
+        let mut errors = Vec::new();
+        for (line, setting) in &self.settings {
+            setting.apply_to(&mut config);
+            errors.extend(config.check().err().map(|error| (*line, error)));
+        }
+        let in_the_end = config.check();
+        match errors.into_iter().find(|(_, error)| in_the_end == Err(*error)) {
+            None => Ok(config),
+            Some((line, error)) => Err(ParseError::in_line(line, ParseErrorKind::Config(error))),
+        }
+    }
+}
+
+fn missing(line: usize, what: &'static str, hint: &str) -> ParseError {
+    ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
+}
+
+impl PuzzleLines {
+    /// Gives the task to the first caption. None: the scenario is no puzzle.
+    fn finish(self, script: &mut [Step], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
+        let (hint, learned) = (self.hint.words(), self.learned.words());
+        let has_lines = self.task != Task::default() || self.idea != Task::default() || self.moves.is_some();
+        if !has_lines && hint.is_none() && learned.is_none() && self.solution.is_none() {
+            return Ok(None);
+        }
+        let lacks =
+            |line, what, example: &str| missing(line, what, &format!("a puzzle needs a line like \"{example}\""));
+        if self.task.goals.is_empty() {
+            return Err(lacks(1, "the goal", "goal: S3 leads"));
+        }
+        if self.task.allowed.is_none() {
+            return Err(lacks(1, "\"may\"", "may: crash, restart"));
+        }
+        let puzzle = Puzzle {
+            moves: self.moves.ok_or_else(|| lacks(1, "\"moves\"", "moves: 2"))?,
+            line: self
+                .solution
+                .ok_or_else(|| lacks(last_line, "the solution", "solution:"))?,
+            hint: hint.unwrap_or_default(),
+            learned: learned.unwrap_or_default(),
+            idea: self.idea,
+        };
+        let has_goals = |(line, caption): (usize, &Caption)| caption.task.goals.first().map(|_| line);
+        if let Some(line) = script.iter().flat_map(Step::captions).find_map(has_goals) {
+            return Err(ParseError::in_line(line, ParseErrorKind::Repeated("the goal")).with_hint("move it up"));
+        }
+        let mut actions = script.iter_mut().flat_map(|step| &mut step.actions);
+        if let Some((_, _, Action::Say(caption))) = actions.find(|(_, _, action)| matches!(action, Action::Say(_))) {
+            caption.task = self.task;
+        }
+        Ok(Some(puzzle))
+    }
+}
+
+impl Translated {
+    /// A text in only one language is used for both.
+    fn words(self) -> Option<LocalizedText> {
+        let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
+        let (en, zh) = (filled(self.en), filled(self.zh));
+        Some(LocalizedText {
+            en: en.clone().or_else(|| zh.clone())?,
+            zh: zh.or(en)?,
+        })
+    }
+}
+
+/// The line of the first question that has no answer, or is not there in the other language; or of such an answer.
+fn alone([en, zh, answers_en, answers_zh]: &[Vec<usize>; 4]) -> Option<usize> {
+    let pairs = [(en, answers_en), (zh, answers_zh), (en, zh)];
+    // A language can be missing altogether.
+    let mut pairs = pairs.into_iter().enumerate();
+    pairs.find_map(|(nth, (one, other))| {
+        let is_other_language = nth == 2 && (one.is_empty() || other.is_empty());
+        let (more, fewer) = if one.len() > other.len() {
+            (one, other)
+        } else {
+            (other, one)
+        };
+        more.get(fewer.len()).copied().filter(|_| !is_other_language)
+    })
+}
+
+/// Puts together what belongs together. `None` if something is missing.
+fn questions([en, zh, answers_en, answers_zh]: [Vec<Option<String>>; 4]) -> Option<Vec<Question>> {
+    if en.len() != answers_en.len() || zh.len() != answers_zh.len() {
+        return None;
+    }
+    if !en.is_empty() && !zh.is_empty() && en.len() != zh.len() {
+        return None;
+    }
+    let at = |texts: &[Option<String>], place: usize| texts.get(place).cloned().flatten();
+    let pair = |en: &[Option<String>], zh: &[Option<String>], place| Translated {
+        en: at(en, place),
+        zh: at(zh, place),
+    };
+    let question = |place| {
+        Some(Question {
+            question: pair(&en, &zh, place).words()?,
+            answer: pair(&answers_en, &answers_zh, place).words()?,
+        })
+    };
+    (0..en.len().max(zh.len())).map(question).collect()
+}
+
+/// A better error if the line begins with a time without "at" or "+".
+pub(crate) fn hint_at_time(mut start: Line<'_>, error: ParseError) -> ParseError {
+    start.accept_sign("@");
+    let time = start;
+    match start.time_us() {
+        Ok(_) => {
+            let time = start.written_since(&time);
+            error.with_hint(format!("write \"at {time}:\" or \"+{time}:\""))
+        }
+        Err(_) => error,
+    }
+}

@@ -1,0 +1,124 @@
+//! Instructions: what a script does to a cluster.
+
+mod commands;
+mod parse;
+mod request;
+mod server_action;
+
+use raft_core::Rule;
+use raft_core::session::ClientId;
+
+use crate::message_filter::MessageFilter;
+use crate::setting::Setting;
+use crate::who::Who;
+use raft_sim::{DiskConfig, Operation};
+
+pub use request::Request;
+pub use server_action::ServerAction;
+
+pub(crate) use parse::{drift_ppm, rule};
+pub(crate) use request::members;
+
+/// Something that a script does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Instruction {
+    /// An action on servers.
+    To(ServerAction, Who),
+    /// Sets how long the disks of these servers take for a write.
+    Disk(Who, DiskConfig),
+    /// Sets how long all disks take for a write, also those of servers that are added later.
+    Disks(DiskConfig),
+    /// Sets by how many millionths the clocks of these servers run fast; negative: slow.
+    Drift(Who, i64),
+    /// Sets the clocks of these servers forward by so many microseconds; negative: back.
+    Clock(Who, i64),
+    /// Cuts or restores links.
+    Links {
+        /// Whether to cut them.
+        cut: bool,
+        /// The links.
+        links: LinkEnds,
+    },
+    /// Partitions the network into these groups.
+    Partition(Vec<Group>),
+    /// Restores all links.
+    HealAll,
+    /// Changes the quality of the links between these servers, or of all links.
+    Link(LinkChange, Option<LinkEnds>),
+    /// Drops, delays or duplicates messages.
+    Messages(MessageFault, Which, MessageFilter),
+    /// Stops dropping, delaying and duplicating messages.
+    LeaveMessages,
+    /// A client makes a call, to this server if one is named.
+    Ask(ClientId, Option<Who>, Operation),
+    /// Asks the leader for something that it may refuse.
+    Request {
+        /// What it is to do.
+        request: Request,
+        /// The server to ask instead of the leader.
+        at: Option<Who>,
+        /// Whether the script goes on without a failure if the server refuses.
+        may_be_refused: bool,
+    },
+    /// Switches a rule on or off.
+    Rule(Rule, bool),
+    /// Changes a setting of all servers.
+    Set(Setting),
+    /// Changes a setting of these servers only.
+    SetOf(Who, Setting),
+}
+
+/// The links between servers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkEnds {
+    /// The senders.
+    pub from: Who,
+    /// The receivers.
+    pub to: Who,
+    /// Whether it includes the links in the other direction.
+    pub both_ways: bool,
+}
+
+/// A group of a partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// These servers.
+    Servers(Vec<Who>),
+    /// All servers that no other group names.
+    Rest,
+}
+
+/// A change to the quality of links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkChange {
+    /// The shortest and the longest latency, in microseconds.
+    Latency(u64, u64),
+    /// How many of a million messages are lost.
+    Loss(u64),
+    /// How many of a million messages are duplicated.
+    Duplication(u64),
+    /// How many of a million messages are delayed and so arrive out of order.
+    Reordering(u64),
+}
+
+/// A fault of a single message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageFault {
+    /// It is lost.
+    Drop,
+    /// It takes so many microseconds longer.
+    Delay(u64),
+    /// It is duplicated.
+    Duplicate,
+}
+
+/// Which of the matching messages a fault applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Which {
+    /// All that are in flight now.
+    Now,
+    /// The next one that is sent.
+    Next,
+    /// All that are sent from now on.
+    Every,
+}

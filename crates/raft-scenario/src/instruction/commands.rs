@@ -1,0 +1,171 @@
+//! Translates instructions into commands.
+
+use std::sync::Arc;
+
+use raft_core::NodeId;
+
+use super::{Group, Instruction, LinkChange, LinkEnds, ServerAction};
+use crate::failure::FailureKind;
+use crate::who::Who;
+use raft_sim::{Command, Links, Server, World};
+
+impl Instruction {
+    /// The commands that carry out the instruction now: at least one.
+    ///
+    /// # Errors
+    ///
+    /// Why the instruction can do nothing.
+    pub(crate) fn commands(&self, world: &World) -> Result<Vec<Command>, FailureKind> {
+        let commands: Vec<Command> = match self {
+            Instruction::To(act, who) => {
+                let ids = match act {
+                    ServerAction::Isolate | ServerAction::Rejoin => who.named(world)?,
+                    _ => who.resolve(world)?,
+                };
+                if let Some(problem) = ids.iter().find_map(|&id| act.problem(id, world)) {
+                    return Err(problem);
+                }
+                let ids = ids.into_iter();
+                ids.flat_map(|server| act.commands(server, world)).collect()
+            }
+            Instruction::Disk(who, disk) => {
+                let disks = who.resolve(world)?.into_iter().map(|server| Command::SetDisk {
+                    server: Some(server),
+                    disk: disk.clone(),
+                });
+                disks.collect()
+            }
+            Instruction::Disks(disk) => vec![Command::SetDisk {
+                server: None,
+                disk: disk.clone(),
+            }],
+            Instruction::Drift(who, ppm) => {
+                let ids = who.resolve(world)?.into_iter();
+                ids.map(|server| Command::SetDrift { server, ppm: *ppm }).collect()
+            }
+            Instruction::Clock(who, by_us) => {
+                let ids = who.resolve(world)?.into_iter();
+                ids.map(|server| Command::SetClock { server, by_us: *by_us }).collect()
+            }
+            Instruction::Links { cut, links } => {
+                let ways = links.resolve(world)?.into_iter();
+                ways.map(|way| link_command(way, *cut)).collect()
+            }
+            Instruction::Partition(groups) => vec![Command::Partition {
+                groups: partition(groups, world)?,
+            }],
+            Instruction::HealAll => vec![Command::HealAll],
+            Instruction::Link(change, None) => vec![change.command(Links::All)],
+            Instruction::Link(change, Some(links)) => {
+                let ways = links.resolve(world)?.into_iter();
+                ways.map(|(from, to)| change.command(Links::One { from, to })).collect()
+            }
+            Instruction::Ask(client, to, operation) => {
+                let to = to.as_ref().map(|who| who.resolve(world)).transpose()?;
+                vec![Command::Ask {
+                    client: *client,
+                    to: to.map(|ids| ids[0]),
+                    operation: operation.clone(),
+                }]
+            }
+            Instruction::Request { request, at, .. } => request.commands(at.as_ref(), world)?,
+            Instruction::Rule(rule, on) => vec![Command::SetRule { rule: *rule, on: *on }],
+            Instruction::Set(setting) => {
+                let mut settings = world.settings().clone();
+                setting.apply_to_nodes(&mut settings);
+                settings.check().map_err(FailureKind::Settings)?;
+                vec![Command::SetSettings(Arc::new(settings))]
+            }
+            Instruction::SetOf(who, setting) => {
+                let ids = who.resolve(world)?.into_iter();
+                let commands = ids.map(|server| {
+                    let mut settings = world.settings_of(server);
+                    setting.apply_to_nodes(&mut settings);
+                    settings.check().map_err(FailureKind::Settings)?;
+                    let settings = Arc::new(settings);
+                    Ok(Command::SetServerSettings { server, settings })
+                });
+                commands.collect::<Result<_, _>>()?
+            }
+            // The player carries these out, because it sees the messages.
+            Instruction::Messages(..) | Instruction::LeaveMessages => Vec::new(),
+        };
+        // For example, there is no link from a server to itself.
+        if commands.is_empty() {
+            return Err(FailureKind::NoMatch);
+        }
+        Ok(commands)
+    }
+}
+
+impl Instruction {
+    /// A server whose links the instruction changes, although it does not exist yet.
+    pub(crate) fn server_to_come(&self, world: &World) -> Option<NodeId> {
+        let named: Vec<&Who> = match self {
+            Instruction::Links { links, .. } | Instruction::Link(_, Some(links)) => vec![&links.from, &links.to],
+            Instruction::To(ServerAction::Isolate | ServerAction::Rejoin, who) => vec![who],
+            Instruction::Partition(groups) => {
+                let servers = groups.iter().filter_map(|group| match group {
+                    Group::Servers(who) => Some(who),
+                    Group::Rest => None,
+                });
+                servers.flatten().collect()
+            }
+            _ => return None,
+        };
+        let mut ids = named.into_iter().flat_map(|who| who.ids(world));
+        ids.find(|&id| world.server(id).is_none())
+    }
+}
+
+impl LinkEnds {
+    /// Each link as sender and receiver. Links can be changed before their servers are added.
+    fn resolve(&self, world: &World) -> Result<Vec<(NodeId, NodeId)>, FailureKind> {
+        let (from, to) = (self.from.named(world)?, self.to.named(world)?);
+        let pairs = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
+        let mut links: Vec<_> = pairs.filter(|(from, to)| from != to).collect();
+        if self.both_ways {
+            links.extend(links.clone().into_iter().map(|(from, to)| (to, from)));
+        }
+        Ok(links)
+    }
+}
+
+impl LinkChange {
+    fn command(self, on: Links) -> Command {
+        match self {
+            LinkChange::Latency(us_min, us_max) => Command::SetLatency { on, us_min, us_max },
+            LinkChange::Loss(ppm) => Command::SetLoss { on, ppm },
+            LinkChange::Duplication(ppm) => Command::SetDuplication { on, ppm },
+            LinkChange::Reordering(ppm) => Command::SetReordering { on, ppm },
+        }
+    }
+}
+
+pub(super) fn link_command((from, to): (NodeId, NodeId), cut: bool) -> Command {
+    if cut {
+        Command::Cut { from, to }
+    } else {
+        Command::Heal { from, to }
+    }
+}
+
+fn partition(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, FailureKind> {
+    let named = |group: &Group| match group {
+        Group::Servers(who) => {
+            let ids: Result<Vec<_>, _> = who.iter().map(|who| who.named(world)).collect();
+            ids.map(|ids| ids.concat())
+        }
+        Group::Rest => Ok(Vec::new()),
+    };
+    let mut named: Vec<Vec<NodeId>> = groups.iter().map(named).collect::<Result<_, _>>()?;
+    let taken = named.concat();
+    let ids = world.servers().iter().map(Server::id);
+    let rest: Vec<NodeId> = ids.filter(|id| !taken.contains(id)).collect();
+    for (group, members) in groups.iter().zip(&mut named) {
+        if *group == Group::Rest {
+            members.clone_from(&rest);
+        }
+    }
+    Ok(named)
+}

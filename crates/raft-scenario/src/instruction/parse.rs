@@ -1,0 +1,353 @@
+//! Parses instructions.
+
+use std::sync::Arc;
+
+use raft_core::session::ClientId;
+use raft_core::{ReadMode, Rule};
+
+use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, ServerAction, Which};
+use crate::error::ParseError;
+use crate::line::Line;
+use crate::message_filter::MessageFilter;
+use crate::setting::Setting;
+use crate::who::Who;
+use raft_sim::{Clock, DiskConfig, Operation, kv};
+
+/// What can be set for all links, or for some.
+const LINK_SETTINGS: [&str; 4] = ["latency", "loss", "duplication", "reordering"];
+
+impl Instruction {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        for &(words, act) in ServerAction::PHRASES {
+            if line.accept(words) {
+                return Who::parse_joined(line).map(|who| Instruction::To(act, who));
+            }
+        }
+        if line.accept("crash") {
+            let who = Who::parse_joined(line)?;
+            let is_torn = line.accept_any(&[
+                "in the middle of a write",
+                "in the middle of a disk write",
+                "during a write",
+                "while it writes",
+            ]);
+            let act = match is_torn {
+                true => ServerAction::CrashWhileWriting,
+                false => ServerAction::Crash,
+            };
+            return Ok(Instruction::To(act, who));
+        }
+        if let Some(change) = Instruction::parse_link_change(line)? {
+            return Ok(change);
+        }
+        for (word, fault) in [("drop", MessageFault::Drop), ("duplicate", MessageFault::Duplicate)] {
+            if line.accept(word) {
+                let which = Which::parse(line);
+                return Ok(Instruction::Messages(fault, which, MessageFilter::parse(line)?));
+            }
+        }
+        if line.accept("delay") {
+            let which = Which::parse(line);
+            let filter = MessageFilter::parse(line)?;
+            line.expect("by")?;
+            return Ok(Instruction::Messages(
+                MessageFault::Delay(line.time_us()?),
+                which,
+                filter,
+            ));
+        }
+        Instruction::parse_longer(line)
+    }
+
+    /// Whether the line sets something for some links, like "latency S1 <-> S3: 10 ms".
+    pub(crate) fn is_change_of_links(mut line: Line<'_>) -> bool {
+        line.accept_any(&LINK_SETTINGS) && names_links(line)
+    }
+
+    /// "latency 10 ms" for all links, "latency S1 <-> S3 10 ms" for some. After a link a colon makes no difference. None: the
+    /// line does not begin so.
+    pub(crate) fn parse_link_change(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
+        let Some(which) = LINK_SETTINGS.iter().position(|word| line.accept(word)) else {
+            return Ok(None);
+        };
+        let is_of_links = names_links(*line);
+        let links = if is_of_links { Some(parse_ends(line)?) } else { None };
+        let _is_optional = is_of_links && line.accept_sign(":");
+        let change = match which {
+            0 => {
+                let (min, max) = line.times_us()?;
+                LinkChange::Latency(min, max)
+            }
+            1 => LinkChange::Loss(line.share_ppm()?),
+            2 => LinkChange::Duplication(line.share_ppm()?),
+            _ => LinkChange::Reordering(line.share_ppm()?),
+        };
+        Ok(Some(Instruction::Link(change, links)))
+    }
+
+    fn parse_longer(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let start = *line;
+        if line.accept("leave messages alone") {
+            Ok(Instruction::LeaveMessages)
+        } else if line.accept("cut") {
+            Instruction::parse_links(line, true)
+        } else if line.accept_any(&["heal everything", "heal all", "heal the network"]) {
+            Ok(Instruction::HealAll)
+        } else if line.accept("heal") {
+            let mut ahead = *line;
+            let is_alone =
+                ahead.is_at_end() || [";", ",", "."].iter().any(|sign| ahead.accept_sign(sign)) || ahead.accept("and");
+            match is_alone {
+                true => Ok(Instruction::HealAll),
+                false => Instruction::parse_links(line, false),
+            }
+        } else if line.accept("partition") {
+            Instruction::parse_partition(line)
+        } else if line.accept("the disk of") {
+            let who = Who::parse_joined(line)?;
+            if line.accept("fails") {
+                return Ok(Instruction::To(ServerAction::FailWrite, who));
+            }
+            if line.accept("stalls") {
+                return Ok(Instruction::To(ServerAction::Stall, who));
+            }
+            line.accept("takes")
+                .then_some(())
+                .ok_or_else(|| line.expected("\"takes\" and a time, \"fails\" or \"stalls\""))?;
+            Ok(Instruction::Disk(who, disk(line)?))
+        } else if line.accept("disk") {
+            disk(line).map(Instruction::Disks)
+        } else if line.accept_any(&["the next write of", "the next disk write of"]) {
+            let who = Who::parse_joined(line)?;
+            line.expect("fails")?;
+            Ok(Instruction::To(ServerAction::FailWrite, who))
+        } else if line.accept("the clock of") {
+            Instruction::parse_clock(line)
+        } else if line.accept("set the clock of") {
+            let who = Who::parse_joined(line)?;
+            parse_jump(line, who)
+        } else if line.accept("write") {
+            Instruction::parse_write(line)
+        } else if line.accept("read") {
+            Instruction::parse_read(line)
+        } else if let Some(request) = Instruction::parse_request(line)? {
+            Ok(request)
+        } else if line.accept("switch off") {
+            rule(line).map(|rule| Instruction::Rule(rule, false))
+        } else if line.accept("switch on") {
+            rule(line).map(|rule| Instruction::Rule(rule, true))
+        } else if line.accept("set") {
+            let ahead = *line;
+            match Setting::parse_after(&start, line)? {
+                Some((setting, Some(who))) => Ok(Instruction::set_of(who, setting)),
+                Some((setting, None)) if setting.is_node_setting() => Ok(Instruction::Set(setting)),
+                _ => Err(ahead.expected("a setting of the servers, like \"heartbeat: 50 ms\"")),
+            }
+        } else {
+            Err(line.expected("an instruction, like \"crash S1\", or \"expect\""))
+        }
+    }
+
+    /// Changes a setting of these servers only.
+    pub(crate) fn set_of(who: Who, setting: Setting) -> Instruction {
+        match setting {
+            Setting::Disk(write_us_min, write_us_max) => {
+                let disk = DiskConfig {
+                    write_us_min,
+                    write_us_max,
+                };
+                Instruction::Disk(who, disk)
+            }
+            setting => Instruction::SetOf(who, setting),
+        }
+    }
+
+    fn parse_links(line: &mut Line<'_>, cut: bool) -> Result<Instruction, ParseError> {
+        parse_ends(line).map(|links| Instruction::Links { cut, links })
+    }
+
+    fn parse_partition(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let mut groups = Vec::new();
+        loop {
+            if line.accept("the rest") {
+                groups.push(Group::Rest);
+            } else {
+                let mut group = vec![Who::parse(line)?];
+                while line.accept("and") {
+                    group.push(Who::parse(line)?);
+                }
+                groups.push(Group::Servers(group));
+            }
+            if !line.accept_sign("|") {
+                return Ok(Instruction::Partition(groups));
+            }
+        }
+    }
+
+    fn parse_clock(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let who = Who::parse_joined(line)?;
+        if line.accept_any(&["jumps", "goes", "is set"]) {
+            return parse_jump(line, who);
+        }
+        line.accept("runs")
+            .then_some(())
+            .ok_or_else(|| line.expected("\"runs 5 % fast\" or \"jumps back by 100 ms\""))?;
+        drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
+    }
+
+    /// "x=1 by c1", "x=2 if x=1 by c1" or "x=2 if no x by c1", each optionally with "to S2".
+    fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let (key, value) = line.key_value()?;
+        let mut write = kv::Write::Put {
+            key: key.clone(),
+            value: value.clone(),
+        };
+        if line.accept("if") {
+            let expected = if line.accept("no") {
+                expect_key(line, &key)?;
+                None
+            } else {
+                expect_key(line, &key)?;
+                line.expect_sign("=")?;
+                Some(line.word("a value")?.into())
+            };
+            write = kv::Write::CompareAndSet { key, expected, value };
+        }
+        let start = *line;
+        let (client, to) =
+            parse_asker(line).map_err(
+                |error| match start.peek().eq_ignore_ascii_case("by") || start.is_at_end() {
+                    true => error,
+                    false => error.with_hint("a value is one word, like \"hello-world\""),
+                },
+            )?;
+        Ok(Instruction::Ask(client, to, Operation::Write(write)))
+    }
+
+    /// "x by c1", optionally with "locally" or "with lease" before, and "to S2" after.
+    fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let key = line.word("a key")?.into();
+        let mode = if line.accept("locally") {
+            ReadMode::Local
+        } else if line.accept("with lease") {
+            ReadMode::Lease
+        } else {
+            ReadMode::ReadIndex
+        };
+        let (client, to) = parse_asker(line)?;
+        Ok(Instruction::Ask(client, to, Operation::Read { key, mode }))
+    }
+}
+
+/// "right", "5 % fast" or "5 % slow", in millionths.
+pub(crate) fn drift_ppm(line: &mut Line<'_>) -> Result<i64, ParseError> {
+    if line.accept("right") {
+        return Ok(0);
+    }
+    let start = *line;
+    let ppm = line.percent_ppm()?;
+    let (sign, ppm_max) = if line.accept("fast") {
+        (1, Clock::DRIFT_PPM_MAX)
+    } else if line.accept("slow") {
+        (-1, -Clock::DRIFT_PPM_MIN)
+    } else {
+        return Err(line.expected("\"fast\", \"slow\" or \"right\""));
+    };
+    let ppm = start.check_ppm_max(ppm, ppm_max.unsigned_abs())?;
+    Ok(sign * ppm.cast_signed())
+}
+
+/// "forward by 100 ms" or "back by 100 ms".
+fn parse_jump(line: &mut Line<'_>, who: Who) -> Result<Instruction, ParseError> {
+    let first = line.optional(Line::time_us);
+    let sign = if line.accept_any(&["forward", "ahead"]) {
+        1
+    } else if line.accept_any(&["back", "backward"]) {
+        -1
+    } else {
+        return Err(line.expected("\"forward\" or \"back\""));
+    };
+    let us = match first {
+        Some(us) => us,
+        None => {
+            line.expect("by")?;
+            line.time_us()?
+        }
+    };
+    Ok(Instruction::Clock(who, sign * us.cast_signed()))
+}
+
+fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
+    let (write_us_min, write_us_max) = line.times_us()?;
+    Ok(DiskConfig {
+        write_us_min,
+        write_us_max,
+    })
+}
+
+fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
+    let ahead = *line;
+    if line.word("the same key")? == &**key {
+        Ok(())
+    } else {
+        Err(ahead.expected("the same key"))
+    }
+}
+
+fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<Who>), ParseError> {
+    line.expect("by")?;
+    let client = line.client()?;
+    let to = if line.accept_any(&["to", "on"]) {
+        Some(Who::parse(line)?)
+    } else {
+        None
+    };
+    Ok((client, to))
+}
+
+fn names_links(mut line: Line<'_>) -> bool {
+    line.accept_any(&["between", "the link", "the links"]) || line.optional(Who::parse).is_some()
+}
+
+/// "S1 -> S2, S3", "S1 <-> S2" or "between S1 and S2".
+fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
+    let _is_optional = line.accept_any(&["the link", "the links"]);
+    if line.accept("between") {
+        let from = Who::parse(line)?;
+        line.expect("and")?;
+        let to = Who::parse(line)?;
+        return Ok(LinkEnds {
+            from,
+            to,
+            both_ways: true,
+        });
+    }
+    let from = Who::parse_joined(line)?;
+    let both_ways = line.accept_sign("<->");
+    if !both_ways {
+        line.accept_sign("->")
+            .then_some(())
+            .ok_or_else(|| line.expected("\"->\" or \"<->\""))?;
+    }
+    let to = Who::parse_joined(line)?;
+    Ok(LinkEnds { from, to, both_ways })
+}
+
+/// Parses the name of a rule.
+pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
+    let found = Rule::ALL.iter().find(|rule| line.accept(rule.id()));
+    found.copied().ok_or_else(|| line.unknown("rule"))
+}
+
+impl Which {
+    fn parse(line: &mut Line<'_>) -> Which {
+        if line.accept("every") {
+            Which::Every
+        } else if line.accept("the next") || line.accept("next") {
+            Which::Next
+        } else {
+            line.accept("the");
+            Which::Now
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! Requests to the leader: changes of the members, and transfers of leadership. The leader may refuse them, and other
+//! servers always do.
+
+use raft_core::{Change, Configuration, NodeId};
+
+use super::Instruction;
+use crate::error::{ParseError, ParseErrorKind};
+use crate::evaluate::configuration;
+use crate::failure::FailureKind;
+use crate::line::Line;
+use crate::who::Who;
+use raft_sim::{Command, Server, World};
+
+/// Something that a leader is asked to do, and may refuse.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// Add a voter, or make a learner a voter.
+    AddVoter(Who),
+    /// Add a learner, or make a voter a learner.
+    AddLearner(Who),
+    /// Remove a server.
+    Remove(Who),
+    /// Replace all members, by joint consensus.
+    Replace(Configuration),
+    /// Replace a server by another one, by joint consensus.
+    Exchange(Who, Who),
+    /// Transfer the leadership to this server.
+    Transfer(Who),
+}
+
+impl Instruction {
+    /// None: the line does not begin with a request.
+    pub(super) fn parse_request(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
+        let mut asked = None;
+        if line.accept("ask") {
+            asked = Some(Who::parse(line)?);
+            line.expect("to")?;
+        }
+        let may_be_refused = asked.is_none() && line.accept("try to");
+        match Request::parse(line)? {
+            Some((request, at)) => Ok(Some(Instruction::Request {
+                request,
+                at: asked.or(at),
+                may_be_refused,
+            })),
+            None if may_be_refused || asked.is_some() => {
+                let what = "what a leader can refuse, like \"remove S3\" or \"transfer leadership to S2\"";
+                Err(line.expected(what))
+            }
+            None => Ok(None),
+        }
+    }
+}
+
+impl Request {
+    /// Also returns the server that is asked, if it is not the leader. None: the line does not begin with a request.
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Request, Option<Who>)>, ParseError> {
+        let mut from = None;
+        let request = if line.accept("add learner") {
+            Request::AddLearner(one(line)?)
+        } else if line.accept("add voter") {
+            Request::AddVoter(one(line)?)
+        } else if line.accept_any(&["add", "make"]) {
+            let who = one(line)?;
+            match line.accept_any(&["as a learner", "as learner", "a learner"]) {
+                true => Request::AddLearner(who),
+                false => {
+                    let _is_usual = line.accept_any(&["as a voter", "as voter", "a voter"]);
+                    Request::AddVoter(who)
+                }
+            }
+        } else if line.accept("remove") {
+            Request::Remove(one(line)?)
+        } else if line.accept_any(&[
+            "replace members by",
+            "replace the members by",
+            "change members to",
+            "change the members to",
+        ]) {
+            Request::Replace(members(line)?.0)
+        } else if line.accept("replace") {
+            let old = one(line)?;
+            line.expect("by")?;
+            Request::Exchange(old, one(line)?)
+        } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
+            if line.accept("from") {
+                from = Some(Who::parse(line)?);
+            }
+            line.expect("to")?;
+            Request::Transfer(Who::parse(line)?)
+        } else {
+            return Ok(None);
+        };
+        if from.is_none() && line.accept_any(&["at", "on"]) {
+            from = Some(Who::parse(line)?);
+        }
+        Ok(Some((request, from)))
+    }
+
+    /// The commands that ask these servers, or the leader.
+    pub(super) fn commands(&self, at: Option<&Who>, world: &World) -> Result<Vec<Command>, FailureKind> {
+        let Some(at) = at else {
+            return self.commands_at(None, world);
+        };
+        let at = at.resolve(world)?;
+        let is_active = |id: &&NodeId| world.server(**id).is_some_and(Server::is_active);
+        if let Some(id) = at.iter().find(|id| !is_active(id)) {
+            return Err(FailureKind::NotActive(*id));
+        }
+        let commands = at.into_iter().map(|at| self.commands_at(Some(at), world));
+        Ok(commands.collect::<Result<Vec<_>, _>>()?.concat())
+    }
+
+    fn commands_at(&self, at: Option<NodeId>, world: &World) -> Result<Vec<Command>, FailureKind> {
+        let change = |change| match at {
+            None => Command::ChangeMembers { change },
+            Some(server) => Command::ChangeMembersAt { server, change },
+        };
+        let transfer = |to| match at {
+            None => Command::TransferLeadership { to },
+            Some(server) => Command::TransferLeadershipAt { server, to },
+        };
+        let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect();
+        Ok(match self {
+            // Servers that are added may not exist yet.
+            Request::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
+            Request::AddLearner(who) => each(who.named(world)?, Change::AddLearner),
+            Request::Remove(who) => each(who.resolve(world)?, Change::Remove),
+            Request::Replace(next) => vec![change(Change::Replace(next.clone()))],
+            Request::Exchange(old, new) => {
+                let (old, new) = (old.resolve(world)?, new.named(world)?);
+                let now = configuration(world).leave_joint();
+                let next = old.into_iter().fold(now, |now, id| now.without(id));
+                let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
+                vec![change(Change::Replace(next))]
+            }
+            Request::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
+        })
+    }
+
+    /// The command if it names its server by number, and the leader is asked.
+    pub(crate) fn plain_command(&self) -> Option<Command> {
+        let change = |change| Some(Command::ChangeMembers { change });
+        match *self {
+            Request::AddVoter(Who::Server(id)) => change(Change::AddVoter(id)),
+            Request::AddLearner(Who::Server(id)) => change(Change::AddLearner(id)),
+            Request::Remove(Who::Server(id)) => change(Change::Remove(id)),
+            Request::Replace(ref next) => change(Change::Replace(next.clone())),
+            Request::Transfer(Who::Server(to)) => Some(Command::TransferLeadership { to }),
+            _ => None,
+        }
+    }
+}
+
+/// A leader adds and removes one server at a time.
+fn one(line: &mut Line<'_>) -> Result<Who, ParseError> {
+    let start = *line;
+    match Who::parse_joined(line)? {
+        Who::List(_) => {
+            let error = start.error(ParseErrorKind::OneAtATime);
+            Err(error.with_hint("write \"replace members by\" and all members to change several at once"))
+        }
+        who => Ok(who),
+    }
+}
+
+/// "S1, S2 and learner S4": a configuration, and whether learners are named. After a comma or "and", another instruction or
+/// condition can follow, too.
+pub(crate) fn members(line: &mut Line<'_>) -> Result<(Configuration, bool), ParseError> {
+    let (mut voters, mut learners) = (Vec::new(), Vec::new());
+    let mut are_learners = false;
+    loop {
+        if line.accept("learners") {
+            are_learners = true;
+        } else if line.accept("voters") {
+            are_learners = false;
+        }
+        let id = line.server()?;
+        if are_learners { &mut learners } else { &mut voters }.push(id);
+        if line.optional(another_member).is_none() {
+            let names_learners = !learners.is_empty();
+            return Ok((Configuration::new(voters).with_learners(learners), names_learners));
+        }
+    }
+}
+
+/// Skips the comma or the "and" before another member.
+fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
+    if !line.accept_sign(",") {
+        line.expect("and")?;
+    }
+    let mut ahead = *line;
+    if ahead.accept("learners") || ahead.accept("voters") {
+        return Ok(());
+    }
+    ahead.server()?;
+    // "… and S4 is a learner" is another condition.
+    let goes_on = ["", "and", "or", "at", "on", "learner", "learners"];
+    match goes_on.contains(&&*ahead.peek().to_ascii_lowercase()) {
+        true => Ok(()),
+        false => Err(ahead.expected("the end of the list")),
+    }
+}

@@ -1,0 +1,71 @@
+//! What a scenario can do to a server: one row for each action, with the phrases that begin it and its commands.
+
+use raft_core::NodeId;
+
+use super::commands::link_command;
+use crate::failure::FailureKind;
+use raft_sim::{Command, Server, World};
+
+macro_rules! server_actions {
+    (|$world:ident, $server:ident| $($(#[$doc:meta])* $name:ident [$($phrase:literal),*] => $commands:expr;)*) => {
+        /// An action on a server.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum ServerAction {
+            $($(#[$doc])* $name,)*
+        }
+
+        impl ServerAction {
+            pub(super) const PHRASES: &[(&str, ServerAction)] = &[$($(($phrase, ServerAction::$name),)*)*];
+
+            pub(super) fn commands(self, $server: NodeId, $world: &World) -> Vec<Command> {
+                match self {
+                    $(ServerAction::$name => $commands,)*
+                }
+            }
+        }
+    };
+}
+
+// The parser tells the two crashes apart by what follows the server.
+server_actions! { |world, server|
+    /// Crashes it.
+    Crash [] => vec![Command::Crash { server }];
+    /// Crashes it in the middle of a disk write.
+    CrashWhileWriting [] => vec![Command::CrashWhileWriting { server }];
+    /// Restarts it.
+    Restart ["restart"] => vec![Command::Restart { server }];
+    /// Pauses it.
+    Pause ["pause"] => vec![Command::Pause { server }];
+    /// Resumes it.
+    Resume ["resume"] => vec![Command::Resume { server }];
+    /// Lets its next timer expire now; that of a candidate, for the election.
+    TimeOut ["time out", "timeout"] => vec![Command::TimeOut { server }];
+    /// Stalls its disk.
+    Stall ["stall the disk of"] => vec![Command::StallDisk { server }];
+    /// Ends the stall of its disk.
+    Unstall ["unstall the disk of"] => vec![Command::UnstallDisk { server }];
+    /// Makes its next disk write fail.
+    FailWrite ["fail the next write of"] => vec![Command::FailWrite { server }];
+    /// Erases its disk. A running server crashes.
+    Erase ["erase the disk of"] => vec![Command::EraseDisk { server }];
+    /// Lets it take a snapshot.
+    Snapshot ["take a snapshot on"] => vec![Command::TakeSnapshot { server }];
+    /// Cuts all its links.
+    Isolate ["isolate", "cut off"] => all_links(world, server, true);
+    /// Restores all its links.
+    Rejoin ["rejoin"] => all_links(world, server, false);
+}
+
+impl ServerAction {
+    /// Why the action can do nothing to this server.
+    pub(super) fn problem(self, id: NodeId, world: &World) -> Option<FailureKind> {
+        let is_writing = world.server(id).is_some_and(|server| server.disk().pending() > 0);
+        (self == ServerAction::CrashWhileWriting && !is_writing).then_some(FailureKind::NotWriting(id))
+    }
+}
+
+fn all_links(world: &World, server: NodeId, cut: bool) -> Vec<Command> {
+    let others = world.servers().iter().map(Server::id).filter(|&other| other != server);
+    let links = others.flat_map(|other| [(server, other), (other, server)]);
+    links.map(|link| link_command(link, cut)).collect()
+}

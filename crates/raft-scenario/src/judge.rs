@@ -1,0 +1,116 @@
+//! Judges an attempt at a task: the same start, only what is allowed, and the goals met.
+
+use crate::allowed::{Allowed, Objection};
+use crate::progress::{Forged, GoalProgress};
+use crate::task::Task;
+use raft_sim::{Command, Moment, Recording};
+
+/// Judges any recording at any moment. Calls for later moments of the same history cost only what is new.
+#[derive(Clone, Debug)]
+pub struct Judge {
+    allowed: Option<Allowed>,
+    /// The history until the task begins.
+    start: Recording,
+    begin: Moment,
+    progress: GoalProgress,
+}
+
+/// What an attempt has come to at a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The goals have not been met, after so many moves.
+    Open {
+        /// See [`Allowed::count_moves`].
+        moves: u64,
+    },
+    /// They were met. What came later does not count.
+    Solved {
+        /// The first moment at which they were.
+        at: Moment,
+        /// The moves until then.
+        moves: u64,
+    },
+    /// The cluster, its random numbers, or what was done before the task differ.
+    OtherStart,
+    /// A move is not allowed.
+    NotAllowed(Objection),
+    /// A command stands at a moment that the history does not have: no reader can record that.
+    Forged,
+}
+
+impl Judge {
+    /// For a task that begins at a moment of a recording.
+    #[must_use]
+    pub fn new(task: &Task, recording: &Recording, begin: Moment) -> Judge {
+        let mut start = recording.clone();
+        start.commands.retain(|(moment, _)| moment.step < begin.step);
+        Judge {
+            allowed: task.allowed.clone(),
+            progress: GoalProgress::new(task.goals.clone(), &start, begin),
+            start,
+            begin,
+        }
+    }
+
+    /// The history until the task begins.
+    #[must_use]
+    pub fn start(&self) -> &Recording {
+        &self.start
+    }
+
+    /// What the task allows; none: there are no limits.
+    #[must_use]
+    pub fn allowed(&self) -> Option<&Allowed> {
+        self.allowed.as_ref()
+    }
+
+    /// Judges a recording up to a moment. The time that this takes grows with the steps until then.
+    pub fn verdict(&mut self, recording: &Recording, until: Moment) -> Verdict {
+        let Some(own) = self.own_commands(recording) else {
+            return Verdict::OtherStart;
+        };
+        let reached = match self.progress.follow(recording, until) {
+            Ok(reached) => reached,
+            Err(Forged) => return Verdict::Forged,
+        };
+        match (self.count_moves(before(own, reached.unwrap_or(until))), reached) {
+            (Err(objection), _) => Verdict::NotAllowed(objection),
+            (Ok(moves), None) => Verdict::Open { moves },
+            (Ok(moves), Some(at)) => Verdict::Solved { at, moves },
+        }
+    }
+
+    /// For each goal, how much of it is met at the moment of the last verdict, in percent. Only a goal that has to last
+    /// can be between 0 and 100.
+    #[must_use]
+    pub fn percents(&self, at: Moment) -> Vec<u8> {
+        self.progress.percents(at.at)
+    }
+
+    /// Why these commands would not be allowed at a moment of a recording.
+    #[must_use]
+    pub fn objection(&self, recording: &Recording, now: Moment, commands: &[Command]) -> Option<Objection> {
+        let mut all = before(self.own_commands(recording)?, now).to_vec();
+        let moments = (now.step..).map(|step| Moment { step, ..now });
+        all.extend(moments.zip(commands.iter().cloned()));
+        self.count_moves(&all).err()
+    }
+
+    /// The commands after the start; none: the recording has another start.
+    fn own_commands<'a>(&self, recording: &'a Recording) -> Option<&'a [(Moment, Command)]> {
+        let own = recording.commands.strip_prefix(&*self.start.commands)?;
+        let is_later = |(moment, _): &(Moment, Command)| moment.step >= self.begin.step && moment.at >= self.begin.at;
+        let is_same_cluster = (&recording.config, recording.seed) == (&self.start.config, self.start.seed);
+        (is_same_cluster && own.iter().all(is_later)).then_some(own)
+    }
+
+    fn count_moves(&self, commands: &[(Moment, Command)]) -> Result<u64, Objection> {
+        let allowed = self.allowed.as_ref();
+        allowed.map_or(Ok(commands.len() as u64), |allowed| allowed.count_moves(commands))
+    }
+}
+
+/// The commands that have been carried out at a moment.
+fn before(commands: &[(Moment, Command)], moment: Moment) -> &[(Moment, Command)] {
+    &commands[..commands.partition_point(|(other, _)| other.step < moment.step && other.at <= moment.at)]
+}

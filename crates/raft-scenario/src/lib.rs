@@ -1,0 +1,263 @@
+//! Scenarios: a cluster and a script, as a text that people can read and write.
+//!
+//! ```text
+//! # A comment.
+//! title: Two leaders of one term
+//! 标题: 同一任期，两个领导者
+//! text: S1 and S2 time out together. Without the rule …
+//!     Indented lines continue the text.
+//! 说明: S1 和 S2 同时超时……
+//! servers: 3
+//! without: one-vote-per-term
+//! latency: 10 ms
+//!
+//! at 50 ms:
+//!     time out S1
+//!     time out S2
+//! when S1 leads and S2 leads: write x=1 by c1 to S1
+//! +100 ms:
+//!     crash the leader
+//! expect violated election-safety
+//! expect c1 waits
+//! ```
+//!
+//! **The head** has a title, an optional text, and [settings](Setting), each with a name, a colon and a value. The
+//! title and the text can be in English, Chinese or both. Settings that are missing are those of [`Config::default`];
+//! `seed` is 1, and `patience` is 5 s. A setting can be for some servers only: `options of S2: pre-vote`.
+//!
+//! **The script** is a list of steps. A step begins with its time:
+//!
+//! - `at 50 ms`: the time since the start of the cluster;
+//! - `+20 ms` or `then`: the time since the step before;
+//! - `when …`: as soon as a [condition](Condition) is true. Events count since the last `when`, also while steps like
+//!   `+20 ms` waited. An event that happened while the last `when` waited for something else counts too, if it does not
+//!   happen again in time.
+//!
+//! After a colon, or on indented lines below, follow the [instructions](Instruction) that are carried out at that time.
+//!
+//! **Failures** do not stop a script. A step that waits longer than the `patience` of the scenario fails, but its
+//! instructions are carried out. An instruction fails if it can do nothing: if it names a server that does not exist
+//! (yet), if no message matches, if a setting does not fit the others, or if a server refuses what it is asked. Links can be
+//! changed before their servers are added. To crash, restart or resume a server that is already down, up or running is not
+//! a failure.
+//!
+//! **Expectations** begin with `expect` and contain the same conditions. They are checked where they stand, and events
+//! count since the start of the cluster. If the script does not expect a property to be violated, a violation is a
+//! failure.
+//!
+//! **Captions** say what is to be seen at a moment: `say: …` or `说: …` in the other language, `ask: …` or `问: …` for a
+//! question that the next caption answers, and `look at S1, entry 3 and c1`. Deeper lines below continue their text. Each
+//! is a stop of the [`Play`], and the page shows it there.
+//!
+//! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
+//! exactly one of their conditions must be true.
+//!
+//! **Goals** are a [`Task`] for the reader. Below a caption they make it a step of a tour. In the head they make the
+//! scenario a [`Puzzle`]: its first caption is the task, and the script goes on after `solution:`.
+//!
+//! **Questions** that a scenario answers stand in its head, each with its answer: `question: …` and `answer: …`, or `问题: …`
+//! and `回答: …`. There can be several.
+//!
+//! **Keywords**, `keywords: …` or `关键词: …`, are other words by which people look for the same.
+//!
+//! **Spelling** is tolerant: full-width characters (`：，；｜`), the dashes and arrows of word processors, singular and
+//! plural, upper and lower case, and spaces make no difference. A semicolon separates several instructions on one line,
+//! and `#` begins a comment. If a line cannot be understood, the error names the line, what is wrong and, if possible,
+//! how to fix it.
+//!
+//! **Roles** such as `the leader` are looked up when an instruction is carried out, and messages are selected when they
+//! are sent. So a [`Play`] results in an ordinary [`Recording`](raft_sim::Recording), which can be replayed and shared.
+//!
+//! `cargo xtask play FILE` plays a scenario from a file, reports its failures, and prints a link to the page.
+//!
+//! **Several of one kind**: `not` negates a condition; `and` and `or` join several, and `and` binds more tightly. `S1 or S2
+//! leads` is short for `S1 leads or S2 leads`. A `when` that waits until something happens `twice` continues after the second
+//! time; an expectation fails if it happened a third time.
+//!
+//! `docs/scenarios.md` lists all instructions, messages and conditions.
+
+mod allowed;
+mod caption;
+mod chinese;
+mod condition;
+mod error;
+mod evaluate;
+mod failure;
+mod file;
+mod happened;
+mod head;
+pub mod included;
+mod instruction;
+mod judge;
+mod limits;
+mod line;
+mod message_filter;
+mod parse;
+mod phrase;
+mod play;
+mod progress;
+mod puzzle;
+mod refusal;
+#[cfg(not(target_family = "wasm"))]
+mod search;
+mod setting;
+mod situation;
+mod spelling;
+mod task;
+mod times;
+mod who;
+
+use raft_core::{Instant, Rules};
+
+pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
+pub use caption::{Caption, Highlight, Stop};
+pub use chinese::in_chinese;
+pub use condition::{Belief, ClientState, Condition, DenialReason, Members, Membership, ServerEvent, ServerState};
+pub use error::{ParseError, ParseErrorKind};
+pub use failure::{Failure, FailureKind};
+pub use file::{Decoder, Saved, decode};
+pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, Request, ServerAction, Which};
+pub use judge::{Judge, Verdict};
+pub use message_filter::{Endpoint, MessageFilter, MessageKind};
+pub use phrase::{Phrase, PhraseError};
+pub use play::{Play, Playing, Progress};
+pub use puzzle::Puzzle;
+#[cfg(not(target_family = "wasm"))]
+pub use search::{Findings, Found};
+pub use setting::Setting;
+pub use task::{Choice, Goal, Task};
+pub use times::Times;
+pub use who::Who;
+
+use raft_sim::{Config, Property};
+
+/// A cluster, what is done to it, and what is to be seen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scenario {
+    /// What it is called.
+    pub title: LocalizedText,
+    /// What it is about.
+    pub text: LocalizedText,
+    /// The questions that it answers.
+    pub questions: Vec<Question>,
+    /// By what else a search finds it: words and questions, with commas between them.
+    pub keywords: LocalizedText,
+    /// How the cluster is set up.
+    pub config: Config,
+    /// Where all chance comes from.
+    pub seed: u64,
+    /// How long a step waits for something to come to pass, in microseconds.
+    pub wait_us_max: u64,
+    /// What is done and expected, in order.
+    pub script: Vec<Step>,
+    /// What else it has if it is a puzzle.
+    pub puzzle: Option<Puzzle>,
+}
+
+/// A question that people ask, with its answer in a sentence or two.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// The question.
+    pub question: LocalizedText,
+    /// The answer.
+    pub answer: LocalizedText,
+}
+
+/// The same in both languages.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LocalizedText {
+    /// In English.
+    pub en: String,
+    /// In Chinese.
+    pub zh: String,
+}
+
+impl LocalizedText {
+    /// A text in only one language is used for both.
+    fn of(en: &str, zh: &str) -> LocalizedText {
+        let (en, zh) = (en.trim(), zh.trim());
+        let or = |text: &str, other: &str| if text.is_empty() { other } else { text }.to_string();
+        LocalizedText {
+            en: or(en, zh),
+            zh: or(zh, en),
+        }
+    }
+}
+
+/// One step of a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The line where it begins.
+    pub line: usize,
+    /// What that line says.
+    pub text: String,
+    /// When it is its turn.
+    pub when: When,
+    /// What is done and expected then, each with its line and what that says.
+    pub actions: Vec<(usize, String, Action)>,
+}
+
+impl Step {
+    /// Its captions, each with its line.
+    fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
+        self.actions.iter().filter_map(|(line, _, action)| match action {
+            Action::Say(caption) => Some((*line, caption)),
+            Action::Do(_) | Action::Expect(_) => None,
+        })
+    }
+}
+
+/// When a step has its turn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum When {
+    /// At this time.
+    At(Instant),
+    /// So many microseconds after the step before.
+    After(u64),
+    /// As soon as all this is so, or has happened since the last step of this kind.
+    Until(Vec<Condition>),
+}
+
+/// What is to be done, or to be seen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// This is done.
+    Do(Instruction),
+    /// All this is to be so, or to have happened since the beginning.
+    Expect(Vec<Condition>),
+    /// This is said.
+    Say(Caption),
+}
+
+impl Scenario {
+    /// The properties that the script expects to be violated, or has as its goal, in the order in which it says so.
+    #[must_use]
+    pub fn violates(&self) -> Vec<Property> {
+        fn violated(condition: &Condition) -> Vec<Property> {
+            match condition {
+                Condition::Violated(violated) => violated.clone(),
+                Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect(),
+                _ => Vec::new(),
+            }
+        }
+        let actions = self.script.iter().flat_map(|step| &step.actions);
+        let conditions = actions.flat_map(|(_, _, action)| match action {
+            Action::Expect(conditions) => conditions.iter().collect(),
+            Action::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
+            Action::Do(_) => Vec::new(),
+        });
+        conditions.flat_map(violated).collect()
+    }
+
+    /// The same script in a cluster with all rules: what a rule would have prevented does not come about.
+    #[must_use]
+    pub fn with_all_rules(mut self) -> Scenario {
+        self.config.raft.rules = Rules::ALL;
+        let steps = self.script.iter_mut();
+        steps.for_each(|step| {
+            step.actions
+                .retain(|(_, _, action)| !matches!(action, Action::Do(Instruction::Rule(_, false))));
+        });
+        self
+    }
+}

@@ -1,0 +1,107 @@
+//! How much a script may take. Whatever it says, it comes to an end within these limits, after some seconds and with some
+//! hundred megabytes.
+
+use std::collections::BTreeMap;
+
+use raft_core::Body;
+
+use crate::happened::Happened;
+use raft_sim::{Packet, World};
+
+/// The most steps of the cluster.
+const STEPS_MAX: u64 = 1_000_000;
+/// The most steps together with those that were undone, because a `when` had waited in vain.
+const ALL_STEPS_MAX: u64 = 2 * STEPS_MAX;
+/// The most messages in flight.
+const MESSAGES_MAX: usize = 50_000;
+/// The most events.
+const EVENTS_MAX: u64 = 5_000_000;
+/// The most that conditions may look at: each event once, each condition whenever it is evaluated.
+const WORK_MAX: u64 = 50_000_000;
+
+/// The messages in flight are counted whenever so many more have been sent: it takes the longer, the more there are.
+const SENT_PER_COUNT: u64 = 1_000;
+
+/// Watches over a script.
+#[derive(Debug, Default)]
+pub(crate) struct Limits {
+    /// How many messages had been sent when those in flight were last counted.
+    sent: u64,
+}
+
+impl Limits {
+    /// What became too much, and how to get by with less; none: nothing did. `steps` are all that were taken.
+    pub(crate) fn exceeded(&mut self, world: &World, steps: u64, happened: &Happened) -> Option<String> {
+        if world.steps() >= STEPS_MAX {
+            let advice = "wait for less time, or let the clients of the workload write less often";
+            return Some(format!("the cluster has taken {} steps; {advice}", grouped(STEPS_MAX)));
+        }
+        if steps >= ALL_STEPS_MAX {
+            let advice = "lower the patience, or wait for what has not happened yet";
+            return Some(format!(
+                "the script has waited in vain for {} steps; {advice}",
+                grouped(steps - world.steps())
+            ));
+        }
+        if world.events() >= EVENTS_MAX {
+            let advice = "wait for less time, or let the clients of the workload write less often";
+            return Some(format!("there have been {} events; {advice}", grouped(EVENTS_MAX)));
+        }
+        if happened.work() >= WORK_MAX {
+            let advice = "wait for fewer conditions at once, or for less time";
+            return Some(format!(
+                "the conditions take too long to evaluate after each event; {advice}"
+            ));
+        }
+        // After a wait in vain there are fewer again.
+        self.sent = self.sent.min(world.messages());
+        if world.messages() - self.sent < SENT_PER_COUNT {
+            return None;
+        }
+        self.sent = world.messages();
+        let messages = world.in_flight().count();
+        (messages >= MESSAGES_MAX).then(|| {
+            let advice = "lower the latency, the duplication or the number of messages \"in flight\"";
+            let messages = grouped(messages as u64);
+            format!(
+                "{messages} messages are in flight, most of them {}; {advice}",
+                most(world)
+            )
+        })
+    }
+}
+
+/// The commonest messages in flight.
+fn most(world: &World) -> String {
+    let mut counts: BTreeMap<String, u64> = BTreeMap::new();
+    for in_flight in world.in_flight() {
+        let what = match &in_flight.packet {
+            Packet::Raft(message) => format!("{} from S{} to S{}", name(&message.body), message.from, message.to),
+            Packet::Request(_) => "requests of clients".to_string(),
+            Packet::Reply(_) => "answers to clients".to_string(),
+        };
+        *counts.entry(what).or_default() += 1;
+    }
+    let most = counts.into_iter().max_by_key(|(_, count)| *count);
+    most.map_or_else(String::new, |(what, _)| what)
+}
+
+fn name<C>(body: &Body<C>) -> &'static str {
+    match body {
+        Body::AppendEntries(_) => "AppendEntries",
+        Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => "replies to AppendEntries",
+        Body::InstallSnapshot(_) => "parts of a snapshot",
+        Body::InstallSnapshotReply { .. } => "replies to parts of a snapshot",
+        _ => "messages about elections",
+    }
+}
+
+/// A number with commas: 1,000,000.
+fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let place = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
+    let chars = digits.chars().enumerate();
+    chars
+        .flat_map(|(at, digit)| place(at).then_some(',').into_iter().chain([digit]))
+        .collect()
+}

@@ -1,0 +1,316 @@
+//! Reads a line of a scenario word by word. The caller says what it expects next, so that errors can name it.
+
+mod names;
+mod numbers;
+
+use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::HashMap;
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::spelling::{in_ascii, is_keyword, nearest};
+
+/// A line of the text, and the keywords that the parser has tried to find in it.
+#[derive(Debug)]
+pub(crate) struct Source<'a> {
+    number: usize,
+    written: &'a str,
+    /// The same line with ASCII characters instead of their typographic variants. It has as many characters.
+    ascii: String,
+    /// Where the spaces at the end of `ascii` begin.
+    end: usize,
+    /// For each character, its position in bytes in `ascii` and in `written`.
+    places: OnceCell<Vec<(usize, usize)>>,
+    /// Keywords that would have been valid, by their position in bytes.
+    tried: RefCell<HashMap<usize, Vec<&'static str>>>,
+    /// Whether an error would not be shown to anybody: then it needs no hints, which take long to find.
+    hides_errors: Cell<bool>,
+}
+
+impl<'a> Source<'a> {
+    pub(crate) fn new(number: usize, written: &'a str) -> Source<'a> {
+        let ascii = in_ascii(written);
+        Source {
+            number,
+            written,
+            end: ascii.trim_end().len(),
+            ascii,
+            places: OnceCell::new(),
+            tried: RefCell::default(),
+            hides_errors: Cell::new(false),
+        }
+    }
+
+    /// The start of the line.
+    pub(crate) fn line(&self) -> Line<'_> {
+        let mut line = Line { source: self, at: 0 };
+        line.skip_space();
+        line
+    }
+
+    /// The original text between two positions of `ascii`.
+    fn original(&self, from: usize, to: usize) -> &'a str {
+        let place = |at: usize| {
+            let place = self.places().get(self.chars_before(at));
+            place.map_or(self.written.len(), |(_, written)| *written)
+        };
+        self.written[place(from)..place(to)].trim()
+    }
+
+    /// How many characters there are before a position of `ascii`.
+    fn chars_before(&self, at: usize) -> usize {
+        self.places().partition_point(|(place, _)| *place < at)
+    }
+
+    fn places(&self) -> &[(usize, usize)] {
+        self.places.get_or_init(|| {
+            let [ascii, written] = [&self.ascii, self.written].map(|text| text.char_indices().map(|(place, _)| place));
+            ascii.zip(written).collect()
+        })
+    }
+}
+
+/// The rest of a line.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Line<'a> {
+    source: &'a Source<'a>,
+    /// The current position in bytes.
+    at: usize,
+}
+
+impl<'a> Line<'a> {
+    pub(crate) fn number(&self) -> usize {
+        self.source.number
+    }
+
+    fn rest(&self) -> &'a str {
+        &self.source.ascii[self.at.min(self.source.end)..self.source.end]
+    }
+
+    /// The rest of the line as it was written.
+    pub(crate) fn rest_as_written(&self) -> &'a str {
+        self.source.original(self.at, self.source.ascii.len())
+    }
+
+    /// What has been read since `start`, as it was written.
+    pub(crate) fn written_since(&self, start: &Line<'_>) -> &'a str {
+        self.source.original(start.at, self.at)
+    }
+
+    /// Whether only a comment or nothing follows.
+    pub(crate) fn is_at_end(&self) -> bool {
+        let rest = self.rest();
+        rest.is_empty() || ["#", "//", "```"].iter().any(|mark| rest.starts_with(mark))
+    }
+
+    /// The start of the same line.
+    pub(crate) fn beginning(&self) -> Line<'a> {
+        self.source.line()
+    }
+
+    fn skip_space(&mut self) {
+        let rest = &self.source.ascii[self.at..];
+        self.at += rest.len() - rest.trim_start().len();
+    }
+
+    fn skip(&mut self, bytes: usize) {
+        self.at += bytes;
+        self.skip_space();
+    }
+
+    /// Whether something of the line has been read.
+    pub(crate) fn is_after_beginning(&self) -> bool {
+        self.at > self.beginning().at
+    }
+
+    pub(crate) fn is_at_digit(&self) -> bool {
+        self.rest().starts_with(|char: char| char.is_ascii_digit())
+    }
+
+    /// The current column in characters, from 1.
+    pub(crate) fn column(&self) -> usize {
+        self.source.chars_before(self.at) + 1
+    }
+
+    pub(crate) fn error(&self, kind: ParseErrorKind) -> ParseError {
+        ParseError {
+            line: self.source.number,
+            column: self.column(),
+            kind,
+            hint: None,
+        }
+    }
+
+    /// An error: `what` should follow here. Keywords in it have quotation marks.
+    pub(crate) fn expected(&self, what: impl Into<String>) -> ParseError {
+        if self.source.hides_errors.get() {
+            let (what, found) = (String::new(), String::new());
+            return self.error(ParseErrorKind::Expected { what, found });
+        }
+        let what = what.into();
+        let found = match self.peek() {
+            _ if self.is_at_end() => String::new(),
+            "" => self.rest_as_written().chars().take(1).collect(),
+            word => self.source.original(self.at, self.at + word.len()).to_string(),
+        };
+        let is_chinese = found.chars().any(|char| char as u32 >= 0x2e80 && char.is_alphabetic());
+        let error = self.error(ParseErrorKind::Expected { what, found });
+        match self.suggestion() {
+            Some(meant) => error.with_hint(format!("did you mean \"{meant}\"?")),
+            None if is_chinese => error.with_hint("only titles and texts can be in Chinese"),
+            None => error,
+        }
+    }
+
+    /// An error: there is no `what` with the name that follows.
+    pub(crate) fn unknown(&self, what: &'static str) -> ParseError {
+        match self.peek() {
+            "" => self.expected(format!("a {what}")),
+            name => {
+                let name = name.to_string();
+                let error = self.error(ParseErrorKind::Unknown { what, name });
+                match self.suggestion() {
+                    Some(meant) => error.with_hint(format!("did you mean \"{meant}\"?")),
+                    None => error,
+                }
+            }
+        }
+    }
+
+    /// The valid keyword that the writer probably meant here.
+    fn suggestion(&self) -> Option<String> {
+        const CHARS_MAX: usize = 100;
+        let rest = self.rest();
+        let end = rest
+            .char_indices()
+            .nth(CHARS_MAX)
+            .map_or(rest.len(), |(place, _)| place);
+        let tried = self.source.tried.borrow();
+        let here = tried.get(&self.at).into_iter().flatten();
+        nearest(&rest[..end], here.copied())
+    }
+
+    /// The next word; empty before a sign or at the end. A word can contain hyphens, but an arrow is not part of it.
+    pub(crate) fn peek(&self) -> &'a str {
+        let rest = self.rest();
+        let mut end = 0;
+        for (place, char) in rest.char_indices() {
+            let after = rest[place + char.len_utf8()..].chars().next();
+            let is_inside = char.is_alphanumeric()
+                || char == '_'
+                || char == '-' && place > 0 && after.is_some_and(char::is_alphanumeric);
+            if !is_inside {
+                break;
+            }
+            end = place + char.len_utf8();
+        }
+        &rest[..end]
+    }
+
+    /// Reads the next word, which can be in quotation marks.
+    pub(crate) fn word(&mut self, what: &str) -> Result<&'a str, ParseError> {
+        let is_quoted = self.accept_sign("\"");
+        let word = self.peek();
+        if word.is_empty() {
+            return Err(self.expected(what));
+        }
+        self.skip(word.len());
+        if is_quoted && !self.accept_sign("\"") {
+            return Err(self.expected("a quotation mark: a value is one word"));
+        }
+        Ok(word)
+    }
+
+    /// Skips these keywords, if they follow. Upper and lower case, singular and plural make no difference.
+    pub(crate) fn accept(&mut self, words: &'static str) -> bool {
+        let mut ahead = *self;
+        for word in words.split(' ') {
+            let said = ahead.peek();
+            if !is_keyword(said, word) {
+                self.source.tried.borrow_mut().entry(self.at).or_default().push(words);
+                return false;
+            }
+            ahead.skip(said.len());
+        }
+        *self = ahead;
+        true
+    }
+
+    /// Skips the first of several phrases with the same meaning that follows.
+    pub(crate) fn accept_any(&mut self, ways: &[&'static str]) -> bool {
+        ways.iter().any(|words| self.accept(words))
+    }
+
+    /// Skips these keywords, which must follow.
+    pub(crate) fn expect(&mut self, words: &'static str) -> Result<(), ParseError> {
+        if self.accept(words) {
+            Ok(())
+        } else {
+            Err(self.expected(format!("\"{words}\"")))
+        }
+    }
+
+    /// Skips a sign, if it follows. Word processors replace arrows by special characters.
+    pub(crate) fn accept_sign(&mut self, sign: &str) -> bool {
+        let other_forms: &[&str] = match sign {
+            "->" => &["→", "⟶", "-->", "=>"],
+            "<->" => &["↔", "⟷", "<-->", "<=>"],
+            _ => &[],
+        };
+        let rest = self.rest();
+        let comes = [sign]
+            .into_iter()
+            .chain(other_forms.iter().copied())
+            .find(|sign| rest.starts_with(sign));
+        if let Some(sign) = comes {
+            self.skip(sign.len());
+        }
+        comes.is_some()
+    }
+
+    /// Skips a sign, which must follow.
+    pub(crate) fn expect_sign(&mut self, sign: &'static str) -> Result<(), ParseError> {
+        if self.accept_sign(sign) {
+            Ok(())
+        } else {
+            Err(self.expected(format!("\"{sign}\"")))
+        }
+    }
+
+    /// Skips a colon, which must follow what has been read since `start`.
+    pub(crate) fn expect_colon(&mut self, start: &Line<'_>) -> Result<(), ParseError> {
+        if self.accept_sign(":") {
+            return Ok(());
+        }
+        let name = self.written_since(start);
+        let rest = self
+            .rest_as_written()
+            .trim_start_matches(['=', '-', ';', ',', '.', '，', '；', '。', '＝']);
+        let with_colon = format!("{name}: {}", rest.trim_start());
+        let hint = format!("write \"{}\"", with_colon.trim_end());
+        Err(self.error(ParseErrorKind::NoColon).with_hint(hint))
+    }
+
+    /// Checks that the line ends here.
+    pub(crate) fn expect_end(&self) -> Result<(), ParseError> {
+        if self.is_at_end() {
+            Ok(())
+        } else {
+            let error = self.expected("the end of the line");
+            Err(match self.is_at_name('s') {
+                true => error.with_hint("servers are joined by commas, like \"S1, S2\""),
+                false => error,
+            })
+        }
+    }
+
+    /// Parses something optional. If that fails, the position does not change.
+    pub(crate) fn optional<T>(&mut self, read: impl FnOnce(&mut Line<'a>) -> Result<T, ParseError>) -> Option<T> {
+        let mut ahead = *self;
+        let hides_errors = self.source.hides_errors.replace(true);
+        let read = read(&mut ahead);
+        self.source.hides_errors.set(hides_errors);
+        let read = read.ok()?;
+        *self = ahead;
+        Some(read)
+    }
+}

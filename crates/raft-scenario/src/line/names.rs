@@ -1,0 +1,78 @@
+//! Reads servers, clients, terms, indexes and values.
+
+use std::sync::Arc;
+
+use raft_core::session::ClientId;
+use raft_core::{Index, NodeId, Term};
+
+use super::Line;
+use crate::error::ParseError;
+use crate::spelling::is_keyword;
+use raft_sim::Config;
+
+impl<'a> Line<'a> {
+    pub(crate) fn server(&mut self) -> Result<NodeId, ParseError> {
+        self.name(['S', 's'], Config::SERVERS_MAX)
+            .map(NodeId)
+            .ok_or_else(|| self.expected("a server, \"S1\" to \"S9\""))
+    }
+
+    pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
+        self.name(['c', 'C'], Config::CLIENTS_MAX)
+            .map(ClientId)
+            .ok_or_else(|| self.expected("a client, \"c1\" to \"c16\""))
+    }
+
+    /// Whether the letter and a number follow, even if there is no such server.
+    pub(crate) fn is_at_name(&self, letter: char) -> bool {
+        let mut chars = self.peek().chars();
+        chars.next().is_some_and(|char| char.eq_ignore_ascii_case(&letter))
+            && chars.next().is_some_and(char::is_numeric)
+    }
+
+    fn name(&mut self, letters: [char; 2], max: u64) -> Option<u64> {
+        let mut ahead = *self;
+        // "S1-S2" is not a name.
+        let word = |line: &Line<'a>| line.peek().split('-').next().unwrap_or_default();
+        let said = word(&ahead);
+        let is_name = ["server", "node", "client"].iter().any(|name| {
+            let is_of_kind = name.starts_with(letters) || *name == "node" && letters.contains(&'s');
+            is_of_kind && is_keyword(said, name)
+        });
+        let mut digits = if is_name { "" } else { said.strip_prefix(letters)? };
+        ahead.skip(said.len());
+        if digits.is_empty() {
+            // "S 1", "server 1" or "server S1".
+            let next = word(&ahead);
+            ahead.skip(next.len());
+            digits = next.strip_prefix(letters).filter(|_| is_name).unwrap_or(next);
+        }
+        let number = digits.parse().ok().filter(|number| (1..=max).contains(number))?;
+        *self = ahead;
+        Some(number)
+    }
+
+    pub(crate) fn term(&mut self) -> Result<Term, ParseError> {
+        self.integer("a term").map(Term)
+    }
+
+    /// Reads "term 2" or "in term 2"; none: no term follows.
+    pub(crate) fn optional_term(&mut self) -> Result<Option<Term>, ParseError> {
+        if self.accept_any(&["term", "in term", "of term"]) {
+            self.term().map(Some)
+        } else {
+            Ok(None)
+        }
+    }
+
+    pub(crate) fn index(&mut self) -> Result<Index, ParseError> {
+        self.integer("an index").map(Index)
+    }
+
+    /// Reads a key and a value: "x=1".
+    pub(crate) fn key_value(&mut self) -> Result<(Arc<str>, Arc<str>), ParseError> {
+        let key = self.word("a key and a value, like \"x=1\"")?;
+        self.expect_sign("=")?;
+        Ok((key.into(), self.word("a value")?.into()))
+    }
+}

@@ -1,0 +1,197 @@
+//! Reads numbers, times and percentages.
+
+use super::Line;
+use crate::error::{ParseError, ParseErrorKind};
+use crate::spelling::is_keyword;
+use raft_sim::Config;
+
+/// The largest number in a scenario, except for seeds.
+const NUMBER_MAX: u64 = 1_000_000_000;
+
+/// The longest time in a scenario, in microseconds: an hour.
+const TIME_US_MAX: u64 = 3_600_000_000;
+
+/// The units of time that error messages name.
+const TIME_UNITS: &[&str] = &["ms", "us", "s"];
+
+/// Decimal numbers have six decimal places.
+const ONE: u64 = 1_000_000;
+
+impl Line<'_> {
+    pub(crate) fn integer(&mut self, what: &str) -> Result<u64, ParseError> {
+        self.integer_up_to(NUMBER_MAX, what)
+    }
+
+    pub(crate) fn integer_up_to(&mut self, max: u64, what: &str) -> Result<u64, ParseError> {
+        let digits = self.peek();
+        if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+            return Err(self.expected(what));
+        }
+        let number = digits.parse().ok().filter(|&number| number <= max);
+        let number = number.ok_or_else(|| self.error(ParseErrorKind::TooLarge { max }))?;
+        self.skip(digits.len());
+        Ok(number)
+    }
+
+    /// Reads a number with up to six decimal places, in millionths.
+    fn millionths(&mut self, what: &str) -> Result<u64, ParseError> {
+        let rest = self.rest();
+        let is_part = |char: char| char.is_ascii_digit() || char == '.';
+        let len = rest.find(|char| !is_part(char)).unwrap_or(rest.len());
+        // "10..15 ms".
+        let len = rest.find("..").map_or(len, |dots| len.min(dots));
+        self.reject_comma(&rest[len..])?;
+        let (whole, places) = rest[..len].split_once('.').unwrap_or((&rest[..len], ""));
+        let is_number = !whole.is_empty() && places.len() <= 6 && !places.contains('.');
+        if !is_number {
+            return Err(self.expected(what));
+        }
+        let too_large = || self.error(ParseErrorKind::TooLarge { max: NUMBER_MAX });
+        let whole: u64 = whole.parse().map_err(|_| too_large())?;
+        if whole > NUMBER_MAX {
+            return Err(too_large());
+        }
+        let places: u64 = format!("{places:0<6}").parse().expect("six digits are a number");
+        self.skip(len);
+        Ok(whole * ONE + places)
+    }
+
+    /// Rejects a comma inside a number: it could separate thousands or decimals.
+    fn reject_comma(&self, after_digits: &str) -> Result<(), ParseError> {
+        let more = after_digits.strip_prefix(',').unwrap_or_default();
+        if more.starts_with(|char: char| char.is_ascii_digit()) {
+            let hint = "write \"1000\" for a thousand, and \"0.5\" for a half";
+            return Err(self.error(ParseErrorKind::Comma).with_hint(hint));
+        }
+        let thousands = after_digits.strip_prefix(['\'', '’', '_']).unwrap_or_default();
+        let digits = thousands.chars().take_while(char::is_ascii_digit).count();
+        if digits == 3 {
+            let hint = "write \"10000\" for ten thousand";
+            return Err(self.error(ParseErrorKind::Thousands).with_hint(hint));
+        }
+        Ok(())
+    }
+
+    /// Reads a number with a unit. `units` is in the plural.
+    pub(crate) fn quantity(&mut self, units: &'static str) -> Result<u64, ParseError> {
+        let start = *self;
+        let number = self.integer(&format!("a number of {units}"))?;
+        self.reject_comma(self.rest())?;
+        if self.accept(units) {
+            Ok(number)
+        } else {
+            Err(self.no_unit(&start, &[units]))
+        }
+    }
+
+    /// An error: one of these units should follow the number that begins at `start`.
+    fn no_unit(&self, start: &Line<'_>, units: &[&str]) -> ParseError {
+        let ways: Vec<String> = units.iter().map(|unit| format!("\"{unit}\"")).collect();
+        let ways = match ways.split_last() {
+            Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
+            _ => ways.concat(),
+        };
+        if !self.peek().is_empty() {
+            return self.expected(ways);
+        }
+        let number = self.written_since(start).to_string();
+        let hint = format!("write \"{number} {}\"", units[0]);
+        self.error(ParseErrorKind::NoUnit { number }).with_hint(hint)
+    }
+
+    /// Reads a unit of time. Returns it in microseconds.
+    fn unit_us(&mut self) -> Option<u64> {
+        const UNITS: &[(&[&str], u64)] = &[
+            (&["us", "µs", "microseconds", "微秒"], 1),
+            (&["ms", "msec", "milliseconds", "毫秒"], 1_000),
+            (&["s", "sec", "seconds", "秒"], ONE),
+        ];
+        let unit = UNITS.iter().find(|(names, _)| self.accept_any(names));
+        if let Some((_, us)) = unit {
+            return Some(*us);
+        }
+        // "10ms-15ms" is a single word elsewhere.
+        let (said, _) = self.peek().split_once('-')?;
+        let unit = UNITS
+            .iter()
+            .find(|(names, _)| names.iter().any(|name| is_keyword(said, name)));
+        self.skip(said.len());
+        unit.map(|(_, us)| *us)
+    }
+
+    fn in_us(&self, millionths: u64, unit_us: u64) -> Result<u64, ParseError> {
+        let us = u128::from(millionths) * u128::from(unit_us) / u128::from(ONE);
+        let us = u64::try_from(us).ok().filter(|&us| us <= TIME_US_MAX);
+        us.ok_or_else(|| self.error(ParseErrorKind::TooLong))
+    }
+
+    /// Reads a time, in microseconds. Zero needs no unit.
+    pub(crate) fn time_us(&mut self) -> Result<u64, ParseError> {
+        let start = *self;
+        let number = self.millionths("a time, like \"10 ms\"")?;
+        match self.unit_us() {
+            Some(unit_us) => start.in_us(number, unit_us),
+            None if number == 0 && self.peek().is_empty() => Ok(0),
+            None => Err(self.no_unit(&start, TIME_UNITS)),
+        }
+    }
+
+    /// Reads "10 to 15 ms", "10-15 ms" or just "10 ms", in microseconds. The shorter time comes first.
+    pub(crate) fn times_us(&mut self) -> Result<(u64, u64), ParseError> {
+        let start = *self;
+        let min = self.millionths("a time, like \"10 ms\" or \"10 to 15 ms\"")?;
+        let min_unit_us = self.unit_us();
+        let end = *self;
+        let goes_on =
+            self.accept_any(&["to", "至", "到"]) || ["-", "~", "...", ".."].iter().any(|sign| self.accept_sign(sign));
+        let (min_us, max_us) = match min_unit_us {
+            Some(unit_us) if !goes_on => (start.in_us(min, unit_us)?, start.in_us(min, unit_us)?),
+            None if !goes_on && min == 0 && end.peek().is_empty() => (0, 0),
+            None if !goes_on => return Err(end.no_unit(&start, TIME_UNITS)),
+            _ => {
+                let second = *self;
+                let max = self.millionths("a time, like \"10 ms\"")?;
+                let after = *self;
+                let max_unit_us = self.unit_us().ok_or_else(|| after.no_unit(&start, TIME_UNITS))?;
+                (
+                    start.in_us(min, min_unit_us.unwrap_or(max_unit_us))?,
+                    second.in_us(max, max_unit_us)?,
+                )
+            }
+        };
+        if min_us > max_us {
+            return Err(start.error(ParseErrorKind::ReversedRange));
+        }
+        Ok((min_us, max_us))
+    }
+
+    /// Reads "5 %", in millionths.
+    pub(crate) fn percent_ppm(&mut self) -> Result<u64, ParseError> {
+        let start = *self;
+        let number = self.millionths("a share, like \"5 %\"")?;
+        if self.accept_sign("%") || self.accept_any(&["percent", "per cent"]) {
+            Ok(number / 100)
+        } else if number == 0 && self.peek().is_empty() {
+            Ok(0)
+        } else {
+            Err(self.no_unit(&start, &["%"]))
+        }
+    }
+
+    /// Reads a percentage that cannot be more than 100 %, in millionths.
+    pub(crate) fn share_ppm(&mut self) -> Result<u64, ParseError> {
+        let start = *self;
+        let ppm = self.percent_ppm()?;
+        start.check_ppm_max(ppm, Config::PPM_MAX)
+    }
+
+    /// Checks that a percentage is not too large. `self` is where it begins.
+    pub(crate) fn check_ppm_max(&self, ppm: u64, ppm_max: u64) -> Result<u64, ParseError> {
+        if ppm <= ppm_max {
+            Ok(ppm)
+        } else {
+            let max = ppm_max / (ONE / 100);
+            Err(self.error(ParseErrorKind::TooLarge { max }))
+        }
+    }
+}

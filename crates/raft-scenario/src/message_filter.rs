@@ -1,0 +1,249 @@
+//! Selects messages by kind, term, entry, sender and receiver.
+
+use std::sync::Arc;
+
+use raft_core::session::ClientId;
+use raft_core::{Body, Index, Payload, Term};
+
+use crate::error::ParseError;
+use crate::line::Line;
+use crate::who::Who;
+use raft_sim::{InFlight, Operation, Packet, World, kv};
+
+/// The sender or the receiver of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Endpoint {
+    /// One of these servers.
+    Server(Who),
+    /// A client.
+    Client(ClientId),
+}
+
+impl Endpoint {
+    fn parse(line: &mut Line<'_>) -> Result<Endpoint, ParseError> {
+        match line.optional(Line::client) {
+            Some(client) => Ok(Endpoint::Client(client)),
+            None => Who::parse(line).map(Endpoint::Server),
+        }
+    }
+}
+
+macro_rules! kinds {
+    ($($(#[$doc:meta])* $name:ident = $word:literal,)*) => {
+        /// A kind of message.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum MessageKind {
+            $($(#[$doc])* $name,)*
+        }
+
+        impl MessageKind {
+            const ALL: &[(MessageKind, &str)] = &[$((MessageKind::$name, $word),)*];
+        }
+    };
+}
+
+kinds! {
+    /// Any message.
+    Message = "message",
+    /// RequestVote.
+    RequestVote = "RequestVote",
+    /// A granted vote.
+    Vote = "vote",
+    /// A denied vote.
+    Denial = "denial",
+    /// RequestPreVote.
+    RequestPreVote = "RequestPreVote",
+    /// The reply to RequestPreVote.
+    PreVote = "PreVote",
+    /// AppendEntries, with entries or without.
+    AppendEntries = "AppendEntries",
+    /// AppendEntries with entries.
+    Entries = "entries",
+    /// AppendEntries without entries.
+    Heartbeat = "heartbeat",
+    /// The reply to AppendEntries if the follower has the entries.
+    Acknowledgement = "acknowledgement",
+    /// The reply to AppendEntries if the entries do not fit the follower's log or its term.
+    Rejection = "rejection",
+    /// The reply to a chunk of a snapshot.
+    SnapshotAcknowledgement = "snapshot acknowledgement",
+    /// A chunk of a snapshot.
+    Snapshot = "snapshot",
+    /// TimeoutNow.
+    TimeoutNow = "TimeoutNow",
+    /// A client's request.
+    Request = "request",
+    /// A server's reply to a client.
+    Answer = "answer",
+}
+
+impl MessageKind {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageKind, ParseError> {
+        let found = MessageKind::ALL.iter().find(|(_, word)| line.accept(word));
+        if let Some((kind, _)) = found {
+            return Ok(*kind);
+        }
+        Err(line.unknown("kind of message"))
+    }
+
+    fn fits(self, packet: &Packet) -> bool {
+        let body = match packet {
+            Packet::Raft(message) => &message.body,
+            Packet::Request(_) => return matches!(self, MessageKind::Request | MessageKind::Message),
+            Packet::Reply(_) => return matches!(self, MessageKind::Answer | MessageKind::Message),
+        };
+        match self {
+            MessageKind::Message => true,
+            MessageKind::RequestVote => matches!(body, Body::RequestVote { .. }),
+            MessageKind::Vote => matches!(body, Body::RequestVoteReply { granted: true }),
+            MessageKind::Denial => matches!(body, Body::RequestVoteReply { granted: false }),
+            MessageKind::RequestPreVote => matches!(body, Body::RequestPreVote { .. }),
+            MessageKind::PreVote => matches!(body, Body::RequestPreVoteReply { .. }),
+            MessageKind::AppendEntries => matches!(body, Body::AppendEntries(_)),
+            MessageKind::Entries => matches!(body, Body::AppendEntries(request) if !request.entries.is_empty()),
+            MessageKind::Heartbeat => matches!(body, Body::AppendEntries(request) if request.entries.is_empty()),
+            MessageKind::Acknowledgement => matches!(body, Body::AppendEntriesReply { .. }),
+            MessageKind::Rejection => matches!(body, Body::AppendEntriesRejected { .. }),
+            MessageKind::SnapshotAcknowledgement => matches!(body, Body::InstallSnapshotReply { .. }),
+            MessageKind::Snapshot => matches!(body, Body::InstallSnapshot(_)),
+            MessageKind::TimeoutNow => matches!(body, Body::TimeoutNow),
+            MessageKind::Request | MessageKind::Answer => false,
+        }
+    }
+}
+
+/// Selects messages: "vote of term 2 from S3 to S1", "entries with 2 to S3", "request with x=1".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageFilter {
+    kind: MessageKind,
+    of_term: Option<Term>,
+    with_entry: Option<Index>,
+    with_write: Option<(Arc<str>, Arc<str>)>,
+    from: Option<Endpoint>,
+    to: Option<Endpoint>,
+}
+
+impl MessageFilter {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
+        let kind = MessageKind::parse(line)?;
+        let mut filter = MessageFilter {
+            kind,
+            of_term: None,
+            with_entry: None,
+            with_write: None,
+            from: None,
+            to: None,
+        };
+        // In any order, each once.
+        loop {
+            if filter.of_term.is_none() && line.accept("of term") {
+                filter.of_term = Some(line.term()?);
+            } else if filter.with_entry.is_none() && filter.with_write.is_none() && line.accept("with") {
+                match line.optional(Line::key_value) {
+                    Some(write) => filter.with_write = Some(write),
+                    None => {
+                        let _is_optional = line.accept("entry");
+                        filter.with_entry = Some(line.index()?);
+                    }
+                }
+            } else if filter.from.is_none() && line.accept("from") {
+                filter.from = Some(Endpoint::parse(line)?);
+            } else if filter.to.is_none() && line.accept("to") {
+                filter.to = Some(Endpoint::parse(line)?);
+            } else {
+                return Ok(filter);
+            }
+        }
+    }
+
+    /// Only those that these servers send.
+    pub(crate) fn sent_by(self, who: Who) -> MessageFilter {
+        MessageFilter {
+            from: Some(Endpoint::Server(who)),
+            ..self
+        }
+    }
+
+    pub(crate) fn received_by(self, who: Who) -> MessageFilter {
+        MessageFilter {
+            to: Some(Endpoint::Server(who)),
+            ..self
+        }
+    }
+
+    /// Replaces roles by the numbers of the servers that have them now.
+    pub(crate) fn settled(self, world: &World) -> MessageFilter {
+        let settle = |end| match end {
+            Endpoint::Server(who) => Endpoint::Server(Who::List(who.ids(world))),
+            Endpoint::Client(client) => Endpoint::Client(client),
+        };
+        MessageFilter {
+            from: self.from.map(settle),
+            to: self.to.map(settle),
+            ..self
+        }
+    }
+
+    /// Whether it selects this message.
+    #[must_use]
+    pub fn matches(&self, in_flight: &InFlight, world: &World) -> bool {
+        let packet = &in_flight.packet;
+        let (from, to) = ends(packet);
+        let is = |end: &Endpoint, actual: &Endpoint| match (end, actual) {
+            (Endpoint::Server(who), Endpoint::Server(Who::Server(id))) => who.ids(world).contains(id),
+            (end, actual) => end == actual,
+        };
+        let has_term = |term: Term| matches!(packet, Packet::Raft(message) if message.term == term);
+        let has_entry = |index: Index| match packet {
+            Packet::Raft(message) => match &message.body {
+                Body::AppendEntries(request) => {
+                    let first = request.previous.index.next().0;
+                    (first..first + request.entries.len() as u64).contains(&index.0)
+                }
+                _ => false,
+            },
+            _ => false,
+        };
+        self.kind.fits(packet)
+            && self.of_term.is_none_or(has_term)
+            && self.with_entry.is_none_or(has_entry)
+            && self.with_write.as_ref().is_none_or(|write| has_write(packet, write))
+            && self.from.as_ref().is_none_or(|end| is(end, &from))
+            && self.to.as_ref().is_none_or(|end| is(end, &to))
+    }
+}
+
+/// Whether a message carries a client's write of this value, in an entry or as a request.
+fn has_write(packet: &Packet, (key, value): &(Arc<str>, Arc<str>)) -> bool {
+    let is_it = |write: &kv::Write| match write {
+        kv::Write::Put {
+            key: other,
+            value: written,
+        }
+        | kv::Write::CompareAndSet {
+            key: other,
+            value: written,
+            ..
+        } => (other, written) == (key, value),
+    };
+    match packet {
+        Packet::Raft(message) => match &message.body {
+            Body::AppendEntries(request) => request.entries.iter().any(|entry| match &entry.payload {
+                Payload::Command(command) => is_it(&command.write),
+                Payload::NoOp | Payload::Configuration(_) => false,
+            }),
+            _ => false,
+        },
+        Packet::Request(request) => matches!(&request.operation, Operation::Write(write) if is_it(write)),
+        Packet::Reply(_) => false,
+    }
+}
+
+fn ends(packet: &Packet) -> (Endpoint, Endpoint) {
+    let server = |id| Endpoint::Server(Who::Server(id));
+    match packet {
+        Packet::Raft(message) => (server(message.from), server(message.to)),
+        Packet::Request(request) => (Endpoint::Client(request.client), server(request.to)),
+        Packet::Reply(reply) => (server(reply.from), Endpoint::Client(reply.client)),
+    }
+}

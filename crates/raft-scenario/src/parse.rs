@@ -1,0 +1,347 @@
+//! Parses the text of a scenario, line by line.
+
+use raft_core::Instant;
+
+use crate::caption::{Caption, CaptionLine};
+use crate::condition::Condition;
+use crate::error::{ParseError, ParseErrorKind};
+use crate::head::{Continues, Head, heading_names, hint_at_time};
+use crate::instruction::Instruction;
+use crate::line::{Line, Source};
+use crate::setting::Setting;
+use crate::task::Choice;
+use crate::{Action, Scenario, Step, When};
+
+impl Scenario {
+    /// Parses a scenario. The [module](super) describes the format.
+    ///
+    /// # Errors
+    ///
+    /// The first error, with its position.
+    pub fn parse(text: &str) -> Result<Scenario, ParseError> {
+        let mut head = Head::default();
+        let mut script: Vec<Step> = Vec::new();
+        let mut continues = Continues::Nothing;
+        let mut last_line = 1;
+        // Some editors put an invisible mark at the start of a file.
+        let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+        let margin = margin(text);
+        for (place, written) in lines(text).enumerate() {
+            last_line = place + 1;
+            let source = Source::new(place + 1, written);
+            let mut line = source.line();
+            // Captions and texts can begin with anything.
+            let is_text = matches!(continues, Continues::Text(_) | Continues::Caption { .. });
+            if let Some(mark) = comment_mark(written)
+                && !(is_text && indentation(written) > margin)
+            {
+                let error = line.error(ParseErrorKind::OtherComment { mark });
+                return Err(error.with_hint("a comment begins with \"#\""));
+            }
+            if line.is_at_end() {
+                if let Continues::Text(of) = continues
+                    && written.trim().is_empty()
+                {
+                    // An empty line separates two paragraphs.
+                    of(&mut head).get_or_insert_default().push('\n');
+                }
+                continue;
+            }
+            if indentation(written) > margin {
+                match continues {
+                    Continues::Text(_) if is_certainly_script(line) => {
+                        let error = line.error(ParseErrorKind::Indented);
+                        return Err(error.with_hint("remove the spaces before it"));
+                    }
+                    Continues::Text(of) => {
+                        continue_text(of(&mut head).get_or_insert_default(), line.rest_as_written());
+                    }
+                    Continues::Caption {
+                        indentation: column,
+                        is_chinese,
+                    } if indentation(written) > column => {
+                        let step = script.last_mut().expect("there is a step");
+                        if let Some((_, _, Action::Say(caption))) = step.actions.last_mut() {
+                            continue_text(caption.words_mut(is_chinese), line.rest_as_written());
+                        }
+                    }
+                    Continues::Step | Continues::Caption { .. } => {
+                        let step = script.last_mut().expect("there is a step");
+                        continues = match actions(&mut line, step)? {
+                            Some(is_chinese) => Continues::Caption {
+                                indentation: indentation(written),
+                                is_chinese,
+                            },
+                            None => Continues::Step,
+                        };
+                    }
+                    Continues::Nothing => {
+                        let error = line.error(ParseErrorKind::Indented);
+                        return Err(error.with_hint("remove the spaces before it"));
+                    }
+                }
+                continue;
+            }
+            let is_solution = head.begins_solution(&mut line, &script)?;
+            let when = if is_solution {
+                Some(When::After(0))
+            } else {
+                When::parse(&mut line)?
+            };
+            if let Some(when) = when {
+                let mut step = Step {
+                    line: place + 1,
+                    text: written.trim().to_string(),
+                    when,
+                    actions: Vec::new(),
+                };
+                if !line.is_at_end() {
+                    expect_colon_of_step(&mut line)?;
+                }
+                if !line.is_at_end() {
+                    actions(&mut line, &mut step)?;
+                }
+                script.push(step);
+                continues = Continues::Step;
+            } else if let Some(step) = script.last_mut() {
+                // An action or expectation that belongs to the last step.
+                let start = line;
+                actions(&mut line, step).map_err(|error| hint_at_time(start, error))?;
+            } else {
+                continues = head.parse(&mut line, continues)?;
+            }
+        }
+        check_choices(&script)?;
+        head.finish(script, last_line)
+    }
+
+    /// Whether a text is meant to be a scenario, perhaps with mistakes: one of its lines is a title or a step.
+    #[must_use]
+    pub fn is_meant(text: &str) -> bool {
+        lines(text).any(|written| {
+            let source = Source::new(1, written);
+            let (mut title, mut step) = (source.line(), source.line());
+            let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
+            let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
+            is_title || is_step && step.optional(action).is_some()
+        })
+    }
+}
+
+/// A question with choices has two to four, and a later caption that answers it.
+fn check_choices(script: &[Step]) -> Result<(), ParseError> {
+    let mut captions = script.iter().flat_map(Step::captions).peekable();
+    while let Some((line, caption)) = captions.next() {
+        let kind = match caption.choices.len() {
+            1 | 5.. => ParseErrorKind::NumberOfChoices,
+            2.. if captions.peek().is_none() => ParseErrorKind::Missing("a caption that answers this question"),
+            _ => continue,
+        };
+        return Err(ParseError::in_line(line, kind));
+    }
+    Ok(())
+}
+
+/// The mark of a comment in other languages, if the line begins with one.
+fn comment_mark(line: &str) -> Option<&'static str> {
+    const MARKS: &[&str] = &["--", "%", "/*", ";", "<!--"];
+    MARKS.iter().find(|mark| line.trim_start().starts_with(**mark)).copied()
+}
+
+/// The lines of a text, with the line endings of any system.
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    let mut rest = Some(text).filter(|text| !text.is_empty());
+    std::iter::from_fn(move || {
+        let text = rest?;
+        let end = text.find(['\n', '\r', '\u{2028}', '\u{2029}']).unwrap_or(text.len());
+        let after = &text[end..];
+        let break_len = if after.starts_with("\r\n") {
+            2
+        } else {
+            after.chars().next().map_or(0, char::len_utf8)
+        };
+        rest = Some(&after[break_len..]).filter(|rest| !rest.is_empty());
+        Some(&text[..end])
+    })
+}
+
+/// By how much all lines are indented, as in a text that was copied from another one.
+fn margin(text: &str) -> usize {
+    let filled = lines(text).filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with(['#', '＃']));
+    filled.map(indentation).min().unwrap_or(0)
+}
+
+fn indentation(line: &str) -> usize {
+    line.chars().take_while(|char| char.is_whitespace()).count()
+}
+
+/// Whether a line that would continue a text is exactly a setting or a step. That is certainly a mistake.
+fn is_certainly_script(line: Line<'_>) -> bool {
+    let mut setting = line;
+    let mut step = line;
+    let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
+    let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
+    is_setting || is_step && (step.is_at_end() || action(&mut step).is_ok())
+}
+
+fn continue_text(text: &mut String, more: &str) {
+    let is_cjk = |char: char| char as u32 >= 0x2e80;
+    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
+    // Words need a space between them, Chinese characters and marks do not.
+    match (text.chars().last(), more.chars().next()) {
+        (Some('\n') | None, _) => {}
+        (Some(last), Some(first)) if is_mark(last) || is_mark(first) => {}
+        (Some(last), Some(first)) if is_cjk(last) && is_cjk(first) => {}
+        _ => text.push(' '),
+    }
+    text.push_str(more);
+}
+
+/// Skips the colon, which must follow if an action comes next.
+fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
+    if line.accept_sign(":") {
+        return Ok(());
+    }
+    let here = *line;
+    let mut ahead = here;
+    let _is_other_sign = [",", ";", ".", "-"].iter().any(|sign| ahead.accept_sign(sign));
+    let first = ahead;
+    let is_action = match action(&mut ahead) {
+        Ok(_) => true,
+        // The first word of the action was understood.
+        Err(error) => error.column > first.column(),
+    };
+    if is_action {
+        let (step, action) = (here.written_since(&line.beginning()), first.rest_as_written());
+        let error = here.error(ParseErrorKind::NoColon);
+        return Err(error.with_hint(format!("write \"{step}: {action}\"")));
+    }
+    Err(here.expected("\":\", \"and\", \"or\" or the end of the line"))
+}
+
+/// Parses one or more actions and expectations, or a line of a caption. Returns the language, whether it is Chinese, of the
+/// words that deeper lines below continue.
+fn actions(line: &mut Line<'_>, step: &mut Step) -> Result<Option<bool>, ParseError> {
+    loop {
+        let start = *line;
+        if let Some(said) = CaptionLine::parse(line)? {
+            return add_to_caption(said, *line, start, step);
+        }
+        let action = action(line)?;
+        step.actions
+            .push((line.number(), line.written_since(&start).to_string(), action));
+        let goes_on = line.accept_sign(";") || line.accept_sign(",") || line.accept("and");
+        if !goes_on {
+            line.accept_sign(".");
+            return line.expect_end().map(|()| None);
+        }
+        if line.is_at_end() {
+            return Ok(None);
+        }
+    }
+}
+
+/// Adds a line to the last caption of a step, or begins another one: if there is none, if something was done since, or if
+/// the last one has words in this language.
+fn add_to_caption(
+    said: CaptionLine,
+    mut line: Line<'_>,
+    start: Line<'_>,
+    step: &mut Step,
+) -> Result<Option<bool>, ParseError> {
+    let text = start.rest_as_written().to_string();
+    let last = match step.actions.last_mut() {
+        Some((_, _, Action::Say(caption))) => Some(caption),
+        _ => None,
+    };
+    let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
+    match said {
+        CaptionLine::Look(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
+        CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
+        CaptionLine::Choice => {
+            let no_question = || {
+                start
+                    .expected("a question before it")
+                    .with_hint("begin with \"ask: …\"")
+            };
+            let question = last.filter(|caption| caption.is_question).ok_or_else(no_question)?;
+            question.choices.push(Choice::parse(&mut line)?);
+        }
+        CaptionLine::Words {
+            is_chinese,
+            is_question,
+        } => {
+            let words = line.rest_as_written().to_string();
+            match last.map(|caption| caption.words_mut(is_chinese)) {
+                Some(text) if text.is_empty() => *text = words,
+                _ => {
+                    let mut caption = Caption {
+                        is_question,
+                        ..Caption::default()
+                    };
+                    *caption.words_mut(is_chinese) = words;
+                    step.actions.push((start.number(), text, Action::Say(caption)));
+                }
+            }
+            return Ok(Some(is_chinese));
+        }
+    }
+    Ok(None)
+}
+
+fn action(line: &mut Line<'_>) -> Result<Action, ParseError> {
+    let start = *line;
+    if line.accept("expect") {
+        let _is_optional = line.accept_sign(":") || line.accept("that");
+        return Condition::parse_all(line, false).map(Action::Expect);
+    }
+    Instruction::parse(line)
+        .map(Action::Do)
+        .map_err(|error| late_error(start).unwrap_or(error))
+}
+
+/// A better error if the line belongs to the head.
+fn late_error(start: Line<'_>) -> Option<ParseError> {
+    let late = |hint: &str| Some(start.error(ParseErrorKind::AfterFirstStep).with_hint(hint));
+    let mut line = start;
+    match Setting::parse(&mut line) {
+        Ok(Some((setting, whose))) if whose.is_some() || setting.is_node_setting() => {
+            let setting = line.written_since(&start);
+            late(&format!(
+                "move it up, or write \"set {setting}\" to change it from here on"
+            ))
+        }
+        Ok(Some((setting, _))) if setting.is_instruction() => {
+            let change = line.written_since(&start).replacen([':', '：'], "", 1);
+            late(&format!("move it up, or write \"{change}\" to change it from here on"))
+        }
+        Ok(Some(_)) => late("move it up"),
+        Ok(None) | Err(_) => {
+            let mut names = heading_names().chain(["seed", "patience", "may", "moves", "idea"]);
+            let is_heading = names.any(|name| {
+                let mut line = start;
+                line.accept(name) && line.accept_sign(":")
+            });
+            if is_heading { late("move it up") } else { None }
+        }
+    }
+}
+
+impl When {
+    /// None: the line does not begin a step.
+    fn parse(line: &mut Line<'_>) -> Result<Option<When>, ParseError> {
+        if line.accept("at") && !line.accept_sign("+") {
+            Ok(Some(When::At(Instant(line.time_us()?))))
+        } else if line.accept_any(&["when", "wait until", "then when", "then wait until"]) {
+            Condition::parse_all(line, true).map(|conditions| Some(When::Until(conditions)))
+        } else if line.accept("then") {
+            Ok(Some(When::After(0)))
+        } else if line.accept_any(&["after", "wait for", "wait"]) && !line.is_at_digit() {
+            Condition::parse_all(line, true).map(|conditions| Some(When::Until(conditions)))
+        } else if line.accept_sign("+") || line.is_after_beginning() {
+            line.time_us().map(|us| Some(When::After(us)))
+        } else {
+            Ok(None)
+        }
+    }
+}

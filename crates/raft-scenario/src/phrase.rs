@@ -1,0 +1,106 @@
+//! Single instructions and conditions, for a cluster that is running already: the text around a playground acts with them.
+
+use std::fmt;
+
+use crate::condition::Condition;
+use crate::error::ParseError;
+use crate::evaluate::View;
+use crate::failure::{Failure, FailureKind};
+use crate::happened::{Happened, Part};
+use crate::instruction::Instruction;
+use crate::judge::Judge;
+use crate::line::{Line, Source};
+use crate::progress::step_and_count;
+use crate::task::Task;
+use raft_sim::Replayer;
+use raft_sim::{Command, Timeline};
+
+/// A part of a line of a scenario, such as `time out S3` or `two servers lead`.
+#[derive(Clone, Copy, Debug)]
+pub struct Phrase<'a>(pub &'a str);
+
+/// Why a phrase has no result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PhraseError {
+    /// It cannot be understood.
+    Parse(ParseError),
+    /// The instruction can do nothing now.
+    Failed(Box<Failure>),
+    /// The instruction is about single messages, which only a script sees.
+    NeedsScript,
+}
+
+impl Phrase<'_> {
+    /// The commands that carry out this instruction at the cursor.
+    ///
+    /// # Errors
+    ///
+    /// If it is no instruction, or can do nothing.
+    pub fn commands(self, timeline: &Timeline) -> Result<Vec<Command>, PhraseError> {
+        let instruction = self.parse(Instruction::parse)?;
+        if matches!(instruction, Instruction::Messages(..) | Instruction::LeaveMessages) {
+            return Err(PhraseError::NeedsScript);
+        }
+        let failed = |kind: FailureKind| {
+            PhraseError::Failed(Box::new(Failure {
+                line: 0,
+                text: self.0.to_string(),
+                at: timeline.world().now(),
+                kind,
+                situation: String::new(),
+            }))
+        };
+        instruction.commands(timeline.world()).map_err(failed)
+    }
+
+    /// Whether this condition is true at the cursor. Events count from the beginning: for those it replays the history.
+    ///
+    /// # Errors
+    ///
+    /// If it is no condition.
+    pub fn holds(self, timeline: &Timeline) -> Result<bool, PhraseError> {
+        let conditions = self.parse(|line| Condition::parse_all(line, false))?;
+        let mut happened = Happened::new(conditions.iter());
+        if happened.needs_events() {
+            let recording = timeline.recording();
+            let mut player = Replayer::new(recording);
+            for _ in 0..timeline.moment().step {
+                step_and_count(&mut player, recording, &mut happened);
+            }
+        }
+        let view = View {
+            world: timeline.world(),
+            happened: &happened,
+            since: Part::FIRST,
+        };
+        Ok(conditions.iter().all(|condition| condition.holds(view)))
+    }
+
+    /// A judge with this as its goal. Events count from the cursor on.
+    ///
+    /// # Errors
+    ///
+    /// If it is no goal.
+    pub fn judge(self, timeline: &Timeline) -> Result<Judge, PhraseError> {
+        let mut task = Task::default();
+        self.parse(|line| task.parse_goal(line))?;
+        Ok(Judge::new(&task, timeline.recording(), timeline.moment()))
+    }
+
+    fn parse<T>(self, parse: impl FnOnce(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
+        let source = Source::new(1, self.0);
+        let mut line = source.line();
+        let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
+        parsed.map_err(PhraseError::Parse)
+    }
+}
+
+impl fmt::Display for PhraseError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            PhraseError::Parse(error) => error.fmt(f),
+            PhraseError::Failed(failure) => failure.fmt(f),
+            PhraseError::NeedsScript => f.write_str("only a scenario can drop, delay or duplicate messages"),
+        }
+    }
+}

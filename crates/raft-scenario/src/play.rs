@@ -1,0 +1,716 @@
+//! Plays a script: carries out its instructions at the right time, and checks its expectations. All commands are
+//! recorded, so that the history can be replayed without the script.
+//!
+//! A [`Playing`] advances piece by piece, so that a page can answer in between. The time that it takes grows with what
+//! happens, and [`Limits`] end what would never come to an end.
+
+use std::collections::VecDeque;
+
+use raft_core::{ElectionStyle, Instant, NodeId, Role};
+
+use crate::caption::{Caption, Stop};
+use crate::condition::Condition;
+use crate::evaluate::View;
+use crate::failure::{Failure, FailureKind};
+use crate::happened::{Happened, Latest, Part};
+use crate::instruction::{Instruction, MessageFault, Which};
+use crate::limits::Limits;
+use crate::message_filter::MessageFilter;
+use crate::refusal::{expected_of, refusal};
+use crate::situation::situation;
+use crate::task::Choice;
+use crate::who::Who;
+use crate::{Action, Puzzle, Scenario, Step, When};
+use raft_sim::{
+    Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World,
+};
+
+/// The result of playing a script.
+#[derive(Clone, Debug)]
+pub struct Play {
+    /// The recorded history.
+    pub recording: Recording,
+    /// The last moment.
+    pub end: Moment,
+    /// The trace hash at the last moment.
+    pub trace_hash: TraceHash,
+    /// The cluster at the last moment.
+    pub world: World,
+    /// All events; none if the script was [played without them](Scenario::begin).
+    pub events: Vec<Event>,
+    /// The captions, each at its moment.
+    pub stops: Vec<Stop>,
+    /// What was not as the script says.
+    pub failures: Vec<Failure>,
+}
+
+/// A script that is being played.
+#[derive(Debug)]
+pub struct Playing {
+    player: Replayer,
+    /// What remains of the script.
+    script: VecDeque<Step>,
+    /// How long a step waits for its condition.
+    wait_us_max: u64,
+    /// What the first step waits for, if it has begun.
+    wait: Option<Wait>,
+    /// How many actions of the first step have been carried out, if it does not wait any longer.
+    acted: Option<usize>,
+    /// When the last step began.
+    begun_at: Moment,
+    /// Whether the script became too much.
+    is_stopped: bool,
+    /// The properties that the script expects to be violated.
+    violates: Vec<Property>,
+    puzzle: Option<Puzzle>,
+}
+
+/// How far a script has been played.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The line of the step that is being played.
+    pub line: usize,
+    /// The time in the cluster.
+    pub now: Instant,
+    /// The time at which that step ends at the latest.
+    pub until: Instant,
+}
+
+/// What a step waits for.
+#[derive(Debug)]
+struct Wait {
+    until: Instant,
+    /// For a `when`.
+    condition: Option<WaitForCondition>,
+}
+
+#[derive(Debug)]
+struct WaitForCondition {
+    /// The part of the history that began with the wait.
+    part: Part,
+    /// The cluster as it was then, if the condition had come true while the last `when` waited. If it does not come true
+    /// again, the script continues from there.
+    before: Option<Box<Before>>,
+}
+
+impl Wait {
+    fn can_go_back(&self) -> bool {
+        self.condition
+            .as_ref()
+            .is_some_and(|condition| condition.before.is_some())
+    }
+}
+
+/// What is restored after a wait in vain.
+#[derive(Debug)]
+struct Before {
+    world: World,
+    latest: Latest,
+    commands: usize,
+    events: usize,
+    messages_seen: u64,
+    fault_rules: Vec<FaultRule>,
+    waits: Vec<(Instant, NodeId)>,
+}
+
+/// A fault for messages that are sent from now on.
+#[derive(Clone, Debug)]
+struct FaultRule {
+    fault: MessageFault,
+    filter: MessageFilter,
+    once: bool,
+}
+
+/// A question with choices, until the next caption answers it.
+#[derive(Debug)]
+struct OpenQuestion {
+    line: usize,
+    text: String,
+    /// Its place among the stops.
+    stop: usize,
+    choices: Vec<Choice>,
+    since: Part,
+}
+
+#[derive(Debug)]
+struct Replayer {
+    world: World,
+    recording: Recording,
+    events: Vec<Event>,
+    /// Whether events are kept after they have been counted.
+    keeps_events: bool,
+    happened: Happened,
+    limits: Limits,
+    /// All steps that the cluster has taken, also those that were undone.
+    steps: u64,
+    /// How many messages had been sent when they were last looked at.
+    messages_seen: u64,
+    fault_rules: Vec<FaultRule>,
+    /// Servers that were told to time out, and when their waits in a two-stage election end.
+    waits: Vec<(Instant, NodeId)>,
+    /// Where the events begin that count for a step that waits. Steps with a time do not change it, so the next `when` also
+    /// counts what happens during them.
+    since: Part,
+    /// Where the last `when` began to wait.
+    since_wait: Part,
+    /// The servers of which the script expects that they refuse something.
+    may_refuse: Vec<Who>,
+    /// Servers whose links were changed before they were added, each with the line of the instruction and its text.
+    to_come: Vec<(usize, String, NodeId)>,
+    stops: Vec<Stop>,
+    question: Option<OpenQuestion>,
+    failures: Vec<Failure>,
+}
+
+impl Scenario {
+    /// Plays the script.
+    ///
+    /// # Panics
+    ///
+    /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
+    #[must_use]
+    pub fn play(&self) -> Play {
+        let mut playing = Playing::new(self, true);
+        while playing.advance() {}
+        playing.finish()
+    }
+
+    /// Begins to play the script. It keeps no events, which would need most of the memory.
+    ///
+    /// # Panics
+    ///
+    /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
+    #[must_use]
+    pub fn begin(&self) -> Playing {
+        Playing::new(self, false)
+    }
+}
+
+impl Playing {
+    fn new(scenario: &Scenario, keeps_events: bool) -> Playing {
+        Playing {
+            begun_at: Moment::default(),
+            is_stopped: false,
+            player: Replayer::new(scenario, keeps_events),
+            script: scenario.script.iter().cloned().collect(),
+            wait_us_max: scenario.wait_us_max,
+            wait: None,
+            acted: None,
+            violates: scenario.violates(),
+            puzzle: scenario.puzzle.clone(),
+        }
+    }
+
+    /// Executes one step of the cluster, or one instruction of the script. Returns whether there was anything to do.
+    pub fn advance(&mut self) -> bool {
+        let Some(step) = self.script.front().filter(|_| !self.is_stopped) else {
+            return false;
+        };
+        let player = &mut self.player;
+        let action = self.acted.and_then(|acted| step.actions.get(acted));
+        let exceeded = player.exceeded();
+        let can_go_back = self.wait.as_ref().is_some_and(Wait::can_go_back);
+        if let Some(reason) = exceeded.clone().filter(|_| !can_go_back) {
+            let (line, text) = action.map_or((step.line, &step.text), |(line, text, _)| (*line, text));
+            player.failures.push(Failure {
+                line,
+                text: text.clone(),
+                at: player.world.now(),
+                kind: FailureKind::TooManySteps,
+                situation: reason,
+            });
+            self.is_stopped = true;
+            return true;
+        }
+        if let Some(acted) = &mut self.acted {
+            *acted += 1;
+            match action {
+                Some((line, text, action)) => player.act(*line, text, action),
+                None => {
+                    self.acted = None;
+                    self.script.pop_front();
+                }
+            }
+            return true;
+        }
+        let wait = self.wait.get_or_insert_with(|| {
+            self.begun_at = player.world.moment();
+            player.begin_wait(step, self.wait_us_max)
+        });
+        if exceeded.is_none() && player.goes_on_waiting(wait, &step.when) {
+            player.step();
+            return true;
+        }
+        let wait = self.wait.take().expect("the step waited");
+        player.end_wait(wait, step);
+        self.acted = Some(0);
+        true
+    }
+
+    /// How far the script has been played; none: to its end.
+    #[must_use]
+    pub fn progress(&self) -> Option<Progress> {
+        let now = self.player.world.now();
+        let step = self.script.front()?;
+        Some(Progress {
+            line: step.line,
+            now,
+            until: self.wait.as_ref().map_or(now, |wait| wait.until),
+        })
+    }
+
+    /// When the last step that was played began. If the script was stopped, this is before it became too much.
+    #[must_use]
+    pub fn begun_at(&self) -> Moment {
+        self.begun_at
+    }
+
+    /// How much work the script has been so far, in steps of the cluster and looks at events and conditions. It is the
+    /// same on every machine.
+    #[must_use]
+    pub fn work(&self) -> u64 {
+        self.player.steps + self.player.happened.work()
+    }
+
+    /// The result. If the script is not at its end, it is that of the part that was played.
+    #[must_use]
+    pub fn finish(self) -> Play {
+        let mut player = self.player;
+        if self.script.is_empty() {
+            player.check_servers();
+            if let Some(puzzle) = &self.puzzle {
+                player.finish_puzzle(puzzle, self.wait_us_max);
+            }
+        }
+        player.check_violations(&self.violates);
+        Play {
+            end: player.world.moment(),
+            trace_hash: player.world.trace_hash(),
+            world: player.world,
+            recording: player.recording,
+            events: player.events,
+            stops: player.stops,
+            failures: player.failures,
+        }
+    }
+}
+
+/// The conditions of a script, outermost ones.
+fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
+    scenario.script.iter().flat_map(|step| {
+        let awaited = match &step.when {
+            When::Until(conditions) => &conditions[..],
+            When::At(_) | When::After(_) => &[],
+        };
+        let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
+        let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
+            Action::Expect(conditions) => &conditions[..],
+            Action::Do(_) | Action::Say(_) => &[],
+        });
+        awaited
+            .iter()
+            .chain(expected)
+            .chain(choices.flat_map(|choice| &choice.conditions))
+    })
+}
+
+impl Replayer {
+    fn new(scenario: &Scenario, keeps_events: bool) -> Replayer {
+        let mut player = Replayer {
+            world: World::new(scenario.config.clone(), scenario.seed),
+            recording: Recording {
+                config: scenario.config.clone(),
+                seed: scenario.seed,
+                commands: Vec::new(),
+            },
+            events: Vec::new(),
+            keeps_events,
+            happened: Happened::new(conditions(scenario)),
+            limits: Limits::default(),
+            steps: 0,
+            messages_seen: 0,
+            fault_rules: Vec::new(),
+            waits: Vec::new(),
+            since: Part::FIRST,
+            since_wait: Part::FIRST,
+            may_refuse: expected_of(conditions(scenario)),
+            to_come: Vec::new(),
+            stops: Vec::new(),
+            question: None,
+            failures: Vec::new(),
+        };
+        player.look_at_messages(0);
+        player
+    }
+
+    /// Adds a failure. `conditions` are the conditions that are false, if it is about any.
+    fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
+        let situation = match kind {
+            FailureKind::NoServer(_) => {
+                let ids = self.world.servers().iter().map(Server::id);
+                format!("there are {}", Who::List(ids.collect()))
+            }
+            _ => situation(self.view(Part::FIRST), conditions),
+        };
+        self.failures.push(Failure {
+            line,
+            text: text.to_string(),
+            at: self.world.now(),
+            kind,
+            situation,
+        });
+    }
+
+    fn begin_wait(&mut self, step: &Step, wait_us_max: u64) -> Wait {
+        let now = self.world.now();
+        let conditions = match &step.when {
+            When::At(at) => {
+                if *at < now {
+                    self.fail(step.line, &step.text, FailureKind::TimePassed, &[]);
+                }
+                return Wait {
+                    until: *at,
+                    condition: None,
+                };
+            }
+            When::After(us) => {
+                return Wait {
+                    until: now.after_us(*us),
+                    condition: None,
+                };
+            }
+            When::Until(conditions) => conditions,
+        };
+        // What happened while the last `when` waited counts too, if it does not happen again.
+        let has_been = !self.holds(conditions, self.since) && self.holds(conditions, self.since_wait);
+        let before = has_been.then(|| {
+            Box::new(Before {
+                world: self.world.clone(),
+                latest: self.happened.latest().clone(),
+                commands: self.recording.commands.len(),
+                events: self.events.len(),
+                messages_seen: self.messages_seen,
+                fault_rules: self.fault_rules.clone(),
+                waits: self.waits.clone(),
+            })
+        });
+        Wait {
+            until: now.after_us(wait_us_max),
+            condition: Some(WaitForCondition {
+                part: self.happened.begin_part(),
+                before,
+            }),
+        }
+    }
+
+    /// Whether there is a step to execute before what a step of the script waits for.
+    fn goes_on_waiting(&self, wait: &Wait, when: &When) -> bool {
+        let is_met = match when {
+            When::Until(conditions) => self.holds(conditions, self.since),
+            When::At(_) | When::After(_) => false,
+        };
+        !is_met && self.next_step_at().is_some_and(|next| next <= wait.until)
+    }
+
+    fn end_wait(&mut self, wait: Wait, step: &Step) {
+        let (Some(WaitForCondition { part, before }), When::Until(conditions)) = (wait.condition, &step.when) else {
+            return self.world.idle_until(wait.until);
+        };
+        if !self.holds(conditions, self.since) {
+            if let Some(before) = before {
+                self.restore(*before, part);
+            } else {
+                self.world.idle_until(wait.until);
+                let has_been = self.holds(conditions, Part::FIRST);
+                let kind = if has_been {
+                    FailureKind::TrueTooEarly
+                } else {
+                    FailureKind::TimedOut
+                };
+                self.fail(step.line, &step.text, kind, conditions);
+            }
+        }
+        self.since_wait = part;
+        self.since = self.happened.begin_part();
+    }
+
+    /// Undoes what has happened since a part of the history began.
+    fn restore(&mut self, before: Before, part: Part) {
+        self.happened.forget_since(part, before.latest);
+        self.world = before.world;
+        self.recording.commands.truncate(before.commands);
+        self.events.truncate(before.events);
+        self.messages_seen = before.messages_seen;
+        self.fault_rules = before.fault_rules;
+        self.waits = before.waits;
+    }
+
+    fn act(&mut self, line: usize, text: &str, action: &Action) {
+        let done = match action {
+            Action::Expect(conditions) => {
+                if !self.holds(conditions, Part::FIRST) {
+                    self.fail(line, text, FailureKind::False, conditions);
+                }
+                Ok(())
+            }
+            Action::Say(caption) => self.say(line, text, caption),
+            Action::Do(instruction) => {
+                if let Some(id) = instruction.server_to_come(&self.world) {
+                    self.to_come.push((line, text.to_string(), id));
+                }
+                self.carry_out(instruction)
+            }
+        };
+        if let Err(kind) = done {
+            self.fail(line, text, kind, &[]);
+        }
+    }
+
+    /// Adds a stop. It answers the question before it.
+    fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
+        if let Some(question) = self.question.take() {
+            let is_true = |place: &usize| self.holds(&question.choices[*place].conditions, question.since);
+            match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
+                [right] => self.stops[question.stop].right_choice = Some(right),
+                ref all => {
+                    let asked: Vec<_> = question.choices.into_iter().flat_map(|it| it.conditions).collect();
+                    self.fail(
+                        question.line,
+                        &question.text,
+                        FailureKind::TrueChoices(all.len()),
+                        &asked,
+                    );
+                }
+            }
+        }
+        self.stops.push(caption.at(&self.world)?);
+        self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
+            line,
+            text: text.to_string(),
+            stop: self.stops.len() - 1,
+            choices: caption.choices.clone(),
+            since: self.happened.begin_part(),
+        });
+        Ok(())
+    }
+
+    /// Checks the solution, goes on until it meets the goals, and says there what was learned.
+    fn finish_puzzle(&mut self, puzzle: &Puzzle, wait_us: u64) {
+        let Some(first) = self.stops.first() else { return };
+        let span = [first.moment, self.world.moment()];
+        let (solved, failure) = puzzle.check(&first.task, &self.recording, span, wait_us);
+        if let Some(kind) = failure {
+            self.fail(puzzle.line, "", kind, &[]);
+        }
+        if let Some(solved) = solved.filter(|solved| *solved > self.world.moment()) {
+            while self.world.steps() < solved.step && self.world.step(&mut self.events) {}
+            if solved.at > self.world.now() {
+                self.world.idle_until(solved.at);
+            }
+        }
+        let learned = Caption {
+            text: puzzle.learned.clone(),
+            ..Caption::default()
+        };
+        self.stops.extend(learned.at(&self.world));
+    }
+
+    /// Whether all conditions are true, counting the events from `since` on.
+    fn holds(&self, conditions: &[Condition], since: Part) -> bool {
+        let view = self.view(since);
+        conditions.iter().all(|condition| condition.holds(view))
+    }
+
+    /// The view for conditions that count the events from `since` on.
+    fn view(&self, since: Part) -> View<'_> {
+        View {
+            world: &self.world,
+            happened: &self.happened,
+            since,
+        }
+    }
+
+    fn step(&mut self) {
+        self.steps += 1;
+        match self.next_wait() {
+            Some((at, server)) if self.world.next_step_at().is_none_or(|next| next > at) => {
+                self.waits.retain(|wait| *wait != (at, server));
+                self.world.idle_until(at);
+                if self.is_waiting(server) {
+                    self.command(Command::TimeOut { server });
+                }
+            }
+            _ => {
+                let first = self.events.len();
+                self.world.step(&mut self.events);
+                self.look_at_messages(first);
+            }
+        }
+    }
+
+    fn next_step_at(&self) -> Option<Instant> {
+        let wait = self.next_wait().map(|(at, _)| at);
+        self.world.next_step_at().into_iter().chain(wait).min()
+    }
+
+    fn next_wait(&self) -> Option<(Instant, NodeId)> {
+        self.waits.iter().copied().min()
+    }
+
+    /// Whether a server has raised its term in a two-stage election, and is not a candidate yet.
+    fn is_waiting(&self, server: NodeId) -> bool {
+        let node = self.world.server(server).and_then(Server::node);
+        node.is_some_and(|node| matches!(node.role(), Role::Follower(follower) if follower.waits_to_stand))
+    }
+
+    /// What has become too much, if anything has.
+    fn exceeded(&mut self) -> Option<String> {
+        self.limits.exceeded(&self.world, self.steps, &self.happened)
+    }
+
+    /// The error says why nothing was done.
+    fn carry_out(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
+        match instruction {
+            Instruction::LeaveMessages => self.fault_rules.clear(),
+            Instruction::Messages(fault, Which::Now, filter) => {
+                let on_their_way = self.world.in_flight().filter(|in_flight| !in_flight.lost);
+                let meant = on_their_way.filter(|in_flight| filter.matches(in_flight, &self.world));
+                let mut meant: Vec<MessageId> = meant.map(|in_flight| in_flight.id).collect();
+                if meant.is_empty() {
+                    return Err(FailureKind::NoMessage);
+                }
+                meant.sort_by_cached_key(|message| message.0);
+                for &message in &meant {
+                    self.command(fault.command(message));
+                }
+            }
+            Instruction::Messages(fault, which, filter) => self.fault_rules.push(FaultRule {
+                fault: *fault,
+                filter: filter.clone().settled(&self.world),
+                once: *which == Which::Next,
+            }),
+            instruction => {
+                let mut refused = None;
+                for command in instruction.commands(&self.world)? {
+                    if let Command::TimeOut { server } = command {
+                        self.shorten_wait(server);
+                    }
+                    let first = self.events.len();
+                    self.record(command);
+                    refused = refused.or_else(|| refusal(&self.events[first..], &self.world));
+                    self.look_at_messages(first);
+                }
+                return refused
+                    .filter(|refused| !self.is_expected(instruction, refused))
+                    .map_or(Ok(()), Err);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the script expects that a server refuses an instruction.
+    fn is_expected(&self, instruction: &Instruction, refused: &FailureKind) -> bool {
+        let is_named = |by| self.may_refuse.iter().any(|who| who.ids(&self.world).contains(&by));
+        match (instruction, refused) {
+            (
+                Instruction::Request {
+                    may_be_refused: true, ..
+                },
+                _,
+            ) => true,
+            (_, FailureKind::Refused { by: Some(by), .. }) => is_named(*by),
+            _ => false,
+        }
+    }
+
+    /// In a two-stage election a server that times out waits for a random time before it asks for votes. One that a script
+    /// names gets the shortest wait, so that it asks first, as in a standard election.
+    fn shorten_wait(&mut self, server: NodeId) {
+        let settings = self.world.settings_of(server);
+        if settings.election_style != ElectionStyle::Standard && !self.is_waiting(server) {
+            let end = self.world.now().after_us(settings.election_timeout_us_min);
+            self.waits.push((end, server));
+        }
+    }
+
+    fn command(&mut self, command: Command) {
+        let first = self.events.len();
+        self.record(command);
+        self.look_at_messages(first);
+    }
+
+    fn record(&mut self, command: Command) {
+        let moment = self.world.moment();
+        self.world.command(&command, &mut self.events);
+        self.recording.commands.push((moment, command));
+    }
+
+    /// Counts the events from `first` on, which have just happened, and applies the fault rules to the messages that were
+    /// sent in them. The duplicates that this makes are exempt, or they would be duplicated without end.
+    fn look_at_messages(&mut self, first: usize) {
+        for in_flight in self.note_events(first) {
+            let applies = |rule: &FaultRule| rule.filter.matches(&in_flight, &self.world);
+            if let Some(place) = self.fault_rules.iter().position(applies) {
+                let fault = self.fault_rules[place].fault;
+                if self.fault_rules[place].once {
+                    self.fault_rules.remove(place);
+                }
+                let first = self.events.len();
+                self.record(fault.command(in_flight.id));
+                self.note_events(first);
+            }
+        }
+    }
+
+    /// Counts the events from `first` on. Returns the messages that were sent in them and are not lost anyway, in the order
+    /// of sending, if there are fault rules for them.
+    fn note_events(&mut self, first: usize) -> Vec<InFlight> {
+        let sent = self.messages_sent();
+        self.happened.count(&self.events[first..], &sent, &self.world);
+        if !self.keeps_events {
+            self.events.truncate(first);
+        }
+        let mut sent = sent;
+        sent.retain(|in_flight| !in_flight.lost);
+        sent
+    }
+
+    /// The messages that have been sent since the last call, in the order of sending, if anything asks for their content.
+    fn messages_sent(&mut self) -> Vec<InFlight> {
+        let seen = std::mem::replace(&mut self.messages_seen, self.world.messages());
+        if seen == self.messages_seen || self.fault_rules.is_empty() && !self.happened.needs_messages() {
+            return Vec::new();
+        }
+        self.happened.sent_after(seen, &self.world)
+    }
+
+    /// Checks that all servers whose links were changed have been added in the end.
+    fn check_servers(&mut self) {
+        for (line, text, id) in std::mem::take(&mut self.to_come) {
+            if self.world.server(id).is_none() {
+                self.fail(line, &text, FailureKind::NoServer(id), &[]);
+            }
+        }
+    }
+
+    /// Checks that only expected properties have been violated.
+    fn check_violations(&mut self, expected: &[Property]) {
+        let properties = self.world.properties().into_iter();
+        let violated = properties.flat_map(|properties| properties.violations().map(|violation| violation.property));
+        let surprises: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
+        for property in surprises {
+            debug_assert_ne!(property.kind(), PropertyKind::Sometimes, "these are not violated");
+            self.fail(0, "", FailureKind::Violated(property), &[]);
+        }
+    }
+}
+
+impl MessageFault {
+    fn command(self, message: MessageId) -> Command {
+        match self {
+            MessageFault::Drop => Command::Drop { message },
+            MessageFault::Delay(by_us) => Command::Delay { message, by_us },
+            MessageFault::Duplicate => Command::Duplicate { message },
+        }
+    }
+}

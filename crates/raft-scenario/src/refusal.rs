@@ -1,0 +1,106 @@
+//! Requests that a server refuses: a change of the members, or a transfer of leadership.
+
+use raft_core::{Change, Configuration, Index, Node, NodeId, Refusal};
+
+use crate::condition::{Condition, ServerEvent};
+use crate::failure::FailureKind;
+use crate::who::Who;
+use raft_sim::{Command, Event, EventKind, World};
+
+/// The failure if a command was refused. `events` are those of the command.
+pub(crate) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
+    let (command, by, why) = refused(events)?;
+    if is_already_so(command, by, why) {
+        return None;
+    }
+    let node = by.and_then(|id| world.server(id)?.node());
+    Some(FailureKind::Refused {
+        by,
+        request: describe_request(command)?,
+        why,
+        wait_for: node.and_then(|node| wait_for(node, why)),
+    })
+}
+
+/// The request that was refused in these events, and the server that refused it, if there was a leader.
+pub(crate) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, String)> {
+    let (command, by, _) = refused(events)?;
+    Some((by, describe_request(command)?))
+}
+
+/// The command that was refused in these events, the server that refused it, and why. The events of a command begin with the
+/// command itself.
+fn refused(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
+    let first = events.first()?;
+    let EventKind::Commanded(command) = &first.kind else {
+        return None;
+    };
+    let commanded = first.id;
+    events.iter().find_map(|event| match event.kind {
+        EventKind::Refused { why } if event.cause == Some(commanded) => Some((command, event.server, why)),
+        _ => None,
+    })
+}
+
+/// To ask for what is the case already is no mistake, like crashing a server that is down.
+fn is_already_so(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
+    match command {
+        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
+            why == Refusal::NotAVoter && by == Some(*to)
+        }
+        _ => why == Refusal::NoChange,
+    }
+}
+
+/// The entry with which the change ends that is under way.
+fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index> {
+    match why {
+        // The entry that ends a joint configuration comes next.
+        Refusal::ChangeUnderWay { index } if node.configuration().is_joint() => Some(index.next()),
+        Refusal::ChangeUnderWay { index } => Some(index),
+        _ => None,
+    }
+}
+
+/// What the command asks a leader to do, in the words of a script; none: nothing.
+pub(crate) fn describe_request(command: &Command) -> Option<String> {
+    Some(match command {
+        Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
+            Change::AddVoter(id) => format!("add voter S{id}"),
+            Change::AddLearner(id) => format!("add learner S{id}"),
+            Change::Remove(id) => format!("remove S{id}"),
+            Change::Replace(next) => format!("replace members by {}", members(next)),
+        },
+        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
+            format!("transfer leadership to S{to}")
+        }
+        _ => return None,
+    })
+}
+
+/// "S1, S2 and learner S4".
+fn members(configuration: &Configuration) -> String {
+    let voters = Who::List(configuration.voters().to_vec()).to_string();
+    match configuration.learners() {
+        [] => voters,
+        learners => format!("{voters} and learner {}", Who::List(learners.to_vec())),
+    }
+}
+
+/// The servers of which a script expects that they refuse something.
+pub(crate) fn expected_of<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<Who> {
+    let mut rest: Vec<&Condition> = conditions.collect();
+    let mut expected = Vec::new();
+    while let Some(condition) = rest.pop() {
+        match condition {
+            Condition::Either(groups) => rest.extend(groups.iter().flatten()),
+            Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)
+                if matches!(event, ServerEvent::Refused | ServerEvent::RefusedTo(_)) =>
+            {
+                expected.push(who.clone());
+            }
+            _ => {}
+        }
+    }
+    expected
+}

@@ -1,0 +1,227 @@
+//! Searches for other solutions of a puzzle: shorter ones, and ones that go around its idea.
+//!
+//! It tries the moves that the page offers, at random moments, and variations of the author's solution. Finding nothing
+//! is no proof, so the page says "fewest known".
+
+use raft_core::{Change, NodeId, Random, ReadMode};
+
+use crate::allowed::Allowed;
+use crate::judge::{Judge, Verdict};
+use crate::{Play, Scenario};
+use raft_sim::{ClientId, Code, Command, Moment, Recording, Timeline, World};
+
+/// After its last move an attempt runs for as long as the author's whole solution, and so many microseconds more.
+const EXTRA_US: u64 = 1_000_000;
+
+/// The commands of one click.
+type Move = Vec<Command>;
+
+/// What a search has found.
+#[derive(Clone, Debug, Default)]
+pub struct Findings {
+    /// How many attempts solved the puzzle.
+    pub solutions: u64,
+    /// The shortest solution, if it has fewer moves than the puzzle says.
+    pub shorter: Option<Found>,
+    /// A solution without the puzzle's idea.
+    pub around: Option<Found>,
+}
+
+/// A solution.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// Its history.
+    pub recording: Recording,
+    /// When it meets the goals.
+    pub at: Moment,
+    /// How many moves it has.
+    pub moves: u64,
+}
+
+impl Found {
+    /// Its code, for a link.
+    #[must_use]
+    pub fn code(&self) -> String {
+        let mut timeline = Timeline::replay(self.recording.clone());
+        timeline.seek(self.at);
+        Code::new(self.recording.clone(), self.at, timeline.world().trace_hash()).encode()
+    }
+}
+
+impl Scenario {
+    /// Makes so many attempts at this puzzle, the same ones each time. None: it is no puzzle, or its script has failures.
+    #[must_use]
+    pub fn search(&self, attempts: u64) -> Option<Findings> {
+        let (puzzle, play) = (self.puzzle.as_ref()?, self.play());
+        let first = play.stops.first().filter(|_| play.failures.is_empty())?;
+        let [mut goal, mut idea] = [&first.task, &puzzle.idea].map(|it| Judge::new(it, &play.recording, first.moment));
+        let mut start = Timeline::replay(goal.start().clone());
+        start.seek(first.moment);
+        let mut search = Search {
+            known: moves_of(&play, first.moment),
+            solution_us: play.end.at.0 - first.moment.at.0,
+            allowed: first.task.allowed.clone()?,
+            random: Random::new(self.seed),
+            moves: puzzle.moves,
+            start,
+        };
+        let mut findings = Findings::default();
+        for nth in 0..attempts {
+            let (recording, until) = search.attempt(nth % 2 == 0);
+            let Verdict::Solved { at, moves } = goal.verdict(&recording, until) else {
+                continue;
+            };
+            findings.solutions += 1;
+            let is_around = !matches!(idea.verdict(&recording, at), Verdict::Solved { .. });
+            let found = Found { recording, at, moves };
+            if is_around && findings.around.as_ref().is_none_or(|other| moves < other.moves) {
+                findings.around = Some(found.clone());
+            }
+            if moves < findings.shorter.as_ref().map_or(puzzle.moves, |other| other.moves) {
+                findings.shorter = Some(found);
+            }
+        }
+        Some(findings)
+    }
+}
+
+struct Search {
+    /// With the cursor where the task begins.
+    start: Timeline,
+    allowed: Allowed,
+    /// The author's solution: each move after a pause in microseconds.
+    known: Vec<(u64, Move)>,
+    solution_us: u64,
+    moves: u64,
+    random: Random,
+}
+
+impl Search {
+    /// A history with allowed moves, and its end.
+    fn attempt(&mut self, is_variation: bool) -> (Recording, Moment) {
+        let plan = if is_variation {
+            self.variation()
+        } else {
+            self.any_plan()
+        };
+        let mut timeline = self.start.clone();
+        let own = timeline.recording().commands.len();
+        for (pause_us, known) in plan {
+            timeline.advance_to(timeline.world().now().after_us(pause_us));
+            let done = &timeline.recording().commands[own..];
+            let mut offered = known.map_or_else(|| offered(timeline.world()), |known| vec![known]);
+            offered.retain(|commands| {
+                let moments = (timeline.moment().step..).map(|step| Moment {
+                    step,
+                    ..timeline.moment()
+                });
+                let all: Vec<_> = done.iter().cloned().chain(moments.zip(commands.clone())).collect();
+                self.allowed.count_moves(&all).is_ok()
+            });
+            if !offered.is_empty() {
+                let chosen = offered.swap_remove(self.below(offered.len() as u64) as usize);
+                chosen.into_iter().for_each(|command| timeline.record(command));
+            }
+        }
+        let at = timeline.world().now().after_us(self.solution_us + EXTRA_US);
+        (timeline.recording().clone(), Moment { step: u64::MAX, at })
+    }
+
+    /// Up to two moves more than the solution has. None stands for any move.
+    fn any_plan(&mut self) -> Vec<(u64, Option<Move>)> {
+        let moves = 1 + self.below(self.moves + 2);
+        (0..moves).map(|_| (self.pause_us(), None)).collect()
+    }
+
+    /// The solution with some moves left out, replaced, or at other times.
+    fn variation(&mut self) -> Vec<(u64, Option<Move>)> {
+        let mut plan = Vec::new();
+        for (pause_us, known) in self.known.clone() {
+            match self.below(2 * self.known.len() as u64 + 2) {
+                0 => {}
+                1 => plan.push((pause_us, None)),
+                2 | 3 => plan.push((self.pause_us(), Some(known))),
+                _ => plan.push((pause_us, Some(known))),
+            }
+        }
+        plan
+    }
+
+    /// None, that of a few messages, of an election, or of the whole solution.
+    fn pause_us(&mut self) -> u64 {
+        let most = [1, 60_000, 400_000, self.solution_us + 1][self.below(4) as usize];
+        self.below(most)
+    }
+
+    fn below(&mut self, bound: u64) -> u64 {
+        self.random.between(0, bound - 1)
+    }
+}
+
+/// The commands of a script after a moment, those of one click together, each after its pause.
+fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
+    let own = play
+        .recording
+        .commands
+        .iter()
+        .filter(|(moment, _)| moment.step >= begin.step);
+    let own: Vec<_> = own.cloned().collect();
+    let allowed = play.stops[0].task.allowed.as_ref();
+    let count = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&own[..len]).ok());
+    let (mut moves, mut last): (Vec<(u64, Move)>, _) = (Vec::new(), begin.at);
+    for (place, (moment, command)) in own.iter().enumerate() {
+        match moves.last_mut() {
+            Some((_, commands)) if count(place) == count(place + 1) => commands.push(command.clone()),
+            _ => moves.push((moment.at.0 - last.0, vec![command.clone()])),
+        }
+        last = moment.at;
+    }
+    moves
+}
+
+/// What the buttons and the menus of the servers offer.
+fn offered(world: &World) -> Vec<Move> {
+    let ids: Vec<NodeId> = world.servers().iter().map(raft_sim::Server::id).collect();
+    let is_free = |id: &ClientId| world.clients().iter().all(|it| it.id() != *id || it.call().is_none());
+    let client = (1..=3).map(ClientId).find(is_free).unwrap_or(ClientId(1));
+    let members = |change| Command::ChangeMembers { change };
+    let mut single = vec![
+        Command::HealAll,
+        members(Change::AddVoter(NodeId(ids.len() as u64 + 1))),
+    ];
+    let mut moves = Vec::new();
+    for &server in &ids {
+        let others = || ids.iter().copied().filter(move |&other| other != server);
+        single.extend([
+            Command::Crash { server },
+            Command::Restart { server },
+            Command::Pause { server },
+            Command::TimeOut { server },
+            Command::StallDisk { server },
+            Command::TakeSnapshot { server },
+            Command::EraseDisk { server },
+            Command::TransferLeadership { to: server },
+            Command::put(client, "x", world.steps().to_string()).to(server),
+            members(Change::Remove(server)),
+            members(Change::AddLearner(server)),
+            Command::Partition {
+                groups: vec![vec![server], others().collect()],
+            },
+        ]);
+        single.extend([-500_000, 1_000_000].map(|ppm| Command::SetDrift { server, ppm }));
+        let modes = [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local];
+        single.extend(modes.map(|mode| Command::read(client, "x", mode).to(server)));
+        for other in others().filter(|&other| other > server) {
+            let rest = others().filter(|&third| third != other).collect();
+            let groups = vec![vec![server, other], rest];
+            single.push(Command::Partition { groups });
+            let toggle = |(from, to)| match world.network().is_cut(server, other) {
+                true => Command::Heal { from, to },
+                false => Command::Cut { from, to },
+            };
+            moves.push([(server, other), (other, server)].map(toggle).to_vec());
+        }
+    }
+    moves.extend(single.into_iter().map(|command| vec![command]));
+    moves
+}

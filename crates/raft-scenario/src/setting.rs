@@ -1,0 +1,360 @@
+//! Settings: the configuration of a cluster as people write it, each with a name, a colon and a value.
+
+use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
+
+use crate::error::{ParseError, ParseErrorKind};
+use crate::instruction::rule;
+use crate::line::Line;
+use crate::who::Who;
+use raft_sim::{Config, Workload};
+
+/// A setting and its value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Setting {
+    /// "servers: 3".
+    Servers(u64),
+    /// "election timeout: 150 to 300 ms".
+    ElectionTimeout(u64, u64),
+    /// "heartbeat: 75 ms".
+    Heartbeat(u64),
+    /// "election: standard" or "two-stage".
+    Election(ElectionStyle),
+    /// "heartbeat timeout: 150 ms". Only two-stage elections have one, so it switches to them and contradicts
+    /// "election: standard".
+    HeartbeatTimeout(u64),
+    /// "options: pre-vote, check-quorum, announce-commit". Options that are not named are switched off.
+    Options {
+        /// Whether servers ask for pre-votes before they become candidates.
+        pre_vote: bool,
+        /// Whether a leader steps down if it does not hear from a majority.
+        check_quorum: bool,
+        /// Whether the leader announces commits immediately.
+        announce_commit: bool,
+    },
+    /// "lease drift: 5 %": leaders use leases, and clocks can drift by so much.
+    LeaseDrift(u64),
+    /// "batch: 1000 bytes".
+    Batch(u64),
+    /// "in flight: 16 messages".
+    InFlight(u64),
+    /// "uncommitted: 1000 bytes".
+    Uncommitted(u64),
+    /// "compaction keeps: 16 entries".
+    CompactionKeeps(u64),
+    /// "snapshot chunk: 100 bytes".
+    SnapshotChunk(u64),
+    /// "without: one-vote-per-term". All other rules are switched on.
+    Without(Vec<Rule>),
+    /// "latency: 10 to 15 ms".
+    Latency(u64, u64),
+    /// "loss: 5 %".
+    Loss(u64),
+    /// "duplication: 5 %".
+    Duplication(u64),
+    /// "reordering: 5 %".
+    Reordering(u64),
+    /// "disk: 2 to 4 ms".
+    Disk(u64, u64),
+    /// "client timeout: 500 ms".
+    ClientTimeout(u64),
+    /// "snapshot every: 10 entries".
+    SnapshotEvery(u64),
+    /// "workload: 3 clients every 100 ms, 4 keys, 30 % reads, 10 % compare-and-sets, with lease".
+    Workload(Workload),
+}
+
+impl Setting {
+    /// Parses a setting, and the servers that it is for if it is not for all: "options of S2: pre-vote". None: the line
+    /// does not begin with a setting.
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Setting, Option<Who>)>, ParseError> {
+        let start = *line;
+        Setting::parse_after(&start, line)
+    }
+
+    /// Like [`Setting::parse`], after the beginning of an instruction like "set". The hint of an error repeats that
+    /// beginning.
+    pub(crate) fn parse_after(
+        beginning: &Line<'_>,
+        line: &mut Line<'_>,
+    ) -> Result<Option<(Setting, Option<Who>)>, ParseError> {
+        let start = *line;
+        // The name after which a colon is missing; the longest, if one is the beginning of another.
+        let mut no_colon: Option<Line<'_>> = None;
+        let mut whose = None;
+        let mut is = |name: &'static str| {
+            let mut ahead = start;
+            if !ahead.accept(name) {
+                return false;
+            }
+            let of = |line: &mut Line<'_>| {
+                if !line.accept("for") {
+                    line.expect("of")?;
+                }
+                Who::parse_joined(line)
+            };
+            let of = ahead.optional(of);
+            if ahead.accept_sign(":") {
+                *line = ahead;
+                whose = of;
+                return true;
+            }
+            no_colon = no_colon.filter(|place| place.column() > ahead.column()).or(Some(ahead));
+            false
+        };
+        let setting = if is("servers") {
+            {
+                let servers = line.integer("a number of servers, like \"3\"")?;
+                line.accept("servers");
+                Setting::Servers(servers)
+            }
+        } else if is("election timeout") {
+            let (min, max) = line.times_us()?;
+            Setting::ElectionTimeout(min, max)
+        } else if is("heartbeat") {
+            Setting::Heartbeat(line.time_us()?)
+        } else if is("election") {
+            Setting::Election(election(line)?)
+        } else if is("heartbeat timeout") {
+            Setting::HeartbeatTimeout(line.time_us()?)
+        } else if is("options") {
+            options(line)?
+        } else if is("lease drift") {
+            Setting::LeaseDrift(line.percent_ppm()?)
+        } else if is("batch") {
+            Setting::Batch(line.quantity("bytes")?)
+        } else if is("in flight") {
+            Setting::InFlight(line.quantity("messages")?)
+        } else if is("uncommitted") {
+            Setting::Uncommitted(line.quantity("bytes")?)
+        } else if is("compaction keeps") {
+            Setting::CompactionKeeps(line.quantity("entries")?)
+        } else if is("snapshot chunk") {
+            Setting::SnapshotChunk(line.quantity("bytes")?)
+        } else if is("without") {
+            let mut rules = vec![rule(line)?];
+            while line.accept_sign(",") {
+                rules.push(rule(line)?);
+            }
+            Setting::Without(rules)
+        } else if is("latency") {
+            let (min, max) = line.times_us()?;
+            Setting::Latency(min, max)
+        } else if is("loss") {
+            Setting::Loss(line.share_ppm()?)
+        } else if is("duplication") {
+            Setting::Duplication(line.share_ppm()?)
+        } else if is("reordering") {
+            Setting::Reordering(line.share_ppm()?)
+        } else if is("disk") {
+            let (min, max) = line.times_us()?;
+            Setting::Disk(min, max)
+        } else if is("client timeout") {
+            Setting::ClientTimeout(line.time_us()?)
+        } else if is("snapshot every") {
+            Setting::SnapshotEvery(line.quantity("entries")?)
+        } else if is("workload") {
+            Setting::Workload(workload(line)?)
+        } else {
+            let Some(mut place) = no_colon else {
+                return Ok(None);
+            };
+            return place.expect_colon(beginning).map(|()| None);
+        };
+        if whose.is_some() && !setting.can_differ() {
+            let hint = match setting.is_of_links() {
+                true => "write it without \"of\", or name links, like \"latency S1 <-> S2: 10 ms\"",
+                false => "write it without \"of\"",
+            };
+            return Err(start.error(ParseErrorKind::SameForAll).with_hint(hint));
+        }
+        Ok(Some((setting, whose)))
+    }
+
+    /// Whether servers can have different values.
+    fn can_differ(&self) -> bool {
+        self.is_node_setting() && !matches!(self, Setting::Without(_)) || matches!(self, Setting::Disk(..))
+    }
+
+    /// Whether the two settings contradict each other.
+    pub(crate) fn contradicts(&self, other: &Setting) -> bool {
+        use Setting::{Election, HeartbeatTimeout};
+        matches!(
+            (self, other),
+            (Election(ElectionStyle::Standard), HeartbeatTimeout(_))
+                | (HeartbeatTimeout(_), Election(ElectionStyle::Standard))
+        )
+    }
+
+    /// Whether it is a setting of the nodes, which can be changed while they run.
+    pub(crate) fn is_node_setting(&self) -> bool {
+        match self {
+            Setting::ElectionTimeout(..)
+            | Setting::Heartbeat(_)
+            | Setting::Election(_)
+            | Setting::HeartbeatTimeout(_)
+            | Setting::Options { .. }
+            | Setting::LeaseDrift(_)
+            | Setting::Batch(_)
+            | Setting::InFlight(_)
+            | Setting::Uncommitted(_)
+            | Setting::CompactionKeeps(_)
+            | Setting::SnapshotChunk(_)
+            | Setting::Without(_) => true,
+            Setting::Servers(_)
+            | Setting::Latency(..)
+            | Setting::Loss(_)
+            | Setting::Duplication(_)
+            | Setting::Reordering(_)
+            | Setting::Disk(..)
+            | Setting::ClientTimeout(_)
+            | Setting::SnapshotEvery(_)
+            | Setting::Workload(_) => false,
+        }
+    }
+
+    /// Whether it is also an instruction, without the colon.
+    pub(crate) fn is_instruction(&self) -> bool {
+        self.is_of_links() || matches!(self, Setting::Disk(..))
+    }
+
+    /// Whether links can have a value of their own.
+    fn is_of_links(&self) -> bool {
+        matches!(
+            self,
+            Setting::Latency(..) | Setting::Loss(_) | Setting::Duplication(_) | Setting::Reordering(_)
+        )
+    }
+
+    /// Changes the settings of a node, if it is one of these.
+    pub(crate) fn apply_to_nodes(&self, settings: &mut Settings) {
+        match self {
+            Setting::ElectionTimeout(min, max) => {
+                (settings.election_timeout_us_min, settings.election_timeout_us_max) = (*min, *max);
+            }
+            Setting::Heartbeat(us) => settings.heartbeat_interval_us = *us,
+            Setting::Election(style) => {
+                let is_so = matches!(
+                    (style, settings.election_style),
+                    (ElectionStyle::TwoStage { .. }, ElectionStyle::TwoStage { .. })
+                );
+                if !is_so {
+                    settings.election_style = *style;
+                }
+            }
+            Setting::HeartbeatTimeout(us) => {
+                settings.election_style = ElectionStyle::TwoStage {
+                    heartbeat_timeout_us: *us,
+                };
+            }
+            Setting::Options {
+                pre_vote,
+                check_quorum,
+                announce_commit,
+            } => {
+                settings.pre_vote = *pre_vote;
+                settings.check_quorum = *check_quorum;
+                settings.announce_commit = *announce_commit;
+            }
+            Setting::LeaseDrift(ppm) => settings.lease_drift_ppm_max = Some(*ppm),
+            Setting::Batch(bytes) => settings.batch_bytes_max = *bytes,
+            Setting::InFlight(messages) => settings.in_flight_max = in_memory(*messages),
+            Setting::Uncommitted(bytes) => settings.uncommitted_bytes_max = *bytes,
+            Setting::CompactionKeeps(entries) => settings.compaction_keeps = *entries,
+            Setting::SnapshotChunk(bytes) => settings.snapshot_chunk_bytes = in_memory(*bytes),
+            Setting::Without(rules) => {
+                let off = rules.iter();
+                settings.rules = off.fold(settings.rules, |rules, &rule| rules.without(rule));
+            }
+            _ => {}
+        }
+    }
+
+    /// Changes the configuration.
+    pub(crate) fn apply_to(&self, config: &mut Config) {
+        self.apply_to_nodes(&mut config.raft);
+        let network = &mut config.network;
+        match self {
+            Setting::Servers(servers) => config.servers = *servers,
+            Setting::Latency(min, max) => (network.latency_us_min, network.latency_us_max) = (*min, *max),
+            Setting::Loss(ppm) => network.loss_ppm = *ppm,
+            Setting::Duplication(ppm) => network.duplication_ppm = *ppm,
+            Setting::Reordering(ppm) => network.reordering_ppm = *ppm,
+            Setting::Disk(min, max) => (config.disk.write_us_min, config.disk.write_us_max) = (*min, *max),
+            Setting::ClientTimeout(us) => config.client_timeout_us = *us,
+            Setting::SnapshotEvery(entries) => config.snapshot_every = Some(*entries),
+            Setting::Workload(workload) => config.workload = Some(workload.clone()),
+            _ => {}
+        }
+    }
+}
+
+fn in_memory(number: u64) -> usize {
+    usize::try_from(number).unwrap_or(usize::MAX)
+}
+
+fn election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
+    if line.accept("standard") {
+        Ok(ElectionStyle::Standard)
+    } else if line.accept_any(&["two-stage", "two stages"]) {
+        Ok(ElectionStyle::TWO_STAGE)
+    } else {
+        Err(line.expected("\"standard\" or \"two-stage\""))
+    }
+}
+
+fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
+    let (mut pre_vote, mut check_quorum, mut announce_commit) = (false, false, false);
+    let mut needs_option = !line.accept_any(&["none", "off"]);
+    loop {
+        if line.accept_any(&["pre-vote", "prevote"]) {
+            pre_vote = true;
+        } else if line.accept_any(&["check-quorum", "checkquorum"]) {
+            check_quorum = true;
+        } else if line.accept_any(&["announce-commit", "announcecommit"]) {
+            announce_commit = true;
+        } else if needs_option {
+            return Err(line.expected("\"pre-vote\", \"check-quorum\", \"announce-commit\" or \"none\""));
+        } else {
+            break;
+        }
+        needs_option = line.accept_sign(",") || line.accept("and");
+    }
+    Ok(Setting::Options {
+        pre_vote,
+        check_quorum,
+        announce_commit,
+    })
+}
+
+fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
+    let clients = line.quantity("clients")?;
+    line.expect("every")?;
+    let mut workload = Workload {
+        clients,
+        ..Workload::puts(line.time_us()?)
+    };
+    while line.accept_sign(",") {
+        if line.accept("with lease") {
+            workload.read_mode = ReadMode::Lease;
+        } else if line.accept("locally") {
+            workload.read_mode = ReadMode::Local;
+        } else {
+            let number = line.integer("\"4 keys\", \"30 % reads\", \"with lease\" or \"locally\"")?;
+            if line.accept("keys") {
+                workload.keys = number;
+                continue;
+            }
+            line.accept_sign("%")
+                .then_some(())
+                .ok_or_else(|| line.expected("\"keys\" or \"%\""))?;
+            if line.accept("reads") {
+                workload.reads_percent = number;
+            } else if line.accept("compare-and-sets") {
+                workload.compare_and_sets_percent = number;
+            } else {
+                return Err(line.expected("\"reads\" or \"compare-and-sets\""));
+            }
+        }
+    }
+    Ok(workload)
+}

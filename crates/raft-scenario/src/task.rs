@@ -1,0 +1,128 @@
+//! Tasks: what a reader is to bring about, and by which means.
+//!
+//! ```text
+//! goal: S2 is down for 100 ms | S2 is switched off | S2 已关机
+//! goal: then a client was told a value
+//! may: write, crash once, change the members except S4
+//! ```
+
+use crate::LocalizedText;
+use crate::allowed::Allowed;
+use crate::condition::Condition;
+use crate::error::{ParseError, ParseErrorKind};
+use crate::line::{Line, Source};
+
+/// Goals, and what the reader may do to reach them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Task {
+    /// All must be met at the same moment, up to the next one that [follows](Goal::follows) them.
+    pub goals: Vec<Goal>,
+    /// None: there are no limits.
+    pub allowed: Option<Allowed>,
+    /// Its lines without their words, for [`Task::parse`].
+    pub source: String,
+}
+
+/// One line of what is to be reached.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Goal {
+    /// Whether it counts only strictly after the goals above it were met.
+    pub follows: bool,
+    /// Events count since the task began, or since the goals that this one follows were met.
+    pub conditions: Vec<Condition>,
+    /// For how long they must be true without a break, in microseconds.
+    pub lasts_us: u64,
+    /// What the page shows.
+    pub words: LocalizedText,
+}
+
+/// A possible answer to a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// What is true at the next caption if this answer is right. Events count since the question.
+    pub conditions: Vec<Condition>,
+    /// What the page shows.
+    pub words: LocalizedText,
+}
+
+impl Task {
+    /// Parses lines that begin with `goal:` or `may:`.
+    ///
+    /// # Errors
+    ///
+    /// The first error, with its position.
+    pub fn parse(text: &str) -> Result<Task, ParseError> {
+        let mut task = Task::default();
+        for (place, written) in text.lines().enumerate() {
+            let source = Source::new(place + 1, written);
+            let mut line = source.line();
+            if !task.parse_line(&mut line)? {
+                return Err(line.expected("\"goal\" or \"may\""));
+            }
+        }
+        Ok(task)
+    }
+
+    /// Adds a line. Returns whether it is one of a task.
+    pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
+        let start = *line;
+        if line.accept("goal") {
+            line.expect_colon(&start)?;
+            self.parse_goal(line)?;
+        } else if line.accept("may") {
+            line.expect_colon(&start)?;
+            if self.allowed.replace(Allowed::parse(line)?).is_some() {
+                let error = start.error(ParseErrorKind::Repeated("\"may\""));
+                return Err(error.with_hint("remove one of the two lines"));
+            }
+            self.source.extend([line.written_since(&start), "\n"]);
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
+    /// Adds a goal: what follows the colon.
+    pub(crate) fn parse_goal(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
+        let start = *line;
+        let follows = line.accept("then");
+        if follows && self.goals.is_empty() {
+            return Err(start.error(ParseErrorKind::Missing("a goal before \"then\"")));
+        }
+        let conditions = Condition::parse_all(line, true)?;
+        let lasts_us = if line.accept("for") { line.time_us()? } else { 0 };
+        let written = line.written_since(&start);
+        self.source.extend(["goal: ", written, "\n"]);
+        self.goals.push(Goal {
+            follows,
+            conditions,
+            lasts_us,
+            words: words(line, written)?,
+        });
+        Ok(())
+    }
+}
+
+impl Choice {
+    /// Parses what follows the colon.
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Choice, ParseError> {
+        let start = *line;
+        let conditions = Condition::parse_all(line, false)?;
+        let words = words(line, line.written_since(&start))?;
+        Ok(Choice { conditions, words })
+    }
+}
+
+/// The rest of a line: `| English | 中文`. One language is used for both, and without any the page shows the condition.
+fn words(line: &mut Line<'_>, condition: &str) -> Result<LocalizedText, ParseError> {
+    if !line.is_at_end() && !line.accept_sign("|") {
+        return Err(line.expected("\"|\" or the end of the line"));
+    }
+    let words = if line.is_at_end() {
+        condition
+    } else {
+        line.rest_as_written()
+    };
+    let (en, zh) = words.split_once(['|', '｜']).unwrap_or((words, words));
+    Ok(LocalizedText::of(en, zh))
+}

@@ -1,0 +1,59 @@
+//! How often an event has happened.
+
+use crate::error::ParseError;
+use crate::line::Line;
+
+/// A condition on the number of events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Times {
+    /// So many events.
+    Exactly(u64),
+    /// So many events or more.
+    AtLeast(u64),
+    /// So many events or fewer.
+    AtMost(u64),
+}
+
+impl Times {
+    /// Parses "twice", "3 times" or "at least once"; none: the text does not continue with a number of times. A step
+    /// that waits until something happens "twice" continues after the second time, so then the number is a minimum.
+    pub(crate) fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Option<Times>, ParseError> {
+        let plain = if is_awaited { Times::AtLeast } else { Times::Exactly };
+        let bound: Option<fn(u64) -> Times> = if line.accept("at least") {
+            Some(Times::AtLeast)
+        } else if line.accept("at most") {
+            Some(Times::AtMost)
+        } else if line.accept("more than") {
+            Some(|times| Times::AtLeast(times + 1))
+        } else if line.accept_any(&["exactly", "only"]) {
+            Some(Times::Exactly)
+        } else {
+            None
+        };
+        let numbered = |line: &mut Line<'_>| {
+            let times = line.integer("a number")?;
+            line.expect("times").map(|()| times)
+        };
+        let times = if line.accept("once") {
+            Some(1)
+        } else if line.accept("twice") {
+            Some(2)
+        } else {
+            line.optional(numbered)
+        };
+        match (times, bound) {
+            (Some(times), bound) => Ok(Some(bound.unwrap_or(plain)(times))),
+            (None, Some(_)) => Err(line.expected("\"once\", \"twice\" or \"3 times\"")),
+            (None, None) => Ok(None),
+        }
+    }
+
+    pub(crate) fn fit(self, count: usize) -> bool {
+        let count = count as u64;
+        match self {
+            Times::Exactly(times) => count == times,
+            Times::AtLeast(times) => count >= times,
+            Times::AtMost(times) => count <= times,
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! A caption is true at the moment at which time stops for it: its phrases become expectations of the script.
+
+use raft_scenario::Scenario;
+use raft_scenario::included::all;
+
+/// What a caption says after the name of a server, and the condition that this claims. `_` is any word.
+const PHRASES: &[(&[&str], &str)] = &[
+    (&["leads term _"], "leads term _"),
+    (&["leads", "lead"], "leads"),
+    (
+        &[
+            "asks for",
+            "ask for",
+            "asks _ for",
+            "ask _ for",
+            "is the first to ask",
+            "has asked for votes",
+        ],
+        "is a candidate",
+    ),
+    (
+        &["is a candidate", "becomes a candidate", "vote for themselves"],
+        "is a candidate",
+    ),
+    (&["votes for _", "voted for _", "has voted for _"], "granted _"),
+    (&["is down", "has crashed", "crashes"], "is down"),
+    (&["is back", "has restarted", "have restarted"], "is up"),
+    (&["is cut off"], "is isolated"),
+    (&["was elected", "won"], "was elected"),
+    (&["steps down", "follows"], "follows"),
+    (&["is a learner"], "is a learner"),
+    (&["is removed", "has been removed"], "is no member"),
+    (&["has committed _", "has written _"], "has _"),
+    (&["has _", "have _"], "logged _"),
+    (&["lacks _"], "NOT logged _"),
+    (&["takes a write", "leads and takes a write"], "got request"),
+];
+
+fn is_server(word: &str) -> bool {
+    matches!(word.as_bytes(), [b'S', b'1'..=b'9'])
+}
+
+/// The condition, if the words begin with the phrase. Only a server, a number or a write fills a gap.
+fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
+    let (mut words, mut gap) = (words.iter(), "");
+    for wanted in phrase.split(' ') {
+        match *words.next()? {
+            word if wanted == "_" && !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit()) => {
+                gap = word;
+            }
+            word if word == wanted => (),
+            _ => return None,
+        }
+    }
+    Some(condition.replace('_', gap))
+}
+
+/// The conditions that the statements of a caption claim. Questions claim nothing.
+fn claims(caption: &str) -> Vec<String> {
+    let mut claims = Vec::new();
+    for sentence in caption
+        .split_inclusive(['.', ':', '!', '?'])
+        .filter(|it| !it.ends_with('?'))
+    {
+        let words = sentence.split([' ', ',', '.', ':', '!']);
+        let words: Vec<&str> = words
+            .filter(|it| !["", "both", "still", "just", "which"].contains(it))
+            .collect();
+        for (place, server) in words.iter().enumerate().filter(|(_, it)| is_server(it)) {
+            // "S1 and S2 ask" is about both, "from S1, and S2 asks" is not.
+            let rest = match &words[place + 1..] {
+                ["and", other, rest @ ..]
+                    if is_server(other) && rest.first().is_some_and(|verb| !verb.ends_with('s')) =>
+                {
+                    rest
+                }
+                rest => rest,
+            };
+            for (phrases, condition) in PHRASES {
+                let found = phrases.iter().find_map(|phrase| claim(rest, phrase, condition));
+                claims.extend(found.map(|it| match it.strip_prefix("NOT ") {
+                    Some(it) => format!("not {server} {it}"),
+                    None => format!("{server} {it}"),
+                }));
+            }
+        }
+    }
+    claims
+}
+
+/// Plays a script with the claims of each caption right above it. Returns their number, and the failures.
+fn check(source: &str) -> (usize, Vec<String>) {
+    let mut stops = Scenario::parse(source).unwrap().play().stops.into_iter();
+    let (mut script, mut count) = (String::new(), 0);
+    let (mut is_checked, mut failures) = (false, Vec::new());
+    for line in source.lines() {
+        if line.starts_with("    say:") || line.starts_with("    ask:") {
+            let claims = claims(&stops.next().unwrap().text.en);
+            count += claims.len();
+            if claims.is_empty() && !is_checked {
+                failures.push(format!("nothing is expected at {line}"));
+            }
+            script.extend(claims.iter().map(|claim| format!("    expect {claim}\n")));
+        }
+        is_checked = line.starts_with("when ") || line.contains("expect ") || is_checked && line.starts_with(' ');
+        script.extend([line, "\n"]);
+    }
+    let play = Scenario::parse(&script).expect(&script).play();
+    failures.extend(play.failures.iter().map(ToString::to_string));
+    (count, failures)
+}
+
+#[test]
+fn each_caption_is_true_where_it_stands() {
+    let (mut claims, mut wrong) = (0, Vec::new());
+    // In the tour the reader acts between the captions.
+    for example in all().filter(|it| it.name != "tour") {
+        let (count, failures) = check(example.source);
+        claims += count;
+        wrong.extend(failures.iter().map(|it| format!("{}: {it}", example.name)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(claims > 100, "only {claims} claims were understood");
+}
+
+#[test]
+fn a_caption_ahead_of_its_picture_is_found() {
+    let early = "title: t\nat 50 ms:\n    time out S1\n    time out S2\n    say: S1 and S2 both ask S3 for its vote.";
+    assert_eq!(check(early).1.len(), 2);
+}

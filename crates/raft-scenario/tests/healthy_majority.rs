@@ -1,0 +1,143 @@
+//! A majority that works makes progress, whatever the other servers do. Each script is played with many seeds.
+
+use raft_scenario::Scenario;
+
+const SEEDS: u64 = 20;
+
+/// Plays a script, which begins with settings, with one seed after the other.
+#[track_caller]
+fn holds(script: &str) {
+    for seed in 1..=SEEDS {
+        let scenario = format!("title: A healthy majority\nseed: {seed}\n{script}");
+        let play = Scenario::parse(&scenario).expect("the script can be read").play();
+        let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
+        assert!(failures.is_empty(), "with seed {seed}:\n{}", failures.join("\n"));
+    }
+}
+
+#[test]
+fn a_candidate_that_receives_nothing_does_not_prevent_a_leader() {
+    for servers in 3..=9 {
+        holds(&format!(
+            "servers: {servers}\n\
+             at 0 ms:\n    cut everybody -> S1\n    time out S1\n\
+             when the leader leads: write x=1 by c1\n\
+             when c1 was told x=1: write x=2 by c1\n\
+             when c1 was told x=2\n"
+        ));
+    }
+}
+
+#[test]
+fn followers_that_hear_nothing_do_not_stop_a_cluster() {
+    for election in ["standard", "two-stage"] {
+        holds(&format!(
+            "servers: 9\nelection: {election}\npatience: 10 s\n\
+             at 0 ms: time out S9\n\
+             when S9 leads: cut S5, S6, S7, S8, S9 -> S1, S2, S3, S4\n\
+             +3 s: write x=1 by c1\n\
+             when c1 was told x=1\n\
+             +1 s: write x=2 by c1\n\
+             when c1 was told x=2\n"
+        ));
+    }
+}
+
+#[test]
+fn with_both_options_a_follower_that_receives_nothing_deposes_no_leader() {
+    holds(
+        "servers: 5\noptions: pre-vote, check-quorum\n\
+         at 0 ms: time out S2\n\
+         when S2 leads: cut everybody -> S1\n\
+         +5 s: expect S2 leads term 1\n",
+    );
+}
+
+#[test]
+fn removed_servers_learn_of_their_removal() {
+    for workload in ["", "workload: 4 clients every 10 ms, 4 keys\n"] {
+        for change in ["remove S9", "replace members by S1, S2, S3"] {
+            holds(&format!(
+                "servers: 9\n{workload}\
+                 at 0 ms: time out S1\n\
+                 when everybody has committed 1: {change}\n\
+                 +3 s:\n    expect S1 leads term 1\n    expect everybody has committed 2\n"
+            ));
+        }
+    }
+}
+
+#[test]
+fn a_server_removed_while_it_was_away_deposes_no_leader() {
+    for (away, back) in [
+        ("isolate S5", "rejoin S5"),
+        ("crash S5", "restart S5"),
+        ("pause S5", "resume S5"),
+    ] {
+        holds(&format!(
+            "servers: 5\n\
+             at 0 ms: time out S1\n\
+             when everybody has committed 1: {away}\n\
+             +1 s: remove S5\n\
+             +3 s: {back}\n\
+             +3 s:\n    expect S1 leads term 1\n    expect S5 has committed 2\n"
+        ));
+    }
+}
+
+#[test]
+fn a_restarted_member_does_not_help_a_removed_server() {
+    for options in ["", "options: check-quorum\n"] {
+        holds(&format!(
+            "servers: 5\n{options}\
+             at 0 ms: time out S1\n\
+             when S1 leads and everybody has committed 1: replace members by S1, S2, S3\n\
+             +10 ms: crash S4, S5\n\
+             when S5 is no member\n\
+             +300 ms: restart S4, S5\n\
+             +250 ms: crash S3\n\
+             +100 ms: restart S3\n\
+             +4 s: expect S1 leads term 1\n"
+        ));
+    }
+}
+
+#[test]
+fn a_transfer_during_a_change_of_members_succeeds() {
+    // A removed leader steps down soon, so it can transfer leadership only before that.
+    let (at_once, later) = (&[0, 15][..], &[0, 15, 30, 45, 60][..]);
+    for (change, waits_ms) in [
+        ("add voter S4", later),
+        ("add learner S4", later),
+        ("remove S3", later),
+        ("remove S1", at_once),
+        ("replace members by S1, S2, S4", later),
+        ("replace members by S2, S4", later),
+    ] {
+        for wait_ms in waits_ms {
+            holds(&format!(
+                "servers: 3\n\
+                 at 0 ms: time out S1\n\
+                 when everybody has committed 1: {change}\n\
+                 +{wait_ms} ms: transfer leadership to S2\n\
+                 +250 ms: expect S2 leads term 2\n\
+                 +2 s: expect S2 leads term 2\n"
+            ));
+        }
+    }
+}
+
+#[test]
+fn slow_writes_depose_no_leader() {
+    for workload in ["", "workload: 4 clients every 10 ms, 4 keys\n"] {
+        holds(&format!(
+            "servers: 3\noptions: check-quorum\n{workload}\
+             at 0 ms: time out S1\n\
+             when everybody has committed 1: write x=1 by c9\n\
+             when everybody has x=1\n\
+             +200 ms:\n    the disk of S2 takes 600 ms\n    the disk of S3 takes 600 ms\n    \
+             take a snapshot on S2\n    take a snapshot on S3\n\
+             +3 s: expect S1 leads term 1\n"
+        ));
+    }
+}

@@ -1,0 +1,142 @@
+//! A script takes time in proportion to what happens, and ends in any case. Work is counted, not timed.
+
+use std::fmt::Write as _;
+
+use raft_scenario::{FailureKind, Play, Scenario};
+
+fn parse(rest: &str) -> Scenario {
+    Scenario::parse(&format!("title: t\n{rest}")).unwrap_or_else(|error| panic!("{error}\n{rest}"))
+}
+
+/// Plays a script, and returns how much work it was.
+fn work(rest: &str) -> u64 {
+    let mut playing = parse(rest).begin();
+    let mut slices = 0..10_000_000;
+    while playing.advance() {
+        slices.next().expect("the script ends");
+    }
+    playing.work()
+}
+
+const BUSY: &str = "servers: 3\nworkload: 4 clients every 20 ms, 4 keys\npatience: 3600 s\n\nat 0 ms: time out S1\n";
+
+/// Lines that differ in one number.
+fn lines(count: u64, line: impl Fn(u64) -> String) -> String {
+    (0..count).fold(String::new(), |mut lines, nth| {
+        let _ = writeln!(lines, "{}", line(nth));
+        lines
+    })
+}
+
+/// A script of a size.
+type ScriptOf = fn(u64) -> String;
+
+/// Each script is twice as long as another one, in its text or in what happens.
+#[test]
+fn twice_as_much_is_twice_the_work() {
+    let scripts: &[(&str, ScriptOf)] = &[
+        ("a value that never comes", |size| {
+            format!(
+                "patience: {size} s\nworkload: 4 clients every 20 ms, 4 keys\nat 0 ms: time out S1\nwhen c1 was told x=1"
+            )
+        }),
+        ("a count over a long history", |size| {
+            format!("{BUSY}when S2 got message from the leader {} times", size * 100)
+        }),
+        ("an entry that is in no log", |size| {
+            format!(
+                "{BUSY}at {size} s\nwhen S1 logged x=1 or S1 has committed {}",
+                size * 100
+            )
+        }),
+        ("logs that are the same", |size| {
+            format!("{BUSY}when S1 has the log of S2 and S1 has committed {}", size * 100)
+        }),
+        ("many steps that wait", |size| {
+            BUSY.to_string() + &"when S2 got heartbeat from the leader\n".repeat(size as usize * 10)
+        }),
+        ("many steps that look back", |size| {
+            let line = |_| "when S1 sent heartbeat to S2: write x=1 by c5\nwhen c5 was told x=1".to_string();
+            BUSY.to_string() + &lines(size, line)
+        }),
+        ("many expectations after a long history", |size| {
+            let expected = lines(size * 10, |nth| {
+                format!("expect not c1 was told x={nth} and S1 applied {}", nth + 2)
+            });
+            format!("{BUSY}at {size} s\n{expected}")
+        }),
+        ("a wide condition", |size| {
+            let any: Vec<String> = (0..size * 10).map(|nth| format!("c1 was told x={nth}")).collect();
+            format!("{BUSY}when {} or S1 has committed 20", any.join(" or "))
+        }),
+    ];
+    for (name, script) in scripts {
+        let [once, twice] = [20, 40].map(|size| work(&script(size)));
+
+        assert!(once > 1_000, "{name}: nothing happens: {once}");
+        assert!(twice < once * 9 / 4, "{name}: {once}, then {twice}");
+    }
+}
+
+/// The failures of a script that has to be stopped.
+fn stopped(rest: &str) -> Play {
+    let play = parse(rest).play();
+    let first = play.failures.first().map(|failure| &failure.kind);
+    assert_eq!(first, Some(&FailureKind::TooManySteps), "{:?}", play.failures);
+    play
+}
+
+#[test]
+fn a_script_that_never_ends_is_stopped_where_it_is_and_told_why() {
+    let flood = "servers: 9\nlatency: 3600 s\nelection timeout: 2 to 4 ms\nheartbeat: 1 ms\nat 10 s: crash S1\nat 11 s: crash S2";
+    let play = stopped(flood);
+    let [failure] = &play.failures[..] else {
+        panic!("what follows is not played: {:?}", play.failures);
+    };
+    assert_eq!((failure.line, &*failure.text), (6, "at 10 s: crash S1"));
+    let why = &failure.situation;
+    assert!(
+        why.contains("messages are in flight, most of them") && why.contains("lower the latency"),
+        "{why}"
+    );
+}
+
+#[test]
+fn messages_that_a_script_multiplies_are_too_many_at_some_time() {
+    let double = "  duplicate the message\n".repeat(40);
+    let play = stopped(&format!("latency: 1 s\nat 0 ms: time out S1\n+1 ms:\n{double}"));
+    let line = play.failures[0].line;
+    assert!((10..30).contains(&line), "stopped in line {line}");
+}
+
+#[test]
+fn waits_in_vain_count_even_if_they_are_undone() {
+    // What the last step of each group waits for has happened just before, and does not happen again.
+    let again = |nth| {
+        format!(
+            "+1 ms: write x={nth} by c1\nwhen c1 was told x={nth}\nwhen S1 applied {}",
+            nth + 2
+        )
+    };
+    let script = "servers: 3\nheartbeat: 1 ms\npatience: 3600 s\nat 0 ms: time out S1\nwhen S1 leads\n".to_string();
+    let play = stopped(&(script + &lines(4, again)));
+    assert!(play.end.step < 10_000, "the waits are undone: {:?}", play.end);
+    let why = &play.failures[0].situation;
+    assert!(why.contains("waited in vain"), "{why}");
+}
+
+#[test]
+fn conditions_that_take_too_long_are_named() {
+    let wide = vec!["c1 was told x=1"; 2_000].join(" or ");
+    let play = stopped(&format!("{BUSY}when {wide}"));
+    let why = &play.failures[0].situation;
+    assert!(why.contains("conditions"), "{why}");
+}
+
+/// If the time grew with the square of the length, it would take minutes.
+#[test]
+fn a_line_can_be_long() {
+    let many = vec!["S1 leads"; 40_000].join(" and ");
+    let play = parse(&format!("at 0 ms: time out S1\nwhen {many}: expect {many}")).play();
+    assert_eq!(play.failures, []);
+}

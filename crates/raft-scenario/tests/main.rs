@@ -1,0 +1,11 @@
+//! All integration tests of this crate are one program, so that they are compiled and linked once.
+
+mod captions;
+mod healthy_majority;
+mod long_scripts;
+mod puzzles;
+mod returning_servers;
+mod same_bits;
+mod scenario_files;
+mod scenario_language;
+mod scenarios;

@@ -1,0 +1,352 @@
+//! Puzzles and predictions: what counts as solved, what does not, and whether the included ones are as they say.
+
+use raft_scenario::included::{all, named};
+use raft_scenario::{FailureKind, Judge, Limit, Scenario, Tool, Verdict};
+use raft_sim::{Command, Instant, Moment, NodeId, Recording};
+
+/// How many attempts the search makes at each puzzle. `PUZZLE_ATTEMPTS` asks for more.
+const ATTEMPTS: u64 = 600;
+
+/// The start of an included puzzle, then these steps, and five seconds more.
+fn attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
+    let included = named(name).unwrap_or_else(|| panic!("there is no puzzle {name}"));
+    let (start, _) = included.source.split_once("solution:").unwrap();
+    let play = Scenario::parse(&format!("{start}solution:\n{steps}\n+5 s"))
+        .unwrap()
+        .play();
+    let judge = Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment);
+    (judge, play.recording, play.end)
+}
+
+fn verdict(name: &str, steps: &str) -> Verdict {
+    let (mut judge, recording, end) = attempt(name, steps);
+    judge.verdict(&recording, end)
+}
+
+fn puzzles() -> impl Iterator<Item = (&'static str, Scenario)> {
+    let chapter = all().filter(|included| included.chapter == "puzzles");
+    chapter.map(|included| (included.name, included.scenario()))
+}
+
+#[test]
+fn each_puzzle_is_solved_by_its_solution_and_not_by_waiting() {
+    assert_eq!(puzzles().count(), 16);
+    for (name, scenario) in puzzles() {
+        let (puzzle, play) = (scenario.puzzle.as_ref().unwrap(), scenario.play());
+        let (task, last) = (&play.stops[0], play.stops.last().unwrap());
+        let mut judge = Judge::new(&task.task, &play.recording, task.moment);
+        let (at, moves) = (last.moment, puzzle.moves);
+        assert_eq!(
+            judge.verdict(&play.recording, play.end),
+            Verdict::Solved { at, moves },
+            "{name}"
+        );
+        assert_eq!(verdict(name, "+20 s"), Verdict::Open { moves: 0 }, "{name}");
+        let goals = task.task.goals.iter().map(|goal| &goal.words);
+        let mut texts = goals
+            .chain([&puzzle.hint])
+            .chain(play.stops.iter().map(|stop| &stop.text));
+        assert!(texts.all(|text| text.en != text.zh), "{name} lacks a language");
+        assert!(!puzzle.idea.goals.is_empty(), "{name} names no idea");
+    }
+}
+
+#[test]
+fn the_search_finds_no_shorter_way_and_none_around_the_idea() {
+    let attempts = std::env::var("PUZZLE_ATTEMPTS").map_or(ATTEMPTS, |number| number.parse().expect("a number"));
+    let mut wrong = Vec::new();
+    for (name, scenario) in puzzles() {
+        let findings = scenario
+            .search(attempts)
+            .unwrap_or_else(|| panic!("{name} has failures"));
+        assert!(findings.solutions > 0, "{name}: the search is blind");
+        let found = [("shorter", findings.shorter), ("around the idea", findings.around)];
+        wrong.extend(found.into_iter().filter_map(|(what, found)| {
+            let found = found?;
+            Some(format!(
+                "{what}: #puzzle={name}&{} {:?}",
+                found.code(),
+                found.recording.commands
+            ))
+        }));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_search_finds_the_flaws_of_a_careless_puzzle() {
+    let careless = "title: t\ngoal: not S1 leads\nmay: crash, cut links\nmoves: 2\nidea: S1 met a higher term\n\
+        at 0 ms: time out S1\nwhen S1 has all matched: say: Depose S1.\nsolution: cut S1 <-> S2; cut S1 <-> S3";
+    let findings = Scenario::parse(careless).unwrap().search(100).unwrap();
+    assert_eq!(findings.shorter.map(|found| found.moves), Some(1));
+    let crash = Command::Crash { server: NodeId(1) };
+    assert!(
+        findings
+            .around
+            .unwrap()
+            .recording
+            .commands
+            .iter()
+            .any(|(_, it)| *it == crash)
+    );
+}
+
+#[test]
+fn unusual_right_ways_count() {
+    for (name, steps, expected) in [
+        (
+            "next-in-line",
+            "when S1 leads: crash S1; crash S2; crash S4\n+500 ms: crash S5; restart S2; restart S4",
+            6,
+        ),
+        (
+            "a-tie",
+            "then: time out S1\nwhen S1 has all matched: time out S2; time out S3; time out S4; time out S5",
+            5,
+        ),
+        ("two-links", "then: heal S4 <-> S5; heal S2 <-> S4", 2),
+        ("two-leaders", "then: pause S1", 1),
+        ("two-leaders", "then: partition S1, S2 | the rest", 1),
+        (
+            "gone-without-a-trace",
+            "then: write a=7 by c5\nwhen c5 was told a=7: partition S1, S2 | the rest; write b=8 by c6 to S1\n\
+            when the leader is past term 1\n+50 ms: heal everything",
+            4,
+        ),
+        (
+            "yesterdays-value",
+            "then: write z=9 by c7 to S1\nwhen c7 was told z=9: read z locally by c8 to S2",
+            2,
+        ),
+        (
+            "faster-than-its-disk",
+            "then: the disk of S1 takes 50 ms; write y=5 by c3 to S1",
+            2,
+        ),
+        (
+            "going-it-alone",
+            "then: add learner S3\nwhen S1 has committed 2: crash S2; add learner S2\n+200 ms: write x=1 by c1 to S1",
+            4,
+        ),
+        ("majority-yet-gone", "then: cut S1 <-> S2; heal S2 <-> S3", 2),
+    ] {
+        let verdict = verdict(name, steps);
+        assert!(
+            matches!(verdict, Verdict::Solved { moves, .. } if moves == expected),
+            "{name}: {verdict:?}"
+        );
+    }
+}
+
+#[test]
+fn wrong_ways_do_not_count() {
+    for (name, steps) in [
+        // Nobody leads for a while, but the votes are not split.
+        (
+            "a-tie",
+            "then: time out S1\n+20 ms: time out S2\n+20 ms: time out S3\n+20 ms: time out S4",
+        ),
+        ("two-links", "then: heal S1 <-> S2; heal S3 <-> S4"),
+        // A crashed leader is none.
+        ("two-leaders", "then: crash S1"),
+        // The write is late, but its client hears of it.
+        ("nobody-was-told", "then: crash S1; write x=1 by c1 to S1\n+25 s"),
+        ("not-yet", "then: time out S4"),
+        // The answer is on its way when S2 crashes.
+        (
+            "going-it-alone",
+            "then: write x=1 by c1 to S1\nwhen S1 has committed 2: crash S2",
+        ),
+        (
+            "going-it-alone",
+            "then: crash S2; try to remove S3; try to remove S2; write x=1 by c1 to S1",
+        ),
+        // S1 still reaches a majority.
+        ("the-hub", "then: cut S1 <-> S2; cut S2 <-> S3; write x=1 by c1 to S1"),
+        ("majority-yet-gone", "+200 ms: crash S1; heal S2 <-> S3"),
+    ] {
+        let verdict = verdict(name, steps);
+        assert!(matches!(verdict, Verdict::Open { .. }), "{name}: {verdict:?}");
+    }
+}
+
+#[test]
+fn moves_that_are_not_allowed_are_named() {
+    for (name, steps, expected) in [
+        ("next-in-line", "then: crash S2; time out S3", (2, Tool::TimeOut, None)),
+        ("two-links", "then: heal everything", (1, Tool::Partition, None)),
+        (
+            "one-cable",
+            "then: isolate S1",
+            (2, Tool::CutLinks, Some(Limit::Times(1))),
+        ),
+        (
+            "the-hub",
+            "then: cut S4 -> S1",
+            (1, Tool::CutLinks, Some(Limit::Server(NodeId(4)))),
+        ),
+        ("two-leaders", "then: switch off majority", (1, Tool::Rules, None)),
+    ] {
+        let Verdict::NotAllowed(objection) = verdict(name, steps) else {
+            panic!("{name} allows: {steps}");
+        };
+        assert_eq!((objection.nth, objection.tool, objection.limit), expected, "{name}");
+    }
+    let after = verdict("next-in-line", "then: crash S1\nwhen S3 leads: time out S2");
+    assert!(matches!(after, Verdict::Solved { moves: 1, .. }), "{after:?}");
+}
+
+#[test]
+fn a_recording_that_was_tampered_with_proves_nothing() {
+    type Tamper = fn(&mut Recording);
+    let cheats: [(Tamper, Verdict); 5] = [
+        (|recording| recording.seed += 1, Verdict::OtherStart),
+        (|recording| recording.config.servers = 3, Verdict::OtherStart),
+        (|recording| drop(recording.commands.remove(0)), Verdict::OtherStart),
+        (|recording| recording.commands[1].0.at = Instant(0), Verdict::OtherStart),
+        // The cluster would stand still for a second, and then all timers would be due.
+        (|recording| recording.commands[1].0.at.0 += 1_000_000, Verdict::Forged),
+    ];
+    for (tamper, expected) in cheats {
+        let (mut judge, mut recording, end) = attempt("two-leaders", "then: pause S1");
+        assert!(matches!(judge.verdict(&recording, end), Verdict::Solved { .. }));
+        tamper(&mut recording);
+        assert_eq!(judge.verdict(&recording, end), expected);
+    }
+}
+
+#[test]
+fn a_verdict_does_not_depend_on_the_way_to_its_moment() {
+    let steps = "then: write x=1 by c1 to S1\nwhen S1 sent entries with 2 to S5: crash S1";
+    let (mut judge, recording, _) = attempt("nobody-was-told", steps);
+    let fresh = judge.clone();
+    let mut seen = Vec::new();
+    for ms in (200..1_200).step_by(37).chain([700, 250, 1_100]) {
+        let (step, at) = (u64::MAX, Instant(ms * 1_000));
+        let (until, mut fresh) = (Moment { step, at }, fresh.clone());
+        assert_eq!(
+            judge.verdict(&recording, until),
+            fresh.verdict(&recording, until),
+            "at {ms} ms"
+        );
+        assert_eq!(judge.percents(until), fresh.percents(until), "at {ms} ms");
+        seen.push(judge.percents(until));
+    }
+    assert!(seen.contains(&vec![0, 0]) && seen.contains(&vec![100, 100]), "{seen:?}");
+    assert!(seen.iter().any(|percents| (1..100).contains(&percents[1])), "{seen:?}");
+}
+
+#[test]
+fn a_goal_lasts_without_a_break_and_then_means_afterwards() {
+    let solved_ms = |goals: &str| {
+        let script = "at 10 ms: say: Go.\nsolution: crash S1\nat 60 ms: restart S1\nat 70 ms: crash S1\nat 900 ms";
+        let text = format!("title: t\n{goals}\nmay: everything\nmoves: 3\n{script}");
+        let play = Scenario::parse(&text).unwrap().play();
+        let mut judge = Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment);
+        match judge.verdict(&play.recording, play.end) {
+            Verdict::Solved { at, .. } => Some(at.at.0 / 1_000),
+            _ => None,
+        }
+    };
+    assert_eq!(solved_ms("goal: S1 is down for 40 ms"), Some(50));
+    assert_eq!(solved_ms("goal: S1 is down for 51 ms"), Some(121));
+    assert_eq!(solved_ms("goal: S1 restarted\ngoal: S1 crashed"), Some(60));
+    assert_eq!(solved_ms("goal: S1 restarted\ngoal: then S1 crashed"), Some(70));
+    assert_eq!(solved_ms("goal: S1 crashed twice\ngoal: then S1 restarted"), None);
+}
+
+#[test]
+fn the_author_is_told_what_is_wrong_with_a_puzzle() {
+    let right = named("next-in-line").unwrap().source;
+    for (written, instead, expected) in [
+        ("moves: 1", "moves: 2", "another number of moves; write \"moves: 1\""),
+        (
+            "may: crash, restart",
+            "may: restart",
+            "does not allow move 1 of the solution: crash",
+        ),
+        ("goal: S3 leads", "goal: S5 leads", "does not reach the goal"),
+        ("goal: S3 leads", "goal: somebody leads", "reached without any move"),
+        (
+            "goal: S3 leads",
+            "goal: then S3 leads",
+            "a goal before \"then\" is missing",
+        ),
+        (
+            "goal: S3 leads",
+            "goal: S3 leads soon",
+            "expected \"|\" or the end of the line, found \"soon\"",
+        ),
+        (
+            "may: crash, restart",
+            "may: crash, restrat",
+            "did you mean \"restart\"?",
+        ),
+        (
+            "may: crash, restart",
+            "",
+            "a puzzle needs a line like \"may: crash, restart\"",
+        ),
+        ("solution:", "", "the solution is missing"),
+        (
+            "solution:",
+            "then: say: More.\nsolution:",
+            "exactly one caption stands before the solution",
+        ),
+    ] {
+        let told = match Scenario::parse(&right.replace(written, instead)) {
+            Ok(scenario) => scenario.play().failures[0].to_string(),
+            Err(error) => error.to_string(),
+        };
+        assert!(told.starts_with("line ") && told.contains(expected), "{told}");
+        assert_ne!(raft_scenario::in_chinese(&told).split_once('：').unwrap().1, told);
+    }
+}
+
+#[test]
+fn every_question_of_an_example_has_choices_in_both_languages() {
+    let stops = all().flat_map(|included| included.scenario().play().stops);
+    let questions: Vec<_> = stops.filter(|stop| stop.is_question).collect();
+    assert!(questions.len() > 50);
+    for question in questions {
+        assert!(question.right_choice.is_some(), "{}", question.text.en);
+        let mut choices = question.choices.iter();
+        assert!(
+            choices.all(|it| it.en != it.zh || it.en.len() == 2),
+            "{}",
+            question.text.en
+        );
+    }
+}
+
+#[test]
+fn exactly_one_choice_must_come_true() {
+    let play = |choices: &str| {
+        let text = format!("title: t\nat 0 ms: crash S2; time out S1\nask: Who?\n{choices}\nwhen S1 leads: say: S1.");
+        Scenario::parse(&text).map(|scenario| scenario.play())
+    };
+    let failures = |choices| {
+        play(choices)
+            .unwrap()
+            .failures
+            .into_iter()
+            .map(|it| it.kind)
+            .collect::<Vec<_>>()
+    };
+    // What happened before the question does not count.
+    let right = play("choice: S2 crashed | Gone\nchoice: S1 was elected").unwrap();
+    assert_eq!(
+        (right.stops[0].right_choice, &*right.stops[0].choices[1].zh),
+        (Some(1), "S1 was elected")
+    );
+    assert_eq!(
+        failures("choice: S1 leads\nchoice: somebody leads"),
+        [FailureKind::TrueChoices(2)]
+    );
+    assert_eq!(
+        failures("choice: S3 leads\nchoice: S4 leads"),
+        [FailureKind::TrueChoices(0)]
+    );
+    let error = play("choice: S1 leads").unwrap_err().to_string();
+    assert_eq!(error, "line 3, column 1: a question has two to four choices");
+}

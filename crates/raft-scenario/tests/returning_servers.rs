@@ -1,0 +1,329 @@
+//! A server that comes back learns what it has missed, at the price that this costs. Each script is played with many
+//! seeds and options.
+
+use raft_scenario::Scenario;
+
+const SEEDS: u64 = 20;
+
+/// Plays a script, with these settings, with one seed after the other.
+#[track_caller]
+fn holds(settings: &str, script: &str) {
+    for seed in 1..=SEEDS {
+        let scenario = format!("title: Back again\nseed: {seed}\n{settings}\n{script}");
+        let play = Scenario::parse(&scenario).expect("the script can be read").play();
+        let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
+        assert!(
+            failures.is_empty(),
+            "{settings}, with seed {seed}:\n{}",
+            failures.join("\n")
+        );
+    }
+}
+
+const ELECTIONS: [&str; 3] = [
+    "options: none",
+    "options: pre-vote, check-quorum",
+    "election: two-stage",
+];
+
+#[test]
+fn a_removed_server_that_does_not_know_the_leader_is_told() {
+    for election in ELECTIONS {
+        holds(
+            &format!("servers: 3\n{election}\nbatch: 1 byte\nin flight: 1 message"),
+            "at 50 ms: time out S1\n\
+             when S1 leads\n\
+             when S1 has all matched: isolate S3\n\
+             +1 s: remove S3\n\
+             +500 ms: add voter S4\n\
+             when S4 is a voter and S4 has committed 3: transfer leadership to S4\n\
+             when S4 leads: rejoin S3\n\
+             when S3 has committed 3\n\
+             +1 s: expect S4 leads\n",
+        );
+    }
+}
+
+/// S1 and S2 are no members either, but they know who is.
+#[test]
+fn a_removed_server_is_told_by_removed_servers() {
+    holds(
+        "servers: 3",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S3\n\
+         +400 ms: replace members by S4, S5, S6\n\
+         when S4 leads or S5 leads or S6 leads\n\
+         +500 ms: rejoin S3\n\
+         when S3 has committed 3\n",
+    );
+}
+
+#[test]
+fn a_removal_that_only_a_snapshot_tells_is_learned() {
+    for election in ELECTIONS {
+        holds(
+            &format!("servers: 3\n{election}\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes\nduplication: 30 %"),
+            "at 50 ms: time out S1\n\
+             when S1 leads\n\
+             when S1 has all matched: isolate S3\n    write x=1 by c1 to S1\n\
+             when c1 was told x=1\n\
+             +1 s: remove S3\n\
+             +500 ms: take a snapshot on S1\n    take a snapshot on S2\n\
+             +100 ms: rejoin S3\n\
+             when S3 has committed 3\n",
+        );
+    }
+}
+
+/// The leader that added it was cut off with it, so nothing removes it: the entry that added it is gone.
+#[test]
+fn a_server_whose_addition_was_undone_is_told() {
+    for before in ["add learner S5", "write x=1 by c1"] {
+        holds(
+            "servers: 3",
+            &format!(
+                "at 50 ms: time out S1\n\
+                 when S1 has all matched: {before}\n\
+                 +300 ms: partition S1, S4 | S2, S3, S5\n    add voter S4\n\
+                 when S4 has entry 3: isolate S4\n\
+                 when S2 or S3 leads: heal S1 <-> S2, S3\n\
+                 +2 s: rejoin S4\n\
+                 +3 s: expect S4 follows the leader or S4 believes S4 is no member\n    expect not S4 is a candidate\n"
+            ),
+        );
+    }
+}
+
+/// It has an entry with members of its own, which was never committed.
+#[test]
+fn a_removed_leader_that_had_begun_a_change_is_told() {
+    holds(
+        "servers: 3",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S1\n    write x=1 by c1 to S1\n    write x=2 by c2 to S1\n\
+         +50 ms: remove S3 at S1\n\
+         +50 ms: crash S1\n\
+         when S2 or S3 leads\n\
+         when the leader has committed an entry of its term: remove S1\n\
+         +1 s: restart S1\n\
+         +2 s: rejoin S1\n\
+         +3 s: expect S1 believes S1 is no member\n    expect not S1 is a candidate\n",
+    );
+}
+
+#[test]
+fn a_dead_server_that_was_removed_gets_no_more_messages() {
+    holds(
+        "servers: 3\nworkload: 3 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: crash S3\n\
+         +2 s: remove S3\n\
+         +10 s: expect S1 sent message to S3 at most 100 times\n",
+    );
+}
+
+/// S5 has the higher term of the two, and S4 learns of it while it receives the snapshot.
+#[test]
+fn a_removed_server_gets_the_whole_snapshot_although_its_term_rises() {
+    holds(
+        "servers: 5\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S4\n    isolate S5\n    write x=1 by c1 to S1\n\
+         when c1 was told x=1: replace members by S1, S2, S3\n\
+         when the members are S1, S2, S3\n\
+         +2 s: take a snapshot on S1\n    rejoin S4\n\
+         when S4 got snapshot from S1 at least 10 times\n\
+         +1 s: rejoin S5\n\
+         +10 s:\n    expect S4 believes S4 is no member\n    expect S5 believes S5 is no member\n    \
+         expect S1 sent message to S4 at most 300 times\n",
+    );
+}
+
+#[test]
+fn a_leader_that_compacts_its_log_stops_telling_a_removed_server() {
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S3\n    write x=1 by c1 to S1\n\
+         when c1 was told x=1: remove S3\n\
+         +1 s: take a snapshot on S1\n    rejoin S3\n    write x=2 by c1\n\
+         when S3 got snapshot from S1 at least 4 times: take a snapshot on S1\n\
+         +10 s:\n    expect S3 believes S3 is no member\n    expect S1 sent AppendEntries to S3 at most 60 times\n",
+    );
+}
+
+#[test]
+fn a_server_that_joined_a_moment_ago_is_told_of_its_removal() {
+    for change in ["remove S4", "replace members by S1, S2, S3"] {
+        holds(
+            "servers: 3",
+            &format!(
+                "at 50 ms: time out S1\n\
+                 when S1 has committed an entry of its term: add voter S4\n\
+                 when S4 has entry 2\n\
+                 +500 ms: isolate S4\n    {change}\n\
+                 when the members are S1, S2, S3\n\
+                 +2 s: rejoin S4\n\
+                 +5 s:\n    expect S4 believes S4 is no member\n    expect S1 sent message to S4 at most 100 times\n"
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_lost_chunk_of_a_snapshot_is_sent_again_to_a_removed_server() {
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S3\n    write x=1 by c1 to S1\n\
+         when c1 was told x=1: remove S3\n\
+         +2 s: take a snapshot on S1\n    write x=2 by c1 to S1\n\
+         when c1 was told x=2\n\
+         +100 ms: rejoin S3\n\
+         when S3 got snapshot from S1 at least 4 times: write x=3 by c1 to S1\n\
+         when c1 was told x=3: take a snapshot on S1\n\
+         when S3 installed a snapshot: drop the next snapshot from S1 to S3\n\
+         +10 s:\n    expect S3 believes S3 is no member\n    expect S1 sent message to S3 at most 100 times\n",
+    );
+}
+
+/// The follower's commit index is lower than the leader's.
+#[test]
+fn a_leader_stops_when_only_a_follower_has_reported_the_removal() {
+    holds(
+        "servers: 3\nbatch: 30 bytes\nlatency S1 <-> S2: 40 ms\n\
+         workload: 3 clients every 20 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: isolate S3\n    remove S3\n\
+         +2 s: rejoin S3\n    drop every snapshot from S1 to S3\n\
+         +1 s: leave messages alone\n\
+         +10 s:\n    expect S3 believes S3 is no member\n    expect S1 sent message to S3 at most 250 times\n",
+    );
+}
+
+#[test]
+fn a_removed_learner_is_told() {
+    holds(
+        "servers: 3",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: add learner S4\n\
+         when S4 has committed 2\n\
+         +100 ms: isolate S4\n\
+         +100 ms: remove S4\n\
+         +200 ms: transfer leadership to S2\n\
+         when S2 leads\n\
+         +200 ms: rejoin S4\n\
+         when S4 has committed 3\n",
+    );
+}
+
+#[test]
+fn a_server_that_lost_its_disk_gets_the_log_when_it_is_added_again() {
+    for joins in ["voter", "learner"] {
+        holds(
+            "servers: 3\nbatch: 10 bytes\nworkload: 2 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
+            &format!(
+                "at 50 ms: time out S1\n\
+                 when S1 has all matched\n\
+                 +300 ms: erase the disk of S3\n    remove S3\n\
+                 +300 ms: add {joins} S3\n    restart S3\n\
+                 when S3 has committed 30\n"
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_snapshot_is_sent_once_however_often_the_network_repeats_it() {
+    // The snapshot has about 60 bytes.
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte\nduplication: 50 %\nreordering: 30 %\n\
+         election timeout: 1 to 2 s",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: crash S3\n    write x=1 by c1 to S1\n\
+         +3 s: take a snapshot on S1\n    restart S3\n\
+         when S3 installed a snapshot: expect S1 sent snapshot to S3 at most 180 times\n",
+    );
+}
+
+/// A round trip takes longer than three heartbeat intervals.
+#[test]
+fn a_snapshot_is_sent_once_on_a_slow_network() {
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte\nduplication: 50 %\nlatency: 100 to 150 ms\n\
+         election timeout: 1 to 2 s\npatience: 120 s",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: crash S3\n    write x=1 by c1 to S1\n\
+         +3 s: take a snapshot on S1\n    restart S3\n\
+         when S3 installed a snapshot: expect S1 sent snapshot to S3 at most 150 times\n",
+    );
+}
+
+#[test]
+fn a_slow_follower_needs_one_snapshot_under_load() {
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nsnapshot every: 5 entries\nsnapshot chunk: 10 bytes\n\
+         batch: 100 bytes\nin flight: 1 message\n\
+         workload: 3 clients every 20 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: crash S3\n\
+         +2 s: restart S3\n\
+         +10 s:\n    expect S3 installed a snapshot\n    expect S3 installed a snapshot at most twice\n",
+    );
+}
+
+/// Messages overtake each other. A follower rejects those that arrive too early, but most entries are sent once.
+#[test]
+fn a_follower_that_is_behind_gets_each_entry_a_few_times_at_most() {
+    holds(
+        "servers: 3\nbatch: 1 byte\nworkload: 4 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: crash S3\n\
+         +3 s: restart S3\n\
+         +2 s: expect S1 sent entries to S3 at most 600 times\n",
+    );
+}
+
+/// It answers all heartbeats of the pause at once.
+#[test]
+fn a_server_that_was_paused_gets_a_lost_entry_once() {
+    holds(
+        "servers: 3\nheartbeat: 20 ms",
+        "at 50 ms: time out S1\n\
+         when S1 has all matched: pause S3\n\
+         +1 s:\n    drop the next entries from S1 to S3\n    write x=1 by c1 to S1\n\
+         +1 s: resume S3\n\
+         +200 ms: expect S1 sent entries to S3 at most 8 times\n",
+    );
+}
+
+/// S1 is always the first to start an election, and its vote is written when that is over.
+#[test]
+fn a_slow_disk_leaves_the_others_a_leader() {
+    for election in ELECTIONS {
+        for write_ms in [100, 150, 180, 200, 250, 290, 310, 600] {
+            holds(
+                &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
+                &format!(
+                    "at 50 ms: time out S5\n\
+                     when S5 leads\n\
+                     when S5 has all matched: the disk of S1 takes {write_ms} ms\n    crash S5\n\
+                     when somebody leads\n"
+                ),
+            );
+        }
+    }
+}
+
+#[test]
+fn a_stalled_disk_leaves_the_others_a_leader() {
+    for election in ELECTIONS {
+        holds(
+            &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
+            "at 50 ms: time out S5\n\
+             when S5 leads\n\
+             when S5 has all matched: stall the disk of S1\n    crash S5\n\
+             when S2 or S3 or S4 leads\n",
+        );
+    }
+}

@@ -1,0 +1,27 @@
+//! `violations.txt` of `raft-sim` has a recording for each property that an included scenario violates.
+//! `UPDATE_GOLDENFILES=1` writes it again.
+
+use raft_scenario::included::{self, Included};
+use raft_sim::{Code, Property};
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../raft-sim/tests/violations.txt");
+
+#[test]
+fn each_property_that_a_scenario_violates_has_a_golden_recording() {
+    let scenarios: Vec<_> = included::all().map(Included::scenario).collect();
+    let violating = |property| scenarios.iter().find(|it| it.violates().contains(property));
+    let violating: Vec<_> = Property::ALL.iter().filter_map(violating).collect();
+    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        let lines = violating.iter().map(|scenario| {
+            let play = scenario.play();
+            format!(
+                "{} {}\n",
+                play.trace_hash,
+                Code::new(play.recording, play.end, play.trace_hash).encode()
+            )
+        });
+        std::fs::write(FILE, lines.collect::<String>()).expect("the table can be written");
+    }
+    let golden = std::fs::read_to_string(FILE).expect("it is in the repository");
+    assert_eq!(golden.lines().count(), violating.len());
+}

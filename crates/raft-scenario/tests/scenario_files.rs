@@ -1,0 +1,458 @@
+//! Scenario files as people write and save them: they are understood, or the error names the line, the cause and a
+//! remedy.
+
+use std::collections::BTreeSet;
+
+use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE};
+use raft_scenario::{Action, Saved, Scenario, When, in_chinese};
+use raft_sim::Config;
+
+#[path = "../examples/play/text.rs"]
+mod text;
+
+/// The meaning of a script, without its title and its texts.
+fn meaning(rest: &str) -> (Config, Vec<(When, Vec<Action>)>) {
+    let scenario = Scenario::parse(&format!("title: t\n{rest}")).unwrap_or_else(|error| panic!("{rest}\n{error}"));
+    let actions = |actions: Vec<(usize, String, Action)>| actions.into_iter().map(|(_, _, action)| action).collect();
+    let steps = scenario
+        .script
+        .into_iter()
+        .map(|step| (step.when, actions(step.actions)));
+    (scenario.config, steps.collect())
+}
+
+fn check_same(pairs: &[(&str, &str)]) {
+    for (written, plain) in pairs {
+        assert_eq!(meaning(written), meaning(plain), "{written}");
+    }
+}
+
+fn check_refused(texts: &[(&str, &str)]) {
+    for (written, message) in texts {
+        match Scenario::parse(&format!("title: t\n{written}")) {
+            Err(error) => assert_eq!(error.to_string(), *message, "{written}"),
+            Ok(_) => panic!("this was read: {written}"),
+        }
+    }
+}
+
+#[test]
+fn full_width_characters_count_as_ascii() {
+    check_same(&[
+        (
+            "servers：３\nat 0 ms：time out Ｓ１",
+            "servers: 3\nat 0 ms: time out S1",
+        ),
+        (
+            "at ０．５ s: partition S1，S2｜S3、S4；crash S5。",
+            "at 500 ms: partition S1, S2 | S3, S4\n  crash S5",
+        ),
+        ("at 0 ms:\n\u{3000}\u{3000}loss　5％", "at 0 ms:\n  loss 5 %"),
+        ("＃ a comment\nat 0 ms: write x＝1 by c1", "at 0 ms: write x=1 by c1"),
+    ]);
+}
+
+#[test]
+fn word_processors_change_arrows_dashes_and_quotation_marks() {
+    check_same(&[
+        (
+            "latency: 10–15 ms\nat 0 ms: cut S1 → S2; cut S1 ↔ S3; cut S2 –> S3",
+            "latency: 10 to 15 ms\nat 0 ms:\n  cut S1 -> S2\n  cut S1 <-> S3\n  cut S2 -> S3",
+        ),
+        ("at 0 ms: write x=“1” by c1", "at 0 ms: write x=1 by c1"),
+    ]);
+}
+
+#[test]
+fn one_or_several_spaces_and_synonyms_make_no_difference() {
+    check_same(&[
+        ("server: 3\nat 0ms: crash S1", "servers: 3\nat 0 ms: crash S1"),
+        ("batch: 1 bytes\nat 0: crash S 1", "batch: 1 byte\nat 0 ms: crash S1"),
+        (
+            "election timeout: 150-300ms\nat 0: crash S1",
+            "election timeout: 150 to 300 ms\nat 0 ms: crash S1",
+        ),
+        (
+            "options: PreVote and CheckQuorum\nat 0: crash S1",
+            "options: pre-vote, check-quorum\nat 0: crash S1",
+        ),
+        ("when S1 and S2 have 2 entries", "when S1, S2 has 2 entries"),
+        ("when S1 is the leader in term 2", "when S1 leads term 2"),
+        ("after 2 seconds: timeout S1", "+2 s: time out S1"),
+        (
+            "at 0: crash S1\nat +20 ms: restart S1",
+            "at 0: crash S1\n+20 ms: restart S1",
+        ),
+        ("wait for 20 ms\nwait until S1 leads", "+20 ms\nwhen S1 leads"),
+        ("after S1 becomes the leader: crash S1", "when S1 leads: crash S1"),
+        (
+            "latency: 10ms-15ms\nat 0: heal all",
+            "latency: 10 to 15 ms\nat 0: heal everything",
+        ),
+        ("at 0: write x=1 by client 1 on server 2", "at 0: write x=1 by c1 to S2"),
+        ("at 0: crash server S1 and node S2", "at 0: crash S1, S2"),
+        (
+            "at 0: expect S1 leads and crash S1  // now",
+            "at 0:\n  expect S1 leads\n  crash S1",
+        ),
+        ("at 0: crash S1 and S2", "at 0: crash S1, S2"),
+    ]);
+}
+
+#[test]
+fn one_line_can_do_several_things() {
+    let expected = "at 0 ms:\n  crash S1\n  crash S2\n  restart S1";
+    check_same(&[
+        ("at 0 ms: crash S1; crash S2; restart S1", expected),
+        ("at 0 ms: crash S1, crash S2 and restart S1  # all at once", expected),
+    ]);
+}
+
+#[test]
+fn line_ends_and_margins_make_no_difference() {
+    let plain = "servers: 3\nat 0 ms:\n  crash S1\n+5 ms: restart S1";
+    let written = format!("title: t\n{plain}");
+    for other in [
+        written.replace('\n', "\r\n"),
+        written.replace('\n', "\r"),
+        written.replace('\n', "\n    ").replace("title", "    title"),
+    ] {
+        let mut scenario = Scenario::parse(&other).unwrap_or_else(|error| panic!("{other:?}\n{error}"));
+        scenario
+            .script
+            .iter_mut()
+            .for_each(|step| step.text = step.text.trim().to_string());
+        assert_eq!(scenario, Scenario::parse(&written).unwrap(), "{other:?}");
+    }
+}
+
+#[test]
+fn a_text_in_one_language_is_used_for_both() {
+    let words = |head: &str| {
+        let scenario = Scenario::parse(&format!("{head}\nat 0 ms: crash S1")).unwrap();
+        [scenario.title.en, scenario.title.zh, scenario.text.en, scenario.text.zh]
+    };
+    assert_eq!(words("title: T\ntext: Once."), ["T", "T", "Once.", "Once."]);
+    assert_eq!(words("标题：题\n说明：文"), ["题", "题", "文", "文"]);
+    assert_eq!(words("title: T\n標題: 题\ntext: Once."), ["T", "题", "Once.", "Once."]);
+    assert_eq!(words("title: T"), ["T", "T", "", ""]);
+}
+
+#[test]
+fn a_missing_colon_is_called_so() {
+    check_refused(&[
+        (
+            "when S1 leads crash S1",
+            "line 2, column 15: a colon is missing; write \"when S1 leads: crash S1\"",
+        ),
+        (
+            "when S1 leads，crash S1",
+            "line 2, column 14: a colon is missing; write \"when S1 leads: crash S1\"",
+        ),
+        (
+            "at 0 ms crash S1",
+            "line 2, column 9: a colon is missing; write \"at 0 ms: crash S1\"",
+        ),
+        (
+            "servers 3",
+            "line 2, column 9: a colon is missing; write \"servers: 3\"",
+        ),
+        (
+            "heartbeat = 50 ms",
+            "line 2, column 11: a colon is missing; write \"heartbeat: 50 ms\"",
+        ),
+        (
+            "at 100 ms — crash S1",
+            "line 2, column 11: a colon is missing; write \"at 100 ms: crash S1\"",
+        ),
+        (
+            "text Hello",
+            "line 2, column 6: a colon is missing; write \"text: Hello\"",
+        ),
+        (
+            "at 0 ms: set heartbeat 50 ms",
+            "line 2, column 24: a colon is missing; write \"set heartbeat: 50 ms\"",
+        ),
+    ]);
+}
+
+#[test]
+fn a_missing_unit_is_called_so() {
+    check_refused(&[
+        (
+            "at 5: crash S1",
+            "line 2, column 5: the unit after 5 is missing; write \"5 ms\"",
+        ),
+        (
+            "latency: 10 to 15",
+            "line 2, column 18: the unit after 10 to 15 is missing; write \"10 to 15 ms\"",
+        ),
+        (
+            "batch: 10",
+            "line 2, column 10: the unit after 10 is missing; write \"10 bytes\"",
+        ),
+        (
+            "heartbeat: 1,000 ms",
+            "line 2, column 12: there is a comma inside a number; write \"1000\" for a thousand, and \"0.5\" for a half",
+        ),
+        (
+            "latency: 10'000 us",
+            "line 2, column 10: the thousands of a number are written without a sign between them; write \"10000\" for ten \
+             thousand",
+        ),
+    ]);
+}
+
+#[test]
+fn misplaced_lines_get_a_hint() {
+    let late = "line 3, column 1: this must come before the first step; move it up";
+    check_refused(&[
+        ("at 0 ms: crash S1\nservers: 3", late),
+        ("at 0 ms: crash S1\n说明: 文", late),
+        (
+            "at 0 ms: crash S1\nlatency: 10 ms",
+            &format!("{late}, or write \"latency 10 ms\" to change it from here on"),
+        ),
+        (
+            "at 0 ms: crash S1\nheartbeat：50 ms",
+            &format!("{late}, or write \"set heartbeat：50 ms\" to change it from here on"),
+        ),
+        (
+            "text: A text.\n  servers: 3\nat 0 ms: crash S1",
+            "line 3, column 3: this line is indented, so it belongs to the line above; remove the spaces before it",
+        ),
+        (
+            "text: A text that\ngoes on.",
+            "line 3, column 1: expected a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\", \
+             found \"goes\"; indent the lines that continue a text",
+        ),
+    ]);
+}
+
+#[test]
+fn common_mistakes_get_a_hint() {
+    for (written, hint) in [
+        ("at 0: crash S1 S2", "servers are joined by commas, like \"S1, S2\""),
+        (
+            "when S1 does not lead",
+            "\"not\" stands before the server, like \"not S1 leads\"",
+        ),
+        (
+            "at 0: write x=hello world by c1",
+            "a value is one word, like \"hello-world\"",
+        ),
+        (
+            "when S1 lacks entry 2 on disk",
+            "write it like \"not S1 has entry 2 on disk\"",
+        ),
+        ("100 ms: crash S1", "write \"at 100 ms:\" or \"+100 ms:\""),
+    ] {
+        let error = Scenario::parse(&format!("title: t\n{written}")).unwrap_err();
+        assert_eq!(error.hint.as_deref(), Some(hint), "{written}: {error}");
+    }
+}
+
+#[test]
+fn an_error_names_the_line_to_change() {
+    let step = "at 0: crash S1";
+    for (written, line, hint) in [
+        (format!("title: t\n{step}\n-- a note"), 3, "a comment begins with \"#\""),
+        (format!("My crash\n\n{step}"), 1, "write \"title: My crash\""),
+        (
+            format!("title: t\nquestion: Why?\nquestion: How?\nanswer: So.\nservers: 3\n{step}"),
+            3,
+            "each question needs an answer, in the same languages",
+        ),
+        (
+            format!("title: t\nquestion: Why?\nanswer: So.\n问题: 为什么？\nservers: 3\n{step}"),
+            4,
+            "each question needs an answer, in the same languages",
+        ),
+    ] {
+        let error = Scenario::parse(&written).unwrap_err();
+        assert_eq!(
+            (error.line, error.hint.as_deref()),
+            (line, Some(hint)),
+            "{written}: {error}"
+        );
+    }
+}
+
+#[test]
+fn misspelt_keywords_get_a_suggestion() {
+    for (written, meant) in [
+        ("latncy: 10 ms", "latency"),
+        ("without: one vote per term", "one-vote-per-term"),
+        ("at50 ms: crash S1", "at 50"),
+        ("at 0 ms: crsh S1", "crash"),
+        ("at 0 ms: expect violated electionsafety", "election-safety"),
+        ("at 0 ms: drop the next hartbeat", "heartbeat"),
+        ("nodes: 5", "servers"),
+        ("延迟：10 ms", "latency"),
+        ("at 0 ms: kill S1", "crash"),
+        ("when S1 laeds: crash S1", "leads"),
+        ("at 0 ms: crash S1\nwjen S1 leads", "when"),
+    ] {
+        let error = Scenario::parse(&format!("title: t\n{written}"))
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.ends_with(&format!("did you mean \"{meant}\"?")),
+            "{written}: {error}"
+        );
+    }
+}
+
+#[test]
+fn chinese_is_for_titles_and_texts() {
+    let error = Scenario::parse("标题: 题\n任期 2: crash S1").unwrap_err().to_string();
+    assert!(
+        error.ends_with("found \"任期\"; only titles and texts can be in Chinese"),
+        "{error}"
+    );
+}
+
+const CHINESE: &str = "标题: 选举\n说明: 你好。\nat 0 ms: crash S1\n";
+
+fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(bytes).collect()
+}
+
+#[test]
+fn files_are_read_in_the_encoding_that_they_were_saved_in() {
+    let traditional = "標題: 選舉\nat 0 ms: crash S1\n";
+    for (bytes, text, encoding, is_guess) in [
+        (CHINESE.into(), CHINESE, UTF_8, false),
+        (format!("\u{feff}{CHINESE}").into_bytes(), CHINESE, UTF_8, false),
+        (
+            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_le_bytes),
+            CHINESE,
+            UTF_16LE,
+            false,
+        ),
+        (
+            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_be_bytes),
+            CHINESE,
+            UTF_16BE,
+            false,
+        ),
+        (utf_16(CHINESE, u16::to_le_bytes), CHINESE, UTF_16LE, true),
+        (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE, true),
+        (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK, true),
+        (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
+        (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
+    ] {
+        let expected = Saved {
+            text: text.to_string(),
+            encoding: encoding.name(),
+            is_guess,
+        };
+        assert_eq!(text::read(&bytes), Ok(expected));
+    }
+}
+
+#[test]
+fn other_file_formats_get_a_hint() {
+    for (bytes, message) in [
+        (
+            &b"title: t\ntext: D\xe9j\xe0 vu\nat 0 ms: crash S1"[..],
+            "line 2: \"text: D\u{fffd}j\u{fffd} vu\" has characters that are neither UTF-8 nor GBK; save the file as UTF-8",
+        ),
+        (
+            b"title: t\nat 0 \0ms: crash S1",
+            "line 2: the file is damaged: a zero byte is no text; write the line anew",
+        ),
+        (
+            b" \r\n",
+            "line 1: the file is empty; begin with a line like \"title: My first scenario\"",
+        ),
+        (
+            b"PK\x03\x04\x14\0",
+            "line 1: the file is a document of a word processor, or an archive; save it as plain text, in UTF-8",
+        ),
+        (
+            b"{\\rtf1\\ansi title: t}",
+            "line 1: the file is a document in rich text (RTF); save it as plain text, in UTF-8",
+        ),
+        (
+            b"\xff\xfet\0i\0t",
+            "the file is damaged: it is not wholly UTF-16LE; save it as UTF-8",
+        ),
+    ] {
+        assert_eq!(text::read(bytes), Err(message.to_string()));
+        assert_eq!(english_in(message), None);
+    }
+}
+
+#[test]
+fn the_example_of_the_readme_is_as_it_says() {
+    let readme = include_str!("../../../README.md").replace("\r\n", "\n");
+    let (_, example) = readme
+        .split_once("```text\n")
+        .expect("the first text in the file is a scenario");
+    let (example, _) = example.split_once("```").expect("it ends");
+    let play = Scenario::parse(example).expect("it is a scenario").play();
+    assert_eq!(play.failures, []);
+}
+
+/// The Chinese of a message, if it has a word in lower-case English outside of quotation marks.
+fn english_in(message: &str) -> Option<String> {
+    let chinese = in_chinese(message);
+    let unquoted = chinese.split(['“', '”']).step_by(2);
+    let mut words = unquoted.flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphabetic()));
+    let has_english = words.any(|word| word.starts_with(char::is_lowercase) && word != "ms");
+    has_english.then_some(chinese)
+}
+
+/// The lines of the included scenarios are cut off, or get a wrong word, once for each pair of words.
+#[test]
+fn mistakes_are_explained_in_chinese() {
+    let lines = raft_scenario::included::all().flat_map(|included| included.source.lines());
+    let lines = lines.filter(|line| line.is_ascii() && line.len() < 70 && !line.contains('"'));
+    let (mut tried, mut english) = (BTreeSet::new(), BTreeSet::new());
+    for line in lines {
+        let head = if line.starts_with(' ') {
+            "title: t\nthen"
+        } else {
+            "title: t"
+        };
+        let words: Vec<&str> = line.split(' ').collect();
+        for place in (0..words.len()).filter(|&place| !words[place].is_empty()) {
+            if !tried.insert(
+                words[place.saturating_sub(1)..=place]
+                    .join(" ")
+                    .replace(char::is_numeric, ""),
+            ) {
+                continue;
+            }
+            for wrong in ["#", "", "0", "99999999", "1,5", "宕机"] {
+                let line = [&words[..place], &[wrong], &words[place + 1..]].concat().join(" ");
+                let error = Scenario::parse(&format!("{head}\n{line}\n{line}")).err();
+                english.extend(error.and_then(|error| english_in(&error.to_string())));
+            }
+        }
+    }
+    assert!(english.is_empty(), "scenario/chinese.txt lacks words of {english:#?}");
+    let error = Scenario::parse("标题：甲\nlatency: 10").unwrap_err();
+    assert_eq!(
+        in_chinese(&error.to_string()),
+        "第 2 行第 12 列：“10”后面缺少单位；请写成“10 ms”"
+    );
+}
+
+#[test]
+fn failures_are_explained_in_chinese() {
+    for script in [
+        "then: expect S1 leads",
+        "when S1 has entry 9",
+        "at 9 ms\nat 1 ms",
+        "then: crash S9",
+        "then: crash the leader",
+        "then: remove S2",
+        "then: time out S1\nwhen S1 leads: remove S2",
+        "then: set heartbeat: 9 s",
+    ] {
+        let play = Scenario::parse(&format!("title: t\n{script}")).unwrap().play();
+        assert_eq!(english_in(&play.failures[0].to_string()), None);
+    }
+}

@@ -1,0 +1,121 @@
+// How the program arrives: slowly, not at all, or while another build is published.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { extname } from 'node:path';
+
+import { test as base } from '@playwright/test';
+
+import { TYPES } from '../server.mjs';
+import { expect, isolated, Playground } from './playground.mjs';
+
+const HASH = /(?<=-)[\da-f]{12,16}(?=\.\w|_bg\.wasm)/g;
+
+isolated('a first visit asks for each file once, and for nothing that it does not need', async ({ page, watch }) => {
+  const playground = await Playground.open(page, '');
+  await playground.shape(3).click();
+  await expect(playground.label(3)).toContainText('crashed');
+  const files = watch.requests.map((address) => new URL(address).pathname.slice(1).replace(HASH, '#'));
+  expect(files.filter((name) => !/^(icon|canvas-worker)/.test(name)).sort()).toEqual(
+    ['', 'bindings-#.js', 'folder.js', 'page-#.css', 'raft-playground.js', 'styles-#.js', 'texts.en-#.js', 'web-#_bg.wasm'],
+  );
+});
+
+isolated('a script that only listens hears when an element is ready, and what happens then', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['raft-ready', 'raft-change']) addEventListener(name, ({ target }) => (globalThis[name] = target.snapshot().servers.length));
+  });
+  await page.goto('example.html');
+  await new Playground(page.locator('#first')).shape(3).click();
+  await expect.poll(() => page.evaluate(() => [globalThis['raft-ready'], globalThis['raft-change']])).toEqual([5, 5]);
+});
+
+isolated('in an article, the first press on “Open in full” counts @chromium', async ({ page }) => {
+  await page.goto('example.html');
+  const full = page.waitForEvent('popup');
+  await page.locator('#first .full').click();
+  await expect.poll(async () => (await full).url()).toContain('#v1.');
+});
+
+isolated('the button and `ready` both try again what could not be loaded', async ({ page, watch }) => {
+  watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR|NetworkError|console: (\{\}|Error)|Failed to fetch/);
+  await page.route('**/*.wasm', (route) => route.abort());
+  await page.goto('example.html');
+  const [first, second] = ['#first', '#second'].map((id) => new Playground(page.locator(id)));
+  await expect(first.host.getByRole('alert')).toContainText('could not be loaded');
+  const isReady = () => second.host.evaluate((element) => element.ready.then(() => true, () => false));
+  expect(await isReady()).toBe(false);
+  await page.unroute('**/*.wasm');
+  await expect.poll(isReady).toBe(true);
+  await first.button('Try again').click();
+  await first.button('Play').click();
+  await expect(first.host.locator('.story')).toContainText('S5');
+});
+
+isolated('the link of an example shows no other cluster until the example has arrived @chromium', async ({ page }) => {
+  let letGo;
+  const held = new Promise((resolve) => (letGo = resolve));
+  await page.route('**/examples.en-*.js', (route) => held.then(() => route.continue()));
+  await page.goto('index.html#example=split-vote&step=2');
+  await expect(page.locator('.ring')).toBeAttached();
+  await expect(page.locator('.ring')).toBeHidden();
+  letGo();
+  await expect(page.locator('.example')).toBeVisible();
+});
+
+const test = base.extend({
+  /** A host that lets browsers keep all files but pages for an hour. `publish` replaces them by a build with other hashes. */
+  site: async ({ page }, use) => {
+    const dist = new URL('../../dist/', import.meta.url);
+    let files = new Map(readdirSync(dist).map((name) => [name, readFileSync(new URL(name, dist))]));
+    const server = createServer(({ url }, response) => {
+      const [name, type] = [url.slice(1).split('?')[0], extname(url.split('?')[0])];
+      if (!files.has(name)) response.writeHead(404).end();
+      else response.writeHead(200, { 'content-type': TYPES[type], 'cache-control': `max-age=${type === '.html' ? 0 : 3600}` }).end(files.get(name));
+    });
+    await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
+    const renamed = (text) => text.replace(HASH, (hash) => [...hash].reverse().join(''));
+    await use({
+      open: (name) => page.goto(`http://127.0.0.1:${server.address().port}/${name}`),
+      remove: (pattern) => (files = new Map([...files].filter(([name]) => !pattern.test(name)))),
+      add: (name, text) => files.set(name, text),
+      publish: () => (files = new Map([...files].map(([name, file]) => [renamed(name), name.endsWith('.wasm') ? file : renamed(String(file))]))),
+    });
+    server.closeAllConnections();
+    server.close();
+  },
+});
+
+test('a cached script whose files are gone offers to reload, and the reload brings the new build', async ({ page, site }) => {
+  site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js"></script>');
+  await site.open('plain.html');
+  await page.evaluate(() => customElements.whenDefined('raft-playground'));
+  site.publish();
+  await site.open('example.html');
+  const first = new Playground(page.locator('#first'));
+  await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
+  await first.button('Reload').click();
+  await first.button('Play').click();
+  await expect(first.host.locator('.story')).toContainText('S5');
+});
+
+test('an open page goes on when another build is published, and offers to reload when it lacks a file', async ({ page, site }) => {
+  await site.open('index.html?seed=7');
+  const playground = new Playground(page.locator('raft-playground'));
+  await playground.button('Pause').click();
+  site.publish();
+  await playground.shape(3).click();
+  await playground.button('Examples').click();
+  await expect(playground.host.locator('.playground > .problem')).toContainText('The playground has been updated.');
+  await page.keyboard.press('Escape');
+  await Promise.all([page.waitForEvent('load'), playground.button('Reload').click()]);
+  await expect(playground.label(3), 'the reload keeps the cluster').toContainText('crashed');
+  await playground.button('Examples').click();
+  await expect(playground.host.locator('.examples')).toContainText('split vote');
+});
+
+test('a file that is missing in the current build is no reason to reload @chromium', async ({ page, site }) => {
+  site.remove(/\.wasm$/);
+  await site.open('example.html');
+  await expect(page.locator('#first').getByRole('alert')).toContainText(/could not be loaded.*Try again/);
+});

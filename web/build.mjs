@@ -1,0 +1,148 @@
+// Adds the scripts, the style sheets and the tutorial to the page that Trunk has built. `cargo xtask finish` runs it:
+//
+//     node build.mjs <page> <assets> <version> <commit>
+//
+// Only the files that other sites name have fixed names. All others have a hash of their content in their name, so a cache
+// can never hand out files of two builds together.
+
+import { createHash } from "node:crypto";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { build } from "esbuild";
+
+import { pictures } from "./experiments/pictures.mjs";
+import { readPublished } from "./experiments/published.mjs";
+
+const [page, assets, version, commit] = process.argv.slice(2);
+const web = fileURLToPath(new URL(".", import.meta.url));
+
+// The folders of `src/` in the order of their sheets. `page` arranges the others, so it has the last word.
+const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
+// Several parts build on these, so they come first.
+const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
+// The oldest browsers that docs/using.md names.
+const TARGET = ["chrome120", "firefox128", "safari17.4"];
+
+/**
+ * The names of the files in the page, by their names without a hash.
+ * @type {Record<string, string>}
+ */
+const names = Object.fromEntries(readdirSync(page).map((name) => [name.replace(/-[\da-f]{8,}/, ""), name]));
+
+await addPlayground();
+await addExperiments();
+await addFrame();
+await addTutorial();
+
+async function addPlayground() {
+  const data = readdirSync(assets).filter((name) => /\.(json|txt)$/.test(name)).map((file) => {
+    const [name, content] = [file.replace(/\w+$/, "js"), readFileSync(join(assets, file), "utf8")];
+    addHashed(name, `export default ${file.endsWith(".json") ? content : JSON.stringify(content)};\n`);
+    return name;
+  });
+  // wasm-bindgen's script, minified. We never use its default address for the program, but a bundler would look for that file.
+  const bindings = { entryPoints: [join(page, names["web.js"])], format: /** @type {const} */ ("esm") };
+  addHashed("bindings.js", await run({ ...bindings, define: { "import.meta.url": "location.href" } }));
+  addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
+  addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
+  add("folder.js", await bundle("element/folder.js"));
+  const files = { imported: ["bindings.js", "web_bg.wasm", "styles.js", ...data], named: ["canvas-worker.js"] };
+  add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files }));
+  add("article.js", await bundle("page/article.js"));
+}
+
+async function styleSheet() {
+  const inFolder = (/** @type {string} */ folder) => readdirSync(join(web, "src", folder)).sort().map((name) => `${folder}/${name}`);
+  const sheets = new Set([...BASE_SHEETS, ...STYLE_FOLDERS.flatMap(inFolder).filter((path) => path.endsWith(".css"))]);
+  const paths = [join(assets, "palette.css"), ...[...sheets].map((path) => join(web, "src", path))];
+  return run({ stdin: { contents: paths.map((path) => readFileSync(path, "utf8")).join("\n"), loader: "css" } });
+}
+
+async function addExperiments() {
+  const [program, published] = [readFileSync(join(assets, "experiments.wasm")), readPublished()];
+  const credit = "// Figure 16, by Diego Ongaro, CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
+  const entry = "experiments.js";
+  addHashed("experiments.wasm", program);
+  addHashed("experiments-published.js", `${credit}\nexport default ${JSON.stringify(published)};\n`);
+  addHashed("experiments-worker.js", await bundle("experiments/experiments-worker.js"));
+  const named = ["experiments.wasm", "experiments-worker.js"];
+  addHashed("experiments-figure.js", await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named }));
+  add(entry, await bundle("experiments/experiments.js", { entry, imported: ["experiments-figure.js", "experiments-published.js"], named }));
+  for await (const [name, picture] of pictures(await WebAssembly.compile(program), published)) add(name, picture);
+}
+
+async function addFrame() {
+  add("frame.js", await bundle("element/frame.js"));
+  addHashed("embed.js", await bundle("page/embed.js"));
+  addHashed("embed.css", await bundle("page/embed.css"));
+  addHtml("embed.html", "embed.html");
+}
+
+async function addTutorial() {
+  // A classic script, which browsers also load from a disk.
+  addHashed("learn.js", await bundle("learn/learn.js", { format: "iife" }));
+  addHashed("learn.css", await bundle("learn/learn.css"));
+  for (const name of ["learn.html", "learn.zh.html"]) addHtml(name, `learn/${name}`);
+  for (const name of readdirSync(assets).filter((name) => name.endsWith(".svg"))) add(name, readFileSync(join(assets, name)));
+  // The service worker comes last, because it lists the other files.
+  const saved = Object.values(names).filter((name) => !["article.html", "example.html", names["web.js"]].includes(name)).sort();
+  const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(page, name)))));
+  add("learn-worker.js", readFileSync(join(web, "learn/worker/learn-worker.js"), "utf8").replace("<files>", [cache, ...saved].join(" ")));
+}
+
+/**
+ * Joins a source with all that it imports. Its module `built.js` knows the files that it loads later, see `element/built.d.ts`.
+ * @param {string} source
+ * @param {{ format?: "esm" | "iife", entry?: string, imported?: string[], named?: string[] }} options `named` are files whose
+ *   names it knows, without importing them
+ */
+function bundle(source, { format = "esm", entry = "", imported = [], named = [] } = {}) {
+  const files = ["folder.js", ...imported];
+  // Bundlers follow only imports of fixed names. The package has each WebAssembly file as a script for them.
+  const script = (/** @type {string} */ name) => JSON.stringify(name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`);
+  const contents = `
+    export const VERSION = ${JSON.stringify(version)}, COMMIT = ${JSON.stringify(commit)}, ENTRY = ${JSON.stringify(entry)};
+    export const NAMES = ${JSON.stringify(Object.fromEntries([...files, ...named].map((name) => [name, names[name]])))};
+    export const IMPORTS = { ${files.map((name) => `${JSON.stringify(name)}: () => import(${script(name)})`)} };`;
+  /** @param {import("esbuild").PluginBuild} esbuild */
+  const setup = ({ onResolve, onLoad }) => {
+    onResolve({ filter: /./, namespace: "built" }, () => ({ external: true }));
+    onResolve({ filter: /\/built\.js$/ }, () => ({ path: "built.js", namespace: "built" }));
+    onLoad({ filter: /./, namespace: "built" }, () => ({ contents }));
+  };
+  return run({ entryPoints: [join(web, source)], format, plugins: [{ name: "built", setup }] });
+}
+
+/** @param {import("esbuild").BuildOptions} options */
+async function run(options) {
+  const { outputFiles } = await build({ ...options, bundle: true, minify: true, charset: "utf8", target: TARGET, write: false });
+  return outputFiles[0].text;
+}
+
+/**
+ * Adds a page, with the hashes in the names of its scripts and style sheets.
+ * @param {string} name
+ * @param {string} source
+ */
+function addHtml(name, source) {
+  const html = readFileSync(join(web, source), "utf8");
+  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css)(?=")/g, (file) => names[file] ?? file));
+}
+
+/** @type {(name: string, content: string | Uint8Array) => void} */
+function addHashed(name, content) {
+  add(name, content, name.replace(/\.\w+$/, `-${hash(content)}$&`));
+}
+
+/** @type {(name: string, content: string | Uint8Array, file?: string) => void} */
+function add(name, content, file = name) {
+  names[name] = file;
+  writeFileSync(join(page, file), content);
+}
+
+/** @param {string | Uint8Array} content */
+function hash(content) {
+  return createHash("sha256").update(content).digest("hex").slice(0, 16);
+}

@@ -1,0 +1,106 @@
+// Loads the files of a build: from beside the entry script, from the folder that the page names, or from a bundle.
+
+import { namedFolder } from "./address.js";
+import { ENTRY, IMPORTS, NAMES } from "./built.js";
+
+/**
+ * Where the files are. A bundle has no folder. `findFolder` sets it.
+ * @type {string | undefined}
+ */
+export let folder;
+
+/**
+ * How often each script has failed to load.
+ * @type {Record<string, number>}
+ */
+const failures = {};
+
+export class LoadError extends Error {
+  /**
+   * @param {string} file
+   * @param {unknown} reason
+   * @param {boolean} isOutdated whether another build has replaced this one
+   */
+  constructor(file, reason, isOutdated) {
+    const remedy = isOutdated
+      ? "The playground has been updated: reload the page."
+      : 'If it is missing, copy all files of the playground into a folder of your site, and name that folder: <meta name="raft-playground" content="/folder/">.';
+    super(`${file} could not be loaded (${reason}). ${remedy}`);
+    this.isOutdated = isOutdated;
+  }
+}
+
+export async function findFolder() {
+  const found = folder ?? namedFolder() ?? (await loadScript("folder.js")).default;
+  return (folder = found);
+}
+
+/**
+ * @param {string} name without its hash
+ * @returns {Promise<any>}
+ */
+export async function loadScript(name) {
+  const [named, file, failed] = [namedFolder(), NAMES[name], failures[name] ?? 0];
+  try {
+    return await (named ? import(named + file) : IMPORTS[name]()).catch((reason) => {
+      if (!failed) throw reason;
+      // Some browsers never ask for an address again after a failure. Only their message tells what a bundler has made of it.
+      const address = /\bhttps?:\/\/[^\s?]+/.exec(reason)?.[0] ?? (named ?? "./") + file;
+      return import(address + "?again=" + failed);
+    });
+  } catch (reason) {
+    failures[name] = failed + 1;
+    throw new LoadError((named ?? "") + file, reason, name !== "folder.js" && (await isOutdated()));
+  }
+}
+
+/**
+ * Bundlers do not agree on how to copy a WebAssembly file, so a bundle has it packed into a script.
+ * @param {string} name without its hash
+ */
+export async function fetchWasm(name) {
+  if (!(await findFolder())) {
+    const bytes = new Blob([Uint8Array.from(atob((await loadScript(name)).default), (letter) => letter.charCodeAt(0))]);
+    return new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip")), { headers: { "content-type": "application/wasm" } });
+  }
+  const address = folder + NAMES[name];
+  try {
+    const answer = await fetch(address);
+    if (!answer.ok) throw answer.status;
+    // Many servers answer with their home page for any address.
+    if (answer.headers.get("content-type")?.includes("html")) throw "it is a web page";
+    return answer;
+  } catch (reason) {
+    throw new LoadError(address, reason, await isOutdated());
+  }
+}
+
+/**
+ * Starts a worker. Throws if the page's policy forbids that, or if the script comes from another origin or a bundle.
+ * @param {string} name of its script, without the hash
+ * @param {string} policy the name under which a page with Trusted Types allows it
+ */
+export function startWorker(name, policy) {
+  if (!folder) throw new Error("A bundle has no script for a worker.");
+  const address = folder + NAMES[name];
+  trusted ??= /** @type {any} */ (globalThis).trustedTypes?.createPolicy(policy, { createScriptURL: () => address });
+  return new Worker(trusted?.createScriptURL(address) ?? address, { type: "module" });
+}
+
+/** @type {{ createScriptURL(address: string): string } | undefined} */
+let trusted;
+
+/**
+ * Whether the server has an entry script that asks for other files. The request also replaces the script in the browser's
+ * cache, which a reload of the page would not do.
+ */
+async function isOutdated() {
+  try {
+    const answer = (await findFolder()) && (await fetch(folder + ENTRY, { cache: "reload" }));
+    if (!answer || !answer.ok || !answer.headers.get("content-type")?.includes("javascript")) return false;
+    const script = await answer.text();
+    return Object.values(NAMES).some((file) => !script.includes(file));
+  } catch {
+    return false;
+  }
+}

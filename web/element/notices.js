@@ -1,0 +1,81 @@
+// Answers what the program tells its element: `Notice` in `web.d.ts`.
+
+import { keep } from "./address.js";
+import { LoadError, loadScript } from "./loader.js";
+import { loadTexts } from "./program.js";
+import { share } from "./share.js";
+
+/** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
+
+/**
+ * @param {Lifecycle} instance
+ * @param {import("./web.js").Notice} notice
+ */
+export function onNotice(instance, [event, detail]) {
+  const { opener, isPage } = instance;
+  switch (event) {
+    case "shown":
+    case "lang":
+      instance.locale = detail;
+      // A page around an embed keeps its own language.
+      if (isPage) [document.documentElement.lang, document.title] = [detail.lang, detail.title];
+      if (event === "shown") instance.drawn();
+      break;
+    case "texts":
+      loadTexts(detail).then(() => true, (reason) => offerReload(instance, reason)).then((isLoaded) => instance.playground?.textsArrived(Boolean(isLoaded)));
+      break;
+    case "examples":
+      loadExamples(instance, detail);
+      break;
+    case "share":
+      instance.whenReady(() => share(instance, ...detail));
+      break;
+    case "chosen":
+      if (isPage) keep(detail);
+      if (detail[0] === "example") opener.example = detail[1];
+      if (detail[0] === "trace") opener.hasTrace = false;
+      if (detail[0] === "example" && detail[1]) instance.opened();
+      break;
+    case "opened":
+      opener.opened(detail);
+      if (detail !== "example") instance.opened();
+      break;
+    case "busy":
+      instance.busy();
+      break;
+    case "error":
+      opener.opened();
+      // In the place of an example that does not exist, there is a cluster.
+      instance.opened();
+      instance.dispatch(event, { message: detail });
+      break;
+    default:
+      // A listener may call the element's methods.
+      instance.whenReady(() => instance.dispatch(event, detail));
+  }
+}
+
+/**
+ * @param {Lifecycle} instance
+ * @param {string} lang
+ */
+async function loadExamples(instance, lang) {
+  try {
+    const file = await loadScript(`examples.${lang}.js`);
+    instance.playground?.examplesArrived(lang, file.default);
+  } catch (reason) {
+    offerReload(instance, reason);
+    instance.playground?.examplesArrived(lang, undefined);
+    // An element that waits for an example would never become ready.
+    if (!instance.isReady) onNotice(instance, ["error", /** @type {Error} */ (reason).message]);
+  }
+}
+
+/**
+ * Does so if a file is gone because another build has been published.
+ * @param {Lifecycle} instance
+ * @param {unknown} reason why a file could not be loaded
+ */
+export function offerReload({ playground }, reason) {
+  if (reason instanceof LoadError && reason.isOutdated) playground?.outdated();
+}

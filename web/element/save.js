@@ -1,0 +1,121 @@
+// Saves a moment as a picture or a file.
+
+import { loadScript } from "./loader.js";
+import { WIDTH, picture } from "./picture.js";
+import { saved, unpack } from "./scenario.js";
+
+/** @typedef {import("./element.js").RaftPlayground} Element */
+/** @typedef {import("./web.js").Playground} Playground */
+
+// Pixels of a picture for each unit: enough for a slide.
+const SCALE = 3;
+
+// The shape of a slide, and what stays free at its edges, in units of the ring.
+const SLIDE = { ratio: 16 / 9, margin: 16 };
+
+/**
+ * Moves the logs from below the ring to its right, on a picture that fills a slide.
+ * @param {globalThis.Element} drawn see `picture`
+ */
+function layOutAsSlide(drawn) {
+  const [panel, stage] = drawn.children;
+  const [x, y, ringWidth, ringHeight] = ["x", "y", "width", "height"].map((name) => Number(stage.getAttribute(name)));
+  const logsHeight = Number(panel.getAttribute("height")) - ringHeight;
+  const needed = { width: ringWidth + WIDTH + 3 * SLIDE.margin, height: ringHeight + 2 * SLIDE.margin };
+  const height = 9 * Math.ceil(Math.max(needed.height, needed.width / SLIDE.ratio) / 9);
+  const width = Math.round(height * SLIDE.ratio);
+  const spare = (width - needed.width) / 4;
+  const [left, top] = [x - SLIDE.margin - spare, y - (height - ringHeight) / 2];
+  const stageWidth = ringWidth + 2 * (SLIDE.margin + spare);
+  /** @type {[globalThis.Element, Record<string, string | number>][]} */
+  const changes = [
+    [drawn, { viewBox: `${left} ${top} ${width} ${height}`, width, height }],
+    [panel, { x: left, y: top, width, height }],
+    [stage, { x: left, y: top, width: stageWidth, height }],
+    [drawn.lastElementChild ?? drawn, { transform: `translate(${left + stageWidth + spare} ${top + (height - logsHeight) / 2})` }],
+  ];
+  for (const [part, values] of changes) {
+    for (const [name, value] of Object.entries(values)) part.setAttribute(name, String(value));
+  }
+}
+
+/**
+ * @param {Element} element
+ * @param {Playground} playground
+ */
+export function drawing(element, playground, isSlide = false) {
+  const root = /** @type {HTMLElement} */ (element.shadowRoot?.querySelector(".playground"));
+  const drawn = picture(root, element.snapshot().servers, playground.stillMotion());
+  if (isSlide) layOutAsSlide(drawn);
+  const [width, height] = ["width", "height"].map((name) => Number(drawn.getAttribute(name)));
+  return { svg: new XMLSerializer().serializeToString(drawn), width, height };
+}
+
+/**
+ * @param {BlobPart} content
+ * @param {string} type
+ * @param {string} name
+ */
+function download(content, type, name) {
+  const anchor = document.createElement("a");
+  anchor.href = URL.createObjectURL(new Blob([content], { type }));
+  anchor.download = name;
+  anchor.click();
+  setTimeout(() => URL.revokeObjectURL(anchor.href), 10_000);
+}
+
+/**
+ * Nothing if the browser, or the policy of the page, does not allow it.
+ * @param {ReturnType<typeof drawing>} drawing
+ * @returns {Promise<Blob | null>}
+ */
+async function painted({ svg, width, height }) {
+  const canvas = Object.assign(document.createElement("canvas"), { width: width * SCALE, height: height * SCALE });
+  const blob = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
+  // Policies allow the first more often.
+  for (const src of [`data:image/svg+xml,${encodeURIComponent(svg)}`, blob]) {
+    const image = Object.assign(new Image(), { src });
+    if (await image.decode().then(() => false, () => true)) continue;
+    canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    URL.revokeObjectURL(blob);
+    return new Promise((done) => canvas.toBlob(done));
+  }
+  URL.revokeObjectURL(blob);
+  return null;
+}
+
+/**
+ * @param {import("./lifecycle.js").Lifecycle} instance
+ * @param {string} kind
+ * @param {string} link to this moment
+ * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace
+ */
+export async function save(instance, kind, link, example) {
+  const [element, playground] = [instance.element, instance.running()];
+  if (kind === "svg") {
+    download(drawing(element, playground, true).svg, "image/svg+xml", "raft.svg");
+  } else if (kind === "png") {
+    const image = await painted(drawing(element, playground, true));
+    if (image) download(image, "image/png", "raft.png");
+    else playground.report("png", "img-src data:");
+  } else if (kind === "lesson-file") {
+    download(`${link}\n`, "text/plain", "raft-lesson.txt");
+  } else if (kind === "trace") {
+    download(example, "application/jsonl", "raft-playground.jsonl");
+  } else {
+    // An example with its captions, or this moment. Only a link has room for a task.
+    const [id, step = "1"] = example.split(/&step=|&at=/);
+    const text = example && !element.snapshot().task && (await sourceOf(id).catch(() => undefined));
+    if (text) download(saved(text, step), "text/plain", id.includes(".") ? "example.raft" : `${id}.raft`);
+    else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");
+  }
+}
+
+/**
+ * The scenario of an example, if it has one.
+ * @param {string} id
+ * @returns {Promise<string | undefined>}
+ */
+async function sourceOf(id) {
+  return id.includes(".") ? unpack(id) : (await loadScript("sources.js")).default[id];
+}

@@ -1,0 +1,74 @@
+// What is in the shadow root of an element: the author's fallback, the playground, or a failure.
+
+import { sheetsOf } from "./styles.js";
+
+// The only words that the program does not have, because they are for when it cannot be loaded.
+export const WORDS = {
+  en: { notLoaded: "The playground could not be loaded.", again: "Try again", outdated: "The playground has been updated.", reload: "Reload" },
+  zh: { notLoaded: "无法加载演练场。", again: "重试", outdated: "演练场已更新。", reload: "重新加载" },
+};
+
+/**
+ * What a Content Security Policy has blocked, as the directives that would allow it.
+ * @type {Set<string>}
+ */
+export const blocked = new Set();
+globalThis.document?.addEventListener("securitypolicyviolation", ({ effectiveDirective, blockedURI }) => {
+  if (blockedURI === "wasm-eval") blocked.add("script-src 'wasm-unsafe-eval'");
+  else if (/\/(folder|(bindings|styles|texts\.[\w-]+)-\w+)\.js(\?|$)|\.wasm$/.test(blockedURI)) {
+    blocked.add(`${effectiveDirective} ${new URL(blockedURI).origin}`);
+  }
+});
+
+/** @param {string} className */
+export const box = (className) => Object.assign(document.createElement("div"), { className });
+
+export class Shadow {
+  #root;
+  #slot = document.createElement("slot");
+  #width = box("width");
+  #place = box("place");
+
+  /** @param {HTMLElement} element */
+  constructor(element) {
+    this.#root = element.attachShadow({ mode: "open" });
+    this.adoptStyles();
+    this.#width.append(this.#place);
+    this.showFallback();
+  }
+
+  adoptStyles() {
+    this.#root.adoptedStyleSheets = sheetsOf(this.#root.ownerDocument);
+  }
+
+  showFallback() {
+    this.#place.replaceChildren(this.#slot);
+    this.#root.replaceChildren(this.#width);
+  }
+
+  /**
+   * Gives the playground its size. It stays hidden behind the fallback until `reveal`.
+   * @param {HTMLElement} mount
+   */
+  prepare(mount) {
+    this.#place.append(mount);
+  }
+
+  reveal() {
+    this.#slot.remove();
+  }
+
+  /**
+   * Shows what has happened, above the fallback.
+   * @param {string[]} lines
+   * @param {string} button
+   * @param {() => void} onclick
+   */
+  showFailure(lines, button, onclick) {
+    const panel = box("failure");
+    panel.setAttribute("role", "alert");
+    panel.append(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));
+    panel.append(Object.assign(document.createElement("button"), { textContent: button, onclick }));
+    this.#root.replaceChildren(panel, this.#slot);
+  }
+}

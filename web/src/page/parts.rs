@@ -1,0 +1,366 @@
+//! The properties of each part, taken from the scene and the state of the page. `None`: the part is not shown.
+
+use std::rc::Rc;
+
+use raft_playground::lesson::Held;
+use raft_playground::model::details::Details;
+use raft_playground::model::example::Stop;
+use raft_playground::model::practice::{Hint, Outcome, Practice, Subject};
+use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
+
+use super::Page;
+use super::options::Show;
+use crate::guide::first_steps::{self, Words};
+use crate::guide::panel_focus::has_details;
+use crate::guide::{class, details, example, figure, guarantees, lesson, prediction, progress, puzzle, story, tabs};
+use crate::logs;
+use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share};
+use crate::ring::{clients, legend, partition_line, pointer};
+use crate::time::{branches, diagram, lanes};
+use crate::ui::recycled_keys::RecycledKeys;
+use crate::ui::solved::Solved;
+use crate::ui::{Part, Ui};
+
+pub(super) fn branches(page: &Page) -> Option<Part> {
+    let props = branches::Props {
+        branches: page.scene.branch_list.clone()?,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(branches::view, props))
+}
+
+pub(super) fn class(page: &Page) -> Option<Part> {
+    let props = page.panels.shows_class.then(|| class::Props {
+        library: page.library.cloned(),
+        ui: page.ui.clone(),
+    })?;
+    Some(Part::new(class::view, props))
+}
+
+pub(super) fn clients(page: &Page) -> Part {
+    let props = clients::Props {
+        clients: page.scene.clients.clone(),
+        selection: page.scene.selection,
+        ui: page.ui.clone(),
+    };
+    Part::new(clients::view, props)
+}
+
+pub(super) fn details(page: &Page) -> Part {
+    let props = details::Props {
+        details: page.scene.details.clone(),
+        logs: hidden_logs(page).filter(|_| matches!(page.scene.details.as_deref(), Some(Details::Write(_)))),
+        can_go_back: page.scene.can_go_back,
+        practice: page.scene.practice.clone(),
+        ui: page.ui.clone(),
+    };
+    Part::new(details::view, props)
+}
+
+pub(super) fn diagram(page: &Page) -> Option<Part> {
+    let props = diagram::Props {
+        diagram: page.scene.diagram.clone()?,
+        selection: page.scene.selection,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(diagram::view, props))
+}
+
+pub(super) fn examples_menu(page: &Page) -> Part {
+    let props = examples::Props {
+        library: page.library.cloned(),
+        has_failed: page.has_library_failed,
+        query: page.panels.query.clone(),
+        open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
+        solved: solved(page),
+        ui: page.ui.clone(),
+    };
+    Part::new(examples::list, props)
+}
+
+pub(super) fn figure(page: &Page) -> Option<Part> {
+    let props = figure::Props {
+        lights: page.panels.lights.clone()?,
+        cluster: page.scene.cluster.clone(),
+        pointed: page.panels.clause,
+        refusal: page
+            .scene
+            .practice
+            .as_ref()
+            .and_then(|practice| practice.no_switches.clone()),
+        is_readonly: page.appearance.is_readonly,
+        is_in_tab: page.appearance.show == Show::ALL,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(figure::view, props))
+}
+
+pub(super) fn first_steps(page: &Page) -> Part {
+    let props = first_steps::Props {
+        words: Words::of(page.scene, page.appearance.frame.has_logs),
+        done: page.scene.first_steps.map(|step| step.is_done),
+        needs_play: page.scene.leaders.is_empty() && !page.scene.playing,
+        is_leader_marked: page
+            .scene
+            .marked
+            .is_none_or(|marked| page.scene.leaders.first() == Some(&marked)),
+        tour_step: page.panels.tour_step,
+        ui: page.ui.clone(),
+    };
+    Part::new(first_steps::view, props)
+}
+
+pub(super) fn guarantees(page: &Page) -> Option<Part> {
+    let props = (page.scene.selection == Selection::Guarantees).then(|| guarantees::Props {
+        properties: page.scene.properties.clone(),
+        seen: page.scene.seen.clone(),
+        seed: page.seed,
+        can_go_back: page.scene.can_go_back,
+        ui: page.ui.clone(),
+    })?;
+    Some(Part::new(guarantees::view, props))
+}
+
+pub(super) fn help(page: &Page) -> Part {
+    Part::new(help::dialog, (page.ui.lang, Rc::clone(page.version)))
+}
+
+pub(super) fn past_lanes(page: &Page) -> Part {
+    Part::new(lanes::past, page.lanes())
+}
+
+pub(super) fn legend(page: &Page) -> Part {
+    let props = legend::Props {
+        signs: page.panels.signs.clone(),
+        playing: page.scene.playing,
+        lang: page.ui.lang,
+    };
+    Part::new(legend::view, props)
+}
+
+pub(super) fn lesson(page: &Page) -> Option<Part> {
+    let props = lesson::Props {
+        held: page.panels.classroom.as_ref()?.held.clone()?,
+        library: page.library.cloned(),
+        shared: page.panels.shared.clone(),
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(lesson::view, props))
+}
+
+pub(super) fn lesson_menu(page: &Page) -> Part {
+    Part::new(lesson_menu::view, lessons(page))
+}
+
+pub(super) fn logs(page: &Page) -> Part {
+    let props = logs::Props {
+        logs: page.scene.logs.clone(),
+        servers: page.servers.clone(),
+        selection: page.scene.selection,
+        marked: page.scene.marked,
+        pointed: page.panels.pointed,
+        highlights: current_stop(page.scene)
+            .and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
+        columns: page.panels.log_scroll.columns(&page.scene.logs),
+        at_end: page.panels.log_scroll.is_at_end(),
+        ui: page.ui.clone(),
+    };
+    Part::new(logs::view, props)
+}
+
+pub(super) fn marks(page: &Page) -> Part {
+    Part::new(lanes::marks, page.lanes())
+}
+
+pub(super) fn server_menu(page: &Page) -> Part {
+    let props = menu::Props {
+        menu: page.scene.menu.clone(),
+        ui: page.ui.clone(),
+    };
+    Part::new(menu::view, props)
+}
+
+pub(super) fn more_actions(page: &Page) -> Part {
+    Part::new(actions::more, page.now())
+}
+
+pub(super) fn partition_line(page: &Page) -> Part {
+    let props = partition_line::Props {
+        servers: page.scene.servers.len(),
+        line: page.partitioning.line,
+        lang: page.ui.lang,
+    };
+    Part::new(partition_line::view, props)
+}
+
+pub(super) fn pointer(page: &Page) -> Option<Part> {
+    Some(Part::new(
+        pointer::view,
+        page.panels.classroom.as_ref()?.is_pointing.then_some(())?,
+    ))
+}
+
+pub(super) fn prediction(page: &Page) -> Option<Part> {
+    Some(Part::new(
+        prediction::view,
+        (
+            page.scene.prediction().filter(|_| !has_details(page.scene))?.clone(),
+            page.ui.clone(),
+        ),
+    ))
+}
+
+pub(super) fn presets(page: &Page) -> Part {
+    Part::new(actions::presets, (page.now(), page.partitioning.side))
+}
+
+pub(super) fn progress(page: &Page) -> Option<Part> {
+    Some(Part::new(progress::view, (page.progress.clone()?, page.ui.clone())))
+}
+
+pub(super) fn rules_menu(page: &Page) -> Part {
+    Part::new(settings_panel::rule_switches, settings(page.scene, page.ui.clone()))
+}
+
+pub(super) fn settings_menu(page: &Page) -> Part {
+    Part::new(settings_panel::settings, settings(page.scene, page.ui.clone()))
+}
+
+pub(super) fn share_menu(page: &Page) -> Part {
+    let props = share::Props {
+        shared: page.panels.shared.clone(),
+        is_readonly: page.appearance.is_readonly,
+        ui: page.ui.clone(),
+    };
+    Part::new(share::menu, props)
+}
+
+pub(super) fn highlights(page: &Page) -> Part {
+    let props = example::HighlightsProps {
+        servers: page.scene.servers.len(),
+        at: pointed_at(page.scene),
+    };
+    Part::new(example::highlights, props)
+}
+
+pub(super) fn story(page: &Page) -> Part {
+    let props = story::Props {
+        story: page.scene.story.clone(),
+        before: page.scene.story_before,
+        is_new: is_new(page.scene),
+        lines: page.panels.lines.lines(page.scene.story.len()),
+        shown: RecycledKeys::update(
+            &page.panels.line_keys,
+            page.scene.story_before,
+            page.scene.story.len() as u64,
+        ),
+        ui: page.ui.clone(),
+    };
+    Part::new(story::view, props)
+}
+
+pub(super) fn verdict(page: &Page) -> Part {
+    Part::new(tabs::verdict, (page.scene.properties.clone(), page.ui.clone()))
+}
+
+pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
+    let (open, library, ui) = (page.scene.example.clone()?, page.library.cloned(), page.ui.clone());
+    let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
+    let Practice {
+        goals: percents,
+        attempt,
+        guess,
+        ..
+    } = practice;
+    let Some(attempt) = attempt else {
+        let logs = hidden_logs(page);
+        let held = page.panels.classroom.as_deref().and_then(|room| room.held.as_ref());
+        return Some(Part::new(
+            example::view,
+            example::Props {
+                open,
+                percents,
+                guess,
+                library,
+                logs,
+                lesson_goes_on: held.is_some_and(Held::goes_on),
+                ui,
+            },
+        ));
+    };
+    let (solved, shared) = (solved(page), page.panels.shared.clone());
+    Some(Part::new(
+        puzzle::view,
+        puzzle::Props {
+            open,
+            attempt,
+            percents,
+            library,
+            solved,
+            shared,
+            ui,
+        },
+    ))
+}
+
+fn lessons(page: &Page) -> lesson_menu::Props {
+    let room = page.panels.classroom.as_deref().cloned().unwrap_or_default();
+    lesson_menu::Props {
+        mine: page.appearance.is_full_page.then_some(room.mine),
+        last: room.last,
+        can_undo: room.before_removal.is_some(),
+        problem: room.problem,
+        shared: page.panels.shared.clone(),
+        library: page.library.cloned(),
+        is_pointing: room.is_pointing,
+        ui: page.ui.clone(),
+    }
+}
+
+/// Nothing is read from the browser before there is a list of puzzles to show it in.
+fn solved(page: &Page) -> Solved {
+    page.library.map_or_else(Solved::default, |_| Solved::read())
+}
+
+/// Whether the cluster stands at its start.
+fn is_new(scene: &Scene) -> bool {
+    let waits = |server: &Server| server.term == 0 && server.role == Role::Follower;
+    !scene.playing && scene.servers.iter().all(waits)
+}
+
+fn settings(scene: &Scene, ui: Ui) -> settings_panel::Props {
+    let (cluster, settings) = (scene.cluster.clone(), scene.settings.clone());
+    let practice = scene.practice.clone();
+    settings_panel::Props {
+        cluster,
+        settings,
+        practice,
+        ui,
+    }
+}
+
+/// The logs, if they cannot be seen beside the guide.
+fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
+    (!page.appearance.shows_logs()).then(|| page.scene.logs.clone())
+}
+
+/// The servers and clients to look at. In the tour they follow from what the user has done.
+fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
+    let (open, stop) = (scene.example.as_ref()?, current_stop(scene)?);
+    let servers = match open.hint {
+        _ if !open.is_tour() => return Some((stop.servers.clone(), stop.clients.clone())),
+        Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) => vec![server],
+        _ if open.subject == Some(Subject::Candidate) => stop.servers.clone(),
+        _ => Vec::new(),
+    };
+    Some((servers, Vec::new()))
+}
+
+/// The stop of the open example, while its caption is about what is shown.
+fn current_stop(scene: &Scene) -> Option<&Stop> {
+    let open = scene.example.as_ref();
+    let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
+    let has_moved = attempt.is_some_and(|attempt| attempt.outcome != Outcome::Open { moves: 0 });
+    open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
+        .stop()
+}

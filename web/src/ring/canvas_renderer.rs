@@ -1,0 +1,70 @@
+//! What is on the canvas of the ring, as numbers: `element/canvas-renderer.js` draws them, in the page or in a worker.
+
+use js_sys::{Array, Float32Array};
+use raft_playground::layout::Point;
+use wasm_bindgen::prelude::*;
+use web_sys::{ImageBitmap, OffscreenCanvas};
+
+use crate::ring::look::{Colour, Look};
+
+#[wasm_bindgen]
+extern "C" {
+    /// Draws on a canvas. A worker that has one takes the same messages.
+    #[derive(Clone)]
+    pub(crate) type CanvasRenderer;
+
+    /// A worker takes over what is in `transfer`, instead of copying it.
+    #[wasm_bindgen(method, js_name = postMessage)]
+    fn post(this: &CanvasRenderer, message: &JsValue, transfer: &Array);
+}
+
+impl CanvasRenderer {
+    /// From now on it draws there.
+    pub(crate) fn take(&self, canvas: &OffscreenCanvas) {
+        self.post(canvas, &Array::of1(canvas));
+    }
+
+    /// Sets the size of the canvas and the colours, and forgets all pictures.
+    pub(crate) fn set_look(&self, look: &Look) {
+        let message = [look.width, look.height].into_iter().map(JsValue::from);
+        let message: Array = message.chain(look.colours().iter().map(JsValue::from)).collect();
+        self.post(&message, &Array::new());
+    }
+
+    /// Gives it the next picture.
+    pub(crate) fn add(&self, picture: &ImageBitmap) {
+        self.post(picture, &Array::of1(picture));
+    }
+
+    /// Draws these marks, and nothing else.
+    pub(crate) fn draw(&self, marks: &Marks) {
+        let marks = Float32Array::from(&marks.0[..]);
+        self.post(&marks, &Array::of1(&marks.buffer()));
+    }
+}
+
+/// Marks at positions in pixels of the canvas, from the lowest to the topmost.
+#[derive(Default, PartialEq)]
+pub(crate) struct Marks(Vec<f32>);
+
+impl Marks {
+    /// A picture, by its number and its upper left corner.
+    pub(crate) fn picture(&mut self, number: usize, at: Point, opacity: f64) {
+        self.push(number as f64, at, [opacity, 0.0, 0.0], Colour::Ink);
+    }
+
+    /// A circle, or this share of it, clockwise from the top.
+    pub(crate) fn arc(&mut self, at: Point, [radius, share, width]: [f64; 3], colour: Colour) {
+        self.push(-1.0, at, [radius, share, width], colour);
+    }
+
+    /// A dotted line.
+    pub(crate) fn line(&mut self, from: Point, to: Point, width: f64, colour: Colour) {
+        self.push(-2.0, from, [to.x, to.y, width], colour);
+    }
+
+    fn push(&mut self, what: f64, at: Point, [a, b, width]: [f64; 3], colour: Colour) {
+        let numbers = [what, at.x, at.y, a, b, width, f64::from(colour as u8)];
+        self.0.extend(numbers.map(|number| number as f32));
+    }
+}
