@@ -97,8 +97,7 @@ fn is_chinese(letter: char) -> bool {
 #[test]
 fn a_text_stands_on_its_line() {
     for lang in [Lang::En, Lang::Zh] {
-        let loaded = names().filter(|(topic, _)| *topic != "trace");
-        assert_eq!(table(lang).lines().count(), loaded.count(), "{lang:?}");
+        assert_eq!(table(lang).lines().count(), names().count(), "{lang:?}");
     }
 }
 

@@ -134,7 +134,7 @@ mod tests {
         check(
             session,
             Action::Isolate { server: 1 },
-            &["LastAction: change the links of S1"],
+            &["Done: change the links of S1"],
         );
     }
 

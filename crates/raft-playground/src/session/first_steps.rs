@@ -151,7 +151,7 @@ impl Session {
     /// Does what comes next in a step.
     pub(super) fn take_first_step(&mut self, place: usize) {
         let stage = self.stage(place);
-        let was_playing = self.playback.is_playing();
+        let was_playing = self.playback.is_playing() || self.playback.is_paused_for_write();
         self.play();
         match stage {
             Stage::Begin
