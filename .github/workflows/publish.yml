@@ -33,10 +33,8 @@ jobs:
       # It also checks the size budgets, and builds and tests the package and the site.
       - run: .ci/run
       - if: github.ref == 'refs/heads/main'
-        name: Build them again, with the public address and the commit
-        run: |
-          cargo xtask package --page "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
-          cargo xtask site
+        name: Give the tested package the public address
+        run: cargo xtask package --no-build --page "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:

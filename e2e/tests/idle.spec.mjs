@@ -28,13 +28,23 @@ test.beforeEach(async ({ page }) => {
 });
 
 const FRAMES = 20;
+// Between messages it asks for every third picture.
+const RUNNING = FRAMES / 5;
 const asked = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
 test('while it plays it asks once for each picture', async ({ page }) => {
-  await Playground.open(page);
+  const playground = await Playground.open(page);
+  await playground.set('speed', '5');
   // The frame in which the count begins or ends may be missed.
   await expect.poll(() => asked(page)).toBeGreaterThanOrEqual(FRAMES - 1);
   expect(await asked(page)).toBeLessThanOrEqual(FRAMES + 1);
+});
+
+test('while only timers move it asks for few pictures, and time goes on @chromium', async ({ page }) => {
+  const playground = await Playground.open(page, 'index.html?seed=7&nodes=1');
+  const { nowUs } = await playground.snapshot();
+  await expect.poll(() => asked(page)).toBeLessThan(FRAMES / 2);
+  await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs + 20_000);
 });
 
 test('while it plays nearly every picture is another one @chromium', async ({ page }) => {
@@ -49,19 +59,19 @@ test('while it is paused it does nothing @chromium', async ({ page }) => {
   await expect(playground.button('Play')).toBeVisible();
   expect(await asked(page)).toBe(0);
   await playground.button('Play').click();
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
 test('while the document is hidden it does nothing, and time stands', async ({ page }) => {
   const playground = await Playground.open(page);
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await page.evaluate(() => globalThis.setVisibility('hidden'));
   expect(await asked(page)).toBe(0);
   const { nowUs } = await playground.snapshot();
   expect(await asked(page)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
   await page.evaluate(() => globalThis.setVisibility('visible'));
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
@@ -70,20 +80,20 @@ test('while it is off the screen it does nothing @chromium', async ({ page }) =>
   const playground = await Playground.open(page, 'example.html');
   await playground.host.scrollIntoViewIfNeeded();
   await playground.call('play');
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect.poll(() => asked(page)).toBe(0);
   const { nowUs } = await playground.snapshot();
   expect(await asked(page)).toBe(0);
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
   await playground.host.scrollIntoViewIfNeeded();
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
 test('taken out of the page it does nothing @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'example.html');
   await playground.call('play');
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await playground.host.evaluate((element) => {
     globalThis.kept = element;
     element.remove();
@@ -91,5 +101,5 @@ test('taken out of the page it does nothing @chromium', async ({ page }) => {
   await expect.poll(() => asked(page)).toBe(0);
   expect(await asked(page)).toBe(0);
   await page.evaluate(() => document.querySelector('main').prepend(globalThis.kept));
-  await expect.poll(() => asked(page)).toBeGreaterThan(FRAMES / 2);
+  await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });

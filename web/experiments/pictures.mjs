@@ -8,7 +8,12 @@ import { addReport, withNewRun } from "./runs.js";
 import { en, zh } from "./texts.js";
 import { throughput } from "./throughput.js";
 
-// Each experiment, and how its runs differ from the initial settings.
+/** @import { Experiment, Plot, Published, Run, Settings, Shape, Texts } from "./types.js" */
+
+/**
+ * Each experiment, and how its runs differ from the initial settings.
+ * @type {[Experiment, Settings[]][]}
+ */
 const PICTURES = [
   [downtime, [{}, { timeoutMax: 155 }, { timeoutMax: 151 }]],
   [throughput, [{}, { clientsLose: 1 }]],
@@ -22,14 +27,19 @@ const ZOOM = 1.25;
 const LIGHT = { paper: "#ffffff", ink: "#1a1d24" };
 const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 
-/** Yields the name and the content of each file. */
+/**
+ * Yields the name and the content of each file.
+ * @param {WebAssembly.Module} program
+ * @param {Published[]} published
+ */
 export async function* pictures(program, published) {
   for (const [experiment, changes] of PICTURES) {
     const initial = Object.fromEntries(experiment.controls.map(({ name, initial }) => [name, initial]));
-    let runs = [];
+    let runs = /** @type {Run[]} */ ([]);
     for (const change of changes) {
       runs = withNewRun(runs, { ...initial, ...change });
-      for await (const report of reports(program, experiment.job(runs.at(-1).settings), Infinity)) addReport(runs.at(-1), report);
+      const run = runs[runs.length - 1];
+      for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
     }
     for (const [lang, texts] of Object.entries({ en, zh })) {
       const plot = experiment.plot(runs, { texts, isNarrow: false, settings: initial, published });
@@ -38,7 +48,9 @@ export async function* pictures(program, published) {
   }
 }
 
+/** @type {(name: Experiment["name"], plot: Plot, texts: Texts) => Shape} */
 function picture(name, plot, texts) {
+  /** @type {Shape[]} */
   const legend = entries(name, texts).map(([sign, words, licence = ""], nth) => [
     "g",
     { transform: `translate(0 ${CHART_HEIGHT + 8 + nth * LEGEND_LINE})` },
@@ -47,8 +59,9 @@ function picture(name, plot, texts) {
   ]);
   const [width, height] = [WIDTH + 2 * PADDING, CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING];
   // The light colours are attributes, because a strict policy may block the style sheet.
+  /** @type {Shape[]} */
   const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
-    const hue = HUES[attributes.class?.at(-1)];
+    const hue = HUES[Number(String(attributes.class).at(-1))];
     return [tag, { ...attributes, ...(hue && { color: tinted(hue, LIGHT) }) }, ...children];
   });
   const dark = `svg{color:${DARK.ink}}rect{fill:${DARK.paper}}${HUES.map((hue, nth) => `.run-${nth}{color:${tinted(hue, DARK)}}`).join("")}`;
@@ -63,14 +76,18 @@ function picture(name, plot, texts) {
   ];
 }
 
-/** The colour that the style sheet of the element mixes. */
+/**
+ * The colour that the style sheet of the element mixes.
+ * @type {(hue: string, theme: typeof LIGHT) => string}
+ */
 function tinted(hue, { ink }) {
-  const channel = (colour, at) => parseInt(colour.slice(at, at + 2), 16);
+  const channel = (/** @type {string} */ colour, /** @type {number} */ at) => parseInt(colour.slice(at, at + 2), 16);
   return `rgb(${[1, 3, 5].map((at) => Math.round(0.7 * channel(hue, at) + 0.3 * channel(ink, at)))})`;
 }
 
+/** @type {(shape: Shape | string) => string} */
 function serialize(shape) {
-  const escaped = (text) => String(text).replace(/[&<"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+  const escaped = (/** @type {string | number} */ text) => String(text).replace(/[&<"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
   if (typeof shape === "string") return escaped(shape);
   const [tag, attributes, ...children] = shape;
   const start = [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`)].join(" ");

@@ -13,11 +13,11 @@ export function readPublished() {
   return [...new Set(rows.map(([, timeouts]) => timeouts))].map((timeouts) => {
     const [timeoutMin, timeoutMax] = timeouts.split("-").map(Number);
     const all = rows.filter((row) => row[1] === timeouts).map(([, , ms, share]) => [Number(ms), Number(share)]);
-    const line = [];
+    const line = /** @type {import("./types.js").Pair[]} */ ([]);
     for (const [ms, share] of all) {
       const [lastMs, lastShare] = line.at(-1) ?? [0, 0];
-      if (share >= lastShare + SHARE || ms >= lastMs * FACTOR || share === all.at(-1)[1]) line.push([Number(ms.toPrecision(4)), share]);
+      if (share >= lastShare + SHARE || ms >= lastMs * FACTOR || share === all.at(-1)?.[1]) line.push([Number(ms.toPrecision(4)), share]);
     }
-    return { timeoutMin, timeoutMax, medianMs: all.find(([, share]) => share >= 0.5)[0], line };
+    return { timeoutMin, timeoutMax, medianMs: all.find(([, share]) => share >= 0.5)?.[0] ?? 0, line };
   });
 }

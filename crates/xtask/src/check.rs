@@ -96,6 +96,8 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
         &tools::TYPOS,
         &tools::CARGO_SHEAR,
         &tools::JAVASCRIPT_CHECKS,
+        // For the types of esbuild.
+        &tools::WASM_OPT,
     ])?;
     let mut failed = Vec::new();
     for check in CHECKS.iter().chain(flags.get_flag("all").then_some(&OTHER_WORKSPACES)) {

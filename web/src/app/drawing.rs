@@ -8,7 +8,7 @@ use raft_playground::view::{DrawScheduler, Turn};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::frames::{self, Frames};
+use super::frames::{self, Elapsed, Frames};
 use super::{App, Msg};
 use crate::page::painter::Painter;
 
@@ -83,6 +83,23 @@ impl Drawing {
 }
 
 impl App {
+    /// Lets time pass. Returns whether the components have to render.
+    pub(super) fn on_frame(&mut self, ctx: &Context<App>, elapsed: Elapsed) -> bool {
+        let has_jumped = self.drawing.has_jumped_to(self.now().us);
+        for _ in 0..elapsed.frames {
+            self.player().tick(elapsed.us / elapsed.frames);
+        }
+        if !has_jumped {
+            self.drawing.ran_to_us.set(Some(self.now().us));
+        }
+        self.drawing.painter.begin_frame(elapsed.us);
+        // One render at a time: with a new one in each frame none would ever come to its end.
+        let renders = !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
+        let can_rest = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
+        self.drawing.frames.request_next(can_rest);
+        renders
+    }
+
     /// Takes over the scene of the session. Returns whether the components have to render it.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let scene = self.next_scene(pace);

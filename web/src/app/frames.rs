@@ -1,10 +1,10 @@
-//! The frame loop: while it runs, it calls back before each repaint of the browser.
+//! The frame loop: while it runs, it calls back before each repaint of the browser, or before every third if little moves.
 //!
 //! It stops when it is dropped. The first frame after a start has an elapsed time of zero, however long the loop was
 //! stopped. The session limits how much time a late frame may catch up.
 
 use std::cell::Cell;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
@@ -40,75 +40,120 @@ pub(crate) fn after_yew(then: Callback<()>) {
     spawn_local(async move { then.emit(()) });
 }
 
+/// A resting loop leaves out two frames of three, at 60 frames a second.
+const REST_MS: u32 = 36;
+const FRAMES_PER_REST: u64 = 3;
+
+/// The real time since the last call of the loop.
+#[derive(Clone, Copy)]
+pub(crate) struct Elapsed {
+    pub(crate) us: u64,
+    /// More than one if the loop has rested, so that a rest is not taken for a slow frame.
+    pub(crate) frames: u64,
+}
+
 /// A loop with `requestAnimationFrame`.
-pub(crate) struct Frames {
-    shared: Rc<Shared>,
-    on_frame: Rc<Closure<dyn FnMut(f64)>>,
+pub(crate) struct Frames(Rc<Shared>);
+
+struct Shared {
+    on_frame: Closure<dyn FnMut(f64)>,
+    state: Cell<LoopState>,
+    /// The time of the last frame, in milliseconds; `None` after a start.
+    last_ms: Cell<Option<f64>>,
+    frames: Cell<u64>,
+    is_idle_requested: Cell<bool>,
 }
 
 #[derive(Default)]
-struct Shared {
-    is_idle_requested: Cell<bool>,
-    /// The browser's id of the requested frame.
-    requested: Cell<Option<i32>>,
-    /// The time of the last frame, in milliseconds; `None` after a start.
-    last: Cell<Option<f64>>,
+enum LoopState {
+    #[default]
+    Stopped,
+    /// With the browser's id of the request.
+    Requested(i32),
+    /// A frame has begun, and [`Frames::request_next`] has not been called yet.
+    InFrame,
+    Resting {
+        _timer: Timeout,
+    },
 }
 
 impl Frames {
-    /// Creates a stopped loop. It passes the microseconds since the last frame to `on_frame`.
-    pub(crate) fn new(on_frame: Callback<u64>) -> Frames {
-        let shared = Rc::new(Shared::default());
-        let on_frame = Rc::new_cyclic(|again: &std::rc::Weak<Closure<dyn FnMut(f64)>>| {
-            let (again, shared) = (again.clone(), Rc::clone(&shared));
-            Closure::new(move |now: f64| {
-                shared.requested.set(None);
-                let elapsed_ms = shared.last.replace(Some(now)).map_or(0.0, |last| (now - last).max(0.0));
-                if let Some(closure) = again.upgrade() {
-                    shared.request(&closure);
-                }
-                on_frame.emit((elapsed_ms * 1_000.0) as u64);
-            })
-        });
-        Frames { shared, on_frame }
+    /// Creates a stopped loop. `on_frame` must lead to a call of [`Frames::request_next`].
+    pub(crate) fn new(on_frame: Callback<Elapsed>) -> Frames {
+        Frames(Rc::new_cyclic(|shared: &Weak<Shared>| {
+            let shared = shared.clone();
+            let on_frame = Closure::new(move |now_ms: f64| {
+                let Some(shared) = shared.upgrade() else { return };
+                shared.state.set(LoopState::InFrame);
+                let elapsed_ms = shared
+                    .last_ms
+                    .replace(Some(now_ms))
+                    .map_or(0.0, |last| (now_ms - last).max(0.0));
+                let (us, frames) = ((elapsed_ms * 1_000.0) as u64, shared.frames.replace(1));
+                on_frame.emit(Elapsed { us, frames });
+            });
+            Shared {
+                on_frame,
+                state: Cell::default(),
+                last_ms: Cell::new(None),
+                frames: Cell::new(1),
+                is_idle_requested: Cell::new(false),
+            }
+        }))
     }
 
     /// Calls back when the browser is idle, unless such a call is pending.
     pub(crate) fn request_idle(&self, then: &Callback<()>) {
-        let shared = Rc::clone(&self.shared);
+        let shared = Rc::clone(&self.0);
         if !shared.is_idle_requested.replace(true) {
             when_idle(then.reform(move |()| shared.is_idle_requested.set(false)));
         }
     }
 
     pub(crate) fn set_running(&self, running: bool) {
-        match (running, self.shared.requested.get()) {
-            (true, None) => {
-                self.shared.last.set(None);
-                self.shared.request(&self.on_frame);
+        match (running, self.0.state.take()) {
+            (true, LoopState::Stopped) => {
+                self.0.last_ms.set(None);
+                self.0.request();
             }
-            (false, Some(_)) => self.shared.cancel(),
-            _ => {}
+            (true, state) => self.0.state.set(state),
+            (false, LoopState::Requested(id)) => {
+                drop(web_sys::window().map(|window| window.cancel_animation_frame(id)))
+            }
+            (false, _) => {}
+        }
+    }
+
+    /// Asks for the next frame, unless the loop was stopped. Each frame costs the browser time, even one in which nothing is
+    /// drawn, so the loop rests when it can.
+    pub(crate) fn request_next(&self, can_rest: bool) {
+        match self.0.state.take() {
+            LoopState::InFrame if can_rest => {
+                let shared = Rc::downgrade(&self.0);
+                let _timer = Timeout::new(REST_MS, move || {
+                    if let Some(shared) = shared.upgrade() {
+                        shared.request();
+                    }
+                });
+                self.0.frames.set(FRAMES_PER_REST);
+                self.0.state.set(LoopState::Resting { _timer });
+            }
+            LoopState::InFrame => self.0.request(),
+            state => self.0.state.set(state),
         }
     }
 }
 
 impl Drop for Frames {
     fn drop(&mut self) {
-        self.shared.cancel();
+        self.set_running(false);
     }
 }
 
 impl Shared {
-    fn request(&self, closure: &Closure<dyn FnMut(f64)>) {
+    fn request(&self) {
         let window = web_sys::window().expect("a page has a window");
-        let requested = window.request_animation_frame(closure.as_ref().unchecked_ref());
-        self.requested.set(Some(requested.expect("a window gives frames")));
-    }
-
-    fn cancel(&self) {
-        if let (Some(requested), Some(window)) = (self.requested.take(), web_sys::window()) {
-            let _ = window.cancel_animation_frame(requested);
-        }
+        let id = window.request_animation_frame(self.on_frame.as_ref().unchecked_ref());
+        self.state.set(LoopState::Requested(id.expect("a window gives frames")));
     }
 }

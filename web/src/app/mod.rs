@@ -78,8 +78,7 @@ impl PartialEq for Settings {
 
 /// What can happen to a playground.
 pub(crate) enum Msg {
-    /// The screen shows a new frame, this many microseconds after the last.
-    Frame(u64),
+    Frame(frames::Elapsed),
     User(Intent),
     /// The script has changed the session, or the document was hidden or shown.
     Refresh,
@@ -305,16 +304,7 @@ impl App {
         let host = &ctx.props().host;
         match msg {
             Msg::User(intent) => return self.on_intent(ctx, intent),
-            Msg::Frame(elapsed_us) => {
-                let has_jumped = self.drawing.has_jumped_to(self.now().us);
-                self.player().tick(elapsed_us);
-                if !has_jumped {
-                    self.drawing.ran_to_us.set(Some(self.now().us));
-                }
-                self.drawing.painter.begin_frame(elapsed_us);
-                // One render at a time: with a new one in each frame none would ever come to its end.
-                return !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
-            }
+            Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
             Msg::Refresh => return self.show(ctx, Pace::Whole),
             Msg::Sought => return self.show(ctx, Pace::Seeking),
             Msg::CatchUp => {

@@ -211,6 +211,11 @@ impl Painter {
         self.elapsed_us += elapsed_us;
     }
 
+    /// Whether nothing has to be painted before the next step of the timers.
+    pub(crate) fn moves_only_timers(&self) -> bool {
+        self.scene.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN && self.scene.in_flight().next().is_none()
+    }
+
     /// Paints the parts that are due in this frame.
     pub(crate) fn paint(&mut self, now: Now) {
         let elapsed_us = std::mem::take(&mut self.elapsed_us);
