@@ -27,23 +27,23 @@ impl<V> ByNode<V> {
     /// The value of a server.
     #[must_use]
     pub fn get(&self, id: NodeId) -> Option<&V> {
-        self.place(id).map(|place| &self.list[place].1)
+        self.slot(id).map(|slot| &self.list[slot].1)
     }
 
     /// The value of a server, mutably.
     #[must_use]
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut V> {
-        self.place(id).map(|place| &mut self.list[place].1)
+        self.slot(id).map(|slot| &mut self.list[slot].1)
     }
 
-    /// Where a server's value is, until a server is inserted or removed.
-    pub(crate) fn place(&self, id: NodeId) -> Option<usize> {
+    /// The slot of a server's value. It stays valid until a server is inserted or removed.
+    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
         id.find_in(&self.list, |(id, _)| *id)
     }
 
-    /// The value at a [`place`](ByNode::place).
-    pub(crate) fn at_mut(&mut self, place: usize) -> &mut V {
-        &mut self.list[place].1
+    /// The value in a [`slot`](ByNode::slot).
+    pub(crate) fn at_mut(&mut self, slot: usize) -> &mut V {
+        &mut self.list[slot].1
     }
 
     /// Whether the map has a value for a server.
@@ -54,15 +54,15 @@ impl<V> ByNode<V> {
 
     /// Inserts a value unless the server has one. Returns whether it was inserted.
     pub fn insert_if_new(&mut self, id: NodeId, value: V) -> bool {
-        let place = self.list.partition_point(|(other, _)| *other < id);
-        let is_new = self.list.get(place).is_none_or(|(other, _)| *other != id);
+        let slot = self.list.partition_point(|(other, _)| *other < id);
+        let is_new = self.list.get(slot).is_none_or(|(other, _)| *other != id);
         if is_new {
-            self.list.insert(place, (id, value));
+            self.list.insert(slot, (id, value));
         }
         is_new
     }
 
-    /// Inserts a value, in place of the old one if there is one.
+    /// Inserts a value, replacing the old one if there is one.
     pub fn insert(&mut self, id: NodeId, value: V) {
         match self.get_mut(id) {
             Some(known) => *known = value,

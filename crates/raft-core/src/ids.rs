@@ -50,16 +50,16 @@ number! {
 }
 
 impl NodeId {
-    /// The place of this ID in a list with ascending IDs. It is no further from the first place than the ID is from the
-    /// first ID, so the search goes back from there: with consecutive IDs it takes one step.
+    /// The position of this ID in a list with ascending IDs. The position is at most the distance from the first ID, so
+    /// the search goes backwards from there: with consecutive IDs it takes one step.
     #[inline]
     pub(crate) fn find_in<T>(self, list: &[T], id_of: impl Fn(&T) -> NodeId) -> Option<usize> {
         let distance = self.0.wrapping_sub(id_of(list.first()?).0);
-        let mut place = distance.min(list.len() as u64 - 1) as usize;
-        while id_of(&list[place]) != self {
-            place = place.checked_sub(1)?;
+        let mut slot = distance.min(list.len() as u64 - 1) as usize;
+        while id_of(&list[slot]) != self {
+            slot = slot.checked_sub(1)?;
         }
-        Some(place)
+        Some(slot)
     }
 }
 

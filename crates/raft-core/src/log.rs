@@ -55,7 +55,7 @@ impl<C> Log<C> {
         self.base.index.next()
     }
 
-    /// The index of the last entry; that of the base if there is none.
+    /// The index of the last entry, or the base's index if the log is empty.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.last.index
@@ -73,7 +73,7 @@ impl<C> Log<C> {
         self.last.index.0 - self.tail.len() as u64
     }
 
-    /// The entries from `index` to the end of its block; none if `index` is not in the log.
+    /// The entries from `index` to the end of its block; `None` if `index` is not in the log.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
         let (block, after) = match self.last.index.0.checked_sub(index.0) {
@@ -106,7 +106,7 @@ impl<C> Log<C> {
         self.get(index).map(|entry| entry.term)
     }
 
-    /// The term and index of the last entry; those of the base if the log is empty.
+    /// The term and index of the last entry, or of the base if the log is empty.
     #[must_use]
     pub fn last_position(&self) -> Position {
         self.last
@@ -369,8 +369,8 @@ mod tests {
             assert_eq!(log.base().index, Index(base));
             assert_eq!(log.last_index(), Index(base + model.len() as u64));
             let at = random.between(0, base + model.len() as u64 + 2);
-            let place = at.checked_sub(base + 1).map(|place| usize::try_from(place).unwrap());
-            assert_eq!(log.get(Index(at)), place.and_then(|place| model.get(place)));
+            let slot = at.checked_sub(base + 1).map(|slot| usize::try_from(slot).unwrap());
+            assert_eq!(log.get(Index(at)), slot.and_then(|slot| model.get(slot)));
             let (skipped, count) = (random.between(0, 80), random.between(0, 80));
             let expected = model.iter().skip(in_memory(skipped));
             let (first, last) = (Index(base + skipped + 1), Index(base + skipped + count));

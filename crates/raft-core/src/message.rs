@@ -68,7 +68,8 @@ pub enum Body<C> {
         /// The last entry, not beyond `previous`, where the logs may match: all later entries of the follower have
         /// higher terms than `previous`. The leader continues from here (end of §5.3).
         hint: Position,
-        /// The round of the request; zero if the request had a lower term, because each term numbers its rounds anew.
+        /// The round of the request; zero if the request had a lower term, because each term restarts the round
+        /// numbers.
         round: Round,
     },
     /// The leader sends a chunk of its snapshot to a follower that needs compacted entries (§7).
@@ -131,8 +132,8 @@ impl InstallSnapshot {
 }
 
 impl<C> Body<C> {
-    /// Whether the reply tells nothing but its term, because it rejects a request of an earlier term, or one that
-    /// needed no reply.
+    /// Whether the reply carries no information but its term, because it rejects a request from an earlier term, or one
+    /// that needed no reply.
     #[must_use]
     pub fn carries_only_term(&self) -> bool {
         matches!(

@@ -322,7 +322,7 @@ impl<C: Command> Node<C> {
         true
     }
 
-    /// Kept apart, so that the code for replication stays small.
+    /// A separate function, so that the code for replication stays small.
     #[inline(never)]
     fn handle_rare_message(
         &mut self,

@@ -44,8 +44,8 @@ impl Members {
     fn new(ids: impl IntoIterator<Item = NodeId>) -> Members {
         let mut sorted: Vec<NodeId> = Vec::new();
         for id in ids {
-            if let Err(place) = sorted.binary_search(&id) {
-                sorted.insert(place, id);
+            if let Err(slot) = sorted.binary_search(&id) {
+                sorted.insert(slot, id);
             }
         }
         Members(sorted)
@@ -295,12 +295,12 @@ fn reached_by_majority<T: Ord + Copy + Default>(members: &[NodeId], rules: Rules
     };
     for (known, &id) in members.iter().enumerate() {
         let value = value(id);
-        let mut place = known;
-        while place > 0 && sorted[place - 1] < value {
-            sorted[place] = sorted[place - 1];
-            place -= 1;
+        let mut slot = known;
+        while slot > 0 && sorted[slot - 1] < value {
+            sorted[slot] = sorted[slot - 1];
+            slot -= 1;
         }
-        sorted[place] = value;
+        sorted[slot] = value;
     }
     sorted
         .get(majority(members.len(), rules) - 1)

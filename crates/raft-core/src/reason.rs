@@ -161,8 +161,8 @@ pub enum Reason {
         /// The index up to which that configuration is committed.
         index: Index,
     },
-    /// The election timeout passed for the second time before the disk has written the server's term and vote. The server
-    /// could not record its own vote in a new term, and waits for the disk.
+    /// The election timeout passed for the second time before the disk had written the server's term and vote. The
+    /// server could not record its own vote in a new term, and waits for the disk.
     ElectionPostponed,
     /// The leader began a leadership transfer (dissertation, §3.10).
     TransferBegan {

@@ -88,8 +88,8 @@ impl<A> Sessions<A> {
     fn set(&mut self, client: ClientId, serial: Serial, answer: A) {
         let latest = (client, serial, answer);
         match self.find(client) {
-            Ok(place) => self.latest[place] = latest,
-            Err(place) => self.latest.insert(place, latest),
+            Ok(slot) => self.latest[slot] = latest,
+            Err(slot) => self.latest.insert(slot, latest),
         }
     }
 

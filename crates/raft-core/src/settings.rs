@@ -132,8 +132,8 @@ pub enum SettingsError {
     EmptyChunks,
     /// `heartbeat_interval_us` is not below the heartbeat timeout of the two-stage election.
     HeartbeatTimeoutTooShort,
-    /// PreVote with the two-stage election: the one keeps the term until the server can win, the other increments it
-    /// first.
+    /// PreVote with the two-stage election: PreVote keeps the term until the server can win, but the two-stage election
+    /// increments it first.
     PreVoteInTwoStages,
     /// `lease_drift_ppm_max` without `check_quorum`: voters could elect another leader during a lease.
     LeaseWithoutCheckQuorum,

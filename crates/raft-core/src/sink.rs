@@ -70,7 +70,7 @@ pub trait Sink<C: Clone> {
         self.push(Effect::Apply { index, entry });
     }
 
-    /// Whether the host wants [`Effect::Because`]. If not, the node does not work reasons out.
+    /// Whether the host wants [`Effect::Because`]. If not, the node does not compute reasons.
     fn wants_reasons(&self) -> bool {
         true
     }

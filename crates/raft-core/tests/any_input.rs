@@ -105,7 +105,7 @@ fn number() -> impl Strategy<Value = u64> {
     ]
 }
 
-fn place() -> impl Strategy<Value = Position> {
+fn position() -> impl Strategy<Value = Position> {
     (number(), number()).prop_map(|(term, index)| Position {
         term: Term(term),
         index: Index(index),
@@ -138,14 +138,14 @@ fn entries() -> impl Strategy<Value = Entries<String>> {
 fn message() -> impl Strategy<Value = Message<String>> {
     let round = || number().prop_map(Round);
     let body = prop_oneof![
-        2 => (number(), place()).prop_map(|(term, last)| Body::RequestPreVote { next_term: Term(term), last }),
+        2 => (number(), position()).prop_map(|(term, last)| Body::RequestPreVote { next_term: Term(term), last }),
         2 => (number(), any::<bool>()).prop_map(|(term, granted)| {
             let next_term = Term(term);
             Body::RequestPreVoteReply { next_term, granted }
         }),
-        2 => (place(), any::<bool>()).prop_map(|(last, transfer)| Body::RequestVote { last, transfer }),
+        2 => (position(), any::<bool>()).prop_map(|(last, transfer)| Body::RequestVote { last, transfer }),
         2 => any::<bool>().prop_map(|granted| Body::RequestVoteReply { granted }),
-        4 => (place(), entries(), number(), round()).prop_map(|(previous, entries, commit, round)| {
+        4 => (position(), entries(), number(), round()).prop_map(|(previous, entries, commit, round)| {
             let commit = Index(commit);
             Body::AppendEntries(AppendEntries { previous, entries, commit, round })
         }),
@@ -153,11 +153,11 @@ fn message() -> impl Strategy<Value = Message<String>> {
             let match_index = Index(index);
             Body::AppendEntriesReply { match_index, round }
         }),
-        2 => (number(), place(), round()).prop_map(|(index, hint, round)| {
+        2 => (number(), position(), round()).prop_map(|(index, hint, round)| {
             let previous_index = Index(index);
             Body::AppendEntriesRejected { previous_index, hint, round }
         }),
-        4 => (place(), members(), number(), vec(any::<u8>(), 0..5), any::<bool>(), round()).prop_map(
+        4 => (position(), members(), number(), vec(any::<u8>(), 0..5), any::<bool>(), round()).prop_map(
             |(last, configuration, offset, data, done, round)| {
                 Body::InstallSnapshot(InstallSnapshot { last, configuration, offset, data, done, round })
             }
@@ -182,22 +182,22 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
     let from = members.get(message.from.0 as usize % members.len().max(1));
     let from = *from.unwrap_or(&message.from);
     let term = Term(node.current_term().0.max(1) + message.term.0 % 3);
-    let place = |place: Position| {
+    let position = |position: Position| {
         let (base, last) = (node.log().base().index.0, node.log().last_index().0);
-        let index = Index(base + place.index.0 % (last - base + 1));
+        let index = Index(base + position.index.0 % (last - base + 1));
         node.log().position_at(index).expect("it is in the log")
     };
     let body = match message.body {
         Body::RequestPreVote { next_term, last } => Body::RequestPreVote {
             next_term: Term(term.0 + 1 + next_term.0 % 2),
-            last: place(last),
+            last: position(last),
         },
         Body::RequestPreVoteReply { next_term, granted } => Body::RequestPreVoteReply {
             next_term: Term(node.current_term().0 + next_term.0 % 2),
             granted,
         },
         Body::RequestVote { last, transfer } => Body::RequestVote {
-            last: place(last),
+            last: position(last),
             transfer,
         },
         Body::AppendEntries(AppendEntries {
@@ -206,7 +206,7 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
             commit,
             round,
         }) => {
-            let previous = place(previous);
+            let previous = position(previous);
             let mut before = previous.term.max(Term(1));
             let entries = entries.into_iter().map(|entry| {
                 before = entry.term.min(term).max(before);
@@ -224,7 +224,7 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
             hint,
             round,
         } => {
-            let hint = place(hint);
+            let hint = position(hint);
             let previous_index = previous_index.max(hint.index);
             Body::AppendEntriesRejected {
                 previous_index,
@@ -234,7 +234,7 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
         }
         Body::InstallSnapshot(chunk) => {
             // The last entry is at the end of the log, inside it or beyond it.
-            let last = place(chunk.last);
+            let last = position(chunk.last);
             let more = chunk.last.index.0 % 3;
             let last = Position {
                 index: Index(last.index.0.saturating_add(more)),
@@ -502,12 +502,12 @@ impl World {
                 } else {
                     self.network.remove(nth)
                 };
-                let place = message
+                let position = message
                     .to
                     .0
                     .checked_sub(1)
-                    .and_then(|place| usize::try_from(place).ok());
-                let Some(at) = place.filter(|&at| at < self.servers.len()) else {
+                    .and_then(|position| usize::try_from(position).ok());
+                let Some(at) = position.filter(|&at| at < self.servers.len()) else {
                     return Vec::new();
                 };
                 (at, self.servers[at].step(Input::Message(message)))
@@ -769,10 +769,10 @@ fn is_settled(world: &World) -> bool {
     let mut nodes = world.servers.iter().filter_map(Server::node);
     nodes.any(|leader| {
         let has_all = |id: NodeId| {
-            let place = usize::try_from(id.0 - 1).expect("a small number");
+            let position = usize::try_from(id.0 - 1).expect("a small number");
             world
                 .seen
-                .get(place)
+                .get(position)
                 .is_none_or(|seen| seen.state.applied == leader.log().last_index())
         };
         matches!(leader.role(), Role::Leader(_))

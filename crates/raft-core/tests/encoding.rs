@@ -299,7 +299,7 @@ fn a_log_has_no_index_above_the_highest() {
 }
 
 #[test]
-fn a_snapshot_that_the_log_does_not_reach_is_refused() {
+fn snapshot_beyond_the_log_is_refused() {
     let mut stable = Stable::<u64>::new(Configuration::new([NodeId(1)]));
     let mut json = serde_json::to_value(&stable).unwrap();
     json["snapshot"]["last"] = serde_json::json!({"term": 1, "index": 7});

@@ -38,7 +38,7 @@ fn a_write_before_the_latest_is_stale() {
 }
 
 #[test]
-fn without_deduplicate_retries_a_repeated_write_is_applied_again() {
+fn retry_is_applied_twice_without_deduplication() {
     let rules = Rules::ALL.without(Rule::DeduplicateRetries);
     let mut counter = Counter::default();
     assert_eq!(counter.add(rules, 1, 1, 5), Outcome::Done(5));

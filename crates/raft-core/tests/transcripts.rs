@@ -313,7 +313,10 @@ fn every_rule_that_is_off_changes_what_happens() {
         assert_ne!(on, off, "{name} does not switch its rule off");
         // After the first difference the script may fail, so play it one more block at a time. An error before that
         // proves nothing.
-        let ends = on.match_indices("\n\n").map(|(place, _)| place + 1).chain([on.len()]);
+        let ends = on
+            .match_indices("\n\n")
+            .map(|(position, _)| position + 1)
+            .chain([on.len()]);
         let mut beginnings = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
         let differs = |text: &str| match goldenscript::generate(&mut Player::default(), text) {
             Ok(played) => played != text,

@@ -39,7 +39,7 @@ impl<C: Command> Node<C> {
         &mut self,
         now: Instant,
         from: NodeId,
-        place: Option<usize>,
+        slot: Option<usize>,
         round: Round,
         effects: &mut impl Sink<C>,
     ) -> Option<bool> {
@@ -52,8 +52,8 @@ impl<C: Command> Node<C> {
             return Some(false);
         };
         let latest = leader.round;
-        let Some(peer) = place
-            .map(|place| leader.progress.at_mut(place))
+        let Some(peer) = slot
+            .map(|slot| leader.progress.at_mut(slot))
             .filter(|_| round <= latest)
         else {
             return Some(false);

@@ -277,8 +277,8 @@ impl<C: Command> Node<C> {
             let compacted = base.0.saturating_sub(previous.0);
             return entries.len().min(usize::try_from(compacted).unwrap_or(usize::MAX));
         }
-        let places = (previous.next().0..).map(Index);
-        let known = entries.iter().zip(places);
+        let indexes = (previous.next().0..).map(Index);
+        let known = entries.iter().zip(indexes);
         let is_known = |index: Index, term| index < base || self.log.term_at(index) == Some(term);
         known.take_while(|(entry, index)| is_known(*index, entry.term)).count()
     }

@@ -11,7 +11,7 @@ use crate::{Command, Effect, Effects, Input, Instant, Reason, Role, Rule, Rules}
 pub struct MissingRules<C>(Vec<(Effect<C>, Rule)>);
 
 impl<C: Command> MissingRules<C> {
-    /// No effect is.
+    /// No effect is due to a missing rule.
     pub const NONE: Self = MissingRules(Vec::new());
 
     /// The rule that would prevent or change an effect.
@@ -21,21 +21,21 @@ impl<C: Command> MissingRules<C> {
     }
 }
 
-/// What a call would lead to.
+/// The outcome of a trial call.
 #[derive(PartialEq)]
 struct Trial<C> {
     effects: Effects<C>,
-    /// It has the timers and the progress of followers.
+    /// The node after the call, for its timers and its followers' progress.
     role: Role,
 }
 
-/// How the absence of a rule can bear on a decision.
+/// How a missing rule can affect a decision.
 enum Influence {
     /// With the rule, the server may decide otherwise.
     Decides,
     /// With the rule, the same decision may come with other writes, messages or timers.
     Accompanies,
-    /// It has shaped the state that the decision rests on.
+    /// The missing rule has shaped the state that the decision is based on.
     Earlier,
 }
 
@@ -47,7 +47,7 @@ impl<C: Command> Node<C> {
     ///
     /// # Panics
     ///
-    /// If `step` would.
+    /// If [`step`](Node::step) would panic.
     #[must_use]
     pub fn missing_rules(&self, now: Instant, input: Option<&Input<C>>) -> MissingRules<C> {
         let (mut found, mut rules) = (Vec::new(), self.settings.rules);
@@ -141,7 +141,7 @@ impl<C: Command> Node<C> {
 }
 
 impl<C: Command> Trial<C> {
-    /// Whether the same is decided, however the servers are counted.
+    /// Whether the trial makes the same decision, ignoring how servers are counted.
     fn has(&self, effect: &Effect<C>) -> bool {
         use Effect::Because;
         use Reason::{Elected, MajorityMatched};

@@ -10,8 +10,8 @@ use crate::{
     Snapshot, Term,
 };
 
-/// The parts of a leader that its messages are made of. They are borrowed apart from the progress of the followers, which
-/// each message changes.
+/// The parts of a leader that its messages are built from. They are borrowed separately from the followers' progress,
+/// which each message changes.
 pub(super) struct Replicator<'a, C> {
     id: NodeId,
     term: Term,

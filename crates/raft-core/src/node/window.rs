@@ -19,8 +19,8 @@ pub(super) struct Window {
 }
 
 impl<C: Command> Node<C> {
-    /// A follower has rejected entries, of which the last one sent is `sent`. Once is no reason for a smaller window: a
-    /// message may have been lost.
+    /// A follower has rejected entries, and `sent` is the last entry sent to it. The first rejection does not shrink
+    /// the window, because a message may simply have been lost.
     pub(super) fn narrow_window(&mut self, id: NodeId, sent: Index) {
         let known = self.narrow_windows.get(id);
         let size = known.map_or(self.settings.in_flight_max, |window| (window.size / 2).max(1));
@@ -28,8 +28,8 @@ impl<C: Command> Node<C> {
         self.narrow_windows.insert(id, Window { size, sent, round });
     }
 
-    /// Whether the leader has gone back to earlier entries since it sent this round. Many such answers come at once from a
-    /// server that was paused, and must not cause as many messages. Round zero is no answer to a heartbeat.
+    /// Whether the leader has gone back to earlier entries since it sent this round. A server that was paused sends
+    /// many such replies at once, and they must not each cause a message. Round zero does not answer a heartbeat.
     pub(super) fn has_gone_back_since(&self, id: NodeId, round: Round) -> bool {
         let window = self.narrow_windows.get(id).filter(|_| round > Round::NONE);
         window.is_some_and(|window| round < window.round)

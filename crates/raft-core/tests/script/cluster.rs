@@ -341,8 +341,8 @@ impl Cluster {
                 }
                 Effect::Apply { index, entry } => self.show(words::apply(id, index, &entry)),
                 Effect::Proposed { index, term } => {
-                    let place = words::place(Position { term, index });
-                    self.show(format_args!("{} accepts the proposal as {place}", S(id)));
+                    let position = words::position(Position { term, index });
+                    self.show(format_args!("{} accepts the proposal as {position}", S(id)));
                 }
                 Effect::Refused { why } => {
                     self.kinds.push(words::refusal_kind(&why));
@@ -451,7 +451,7 @@ pub(crate) fn parse_members(text: &str) -> Result<Configuration> {
 }
 
 /// Parses a position in a log as scripts write it: `3@2` is entry 3 of term 2.
-pub(crate) fn parse_place(text: &str) -> Result<Position> {
+pub(crate) fn parse_position(text: &str) -> Result<Position> {
     let (index, term) = text.split_once('@').ok_or("write a position as index@term")?;
     Ok(Position {
         index: Index(index.parse()?),

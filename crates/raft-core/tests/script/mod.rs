@@ -16,7 +16,7 @@ use raft_core::{
 };
 
 pub(crate) use cluster::DECISION;
-use cluster::{Cluster, Result, Which, parse_entries, parse_members, parse_place};
+use cluster::{Cluster, Result, Which, parse_entries, parse_members, parse_position};
 pub(crate) use words::{REASONS, REFUSALS};
 
 /// The commands. A server is named by its number.
@@ -317,7 +317,7 @@ impl Player {
                 data,
             } => {
                 let entries = parse_entries(log)?;
-                let last = snapshot.as_deref().map(parse_place).transpose()?;
+                let last = snapshot.as_deref().map(parse_position).transpose()?;
                 let members = members.as_deref().map(parse_members).transpose()?;
                 cluster.use_disk(NodeId(*server), |disk| {
                     if let Some(last) = last {
@@ -433,11 +433,11 @@ fn body(command: &Command) -> Result<Body<String>> {
     else {
         return Err("only messages have a body".into());
     };
-    let place = |text: &Option<String>| parse_place(text.as_deref().unwrap_or("0@0"));
+    let position = |text: &Option<String>| parse_position(text.as_deref().unwrap_or("0@0"));
     // Round 1 by default: a message of round zero expects no reply.
     let round = Round(round.unwrap_or(1));
     let next_term = Term(next_term.unwrap_or_default());
-    let (last, transfer) = (place(last)?, *transfer);
+    let (last, transfer) = (position(last)?, *transfer);
     Ok(match kind.as_str() {
         "pre_vote" => Body::RequestPreVote { next_term, last },
         "pre_vote_granted" => Body::RequestPreVoteReply {
@@ -452,7 +452,7 @@ fn body(command: &Command) -> Result<Body<String>> {
         "granted" => Body::RequestVoteReply { granted: true },
         "denied" => Body::RequestVoteReply { granted: false },
         "append" => Body::AppendEntries(AppendEntries {
-            previous: place(prev)?,
+            previous: position(prev)?,
             entries: parse_entries(entries.as_deref().unwrap_or_default())?.into(),
             commit: Index(commit.unwrap_or_default()),
             round,
@@ -462,8 +462,8 @@ fn body(command: &Command) -> Result<Body<String>> {
             round,
         },
         "rejected" => Body::AppendEntriesRejected {
-            previous_index: place(prev)?.index,
-            hint: place(hint)?,
+            previous_index: position(prev)?.index,
+            hint: position(hint)?,
             round,
         },
         "snapshot" => Body::InstallSnapshot(InstallSnapshot {

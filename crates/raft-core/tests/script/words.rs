@@ -21,7 +21,7 @@ impl fmt::Display for S {
     }
 }
 
-pub(crate) fn place(Position { term, index }: Position) -> String {
+pub(crate) fn position(Position { term, index }: Position) -> String {
     format!("{index}@{term}")
 }
 
@@ -67,13 +67,13 @@ pub(crate) fn log(log: &Log<String>) -> String {
     let entries = entries(log.iter_from(Index(1)).map(|(_, entry)| entry));
     match log.base() {
         Position { index: Index(0), .. } => entries,
-        base => format!("..{} {entries}", place(base)),
+        base => format!("..{} {entries}", position(base)),
     }
 }
 
 /// `snapshot up to 3@1 "abc"`, or nothing where there is none yet.
 pub(crate) fn snapshot(Snapshot { last, data, .. }: &Snapshot) -> Option<String> {
-    (last.index > Index(0)).then(|| format!("snapshot up to {} {}", place(*last), bytes(data)))
+    (last.index > Index(0)).then(|| format!("snapshot up to {} {}", position(*last), bytes(data)))
 }
 
 fn bytes(data: &[u8]) -> String {
@@ -121,7 +121,7 @@ fn round(body: &Body<String>) -> Option<Round> {
 fn body(body: &Body<String>) -> (&'static str, Option<String>) {
     match body {
         Body::RequestPreVote { next_term, last } => {
-            let content = format!("for term {next_term}, log ends at {}", place(*last));
+            let content = format!("for term {next_term}, log ends at {}", position(*last));
             ("RequestPreVote", Some(content))
         }
         Body::RequestPreVoteReply {
@@ -132,9 +132,11 @@ fn body(body: &Body<String>) -> (&'static str, Option<String>) {
             next_term,
             granted: false,
         } => ("pre-vote denied,", Some(format!("for term {next_term}"))),
-        Body::RequestVote { last, transfer: false } => ("RequestVote", Some(format!("log ends at {}", place(*last)))),
+        Body::RequestVote { last, transfer: false } => {
+            ("RequestVote", Some(format!("log ends at {}", position(*last))))
+        }
         Body::RequestVote { last, transfer: true } => {
-            let content = format!("log ends at {}, started by TimeoutNow", place(*last));
+            let content = format!("log ends at {}, started by TimeoutNow", position(*last));
             ("RequestVote", Some(content))
         }
         Body::RequestVoteReply { granted: true } => ("vote granted,", None),
@@ -150,14 +152,14 @@ fn body(body: &Body<String>) -> (&'static str, Option<String>) {
             } else {
                 ", needs no reply"
             };
-            let content = format!("after {}: {entries}, commit {commit}{reply}", place(*previous));
+            let content = format!("after {}: {entries}, commit {commit}{reply}", position(*previous));
             ("AppendEntries", Some(content))
         }
         Body::AppendEntriesReply { match_index, .. } => ("entries accepted,", Some(format!("match {match_index}"))),
         Body::AppendEntriesRejected {
             previous_index, hint, ..
         } => {
-            let content = format!("after {previous_index}: the logs may match up to {}", place(*hint));
+            let content = format!("after {previous_index}: the logs may match up to {}", position(*hint));
             ("entries rejected,", Some(content))
         }
         Body::InstallSnapshot(InstallSnapshot {
@@ -171,7 +173,7 @@ fn body(body: &Body<String>) -> (&'static str, Option<String>) {
             let end = if *done { ", last chunk" } else { "" };
             let content = format!(
                 "up to {}, members {}, from byte {offset}: {}{end}",
-                place(*last),
+                position(*last),
                 members(configuration),
                 bytes(data)
             );
@@ -229,7 +231,7 @@ pub(crate) fn progress(id: NodeId, progress: &Progress) -> String {
         ProgressState::Probe { waiting: true } => "probe, waits for a reply".into(),
         ProgressState::Replicate { in_flight } => format!("replicate, {} in flight", in_flight.len()),
         ProgressState::Snapshot { snapshot, offset, .. } => {
-            format!("snapshot up to {}, from byte {offset}", place(snapshot.last))
+            format!("snapshot up to {}, from byte {offset}", position(snapshot.last))
         }
     };
     format!("{}: next {next_index}, match {match_index}, {state}", S(id))
