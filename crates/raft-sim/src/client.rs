@@ -20,7 +20,7 @@ pub enum Operation {
     Write(kv::Write),
     /// Read the value of a key.
     Read {
-        /// The key.
+        /// The key to read.
         key: Arc<str>,
         /// How fresh the value must be.
         mode: ReadMode,
@@ -28,7 +28,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// The key that it reads or writes.
+    /// The key that the operation reads or writes.
     #[must_use]
     pub fn key(&self) -> &Arc<str> {
         match self {
@@ -97,7 +97,7 @@ pub(crate) struct QueuedCall {
     /// The server to ask first, if the caller named one.
     pub(crate) to: Option<NodeId>,
     pub(crate) operation: Operation,
-    /// The command that asked for the call; none: the workload did.
+    /// The command that asked for the call; `None` for a call of the workload.
     pub(crate) cause: Option<EventId>,
 }
 
@@ -128,25 +128,25 @@ impl Client {
         }
     }
 
-    /// Its number.
+    /// The client's ID.
     #[must_use]
     pub fn id(&self) -> ClientId {
         self.id
     }
 
-    /// The call that it is waiting for.
+    /// The call that the client is waiting for.
     #[must_use]
     pub fn call(&self) -> Option<&Call> {
         self.call.as_ref()
     }
 
-    /// What it asked for in its last call that has returned, with the number of that call.
+    /// The number and the operation of the client's last completed call.
     #[must_use]
     pub fn returned(&self) -> Option<&(Serial, Operation)> {
         self.returned.as_ref()
     }
 
-    /// How many calls it will make after this one.
+    /// How many calls are queued behind the current one.
     #[must_use]
     pub fn queued(&self) -> usize {
         self.queue.len()
@@ -160,7 +160,7 @@ impl Client {
 }
 
 /// What a client does after a reply.
-pub(crate) enum Next {
+pub(crate) enum ReplyAction {
     /// The call has returned.
     Return(kv::Answer, Call),
     /// The server refused and named the leader: the client asks it immediately.
@@ -217,9 +217,9 @@ impl Client {
         })
     }
 
-    pub(crate) fn handle_reply(&mut self, reply: Reply) -> Next {
+    pub(crate) fn handle_reply(&mut self, reply: Reply) -> ReplyAction {
         let Some(call) = self.call.take_if(|call| call.serial == reply.serial) else {
-            return Next::Ignore;
+            return ReplyAction::Ignore;
         };
         match reply.result {
             Ok(answer) => {
@@ -227,13 +227,13 @@ impl Client {
                     self.known_leader = Some(reply.from);
                 }
                 self.returned = Some((call.serial, call.operation.clone()));
-                Next::Return(answer, call)
+                ReplyAction::Return(answer, call)
             }
             Err(why) => {
                 let has_asked_another = call.asked != reply.from;
                 let call = self.call.insert(call);
                 if has_asked_another {
-                    return Next::Ignore;
+                    return ReplyAction::Ignore;
                 }
                 self.known_leader = match why {
                     Refusal::NotLeader { leader } => leader.filter(|leader| *leader != reply.from),
@@ -243,23 +243,19 @@ impl Client {
                 match (why, self.known_leader) {
                     (Refusal::NotLeader { .. }, Some(leader)) => {
                         call.asked = leader;
-                        Next::AskLeader(why)
+                        ReplyAction::AskLeader(why)
                     }
-                    _ => Next::Wait(why),
+                    _ => ReplyAction::Wait(why),
                 }
             }
         }
     }
 
-    /// The timeout of an attempt has expired. The client turns to the server that it believes to be the leader, unless
-    /// that is the one that did not answer; else to `fallback`. Returns whether it was still waiting for this attempt.
-    pub(crate) fn handle_timeout(&mut self, serial: Serial, attempt: u64, fallback: NodeId) -> bool {
-        let Some(call) = &mut self.call else { return false };
-        if (call.serial, call.tries) != (serial, attempt) {
-            return false;
-        }
+    /// The current attempt has timed out. The client retries with the server that it believes to be the leader, or with
+    /// `fallback` if that server is the one that did not answer.
+    pub(crate) fn handle_timeout(&mut self, fallback: NodeId) {
+        let Some(call) = &mut self.call else { return };
         self.known_leader = self.known_leader.filter(|&leader| leader != call.asked);
         call.asked = self.known_leader.unwrap_or(fallback);
-        true
     }
 }

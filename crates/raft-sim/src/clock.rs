@@ -8,11 +8,11 @@ const ONE: i64 = 1_000_000;
 /// A server's clock, as a function of the world's time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clock {
-    /// The world's time at the last change…
+    /// The world's time when the clock was last changed.
     set_at: Instant,
-    /// …what the clock showed then…
-    showed: Instant,
-    /// …and by how many millionths it has run fast since; negative: slow.
+    /// The clock's reading at `set_at`.
+    set_to: Instant,
+    /// The drift since `set_at`, in parts per million: positive is fast, negative is slow.
     drift_ppm: i64,
     jump: Option<Jump>,
 }
@@ -41,12 +41,12 @@ impl Clock {
     /// The clock of a new server.
     pub(crate) fn new() -> Clock {
         Clock {
-            showed: Clock::START,
+            set_to: Clock::START,
             ..Clock::default()
         }
     }
 
-    /// By how many millionths it runs fast; negative: slow.
+    /// The drift in parts per million: positive is fast, negative is slow.
     #[must_use]
     pub fn drift_ppm(&self) -> i64 {
         self.drift_ppm
@@ -55,16 +55,16 @@ impl Clock {
     /// What the clock shows at a time of the world.
     #[must_use]
     pub fn shows_at(&self, at: Instant) -> Instant {
-        self.showed
+        self.set_to
             .after_us(scale(at.since_us(self.set_at), self.speed(), ONE as u64))
     }
 
-    /// The first time of the world since the clock was last set back at which it shows at least `shown`. For times before
-    /// the last change it is computed with today's drift. Times that the clock jumped over belong to the moment of the
-    /// jump.
+    /// The first time of the world since the clock was last set back at which it shows at least `reading`. For times
+    /// before the last change it is computed with the current drift. Times that the clock jumped over belong to the
+    /// moment of the jump.
     #[must_use]
-    pub fn time_of(&self, shown: Instant) -> Instant {
-        match shown.0.checked_sub(self.showed.0) {
+    pub fn time_of(&self, reading: Instant) -> Instant {
+        match reading.0.checked_sub(self.set_to.0) {
             // Most clocks do not drift, and 128-bit divisions are slow.
             Some(ahead) if self.drift_ppm == 0 => self.set_at.after_us(ahead),
             Some(ahead) => {
@@ -74,26 +74,26 @@ impl Clock {
                 self.set_at.after_us(us)
             }
             None => match self.jump {
-                Some(jump) if shown < jump.from.min(jump.to) => {
-                    before(jump.at, jump.from.since_us(shown), jump.drift_ppm)
+                Some(jump) if reading < jump.from.min(jump.to) => {
+                    before(jump.at, jump.from.since_us(reading), jump.drift_ppm)
                 }
-                Some(jump) if shown <= jump.to => jump.at,
-                _ => before(self.set_at, self.showed.since_us(shown), self.drift_ppm),
+                Some(jump) if reading <= jump.to => jump.at,
+                _ => before(self.set_at, self.set_to.since_us(reading), self.drift_ppm),
             },
         }
     }
 
-    /// The last time of the world up to `now` at which the clock showed `shown`. Unlike [`Clock::time_of`], it is never in
-    /// the future, even if the clock was set back since.
+    /// The last time of the world up to `now` at which the clock showed `reading`. Unlike [`Clock::time_of`], it is
+    /// never in the future, even if the clock was set back since.
     #[must_use]
-    pub fn past_time_of(&self, shown: Instant, now: Instant) -> Instant {
+    pub fn past_time_of(&self, reading: Instant, now: Instant) -> Instant {
         match self.jump {
-            Some(jump) if shown > self.shows_at(now) => before(jump.at, jump.from.since_us(shown), jump.drift_ppm),
-            _ => self.time_of(shown).min(now),
+            Some(jump) if reading > self.shows_at(now) => before(jump.at, jump.from.since_us(reading), jump.drift_ppm),
+            _ => self.time_of(reading).min(now),
         }
     }
 
-    /// Whether the clock was set back, and does not show yet what it had shown before.
+    /// Whether the clock was set back and has not yet caught up with its earlier reading.
     pub(crate) fn is_behind(&self, now: Instant) -> bool {
         self.jump
             .is_some_and(|jump| jump.to < jump.from && self.shows_at(now) < jump.from)
@@ -103,7 +103,7 @@ impl Clock {
     pub(crate) fn set_drift(&mut self, at: Instant, ppm: i64) {
         *self = Clock {
             set_at: at,
-            showed: self.shows_at(at),
+            set_to: self.shows_at(at),
             drift_ppm: ppm.clamp(Clock::DRIFT_PPM_MIN, Clock::DRIFT_PPM_MAX),
             jump: self.jump,
         };
@@ -111,32 +111,32 @@ impl Clock {
 
     /// Sets the clock forward or back at the world's time `at`.
     pub(crate) fn set(&mut self, at: Instant, by_us: i64) {
-        let shown = self.shows_at(at).0.saturating_add_signed(by_us);
-        self.jump_to(at, Instant(shown));
+        let reading = self.shows_at(at).0.saturating_add_signed(by_us);
+        self.jump_to(at, Instant(reading));
     }
 
-    /// Sets the clock forward to `shown` at the world's time `at`, unless it shows a later time already.
-    pub(crate) fn jump(&mut self, at: Instant, shown: Instant) {
-        if shown > self.shows_at(at) {
-            self.jump_to(at, shown);
+    /// Sets the clock forward to `reading` at the world's time `at`, unless it shows a later time already.
+    pub(crate) fn jump(&mut self, at: Instant, reading: Instant) {
+        if reading > self.shows_at(at) {
+            self.jump_to(at, reading);
         }
     }
 
-    fn jump_to(&mut self, at: Instant, shown: Instant) {
+    fn jump_to(&mut self, at: Instant, reading: Instant) {
         let before = self.shows_at(at);
         // Two jumps at the same time count as one.
         let first = Jump {
             at,
             from: before,
-            to: shown,
+            to: reading,
             drift_ppm: self.drift_ppm,
         };
         let jump = self.jump.filter(|jump| jump.at == at).unwrap_or(first);
         *self = Clock {
             set_at: at,
-            showed: shown,
+            set_to: reading,
             drift_ppm: self.drift_ppm,
-            jump: Some(Jump { to: shown, ..jump }),
+            jump: Some(Jump { to: reading, ..jump }),
         };
     }
 
@@ -179,10 +179,10 @@ mod tests {
         ] {
             clock.set_drift(Instant(at), ppm);
             for ahead in [0, 1, 2, 3, 999, 1_000_003] {
-                let shown = clock.shows_at(Instant(at)).after_us(ahead);
-                let time = clock.time_of(shown);
-                assert!(clock.shows_at(time) >= shown);
-                assert!(time == Instant(at) || clock.shows_at(Instant(time.0 - 1)) < shown);
+                let reading = clock.shows_at(Instant(at)).after_us(ahead);
+                let time = clock.time_of(reading);
+                assert!(clock.shows_at(time) >= reading);
+                assert!(time == Instant(at) || clock.shows_at(Instant(time.0 - 1)) < reading);
             }
         }
         assert_eq!(clock.drift_ppm(), Clock::DRIFT_PPM_MIN);
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_was_set_back_shows_the_same_times_again() {
+    fn clock_set_back_repeats_its_readings() {
         let mut clock = Clock::new();
         let start = clock.shows_at(Instant(0));
         let shown_at_90 = clock.shows_at(Instant(90));
@@ -238,8 +238,8 @@ mod tests {
         // Neither another jump at the same time nor another drift changes the past.
         clock.jump(Instant(100), Instant(500));
         clock.set_drift(Instant(120), 1_000_000);
-        for (shown, at) in [(80, 80), (101, 100), (400, 100), (500, 100), (540, 130)] {
-            assert_eq!(clock.time_of(Instant(shown)).0, at, "{shown}");
+        for (reading, at) in [(80, 80), (101, 100), (400, 100), (500, 100), (540, 130)] {
+            assert_eq!(clock.time_of(Instant(reading)).0, at, "{reading}");
         }
     }
 }

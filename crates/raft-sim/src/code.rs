@@ -1,4 +1,4 @@
-//! Codes: a recording as a text that fits into a link.
+//! Codes: a recording encoded as text that fits in a link.
 //!
 //! A code is `v1.` and the base64url of the following bits, starting with the lowest bit of the first byte. Numbers are
 //! variable-length by bits ([`bits`]), with a shortest size that suits each: with whole bytes a typical recording would
@@ -18,17 +18,17 @@
 
 mod base64url;
 mod bits;
+mod codec;
 mod deflate;
 mod engine;
 mod error;
 mod moments;
-mod part;
 mod tags;
 mod texts;
 
 use crate::{Command, Config, Moment, Recording, TraceHash};
+use codec::{Codec, Reader, Writer};
 use moments::MomentFormat;
-use part::{Part, Reader, Writer};
 
 pub use engine::{Conversion, ENGINE};
 pub use error::{CodeError, Place, Problem};
@@ -124,7 +124,7 @@ impl Code {
         w.bits.bits(u64::from(seed_bytes) - 1, 3);
         w.bits.bits(*seed, 8 * seed_bytes);
         config.put(&mut w);
-        w.server_bits = part::server_bits(config.servers);
+        w.server_bits = codec::server_bits(config.servers);
         w.bits.number(commands.len() as u64, 4);
         if !commands.is_empty() {
             let format = MomentFormat::shortest(commands);
@@ -138,7 +138,7 @@ impl Code {
         }
         let before = commands_before(commands, self.moment);
         w.bits.number((commands.len() - before) as u64, 0);
-        MomentFormat::SHOWN.put_moment(moment_before(commands, before), self.moment, &mut w);
+        MomentFormat::VIEW.put_moment(moment_before(commands, before), self.moment, &mut w);
         w.bits.into_bytes()
     }
 
@@ -149,9 +149,9 @@ impl Code {
         let config = Config::take(&mut r);
         r.bits.check().map_err(at(Place::Config))?;
         config.check().map_err(Problem::Config).map_err(at(Place::Config))?;
-        r.server_bits = part::server_bits(config.servers);
+        r.server_bits = codec::server_bits(config.servers);
         let commands = take_commands(&mut r)?;
-        let moment = take_shown_moment(&commands, &mut r);
+        let moment = take_view_moment(&commands, &mut r);
         r.bits.check().map_err(at(Place::Moment))?;
         r.bits.end().map_err(at(Place::End))?;
         Ok(Code {
@@ -163,26 +163,28 @@ impl Code {
     }
 }
 
-/// The text of a scenario as the name of an example in links to the page, `#example=s1.…`: it opens with its captions.
+/// Encodes a scenario's text as an example name for links (`#example=s1.…`), so that the page opens it with its
+/// captions.
 #[must_use]
 pub fn example_name(scenario: &str) -> String {
     format!("s1.{}", pack(scenario))
 }
 
-/// The text of a scenario in such a name; none: it is damaged, or longer than anybody writes by hand.
+/// Decodes an [`example_name`]. Returns `None` if the name is damaged, or the text is longer than anyone writes by
+/// hand.
 #[must_use]
 pub fn example_text(name: &str) -> Option<String> {
     const BYTES_MAX: usize = 256 * 1024;
     unpack(name.strip_prefix("s1.")?, BYTES_MAX)
 }
 
-/// A text, deflated and in base64url: letters that fit into a link.
+/// Deflates a text and encodes it in base64url, so that it fits in a link.
 #[must_use]
 pub fn pack(text: &str) -> String {
     base64url::encode(&deflate::deflate(text.as_bytes()))
 }
 
-/// The text that [`pack`] was given; none: the letters are damaged, or it has more than so many bytes.
+/// Reverses [`pack`]. Returns `None` if the input is damaged or the text is longer than `bytes_max`.
 #[must_use]
 pub fn unpack(letters: &str, bytes_max: usize) -> Option<String> {
     let packed = base64url::decode(letters, 0).ok()?;
@@ -222,7 +224,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
         r.bits.fail(Problem::TooMany { count, max });
     }
     let format = if count == 0 {
-        MomentFormat::SHOWN
+        MomentFormat::VIEW
     } else {
         MomentFormat::take(r)
     };
@@ -241,14 +243,14 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     Ok(commands)
 }
 
-fn take_shown_moment(commands: &[(Moment, Command)], r: &mut Reader<'_>) -> Moment {
+fn take_view_moment(commands: &[(Moment, Command)], r: &mut Reader<'_>) -> Moment {
     let after = r.bits.number(0);
     let before = (commands.len() as u64).checked_sub(after).unwrap_or_else(|| {
         r.bits.fail(Problem::OutOfOrder);
         0
     });
     let before = before as usize;
-    let moment = MomentFormat::SHOWN.take_moment(moment_before(commands, before), r);
+    let moment = MomentFormat::VIEW.take_moment(moment_before(commands, before), r);
     if commands_before(commands, moment) != before {
         r.bits.fail(Problem::OutOfOrder);
     }

@@ -29,21 +29,20 @@ pub enum Command {
     /// Changes the drift of a server's clock.
     SetDrift {
         server: NodeId,
-        /// By how many millionths the clock runs fast; negative: slow. From -900,000 to 9,000,000.
+        /// By how many millionths the clock runs fast; negative if it runs slow. From -900,000 to 9,000,000.
         ppm: i64,
     },
     /// Sets a server's clock forward or back.
     SetClock {
         server: NodeId,
-        /// By how many microseconds; negative: back. Raft relies on clocks that are never set back.
+        /// By how many microseconds; a negative value sets it back. Raft relies on clocks that are never set back.
         by_us: i64,
     },
-    /// Moves a server's clock forward so that its next timer expires now; that of a candidate, so that its election
-    /// times out.
+    /// Moves a server's clock forward so that its next timer expires now. For a candidate, that is the election timer.
     TimeOut { server: NodeId },
     /// Changes how long a disk takes for a write.
     SetDisk {
-        /// The server; none: all servers.
+        /// The server; `None` for all servers.
         server: Option<NodeId>,
         disk: DiskConfig,
     },
@@ -106,7 +105,7 @@ pub enum Command {
     Ask {
         /// The client, from 1 to [`Config::CLIENTS_MAX`](crate::Config::CLIENTS_MAX).
         client: ClientId,
-        /// The server that it asks first; none: the one that it believes to be the leader.
+        /// The server that it asks first; `None` for the one that it believes to be the leader.
         to: Option<NodeId>,
         operation: Operation,
     },

@@ -20,7 +20,7 @@ pub struct Config {
     pub client_timeout_us: u64,
     /// Clients that make calls by themselves.
     pub workload: Option<Workload>,
-    /// A server takes a snapshot whenever it has applied so many entries since the last one; none: only on command.
+    /// A server takes a snapshot after this many applied entries; `None` if it only does so on command.
     pub snapshot_every: Option<u64>,
 }
 
@@ -81,13 +81,13 @@ impl Workload {
 }
 
 impl Config {
-    /// The most servers: more do not fit on the ring of the page.
+    /// The maximum number of servers: no more fit on the page's ring.
     pub const SERVERS_MAX: u64 = 9;
 
-    /// The most clients.
+    /// The maximum number of clients.
     pub const CLIENTS_MAX: u64 = 16;
 
-    /// The most of a million messages that can be lost, duplicated or delayed: all of them.
+    /// The maximum rate of loss, duplication or reordering, in parts per million: every message.
     pub const PPM_MAX: u64 = 1_000_000;
 }
 

@@ -8,10 +8,10 @@ use raft_core::{Index, Instant, NodeId, Position, Role, Term};
 use crate::Replayer;
 use crate::{Client, Event, Operation, Recording, Server, World, kv};
 
-/// The differences between two histories that start alike. In each pair the first value belongs to the first history.
+/// The differences between two histories with a common start. In each pair, the first value is from the first history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The first event of each history that the other one does not have; none: no event was left.
+    /// The first event of each history that the other one does not have; `None` if no event was left.
     pub first: [Option<Event>; 2],
     /// The time at which the clusters are compared.
     pub at: Instant,
@@ -35,9 +35,9 @@ pub struct ClientDifference {
 pub struct ServerDifference {
     /// The server.
     pub server: NodeId,
-    /// The state of the server; none: it does not exist in that history.
+    /// The state of the server; `None` if it does not exist in that history.
     pub look: [Option<ServerSummary>; 2],
-    /// The first index at which the logs differ; none: they are equal.
+    /// The first index at which the logs differ; `None` if they are equal.
     pub log_from: Option<Index>,
     /// The keys with different values.
     pub keys: Vec<DifferingKey>,
@@ -46,7 +46,7 @@ pub struct ServerDifference {
 /// A key and its value in each history.
 pub type DifferingKey = (Arc<str>, [Option<Arc<str>>; 2]);
 
-/// The state of a server in short.
+/// A summary of a server's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerSummary {
     /// Its role, or why it has none.
@@ -94,7 +94,7 @@ impl Difference {
         one.player.advance_to(at, recordings[0], &mut ());
         other.player.advance_to(at, recordings[1], &mut ());
         let worlds = [&one.player.world, &other.player.world];
-        let ids = sorted_once(worlds.iter().flat_map(|world| world.servers()).map(Server::id));
+        let ids = sorted_unique(worlds.iter().flat_map(|world| world.servers()).map(Server::id));
         Difference {
             first,
             at,
@@ -192,8 +192,8 @@ fn logs_differ_from(servers: [Option<&Server>; 2]) -> Option<Index> {
         .find(|&index| one.get(index) != other.get(index))
 }
 
-/// The items in order, each once.
-fn sorted_once<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
+/// Sorts the items and removes duplicates.
+fn sorted_unique<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
     let mut items: Vec<T> = items.collect();
     items.sort_unstable();
     items.dedup();
@@ -202,17 +202,16 @@ fn sorted_once<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
 
 fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {
     let states = servers.map(|server| server.and_then(Server::state).cloned().unwrap_or_default());
-    let keys = sorted_once(states.iter().flat_map(kv::State::iter).map(|(key, _)| key));
-    let values = |key: &Arc<str>| [0, 1].map(|place: usize| states[place].get(key).cloned());
+    let keys = sorted_unique(states.iter().flat_map(kv::State::iter).map(|(key, _)| key));
+    let values = |key: &Arc<str>| [0, 1].map(|position: usize| states[position].get(key).cloned());
     let all = keys.into_iter().map(|key| (key.clone(), values(key)));
     all.filter(|(_, [one, other])| one != other).collect()
 }
 
 fn differing_clients(worlds: [&World; 2]) -> Vec<ClientDifference> {
-    let ids = sorted_once(worlds.iter().flat_map(|world| world.clients()).map(Client::id));
+    let ids = sorted_unique(worlds.iter().flat_map(|world| world.clients()).map(Client::id));
     let call = |world: &World, id| {
-        let mut clients = world.clients().iter();
-        let call = clients.find(|client| client.id() == id)?.call()?;
+        let call = world.client(id)?.call()?;
         Some((call.serial, call.operation.clone()))
     };
     let all = ids

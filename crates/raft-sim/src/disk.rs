@@ -1,8 +1,8 @@
 //! A server's disk. Writes become durable one after the other; a crash loses those that are not durable yet.
 //!
-//! A crash can also tear the write in progress. A write has the term and the vote first, then a snapshot, then entries in
-//! their order, so a torn write with entries leaves everything before them, and the first half of the entries. One without
-//! entries is too short to tear, and is lost.
+//! A crash can also tear the write in progress. A write has the term and the vote first, then a snapshot, then entries
+//! in their order, so a torn write keeps everything before the entries, and the first half of the entries. A write
+//! without entries is too short to tear, and is lost.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ pub struct Disk {
     /// The latest durable write since the server started.
     durable: Seq,
     /// Writes in progress, oldest first. A stalled disk can have thousands; they are shared with the checkpoints.
-    pending: VecDeque<Arc<Pending>>,
+    pending: VecDeque<Arc<PendingWrite>>,
     /// While the disk is stalled: the writes that would have finished by now, oldest first.
     stalled: Option<Vec<Arc<Scheduled>>>,
     /// Whether the next write that finishes fails.
@@ -28,7 +28,7 @@ pub struct Disk {
 }
 
 #[derive(Clone, Debug)]
-struct Pending {
+struct PendingWrite {
     seq: Seq,
     write: Write<kv::Command>,
     done_at: Instant,
@@ -77,12 +77,6 @@ impl Disk {
         self.stalled.is_some()
     }
 
-    /// Whether the next write will fail.
-    #[must_use]
-    pub fn fails_next(&self) -> bool {
-        self.fails_next
-    }
-
     /// Whether a write of the running server is durable.
     pub(crate) fn is_durable(&self, seq: Seq) -> bool {
         seq <= self.durable
@@ -97,7 +91,7 @@ impl Disk {
     pub(crate) fn issue(&mut self, seq: Seq, write: Write<kv::Command>, done_at: Instant) -> Instant {
         let ahead = self.pending.back().map_or(Instant(0), |pending| pending.done_at);
         let done_at = done_at.max(ahead);
-        self.pending.push_back(Arc::new(Pending { seq, write, done_at }));
+        self.pending.push_back(Arc::new(PendingWrite { seq, write, done_at }));
         done_at
     }
 
@@ -129,8 +123,8 @@ impl Disk {
         stalled.into_iter().map(Arc::unwrap_or_clone)
     }
 
-    /// Keeps a finished write until the end of the stall. If the disk is not stalled, returns it.
-    pub(crate) fn keep_if_stalled(&mut self, write: Scheduled) -> Option<Scheduled> {
+    /// Holds a finished write back until the stall ends. Returns the write if the disk is not stalled.
+    pub(crate) fn hold_if_stalled(&mut self, write: Scheduled) -> Option<Scheduled> {
         match &mut self.stalled {
             Some(stalled) => {
                 stalled.push(Arc::new(write));
@@ -140,7 +134,7 @@ impl Disk {
         }
     }
 
-    /// The oldest write in progress reaches the disk in part. Returns its last entry that does.
+    /// Writes only part of the oldest write in progress. Returns the last entry that reached the disk.
     pub(crate) fn tear_write(&mut self) -> Option<Index> {
         let write = &self.pending.front()?.write;
         let Suffix { first_index, entries } = write.suffix.as_ref()?;

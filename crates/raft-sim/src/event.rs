@@ -18,10 +18,10 @@ pub struct Event {
     pub at: Instant,
     /// How many steps had been executed after it: seek to this step to see its result.
     pub step: u64,
-    /// The event that caused it; none: it came from outside, or from the start of the cluster.
+    /// The event that caused it; `None` if it came from outside, or from the start of the cluster.
     pub cause: Option<EventId>,
-    /// The decision of the server that it carries out: an event of the kind [`EventKind::Because`], which names itself. It
-    /// is not part of the trace hash.
+    /// The server's decision that this event carries out: an [`EventKind::Because`] event, whose own reason is itself.
+    /// It is not part of the trace hash.
     pub reason: Option<EventId>,
     /// The switched-off rule that would have prevented or changed this decision, if the observer
     /// [asks](Observer::wants_missing_rules). It is not part of the trace hash.
@@ -36,7 +36,7 @@ pub struct Event {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "most fields are explained by their names")]
 pub enum EventKind {
-    /// Somebody changed the cluster.
+    /// A command changed the cluster.
     Commanded(Command),
     /// A client started a call.
     Called {
@@ -183,7 +183,7 @@ pub trait Observer {
     /// Receives an event right after it has happened.
     fn observe(&mut self, event: Event);
 
-    /// Whether events are to name their [`Event::missing_rule`]. With a rule off, that takes time.
+    /// Whether events should include their [`Event::missing_rule`]. Computing it takes time while a rule is off.
     fn wants_missing_rules(&self) -> bool {
         false
     }

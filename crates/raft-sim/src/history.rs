@@ -49,7 +49,7 @@ pub enum Verdict {
     /// No contradiction was found, but some answers could not be checked, because there were too many possible
     /// explanations.
     Undecided {
-        /// How many.
+        /// How many answers could not be checked.
         unjudged: u64,
     },
 }

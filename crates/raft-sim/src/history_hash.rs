@@ -3,9 +3,9 @@
 //! The tables in the submodules say which 64-bit words an event adds. A derived `Hash` would not be stable: it writes
 //! lengths in the platform's size, and what it writes may change with the compiler.
 //!
-//! Links contain hashes, so what a table has never changes. To add
+//! Links contain hashes, so existing table rows never change. To add
 //!
-//! - *a variant*, give it a number that no other variant of its enum has. Its place in the enum does not matter.
+//! - *a variant*, give it a number that no other variant of its enum has. Its position in the enum does not matter.
 //! - *a field*, put it last, as `field unless VALUE`. It is hashed only if it has another value than this one, with which
 //!   everything happens as it did without the field.
 //!

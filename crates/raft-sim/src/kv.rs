@@ -53,7 +53,7 @@ pub enum Write {
     CompareAndSet {
         /// The key.
         key: Arc<str>,
-        /// The expected value; none: the key must not exist.
+        /// The expected value; `None` if the key must not exist.
         expected: Option<Arc<str>>,
         /// The new value.
         value: Arc<str>,
@@ -72,7 +72,7 @@ pub enum Answer {
 }
 
 impl Write {
-    /// The key.
+    /// The key that is written.
     #[must_use]
     pub fn key(&self) -> &Arc<str> {
         match self {
@@ -80,7 +80,15 @@ impl Write {
         }
     }
 
-    /// The effect on a key that has the value `now`: the new value, unless the old one stays, and the answer.
+    /// The value that is written if the write succeeds.
+    #[must_use]
+    pub fn value(&self) -> &Arc<str> {
+        match self {
+            Write::Put { value, .. } | Write::CompareAndSet { value, .. } => value,
+        }
+    }
+
+    /// The write's effect on a key whose current value is `now`: the new value, if it changes, and the answer.
     #[must_use]
     pub fn on(&self, now: Option<&Arc<str>>) -> (Option<&Arc<str>>, Answer) {
         match self {

@@ -1,8 +1,8 @@
 //! Checks that the answers to clients are linearizable (Herlihy and Wing, 1990; dissertation, §6.3): each call seems to
 //! take effect at one instant between its start and its return.
 //!
-//! The checker is told of calls and answers as they happen. It knows neither servers nor logs, so it is a second
-//! opinion on the cluster from outside. Local reads may be stale and are ignored.
+//! The checker receives calls and answers as they happen. It knows neither servers nor logs, so it is a second opinion
+//! on the cluster from outside. Local reads may be stale and are ignored.
 //!
 //! **Method.** Linearizability is local: each key is checked on its own, as one register. For each key the checker
 //! keeps all *explanations* of the answers so far (just-in-time linearization: Wing and Gong, 1993; Lowe, 2017): the
@@ -34,7 +34,7 @@ use raft_core::session::{ClientId, Serial};
 
 use crate::client::Operation;
 use crate::kv::Answer;
-use register::{Check, Open, Register};
+use register::{CheckResult, OpenCall, Register};
 
 /// A call of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -137,14 +137,14 @@ impl Linearizability {
     /// says how the check continues.
     pub fn returned(&mut self, client: ClientId, serial: Serial, answer: &Answer) -> Result<(), NotLinearizable> {
         let id = CallId { client, serial };
-        let is_it = |call: &Open| call.id == id;
+        let is_it = |call: &OpenCall| call.id == id;
         let mut registers = self.registers.iter_mut();
         let found = registers.find_map(|register| Some((register.open.iter().position(is_it)?, register)));
         let Some((pos, register)) = found else { return Ok(()) };
         match register.returned(pos, answer) {
-            Check::Explained => Ok(()),
-            Check::Contradiction(against) => Err(NotLinearizable { call: id, against }),
-            Check::Unknown => {
+            CheckResult::Explained => Ok(()),
+            CheckResult::Contradiction(against) => Err(NotLinearizable { call: id, against }),
+            CheckResult::Unknown => {
                 self.unjudged += 1;
                 Ok(())
             }

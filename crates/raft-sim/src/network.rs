@@ -6,7 +6,7 @@ use raft_core::{NodeId, Random};
 
 use crate::command::Links;
 use crate::sorted_map::SortedMap;
-use crate::{Config, NetworkConfig};
+use crate::{Config, NetworkConfig, Packet};
 
 /// A link in one direction: from the first server to the second.
 type Link = (NodeId, NodeId);
@@ -18,7 +18,7 @@ pub struct Network {
     all: NetworkConfig,
     /// The links that have settings of their own.
     own: SortedMap<Link, NetworkConfig>,
-    /// In order.
+    /// The cut links, sorted.
     cut: Vec<Link>,
     /// The groups of the current partition. They also apply to servers that are added later.
     groups: Option<Arc<[Vec<NodeId>]>>,
@@ -75,6 +75,18 @@ impl Network {
         self.cut.iter().copied()
     }
 
+    /// The settings of the link that a packet travels on, and whether that link is cut. Partitions do not affect
+    /// clients.
+    pub(crate) fn route(&self, packet: &Packet) -> (&NetworkConfig, bool) {
+        match packet {
+            Packet::Raft(message) => (
+                self.link(message.from, message.to),
+                self.is_cut(message.from, message.to),
+            ),
+            Packet::Request(_) | Packet::Reply(_) => (&self.all, false),
+        }
+    }
+
     /// Whether no link between these servers is cut, loses messages or delivers them out of order.
     pub(crate) fn is_intact(&self, between: &[NodeId]) -> bool {
         let is_reliable = |link: &NetworkConfig| link.loss_ppm == 0 && link.reordering_ppm == 0;
@@ -108,8 +120,8 @@ impl Network {
     }
 
     pub(crate) fn cut(&mut self, from: NodeId, to: NodeId) {
-        if let Err(place) = self.cut.binary_search(&(from, to)) {
-            self.cut.insert(place, (from, to));
+        if let Err(position) = self.cut.binary_search(&(from, to)) {
+            self.cut.insert(position, (from, to));
         }
     }
 

@@ -11,7 +11,7 @@ use raft_core::{Entry, Index, Log, NodeId, Payload, Term};
 use crate::client::{Call, Operation};
 use crate::linearizability::{CallId, Linearizability, NotLinearizable};
 use crate::{EventId, Fact, Property, PropertyKind, Server, Violation, kv};
-use liveness::Progress;
+use liveness::LivenessWatch;
 
 /// Checks the properties while a history happens, and remembers the violations.
 #[derive(Clone, Debug, Default)]
@@ -25,8 +25,8 @@ pub struct Properties {
     /// The last acknowledged write. A log that has it has all earlier ones.
     acknowledged: Option<(Index, ClientId, Serial)>,
     linearizability: Linearizability,
-    /// Some while everything works and the cluster has not agreed yet.
-    progress: Option<Progress>,
+    /// Set while the cluster is healthy but has not agreed yet.
+    progress: Option<LivenessWatch>,
     violations: [Option<Box<Violation>>; Property::COUNT],
     /// The first event in which each coverage property was seen.
     seen: [Option<EventId>; Property::COUNT],
@@ -151,8 +151,8 @@ impl Properties {
         }
     }
 
-    /// How many answers could not be checked, because there were too many possible explanations. If there are any,
-    /// Linearizability can have been violated unnoticed.
+    /// How many answers could not be checked, because there were too many possible explanations. If there are any, a
+    /// violation of Linearizability may have gone unnoticed.
     #[must_use]
     pub fn unjudged(&self) -> u64 {
         self.linearizability.unjudged()
@@ -165,9 +165,9 @@ impl Properties {
     /// The first leader of a term: `server`, if there has been none.
     fn first_leader(&mut self, term: Term, server: NodeId) -> NodeId {
         match self.leaders.binary_search_by_key(&term, |&(term, _)| term) {
-            Ok(place) => self.leaders[place].1,
-            Err(place) => {
-                self.leaders.insert(place, (term, server));
+            Ok(position) => self.leaders[position].1,
+            Err(position) => {
+                self.leaders.insert(position, (term, server));
                 server
             }
         }
@@ -225,8 +225,8 @@ impl Properties {
     /// entries of the same index and term, and to follow an entry of the same term.
     pub(crate) fn log_changed(servers: &[Server], changed: usize, first: Index, found: &mut Vec<Contradiction>) {
         let mine = servers[changed].log();
-        for (place, other) in servers.iter().enumerate() {
-            if place == changed {
+        for (position, other) in servers.iter().enumerate() {
+            if position == changed {
                 continue;
             }
             let theirs = other.log();
@@ -427,7 +427,7 @@ mod tests {
         );
         // The other way round: the leader is there first, and then an entry is committed in an earlier term.
         let mut mixed = later.to_vec();
-        let follower = (0..3).find(|&place| place != leader(later)).unwrap();
+        let follower = (0..3).find(|&position| position != leader(later)).unwrap();
         mixed[follower] = one[follower].clone();
         let mut properties = Properties::default();
         let log = one[follower].node().unwrap().log();

@@ -63,7 +63,7 @@ pub enum PropertyKind {
     Sometimes,
 }
 
-// A new property gets the next number, wherever it stands.
+// A new property gets the next free number, wherever it is in the list.
 properties! {
     /// Exists only in this crate's own tests: they show that an additional property changes no hash.
     #[cfg(test)]

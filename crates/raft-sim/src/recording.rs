@@ -14,12 +14,18 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// The moment at which the histories of two recordings of the same cluster diverge; none: they never do.
+    /// A recording without commands.
+    #[must_use]
+    pub fn new(config: Config, seed: u64) -> Recording {
+        let commands = Vec::new();
+        Recording { config, seed, commands }
+    }
+
+    /// The moment at which the histories of two recordings of the same cluster diverge; `None` if they never do.
     #[must_use]
     pub fn diverges_at(&self, other: &Recording) -> Option<Moment> {
-        let shorter = self.commands.len().min(other.commands.len());
-        let same = |&pos: &usize| self.commands[pos] == other.commands[pos];
-        let common = (0..shorter).take_while(same).count();
+        let pairs = self.commands.iter().zip(&other.commands);
+        let common = pairs.take_while(|(mine, theirs)| mine == theirs).count();
         let next = |recording: &Recording| recording.commands.get(common).map(|(moment, _)| *moment);
         next(self).into_iter().chain(next(other)).min()
     }

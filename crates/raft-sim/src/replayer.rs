@@ -14,7 +14,7 @@ pub struct Replayer {
 }
 
 impl Replayer {
-    /// At the start of a recording.
+    /// Starts at the beginning of a recording.
     #[must_use]
     pub fn new(recording: &Recording) -> Replayer {
         Replayer::with_observer(recording, &mut ())

@@ -1,6 +1,6 @@
 //! Writes a history as a trace: the format in `docs/traces.md`, which any implementation of Raft can write.
 //!
-//! A line has what changed on one server. A message has its number, so that a reader finds its arrival.
+//! Each line describes what changed on one server. Messages carry their number, so that a reader can match arrivals.
 
 use std::fmt::Write as _;
 
@@ -15,9 +15,9 @@ impl Recording {
     pub fn write_trace(&self, end: Moment, mut write: impl FnMut(&World, &str)) {
         let mut events = Vec::new();
         let mut player = Replayer::with_observer(self, &mut events);
-        let mut shown = Vec::new();
+        let mut traced = Vec::new();
         loop {
-            let lines = lines(&player.world, &events, &mut shown);
+            let lines = lines(&player.world, &events, &mut traced);
             write(&player.world, &lines);
             events.clear();
             let is_over = player.world.steps() >= end.step;
@@ -28,9 +28,9 @@ impl Recording {
     }
 }
 
-/// What the lines so far say of a server.
+/// A server's state according to the lines written so far.
 #[derive(Clone, Default)]
-struct Shown {
+struct TracedState {
     role: Option<&'static str>,
     term: Option<Term>,
     vote: Option<Option<NodeId>>,
@@ -43,22 +43,22 @@ struct Shown {
 }
 
 /// The lines of one step.
-fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
-    shown.resize(world.servers().len(), Shown::default());
+fn lines(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
+    traced.resize(world.servers().len(), TracedState::default());
     let mut lines: Vec<(NodeId, String)> = Vec::new();
     let mut sent = Vec::new();
     for event in events {
         let Some(server) = event.server else { continue };
-        let said = match &event.kind {
+        let fields = match &event.kind {
             EventKind::Started { .. } => {
-                // Its log is on its disk. Everything else is told anew.
-                let before = &mut shown[server.0 as usize - 1];
+                // The log survives on disk. Everything else is written again.
+                let before = &mut traced[server.0 as usize - 1];
                 let (log, snapshot) = (std::mem::take(&mut before.log), before.snapshot);
-                *before = Shown {
+                *before = TracedState {
                     log,
                     snapshot,
                     cut: std::mem::take(&mut before.cut),
-                    ..Shown::default()
+                    ..TracedState::default()
                 };
                 r#","event":"start""#.to_string()
             }
@@ -75,7 +75,7 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
             }
             _ => continue,
         };
-        lines.push((server, said));
+        lines.push((server, fields));
     }
     for server in world.servers() {
         // Comparing long logs after each step would take most of the time.
@@ -84,7 +84,7 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
             continue;
         }
         let writes = events.iter().any(|event| is_touched(event) && may_write(&event.kind));
-        let changes = changes(server, writes, &mut shown[server.id().0 as usize - 1]);
+        let changes = changes(server, writes, &mut traced[server.id().0 as usize - 1]);
         if changes.is_empty() {
             continue;
         }
@@ -94,7 +94,7 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
         }
     }
     if events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
-        lines.extend(new_cuts(world, shown));
+        lines.extend(new_cuts(world, traced));
     }
     lines.extend(sent.into_iter().filter_map(|(from, id)| Some((from, send(world, id)?))));
     let mut text = String::new();
@@ -106,18 +106,18 @@ fn lines(world: &World, events: &[Event], shown: &mut Vec<Shown>) -> String {
 }
 
 /// A line for each server whose links have changed.
-fn new_cuts(world: &World, shown: &mut [Shown]) -> Vec<(NodeId, String)> {
+fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<(NodeId, String)> {
     let ids = || world.servers().iter().map(Server::id);
-    let lines = ids().zip(shown).filter_map(|(from, shown)| {
+    let lines = ids().zip(traced).filter_map(|(from, traced)| {
         let cut: Vec<NodeId> = ids().filter(|&to| world.network().is_cut(from, to)).collect();
-        let is_new = std::mem::replace(&mut shown.cut, cut) != shown.cut;
-        is_new.then(|| (from, format!(r#","cut":{}"#, servers(&shown.cut))))
+        let is_new = std::mem::replace(&mut traced.cut, cut) != traced.cut;
+        is_new.then(|| (from, format!(r#","cut":{}"#, servers(&traced.cut))))
     });
     lines.collect()
 }
 
-/// The fields of a server that are new.
-fn changes(server: &Server, writes: bool, shown: &mut Shown) -> String {
+/// The fields of a server that have changed.
+fn changes(server: &Server, writes: bool, traced: &mut TracedState) -> String {
     let mut line = String::new();
     if let Some(node) = server.node() {
         let role = match node.role() {
@@ -126,26 +126,26 @@ fn changes(server: &Server, writes: bool, shown: &mut Shown) -> String {
             Role::Candidate(_) => "candidate",
             Role::Leader(_) => "leader",
         };
-        if shown.role.replace(role) != Some(role) {
+        if traced.role.replace(role) != Some(role) {
             let _ = write!(line, r#","role":"{role}""#);
         }
         let (term, vote, commit) = (node.current_term(), node.voted_for(), node.commit_index());
-        let has_new_term = shown.term.replace(term) != Some(term);
+        let has_new_term = traced.term.replace(term) != Some(term);
         if has_new_term {
             let _ = write!(line, r#","term":{term}"#);
         }
-        if shown.vote.replace(vote) != Some(vote) || has_new_term {
+        if traced.vote.replace(vote) != Some(vote) || has_new_term {
             let _ = match vote {
                 Some(candidate) => write!(line, r#","vote":"S{candidate}""#),
                 None => write!(line, r#","vote":null"#),
             };
         }
-        if shown.commit.replace(commit) != Some(commit) {
+        if traced.commit.replace(commit) != Some(commit) {
             let _ = write!(line, r#","commit":{commit}"#);
         }
         let members = node.configuration();
-        if shown.members.as_ref() != Some(members) {
-            shown.members = Some(members.clone());
+        if traced.members.as_ref() != Some(members) {
+            traced.members = Some(members.clone());
             let _ = write!(line, r#","members":{}"#, servers(members.voters()));
             if members.is_joint() {
                 let _ = write!(line, r#","old_members":{}"#, servers(members.outgoing()));
@@ -153,12 +153,12 @@ fn changes(server: &Server, writes: bool, shown: &mut Shown) -> String {
         }
     }
     if writes {
-        line += &log_changes(server.log(), shown);
+        line += &log_changes(server.log(), traced);
     }
     line
 }
 
-/// Whether the log of a server can be another one after this event.
+/// Whether this event can change a server's log.
 fn may_write(event: &EventKind) -> bool {
     matches!(
         event,
@@ -170,15 +170,15 @@ fn may_write(event: &EventKind) -> bool {
     )
 }
 
-fn log_changes(log: &Log<kv::Command>, shown: &mut Shown) -> String {
+fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
     let mut line = String::new();
     let snapshot = log.base().index;
-    if snapshot != shown.snapshot {
-        shown.snapshot = snapshot;
+    if snapshot != traced.snapshot {
+        traced.snapshot = snapshot;
         let _ = write!(line, r#","snapshot":{snapshot}"#);
     }
-    let same = log.agrees_until(&shown.log).max(snapshot);
-    if same < log.last_index() || same < shown.log.last_index() {
+    let same = log.agrees_until(&traced.log).max(snapshot);
+    if same < log.last_index() || same < traced.log.last_index() {
         let _ = write!(line, r#","after":{same},"log":["#);
         for (index, entry) in log.iter_from(same.next()) {
             let comma = if index == same.next() { "" } else { "," };
@@ -186,11 +186,12 @@ fn log_changes(log: &Log<kv::Command>, shown: &mut Shown) -> String {
         }
         line.push(']');
     }
-    shown.log = log.clone();
+    traced.log = log.clone();
     line
 }
 
-/// Tells entries of the same term apart, because without some rules a term can have two leaders.
+/// The entry as text. It distinguishes entries of the same term, because without some rules a term can have two
+/// leaders.
 fn value(entry: &Entry<kv::Command>) -> String {
     let text = match &entry.payload {
         Payload::NoOp => "no-op".to_string(),

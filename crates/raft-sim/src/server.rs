@@ -14,7 +14,7 @@ pub struct Server {
     id: NodeId,
     pub(crate) disk: Disk,
     pub(crate) clock: Clock,
-    /// None: the settings that all servers share. A crash does not change them.
+    /// The server's own settings; `None` if it uses the common ones. They survive a crash.
     pub(crate) settings: Option<Arc<Settings>>,
     pub(crate) running: Option<Running>,
     crash: Option<Crash>,
@@ -130,13 +130,13 @@ impl Server {
         }
     }
 
-    /// Its number.
+    /// The server's ID.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// Its Raft node; none while the server is down.
+    /// The server's Raft node; `None` while it is down.
     #[must_use]
     pub fn node(&self) -> Option<&Node<kv::Command>> {
         self.running.as_ref().map(|running| &running.node)
@@ -157,7 +157,7 @@ impl Server {
         configurations.last().unwrap_or(&stable.snapshot.configuration).clone()
     }
 
-    /// Its disk.
+    /// The server's disk.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         &self.disk
@@ -179,13 +179,13 @@ impl Server {
             .map_or((None, None), |node| volatile_state(node, &self.disk))
     }
 
-    /// Its clock.
+    /// The server's clock.
     #[must_use]
     pub fn clock(&self) -> &Clock {
         &self.clock
     }
 
-    /// Its state machine; none while the server is down.
+    /// Its state machine; `None` while the server is down.
     #[must_use]
     pub fn state(&self) -> Option<&kv::State> {
         self.running.as_ref().map(|running| &running.state)
@@ -214,18 +214,6 @@ impl Server {
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.backlog.is_none())
-    }
-
-    /// The clients' reads that the node has not confirmed yet.
-    pub fn waiting_reads(&self) -> impl Iterator<Item = (ClientId, Serial)> {
-        let reads = self.running.iter().flat_map(|running| &running.reads);
-        reads.map(|read| (read.client, read.serial))
-    }
-
-    /// The clients' writes that have been proposed and not applied yet, each with its index.
-    pub fn waiting_writes(&self) -> impl Iterator<Item = (ClientId, Serial, Index)> {
-        let writes = self.running.iter().flat_map(|running| &running.writes);
-        writes.map(|write| (write.client, write.serial, write.index))
     }
 }
 

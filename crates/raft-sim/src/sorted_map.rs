@@ -1,9 +1,9 @@
-//! A small map.
+//! A small map, stored as a sorted list.
 
 use std::borrow::Borrow;
 
-/// A map as one sorted list. The maps of a cluster are small: a list is faster than a tree, is cloned in one piece, and
-/// takes less code.
+/// The maps of a cluster are small, so a sorted list is faster than a tree, is cloned in one piece, and needs less
+/// code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct SortedMap<K, V> {
     list: Vec<(K, V)>,
@@ -28,23 +28,23 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|place| &self.list[place].1)
+        self.find(key).ok().map(|position| &self.list[position].1)
     }
 
     /// The value of a key, which is inserted if there is none.
     pub(crate) fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
-        let place = self.find(&key).unwrap_or_else(|place| {
-            self.list.insert(place, (key, value()));
-            place
+        let position = self.find(&key).unwrap_or_else(|position| {
+            self.list.insert(position, (key, value()));
+            position
         });
-        &mut self.list[place].1
+        &mut self.list[position].1
     }
 
-    /// Inserts a value, in place of the old one if there is one.
+    /// Inserts a value, replacing the old one if there is one.
     pub(crate) fn insert(&mut self, key: K, value: V) {
         match self.find(&key) {
-            Ok(place) => self.list[place].1 = value,
-            Err(place) => self.list.insert(place, (key, value)),
+            Ok(position) => self.list[position].1 = value,
+            Err(position) => self.list.insert(position, (key, value)),
         }
     }
 

@@ -20,15 +20,15 @@ pub use branches::Branch;
 pub use cursor::Cursor;
 pub use milestones::{Milestone, MilestoneKind};
 
-/// The number of steps between two checkpoints: few enough to replay them between two frames of the page, and so many
-/// that the clones take little memory.
+/// The number of steps between two checkpoints: few enough to replay within one frame, but enough that the clones take
+/// little memory.
 const STEPS_PER_CHECKPOINT: u64 = 2_000;
 
-/// After a seek the events of at least so many microseconds before the cursor are known.
+/// After a seek, the events of at least this many microseconds before the cursor are available.
 const REMEMBERED_US: u64 = 1_000_000;
 
-/// Commands are recorded at multiples of so many microseconds if nothing happens until then: it is far less than a
-/// person notices, and it makes links shorter.
+/// Command times are rounded up to a multiple of this many microseconds if nothing happens in between. Nobody notices
+/// the delay, and it makes links shorter.
 const ROUND_US: u64 = 100;
 
 /// The history of a cluster, with a cursor.
@@ -42,7 +42,7 @@ pub struct Timeline {
     /// Oldest first. The first one is the start of the cluster.
     checkpoints: Vec<Replayer>,
     journal: Journal,
-    /// The branches that were left, the one left longest ago first.
+    /// The abandoned branches, least recently left first.
     branches: Vec<Branch>,
     /// The number of the current branch.
     branch_number: u64,
@@ -58,11 +58,7 @@ impl Timeline {
     /// If `config` does not pass [`Config::check`].
     #[must_use]
     pub fn new(config: Config, seed: u64) -> Timeline {
-        let recording = Recording {
-            config,
-            seed,
-            commands: Vec::new(),
-        };
+        let recording = Recording::new(config, seed);
         let player = Replayer::new(&recording);
         Timeline {
             end: player.world.moment(),
@@ -210,16 +206,16 @@ impl Timeline {
         self.player.next_step_at(&self.recording)
     }
 
-    /// The first moment after the cursor, up to a time, at which `is_so` returns true. It is called after each step,
-    /// with the world and all events since those that the timeline remembers. The cursor does not move.
+    /// The first moment after the cursor, up to a time, at which `predicate` returns true. It is called after each
+    /// step, with the world and all events since those that the timeline remembers. The cursor does not move.
     #[must_use]
-    pub fn find_ahead(&self, until: Instant, mut is_so: impl FnMut(&World, &[Event]) -> bool) -> Option<Moment> {
+    pub fn find_ahead(&self, until: Instant, mut predicate: impl FnMut(&World, &[Event]) -> bool) -> Option<Moment> {
         let mut player = self.player.clone();
         let mut events = self.journal.events.clone();
         while player.next_step_at(&self.recording).is_some_and(|next| next <= until)
             && player.step(&self.recording, &mut events)
         {
-            if is_so(&player.world, &events) {
+            if predicate(&player.world, &events) {
                 return Some(player.world.moment());
             }
         }

@@ -21,7 +21,7 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// The server on which the violation showed.
+    /// The server on which the violation was detected.
     #[must_use]
     pub fn server(&self) -> Option<NodeId> {
         self.facts.iter().rev().find_map(Fact::server)
@@ -105,7 +105,7 @@ pub enum Fact {
         /// The server that answered.
         from: NodeId,
     },
-    /// An earlier answer to this client says otherwise.
+    /// An earlier answer to this client contradicts the other fact.
     ToldBefore {
         /// The client.
         client: ClientId,

@@ -58,18 +58,18 @@ pub struct World {
     network: Network,
     /// The disk of servers that are added later.
     disk_config: DiskConfig,
-    /// By number.
+    /// Sorted by ID.
     servers: Vec<Server>,
-    /// By number.
+    /// Sorted by ID.
     clients: Vec<Client>,
     queue: EventQueue,
-    /// None: the properties are not checked, which is faster.
+    /// `None` if the properties are not checked, which is faster.
     properties: Option<Properties>,
-    /// The decision whose effects are being carried out; none between steps.
+    /// The decision whose effects are being carried out; `None` between steps.
     reason: Option<EventId>,
-    /// That of the next event.
+    /// The disabled rule that changed the next event, if any.
     missing_rule: Option<Rule>,
-    /// Empty between steps. It is kept for its memory.
+    /// Empty between steps. It is kept to reuse its allocation.
     effects: Effects<kv::Command>,
 }
 
@@ -160,7 +160,7 @@ impl World {
 
 /// The step loop.
 impl World {
-    /// The time of the next step; none: nothing will happen unless a command changes something.
+    /// The time of the next step; `None` if nothing will happen unless a command changes something.
     #[must_use]
     pub fn next_step_at(&self) -> Option<Instant> {
         self.next_step().map(|(at, _)| at)

@@ -74,7 +74,7 @@ fn golden_codes_keep_their_meaning() {
 }
 
 #[test]
-fn golden_recordings_have_the_codes_that_they_always_had() {
+fn golden_codes_are_unchanged() {
     for code in golden() {
         assert_eq!(Code::decode(code).expect("a code that was written once").encode(), code);
     }

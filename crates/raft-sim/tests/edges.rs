@@ -72,7 +72,7 @@ impl Watched {
 }
 
 #[test]
-fn a_resumed_server_handles_messages_before_expired_timers() {
+fn resume_handles_messages_before_timers() {
     let mut watched = Watched::new(Config::default(), 1);
     let server = watched.follower();
     watched.command(&Command::Pause { server });
@@ -89,7 +89,7 @@ fn a_resumed_server_handles_messages_before_expired_timers() {
 }
 
 #[test]
-fn every_message_ends_also_with_a_paused_server_that_crashes() {
+fn crash_while_paused_ends_every_message() {
     let mut watched = Watched::new(Config::default(), 1);
     let server = watched.follower();
     watched.command(&Command::Pause { server });
@@ -143,7 +143,7 @@ fn a_new_server_has_the_current_faults() {
 }
 
 #[test]
-fn a_doubled_message_may_arrive_though_the_first_is_lost() {
+fn duplicate_can_outlive_a_lost_original() {
     let mut config = three_servers();
     config.network.loss_ppm = 500_000;
     let mut watched = Watched::new(config, 3);
@@ -170,7 +170,7 @@ fn a_doubled_message_may_arrive_though_the_first_is_lost() {
 }
 
 #[test]
-fn a_stale_read_is_marked_even_if_all_newer_servers_are_down() {
+fn stale_read_is_marked_with_newer_servers_down() {
     let (put, key) = (|value: &str| Command::put(ClientId(1), "x", value), "x");
     let mut marked = 0;
     for seed in 0..20 {
@@ -231,7 +231,7 @@ fn a_snapshot_that_arrives_byte_by_byte_is_progress() {
 }
 
 #[test]
-fn the_causes_of_a_retried_write_lead_to_its_command() {
+fn causes_of_a_retry_reach_its_command() {
     let mut watched = Watched::new(Config::default(), 1);
     let server = watched.leader();
     watched.command(&Command::Crash { server });
@@ -247,7 +247,7 @@ fn the_causes_of_a_retried_write_lead_to_its_command() {
 }
 
 #[test]
-fn the_first_commit_leads_back_to_the_start_of_a_server() {
+fn causes_of_the_first_commit_reach_a_start() {
     let mut timeline = Timeline::new(Config::default(), 1);
     timeline.advance_to(Instant(SECOND));
     let is_commit = |kind: &EventKind| matches!(kind, EventKind::Because(Reason::MajorityMatched { .. }));
@@ -259,7 +259,7 @@ fn the_first_commit_leads_back_to_the_start_of_a_server() {
 }
 
 #[test]
-fn any_interval_that_passes_the_check_can_be_simulated() {
+fn valid_intervals_can_be_simulated() {
     let mut random = Random::new(1);
     for clients in 1..=Config::CLIENTS_MAX {
         for interval_us in [1, random.next_u64(), u64::MAX] {
@@ -380,7 +380,7 @@ fn only_a_leader_changes_the_members() {
 
 /// A follower whose clock was set back waits too long for a leader. That is not Raft's fault.
 #[test]
-fn a_clock_that_was_set_back_delays_the_next_election() {
+fn clock_set_back_delays_the_election() {
     let mut watched = Watched::new(three_servers(), 1);
     let leader = watched.leader();
     for server in [1, 2, 3].map(NodeId) {

@@ -33,7 +33,7 @@ fn a_history_that_has_not_changed_is_the_same() {
 
 /// Links that were made with engine 5. Half of them have other histories now.
 #[test]
-fn a_history_that_has_changed_has_its_commands_at_their_times() {
+fn conversion_keeps_command_times() {
     for line in include_str!("older_engines.txt").lines() {
         let older = Code::decode(line).expect("a code can be read for ever");
         let code = older.clone().for_this_engine(END);

@@ -1,4 +1,4 @@
-//! Moving through a history: the state at a moment does not depend on the way there.
+//! Moving through a history: the state at a moment does not depend on how it was reached.
 
 use raft_core::{ElectionStyle, Random, Reason};
 use raft_sim::{
@@ -170,7 +170,7 @@ fn a_former_history_can_be_restored() {
 }
 
 #[test]
-fn a_branch_can_be_taken_up_from_a_history_that_left_earlier() {
+fn branch_switch_works_across_an_earlier_fork() {
     let mut timeline = Timeline::new(Config::default(), 9);
     let mut histories = Vec::new();
     for (second, value) in [(3, 1), (2, 2), (1, 3)] {
@@ -193,7 +193,7 @@ fn a_branch_can_be_taken_up_from_a_history_that_left_earlier() {
 }
 
 #[test]
-fn a_future_in_which_nothing_was_done_is_kept_if_it_goes_far() {
+fn branch_without_commands_is_kept_if_long() {
     let mut timeline = Timeline::new(Config::default(), 9);
     timeline.advance_to(Instant(SECOND));
     assert!(timeline.step_back());
@@ -283,7 +283,7 @@ fn an_event_that_has_not_been_reached_is_not_told() {
 }
 
 #[test]
-fn a_timer_that_sets_itself_leads_to_the_turn_since_which_it_does() {
+fn causes_skip_a_repeating_timer() {
     let mut timeline = Timeline::new(Config::default(), 4);
     timeline.advance_to(Instant(60 * SECOND));
     let is_timer = |event: &&Event| event.kind == EventKind::TimerFired;
@@ -362,7 +362,7 @@ fn causes_come_before_their_effects() {
 }
 
 #[test]
-fn causes_lead_back_to_the_first_whatever_is_remembered() {
+fn causes_reach_beyond_the_journal() {
     let mut timeline = Timeline::new(busy(), 4);
     let mut events = Vec::new();
     let mut world = World::with_observer(busy(), 4, &mut events);

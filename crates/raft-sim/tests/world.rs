@@ -178,7 +178,7 @@ fn another_seed_is_another_history() {
 }
 
 #[test]
-fn every_cause_comes_first_and_leads_back_to_the_outside() {
+fn causes_precede_effects_and_end_outside() {
     let (mut world, mut events) = led(11);
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(2 * SECOND), &mut events);
@@ -223,7 +223,7 @@ fn every_cause_comes_first_and_leads_back_to_the_outside() {
 }
 
 #[test]
-fn a_crash_before_a_cut_is_durable_brings_the_old_entries_back() {
+fn crash_undoes_a_truncation_that_is_not_durable() {
     let (mut world, mut events) = led(12);
     let old = world.leader().unwrap();
     let others: Vec<NodeId> = world.servers().iter().map(Server::id).filter(|&id| id != old).collect();

@@ -1,6 +1,6 @@
 //! The base64url encoding (RFC 4648, section 5, without padding).
 //!
-//! It is own code because it is short: the crate `base64` would add some 5 KB to the page's download.
+//! Decoding errors name the offending character, and only the canonical encoding is accepted.
 
 use super::CodeError;
 
@@ -24,9 +24,9 @@ pub(super) fn encode(bytes: &[u8]) -> String {
 pub(super) fn decode(letters: &str, nth: usize) -> Result<Vec<u8>, CodeError> {
     let mut bytes = Vec::with_capacity(letters.len() / 4 * 3 + 2);
     let (mut word, mut bits) = (0u32, 0);
-    for (place, letter) in letters.chars().enumerate() {
+    for (position, letter) in letters.chars().enumerate() {
         let stray = CodeError::NotALetter {
-            nth: nth + place,
+            nth: nth + position,
             found: letter,
         };
         let six = LETTERS

@@ -7,25 +7,25 @@ use super::Problem;
 #[derive(Default)]
 pub(super) struct BitWriter {
     bytes: Vec<u8>,
-    /// How many bits of the last byte are used; zero: all.
-    taken: u32,
+    /// How many bits of the last byte are used; zero if it is full.
+    used_bits: u32,
 }
 
 impl BitWriter {
     pub(super) fn bit(&mut self, bit: bool) {
-        if self.taken == 0 {
+        if self.used_bits == 0 {
             self.bytes.push(0);
         }
         if let Some(last) = self.bytes.last_mut() {
-            *last |= u8::from(bit) << self.taken;
+            *last |= u8::from(bit) << self.used_bits;
         }
-        self.taken = (self.taken + 1) % 8;
+        self.used_bits = (self.used_bits + 1) % 8;
     }
 
     /// Writes the lowest `count` bits of a value, lowest first.
     pub(super) fn bits(&mut self, value: u64, count: u32) {
-        for place in 0..count {
-            self.bit(value >> place & 1 == 1);
+        for offset in 0..count {
+            self.bit(value >> offset & 1 == 1);
         }
     }
 
@@ -35,12 +35,12 @@ impl BitWriter {
     ///
     /// Each number has exactly one form. With a suitable `first` it takes hardly more bits than it has.
     pub(super) fn number(&mut self, value: u64, first: u32) {
-        let (size, place) = size_and_place(value, first);
+        let (size, offset) = size_and_offset(value, first);
         for _ in first..size {
             self.bit(true);
         }
         self.bit(false);
-        self.bits(place, size);
+        self.bits(offset, size);
     }
 
     /// The bytes. Unused bits of the last one are zeros.
@@ -50,25 +50,25 @@ impl BitWriter {
 }
 
 /// The size of a number in bits, and its position among the numbers of that size.
-fn size_and_place(value: u64, first: u32) -> (u32, u64) {
-    let (mut size, mut place) = (first, value);
-    while size < u64::BITS && place >= 1 << size {
-        place -= 1 << size;
+fn size_and_offset(value: u64, first: u32) -> (u32, u64) {
+    let (mut size, mut offset) = (first, value);
+    while size < u64::BITS && offset >= 1 << size {
+        offset -= 1 << size;
         size += 1;
     }
-    (size, place)
+    (size, offset)
 }
 
 /// How many bits [`BitWriter::number`] writes.
 pub(super) fn number_len(value: u64, first: u32) -> u64 {
-    let (size, _) = size_and_place(value, first);
+    let (size, _) = size_and_offset(value, first);
     u64::from(2 * size - first + 1)
 }
 
 /// Reads what a [`BitWriter`] has written, or any other bytes.
 ///
-/// After the first problem all bits and numbers are zero. So callers do not need to check each of them, only the reader
-/// before they use the result. This keeps the source and the page's download small.
+/// After the first problem, all bits and numbers read as zero. Callers therefore check the reader once, before they use
+/// the result, instead of checking every read.
 pub(super) struct BitReader<'a> {
     bytes: &'a [u8],
     /// How many bits have been read.
@@ -86,7 +86,7 @@ impl BitReader<'_> {
         }
     }
 
-    /// Notes a problem. Only the first one is kept.
+    /// Records a problem, unless there was an earlier one.
     pub(super) fn fail(&mut self, problem: Problem) {
         self.problem.get_or_insert(problem);
     }
@@ -103,13 +103,13 @@ impl BitReader<'_> {
     /// Reads `count` bits, at most 64.
     pub(super) fn bits(&mut self, count: u32) -> u64 {
         let mut value = 0;
-        for place in 0..count {
+        for offset in 0..count {
             let byte = self.bytes.get(self.read / 8).filter(|_| self.problem.is_none());
             let Some(byte) = byte else {
                 self.fail(Problem::EndsEarly);
                 return 0;
             };
-            value |= u64::from(byte >> (self.read % 8) & 1) << place;
+            value |= u64::from(byte >> (self.read % 8) & 1) << offset;
             self.read += 1;
         }
         value
@@ -129,7 +129,7 @@ impl BitReader<'_> {
         self.or_too_large(number)
     }
 
-    /// Unwraps a number. None is a problem: the number is too large.
+    /// Unwraps a number. `None` is recorded as a number that is too large.
     pub(super) fn or_too_large(&mut self, number: Option<u64>) -> u64 {
         if number.is_none() {
             self.fail(Problem::NumberTooLarge);
@@ -141,8 +141,8 @@ impl BitReader<'_> {
     pub(super) fn end(mut self) -> Result<(), Problem> {
         self.check()?;
         let left = self.bytes.len() * 8 - self.read;
-        let is_filling = left < 8 && self.bits(left as u32) == 0;
-        if is_filling { Ok(()) } else { Err(Problem::GoesOn) }
+        let is_padding = left < 8 && self.bits(left as u32) == 0;
+        if is_padding { Ok(()) } else { Err(Problem::GoesOn) }
     }
 }
 

@@ -1,7 +1,8 @@
 //! Deflate (RFC 1951), for codes and links.
 //!
-//! Reading is the job of `miniz_oxide`, because browsers write links too, with any kind of block. Writing is our own: one
-//! block with the fixed Huffman codes. A recording must keep its letters, and a library's output can change with its version.
+//! `miniz_oxide` inflates, because browsers also write links and can use any kind of block. The encoder is our own and
+//! writes one block with the fixed Huffman codes: a recording must always get the same code, and a library's output can
+//! change between versions.
 
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -24,40 +25,40 @@ pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut writer = BitWriter::default();
     // The last block, with fixed codes.
     writer.bits(0b011, 3);
-    let mut latest = Latest(vec![0; 1 << 12]);
+    let mut table = MatchTable(vec![0; 1 << 12]);
     let mut at = 0;
     while at < bytes.len() {
-        let (length, distance) = latest.longest_match(bytes, at);
+        let (length, distance) = table.longest_match(bytes, at);
         if length >= 3 {
             put_match(&mut writer, length, distance);
         } else {
             put_symbol(&mut writer, u16::from(bytes[at]));
         }
         let next = at + length.max(1);
-        (at..next).for_each(|place| latest.note(bytes, place));
+        (at..next).for_each(|position| table.insert(bytes, position));
         at = next;
     }
     put_symbol(&mut writer, END);
     writer.into_bytes()
 }
 
-/// The latest position of each group of three bytes, by its hash, plus one; zero: none.
-struct Latest(Vec<usize>);
+/// Maps the hash of three bytes to their latest position plus one; zero if they have not occurred.
+struct MatchTable(Vec<usize>);
 
-impl Latest {
+impl MatchTable {
     fn slot(&mut self, bytes: &[u8], at: usize) -> Option<&mut usize> {
         let &[a, b, c] = bytes.get(at..at + 3)?.first_chunk()?;
         let hash = u32::from_le_bytes([a, b, c, 0]).wrapping_mul(0x9e37_79b1) >> 20;
         self.0.get_mut(hash as usize)
     }
 
-    fn note(&mut self, bytes: &[u8], at: usize) {
+    fn insert(&mut self, bytes: &[u8], at: usize) {
         if let Some(slot) = self.slot(bytes, at) {
             *slot = at + 1;
         }
     }
 
-    /// The length and the distance of a match at this position; zero bytes: none.
+    /// The length and the distance of a match at this position. The length is zero if there is no match.
     fn longest_match(&mut self, bytes: &[u8], at: usize) -> (usize, usize) {
         let before = self.slot(bytes, at).and_then(|slot| slot.checked_sub(1));
         let Some(before) = before.filter(|before| at - before <= DISTANCE_MAX) else {
@@ -116,8 +117,8 @@ fn put_symbol(writer: &mut BitWriter, symbol: u16) {
 
 /// Huffman codes start with the highest bit, unlike everything else.
 fn put_huffman(writer: &mut BitWriter, code: u16, len: u32) {
-    for place in (0..len).rev() {
-        writer.bit(code >> place & 1 == 1);
+    for position in (0..len).rev() {
+        writer.bit(code >> position & 1 == 1);
     }
 }
 

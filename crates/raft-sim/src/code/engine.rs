@@ -7,8 +7,8 @@ use super::Code;
 use crate::Replayer;
 use crate::{Moment, Recording};
 
-/// The version of the engine. It is raised with every change that gives a recording another history, which is when
-/// `same_bits.txt` has to be generated again.
+/// The version of the engine. Increase it with every change that alters a recording's history, that is, whenever
+/// `same_bits.txt` has to be regenerated.
 pub const ENGINE: u32 = 7;
 
 impl Code {
@@ -27,14 +27,14 @@ impl Code {
     }
 }
 
-/// [`Code::for_this_engine`] in pieces, for a caller that has other work to do in between.
+/// An incremental [`Code::for_this_engine`], for a caller that has other work to do in between.
 #[derive(Debug)]
 pub struct Conversion {
     code: Code,
     end: Moment,
     /// The commands so far, with the steps of this engine. Those after `end` are left out.
-    again: Recording,
-    /// Whether that is complete, so that the player looks for the moment to show.
+    converted: Recording,
+    /// Whether all commands have been recorded again. The player then searches for the moment to show.
     is_recorded: bool,
     player: Replayer,
 }
@@ -43,26 +43,22 @@ impl Conversion {
     /// Begins to convert a code.
     #[must_use]
     pub fn new(code: Code, end: Moment) -> Conversion {
-        let again = Recording {
-            config: code.recording.config.clone(),
-            seed: code.recording.seed,
-            commands: Vec::new(),
-        };
+        let converted = Recording::new(code.recording.config.clone(), code.recording.seed);
         Conversion {
-            player: Replayer::new(&again),
+            player: Replayer::new(&converted),
             code,
             end,
-            again,
+            converted,
             is_recorded: false,
         }
     }
 
-    /// Goes on for about so many steps. Returns the code once it is converted.
+    /// Runs about `steps` more steps. Returns the code once it is converted.
     pub fn advance(&mut self, steps: u64) -> Option<Code> {
         let Conversion {
             code,
             end,
-            again,
+            converted,
             player,
             ..
         } = self;
@@ -71,25 +67,25 @@ impl Conversion {
         }
         let pause = player.world.steps().saturating_add(steps);
         if !self.is_recorded {
-            let rest = code.recording.commands[again.commands.len()..].iter();
+            let rest = code.recording.commands[converted.commands.len()..].iter();
             for (moment, command) in rest.take_while(|(moment, _)| moment.at <= end.at) {
-                let reached = approach(player, *moment, again, end.step, pause)?;
+                let reached = replay_until(player, *moment, converted, end.step, pause)?;
                 if reached.step >= end.step {
                     break;
                 }
-                again.commands.push((reached, command.clone()));
-                player.step(again, &mut ());
+                converted.commands.push((reached, command.clone()));
+                player.step(converted, &mut ());
             }
             self.is_recorded = true;
-            *player = Replayer::new(again);
+            *player = Replayer::new(converted);
             return None;
         }
         Some(Code {
             moment: match code.moment.at > end.at {
                 true => code.moment,
-                false => approach(player, code.moment, again, end.step, pause)?,
+                false => replay_until(player, code.moment, converted, end.step, pause)?,
             },
-            recording: again.clone(),
+            recording: converted.clone(),
             engine: ENGINE,
             trace: code.trace,
         })
@@ -97,8 +93,8 @@ impl Conversion {
 }
 
 /// Replays up to a moment of another history: everything before its time, and at its time until the number of steps is
-/// the same. Returns where it has arrived, or nothing if it has come to the step `pause` first.
-fn approach(
+/// the same. Returns the moment reached, or `None` if the replay reaches step `pause` first.
+fn replay_until(
     player: &mut Replayer,
     moment: Moment,
     recording: &Recording,

@@ -34,16 +34,16 @@ pub enum CodeError {
     Damaged,
     /// The content inflates to more than [`Code::BYTES_MAX`].
     TooMuch,
-    /// The content makes no sense.
+    /// The content is invalid.
     Wrong {
-        /// Where.
+        /// The section with the problem.
         place: Place,
         /// What is wrong there.
         problem: Problem,
     },
 }
 
-/// A part of a code.
+/// A section of a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// The beginning: the engine's version, the trace hash and the seed.
@@ -59,14 +59,14 @@ pub enum Place {
     },
     /// The moment to show.
     Moment,
-    /// After the last part.
+    /// After the last section.
     End,
 }
 
-/// What is wrong with a part of a code.
+/// What is wrong with a section of a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// The code ends in the middle of it.
+    /// The code ends in the middle of the section.
     EndsEarly,
     /// The code has more bits than it should.
     GoesOn,
@@ -88,7 +88,7 @@ pub enum Problem {
     },
     /// A text is not UTF-8.
     NotUtf8,
-    /// A text that is a number is written as another text.
+    /// A number is encoded as a word instead of as a number.
     NumberAsText,
     /// A moment does not come after the one before it.
     OutOfOrder,

@@ -1,9 +1,9 @@
 //! How moments are written: as the difference from the moment before.
 //!
 //! The time is counted in ticks of 1, 10, 100 or 1,000 µs. If a tick is longer than 1 µs, a bit says whether the moment
-//! has an offset from its tick, and the offset follows. The number of steps is written as the difference from what the
-//! average rate of the history so far lets expect. The length of a tick and the shortest sizes of both numbers are
-//! chosen so that all moments together are as short as possible.
+//! has an offset from its tick, and the offset follows. The number of steps is written as the difference from the
+//! number predicted by the history's average rate so far. The length of a tick and the shortest sizes of both numbers
+//! are chosen so that all moments together are as short as possible.
 
 use std::iter;
 
@@ -11,7 +11,7 @@ use raft_core::Instant;
 
 use super::Problem;
 use super::bits::number_len;
-use super::part::{Reader, Writer, unzigzag, zigzag};
+use super::codec::{Reader, Writer, unzigzag, zigzag};
 use crate::{Command, Moment};
 
 /// How moments are written.
@@ -27,7 +27,7 @@ pub(super) struct MomentFormat {
 
 impl MomentFormat {
     /// The format of the moment to show. A choice would cost more bits than it saves.
-    pub(super) const SHOWN: MomentFormat = MomentFormat {
+    pub(super) const VIEW: MomentFormat = MomentFormat {
         tick: 0,
         time_bits: 20,
         step_bits: 6,
@@ -48,13 +48,13 @@ impl MomentFormat {
         });
         let steps = (0..32).map(|step_bits| MomentFormat {
             step_bits,
-            ..MomentFormat::SHOWN
+            ..MomentFormat::VIEW
         });
         let time = times.min_by_key(|format| len(&|last, moment| format.time_len(last, moment)));
         let step = steps.min_by_key(|format| len(&|last, moment| format.steps_len(last, moment)));
         MomentFormat {
-            step_bits: step.unwrap_or(MomentFormat::SHOWN).step_bits,
-            ..time.unwrap_or(MomentFormat::SHOWN)
+            step_bits: step.unwrap_or(MomentFormat::VIEW).step_bits,
+            ..time.unwrap_or(MomentFormat::VIEW)
         }
     }
 

@@ -4,26 +4,26 @@
 //! field or rule does not compile without one.
 //!
 //! Usual values are short: a struct contains only the fields that differ from the *usual values in this file*. These
-//! are not today's defaults, which can change.
+//! are frozen, unlike the defaults, which can change.
 
 use std::sync::Arc;
 
 use raft_core::{Change, Configuration, ElectionStyle, NodeId, ReadMode, Rule, Rules, Settings};
 
 use super::Problem;
-use super::part::{Part, Reader, Writer};
+use super::codec::{Codec, Reader, Writer};
 use crate::client::Operation;
 use crate::command::Links;
 use crate::config::{Disk, Network};
 use crate::{Command, Config, Workload, kv};
 
-/// Implements [`Part`] for an enum, by the tags of its variants: first those with named fields, then those with a
+/// Implements [`Codec`] for an enum, by the tags of its variants: first those with named fields, then those with a
 /// single unnamed one. Tags below 2^`$first` are the shortest.
 macro_rules! by_tag {
     ($type:ident, $what:literal, $first:literal,
      { $($tag:literal = $variant:ident { $($field:ident),* },)* }
      { $($tuple_tag:literal = $tuple:ident,)* }) => {
-        impl Part for $type {
+        impl Codec for $type {
             fn put(&self, w: &mut Writer) {
                 match self {
                     $($type::$variant { $($field),* } => {
@@ -39,8 +39,8 @@ macro_rules! by_tag {
 
             fn take(r: &mut Reader<'_>) -> Self {
                 match r.bits.number($first) {
-                    $($tag => $type::$variant { $($field: Part::take(r)),* },)*
-                    $($tuple_tag => $type::$tuple(Part::take(r)),)*
+                    $($tag => $type::$variant { $($field: Codec::take(r)),* },)*
+                    $($tuple_tag => $type::$tuple(Codec::take(r)),)*
                     tag => {
                         r.bits.fail(Problem::Unknown { what: $what, tag });
                         // Tag zero always exists, and the reader returns zeros now.
@@ -52,11 +52,11 @@ macro_rules! by_tag {
     };
 }
 
-/// Implements [`Part`] for a struct, by the tags of its fields. Only the fields that differ from their usual value are
+/// Implements [`Codec`] for a struct, by the tags of its fields. Only the fields that differ from their usual value are
 /// written, in ascending order: each as the difference from the tag before, with a zero at the end.
 macro_rules! by_field {
     ($type:ident, $what:literal, $usual:expr, { $($tag:literal = $field:ident,)* }) => {
-        impl Part for $type {
+        impl Codec for $type {
             fn put(&self, w: &mut Writer) {
                 let (usual, mut last) = ($usual, 0);
                 let $type { $($field),* } = self;
@@ -72,11 +72,11 @@ macro_rules! by_field {
             fn take(r: &mut Reader<'_>) -> Self {
                 let (mut this, mut last) = ($usual, 0u64);
                 loop {
-                    let way = r.bits.number(0);
-                    last = last.saturating_add(way);
+                    let gap = r.bits.number(0);
+                    last = last.saturating_add(gap);
                     match last {
-                        _ if way == 0 => return this,
-                        $($tag => this.$field = Part::take(r),)*
+                        _ if gap == 0 => return this,
+                        $($tag => this.$field = Codec::take(r),)*
                         tag => r.bits.fail(Problem::Unknown { what: $what, tag }),
                     }
                 }
@@ -300,8 +300,8 @@ fn rule_of(number: u64) -> Option<Rule> {
     Rule::ALL.iter().copied().find(|&rule| rule_number(rule) == number)
 }
 
-/// A tag of five bits, and one bit that says that it has no more.
-impl Part for Rule {
+/// A five-bit tag, and one bit that marks its end.
+impl Codec for Rule {
     fn put(&self, w: &mut Writer) {
         w.bits.number(rule_number(*self), 5);
     }
@@ -316,7 +316,7 @@ impl Part for Rule {
 }
 
 /// The tags of the rules that are switched off.
-impl Part for Rules {
+impl Codec for Rules {
     fn put(&self, w: &mut Writer) {
         let rules = (0..Rule::ALL.len() as u64).filter_map(rule_of);
         let off: Vec<Rule> = rules.filter(|&rule| !self.has(rule)).collect();
@@ -329,7 +329,7 @@ impl Part for Rules {
 }
 
 /// Commands must not have invalid settings.
-impl Part for Arc<Settings> {
+impl Codec for Arc<Settings> {
     fn put(&self, w: &mut Writer) {
         Settings::put(self, w);
     }
@@ -343,7 +343,7 @@ impl Part for Arc<Settings> {
     }
 }
 
-impl Part for Configuration {
+impl Codec for Configuration {
     fn put(&self, w: &mut Writer) {
         for members in [self.voters(), self.outgoing(), self.learners()] {
             members.to_vec().put(w);
@@ -362,7 +362,7 @@ impl Part for Configuration {
 
 #[cfg(test)]
 mod tests {
-    use super::super::part::server_bits;
+    use super::super::codec::server_bits;
     use super::*;
 
     #[test]
@@ -386,7 +386,7 @@ mod tests {
         assert_eq!(ids.join("\n"), expected);
     }
 
-    fn len<P: Part>(part: &P) -> usize {
+    fn len<P: Codec>(part: &P) -> usize {
         let mut writer = Writer {
             server_bits: server_bits(5),
             ..Writer::default()

@@ -1,4 +1,4 @@
-//! Keys and values, which repeat and count up in a recording, and the writes of the page's write button, which do both.
+//! Compact encodings for keys and values, which repeat or count up in a recording, and for the page's write button.
 
 use std::sync::Arc;
 
@@ -6,13 +6,13 @@ use raft_core::NodeId;
 use raft_core::session::ClientId;
 
 use super::Problem;
-use super::part::{Part, Reader, Writer, unzigzag, zigzag};
+use super::codec::{Codec, Reader, Writer, unzigzag, zigzag};
 use crate::client::Operation;
 use crate::{Command, kv};
 
 /// What the recording has mentioned before: the keys repeat, and the values that the page's write button writes count
 /// up.
-pub(super) struct Memory {
+pub(super) struct TextContext {
     /// All texts that are not numbers, in the order of their first appearance.
     words: Vec<Arc<str>>,
     /// The last text that is a number.
@@ -23,10 +23,10 @@ pub(super) struct Memory {
     key: Arc<str>,
 }
 
-impl Default for Memory {
+impl Default for TextContext {
     /// As if the write button had just written a zero.
-    fn default() -> Memory {
-        Memory {
+    fn default() -> TextContext {
+        TextContext {
             words: Vec::new(),
             number: 0,
             client: ClientId(1),
@@ -36,7 +36,7 @@ impl Default for Memory {
     }
 }
 
-impl Memory {
+impl TextContext {
     /// The last put again, with the next number as its value. This is what the write button does.
     fn next_write(&self) -> Command {
         let (key, value) = (self.key.clone(), self.number.wrapping_add(1).to_string().into());
@@ -58,47 +58,47 @@ impl Memory {
 
 /// Writes a command. The next write of the write button takes a single bit.
 pub(super) fn put_command(command: &Command, w: &mut Writer) {
-    let is_next_write = *command == w.memory.next_write();
+    let is_next_write = *command == w.context.next_write();
     is_next_write.put(w);
     match is_next_write {
-        true => w.memory.number = w.memory.number.wrapping_add(1),
+        true => w.context.number = w.context.number.wrapping_add(1),
         false => command.put(w),
     }
-    w.memory.note(command);
+    w.context.note(command);
 }
 
 /// Reads what [`put_command`] has written.
 pub(super) fn take_command(r: &mut Reader<'_>) -> Command {
     if bool::take(r) {
-        let command = r.memory.next_write();
-        r.memory.number = r.memory.number.wrapping_add(1);
+        let command = r.context.next_write();
+        r.context.number = r.context.number.wrapping_add(1);
         return command;
     }
     let command = Command::take(r);
-    r.memory.note(&command);
+    r.context.note(&command);
     command
 }
 
-/// A text that is a number: the difference from the last such number plus one, which is zero if the values count up.
-/// Any other text: its position among the known ones; or the number of the known ones, and its bytes.
-impl Part for Arc<str> {
+/// A numeric text is written as its difference from the previous number plus one, which is zero if the values count up.
+/// A known word is written as its position in the list; a new word as the length of the list, followed by its bytes.
+impl Codec for Arc<str> {
     fn put(&self, w: &mut Writer) {
         let number = as_number(self);
         number.is_none().put(w);
         if let Some(number) = number {
-            let ahead = number.wrapping_sub(w.memory.number.wrapping_add(1));
+            let ahead = number.wrapping_sub(w.context.number.wrapping_add(1));
             w.bits.number(zigzag(ahead), 0);
-            w.memory.number = number;
+            w.context.number = number;
             return;
         }
-        let known = w.memory.words.iter().position(|word| word == self);
-        w.bits.number(known.unwrap_or(w.memory.words.len()) as u64, 0);
+        let known = w.context.words.iter().position(|word| word == self);
+        w.bits.number(known.unwrap_or(w.context.words.len()) as u64, 0);
         if known.is_none() {
             w.bits.number(self.len() as u64, 2);
             for byte in self.bytes() {
                 w.bits.bits(byte.into(), 8);
             }
-            w.memory.words.push(self.clone());
+            w.context.words.push(self.clone());
         }
     }
 
@@ -106,15 +106,15 @@ impl Part for Arc<str> {
         let is_word = bool::take(r);
         if !is_word {
             let ahead = unzigzag(r.bits.number(0));
-            r.memory.number = ahead.wrapping_add(r.memory.number.wrapping_add(1));
-            return r.memory.number.to_string().into();
+            r.context.number = ahead.wrapping_add(r.context.number.wrapping_add(1));
+            return r.context.number.to_string().into();
         }
-        let (tag, known) = (r.bits.number(0), r.memory.words.len() as u64);
+        let (tag, known) = (r.bits.number(0), r.context.words.len() as u64);
         if tag == known {
             let word = take_word(r);
-            r.memory.words.push(word);
+            r.context.words.push(word);
         }
-        let word = r.memory.words.get(tag as usize).filter(|_| tag <= known);
+        let word = r.context.words.get(tag as usize).filter(|_| tag <= known);
         word.cloned().unwrap_or_else(|| {
             r.bits.fail(Problem::Unknown { what: "text", tag });
             "".into()

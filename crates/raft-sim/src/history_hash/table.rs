@@ -43,8 +43,8 @@ macro_rules! variants {
     };
 }
 
-/// Implements [`Hashed`] for a struct: its fields in this order. Those after a semicolon are left out, because the rest
-/// of the history tells them.
+/// Implements [`Hashed`] for a struct: its fields in this order. Those after a semicolon are left out, because they
+/// follow from the rest of the history.
 macro_rules! fields {
     ($type:ident { $($field:ident $(unless $before:expr)?),* $(; $($omitted:ident),*)? }) => {
         impl $crate::history_hash::table::Hashed for $type {

@@ -46,9 +46,7 @@ impl Operation {
     /// What an answer says about the value after the call took effect.
     pub(super) fn constraint_after(&self, answer: &Answer) -> Option<Constraint> {
         match (self, answer) {
-            (Operation::Write(Write::Put { value, .. } | Write::CompareAndSet { value, .. }), Answer::Written) => {
-                Some(Constraint::Is(Some(value.clone())))
-            }
+            (Operation::Write(write), Answer::Written) => Some(Constraint::Is(Some(write.value().clone()))),
             _ => self.constraint_before(answer),
         }
     }

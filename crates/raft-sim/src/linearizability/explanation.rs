@@ -1,7 +1,7 @@
 //! An explanation: the current value of a key, and what its open calls have done.
 
 use super::answers::Value;
-use super::register::Open;
+use super::register::OpenCall;
 use crate::client::Operation;
 use crate::kv::Write;
 
@@ -35,13 +35,12 @@ impl Explanation {
     }
 
     /// An open write takes effect now.
-    pub(super) fn apply(&self, open: &[Open], pos: usize) -> Explanation {
+    pub(super) fn apply(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(write) = &open[pos].operation else {
             return next;
         };
-        let (Write::Put { value, .. } | Write::CompareAndSet { value, .. }) = write;
-        next.now = Some(value.clone());
+        next.now = Some(write.value().clone());
         next.calls[pos].done = true;
         for (call, state) in open.iter().zip(&mut next.calls) {
             state.gap |= matches!(write, Write::Put { .. });
@@ -53,7 +52,7 @@ impl Explanation {
     /// An open put has taken effect in the latest gap, and the calls that were open then can have seen its value.
     /// Earlier gaps would explain nothing more: the calls that were open then and still are were open in the latest
     /// gap, too.
-    pub(super) fn apply_in_gap(&self, open: &[Open], pos: usize) -> Explanation {
+    pub(super) fn apply_in_gap(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(Write::Put { value, .. }) = &open[pos].operation else {
             return next;
@@ -106,20 +105,21 @@ pub(super) fn is_subset(these: &[Value], those: &[Value]) -> bool {
 
 /// Removes the explanations that others cover, and sorts the rest.
 pub(super) fn remove_covered(explanations: Vec<Explanation>) -> Vec<Explanation> {
-    // There are only a few. The general sort of the library would add more code to the page than all of this.
+    // Insertion sort: there are only a few, and another instance of the library's sort would enlarge the WebAssembly
+    // program.
     let mut sorted = Vec::new();
     for explanation in explanations {
-        if let Err(place) = sorted.binary_search(&explanation) {
-            sorted.insert(place, explanation);
+        if let Err(position) = sorted.binary_search(&explanation) {
+            sorted.insert(position, explanation);
         }
     }
-    let mut kept = Vec::new();
+    let mut needed = Vec::new();
     for group in sorted.chunk_by(|one, next| one.now == next.now) {
         let is_needed = |this: &&Explanation| {
             let mut others = group.iter().filter(|other| !std::ptr::eq(*other, *this));
             !others.any(|other| other.covers(this))
         };
-        kept.extend(group.iter().filter(is_needed).cloned());
+        needed.extend(group.iter().filter(is_needed).cloned());
     }
-    kept
+    needed
 }

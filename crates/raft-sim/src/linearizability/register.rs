@@ -10,12 +10,12 @@ use crate::client::Operation;
 use crate::kv::{Answer, Write};
 
 /// The result of checking an answer.
-pub(super) enum Check {
-    /// There is an explanation.
+pub(super) enum CheckResult {
+    /// At least one explanation is left.
     Explained,
-    /// There is none.
+    /// No explanation is left.
     Contradiction(Against),
-    /// There are too many, or the key is not being checked.
+    /// There are too many explanations, or the key is not being checked.
     Unknown,
 }
 
@@ -24,8 +24,8 @@ pub(super) enum Check {
 pub(super) struct Register {
     pub(super) key: Arc<str>,
     /// The open calls, in the order in which they started.
-    pub(super) open: Vec<Open>,
-    /// All explanations, in order. None: the key is not being checked.
+    pub(super) open: Vec<OpenCall>,
+    /// All explanations, sorted. Empty while the key is not being checked.
     pub(super) explanations: Vec<Explanation>,
     /// What the answers so far say about the value.
     pub(super) answers: Answers,
@@ -35,7 +35,7 @@ pub(super) struct Register {
 
 /// A call that has not returned yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Open {
+pub(super) struct OpenCall {
     pub(super) id: CallId,
     pub(super) operation: Operation,
     /// What the answers before its start say about the value.
@@ -59,7 +59,7 @@ impl Register {
 
     pub(super) fn called(&mut self, id: CallId, operation: &Operation) {
         self.alone = self.open.is_empty();
-        let call = Open {
+        let call = OpenCall {
             id,
             operation: operation.clone(),
             answers: self.answers.clone(),
@@ -74,17 +74,17 @@ impl Register {
         self.open.push(call);
     }
 
-    pub(super) fn returned(&mut self, pos: usize, answer: &Answer) -> Check {
+    pub(super) fn returned(&mut self, pos: usize, answer: &Answer) -> CheckResult {
         let was_checked = !self.explanations.is_empty();
         let explained = self.explain(pos, answer);
         let check = match &explained {
-            Ok(explained) if !explained.is_empty() => Check::Explained,
-            Ok(_) if was_checked => Check::Contradiction(self.against(pos, answer)),
-            Ok(_) | Err(TooManyExplanations) => Check::Unknown,
+            Ok(explained) if !explained.is_empty() => CheckResult::Explained,
+            Ok(_) if was_checked => CheckResult::Contradiction(self.against(pos, answer)),
+            Ok(_) | Err(TooManyExplanations) => CheckResult::Unknown,
         };
         self.explanations = explained.unwrap_or_default();
         let call = self.open.remove(pos);
-        self.note_in_open_calls(&call, answer);
+        self.record_in_open_calls(&call, answer);
         let Some(constraint) = call.operation.constraint_after(answer) else {
             return check;
         };
@@ -141,7 +141,7 @@ impl Register {
         let was_there = |explanation: &&Explanation| explanation.calls[pos].seen_values.contains(expected);
         let explanation = self.explanations.iter().find(was_there)?;
         let mut others = self.open.iter().zip(&explanation.calls);
-        let is_rival = |(other, state): &(&Open, &CallState)| state.done && other.operation.expects(expected);
+        let is_rival = |(other, state): &(&OpenCall, &CallState)| state.done && other.operation.expects(expected);
         self.open[pos]
             .rival
             .or_else(|| others.find(is_rival).map(|(other, _)| other.id))
@@ -154,7 +154,7 @@ impl Register {
     }
 
     /// Notes an answer in the open compare-and-sets that it can contradict.
-    fn note_in_open_calls(&mut self, call: &Open, answer: &Answer) {
+    fn record_in_open_calls(&mut self, call: &OpenCall, answer: &Answer) {
         let constraint = call.operation.constraint_before(answer);
         let changes = constraint != call.operation.constraint_after(answer);
         let Some(Constraint::Is(before)) = constraint else {

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use super::Linearizability;
 use super::answers::Value;
 use super::explanation::Explanation;
-use super::register::Open;
+use super::register::OpenCall;
 use crate::client::Operation;
 use crate::kv::{Answer, Write};
 
-/// So many values that open calls have seen cost as much time as one more explanation.
-const SEEN_PER_STEP: usize = 16;
+/// This many values seen by open calls cost as much time as one more explanation.
+const VALUES_PER_STEP: usize = 16;
 
 /// There are too many explanations.
 pub(super) struct TooManyExplanations;
 
 /// Searches for all explanations in which a call returns a given answer.
 pub(super) struct Search<'a> {
-    pub(super) open: &'a [Open],
+    pub(super) open: &'a [OpenCall],
     /// The position of the call that returns.
     pub(super) pos: usize,
     /// How many explanations have been examined.
@@ -133,7 +133,7 @@ impl Search<'_> {
     /// Counts an explanation that is examined. One in which the calls have seen many values counts more.
     fn count(&mut self, explanation: &Explanation) -> Result<(), TooManyExplanations> {
         let seen: usize = explanation.calls.iter().map(|state| state.seen_values.len()).sum();
-        self.steps += 1 + seen / SEEN_PER_STEP;
+        self.steps += 1 + seen / VALUES_PER_STEP;
         if self.steps > Linearizability::STEPS_MAX {
             Err(TooManyExplanations)
         } else {

@@ -89,7 +89,7 @@ fn a_stale_read() {
 }
 
 #[test]
-fn a_stale_read_is_fine_if_it_is_local_or_of_another_key() {
+fn stale_read_is_allowed_locally_or_on_another_key() {
     check(&["1 put x 1", "1 done", "2 local x", "2 got -"], &[]);
     check(&["1 put x 1", "1 done", "2 read y", "2 got -"], &[]);
 }
@@ -112,7 +112,7 @@ fn a_value_out_of_nowhere() {
 }
 
 #[test]
-fn a_read_can_take_effect_before_or_after_a_concurrent_write() {
+fn concurrent_read_sees_either_value() {
     for seen in ["2 got -", "2 got 1"] {
         check(&["1 put x 1", "2 read x", seen, "1 done"], &[]);
         check(&["1 put x 1", "2 read x", "1 done", seen], &[]);
@@ -129,7 +129,7 @@ fn a_value_that_was_read_stays() {
 }
 
 #[test]
-fn a_write_takes_effect_after_its_client_has_given_up() {
+fn abandoned_write_can_take_effect_later() {
     let begin = [
         "1 put x 1",
         "2 put x 2",
@@ -237,7 +237,7 @@ fn an_answer_that_does_not_belong_to_the_call() {
 }
 
 #[test]
-fn after_a_violation_a_call_that_ran_alone_begins_a_new_history() {
+fn checking_resumes_after_a_violation() {
     let mut script = Script::default();
     let lines = [
         "1 put x 1",

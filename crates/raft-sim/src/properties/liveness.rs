@@ -7,12 +7,12 @@ use crate::{Fact, Property, Server};
 
 /// The progress of a cluster in which everything works.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Progress {
+pub(super) struct LivenessWatch {
     since: Instant,
     /// When the members last came closer to agreement: a long log takes time to replicate.
     closer_at: Instant,
-    /// How close they were then: see [`nearness`].
-    nearness: (u64, u64),
+    /// How close they were then: see [`agreement`].
+    agreement: (u64, u64),
     /// The leader that all members follow, its term, and the last index of its log when they had all begun to follow.
     leader: Option<(NodeId, Term, Index)>,
 }
@@ -20,10 +20,10 @@ pub(super) struct Progress {
 impl Properties {
     /// Restarts the time in which the cluster must make progress, or stops it if something does not work.
     pub(crate) fn restart_liveness(&mut self, is_healthy: bool, now: Instant) {
-        self.progress = is_healthy.then_some(Progress {
+        self.progress = is_healthy.then_some(LivenessWatch {
             since: now,
             closer_at: now,
-            nearness: (0, 0),
+            agreement: (0, 0),
             leader: None,
         });
     }
@@ -49,9 +49,9 @@ impl Properties {
             progress.leader = leader;
         }
         let behind = progress.leader.and_then(|(id, _, end)| {
-            let nearness = nearness(servers, id, end);
-            if nearness > progress.nearness {
-                (progress.nearness, progress.closer_at) = (nearness, now);
+            let agreement = agreement(servers, id, end);
+            if agreement > progress.agreement {
+                (progress.agreement, progress.closer_at) = (agreement, now);
             }
             member_behind(servers, id, end)
         });
@@ -83,7 +83,7 @@ fn leader_of_all(servers: &[Server]) -> Option<(NodeId, Term, Index)> {
 
 /// How many entries up to `end` all members have applied together, and how many bytes of snapshots they are still
 /// receiving.
-fn nearness(servers: &[Server], leader: NodeId, end: Index) -> (u64, u64) {
+fn agreement(servers: &[Server], leader: NodeId, end: Index) -> (u64, u64) {
     let nodes = || servers.iter().filter_map(Server::node);
     let Some(leader) = nodes().find(|node| node.id() == leader) else {
         return (0, 0);

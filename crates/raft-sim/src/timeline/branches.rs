@@ -7,8 +7,8 @@ use super::milestones::leader_after;
 use crate::difference::Difference;
 use crate::{Moment, Recording};
 
-/// A future without commands is kept if it went on for so many microseconds. Somebody who steps back a little before
-/// each command would otherwise fill the list with branches that nobody misses.
+/// A future without commands is kept if it lasted at least this many microseconds. Otherwise a user who rewinds a
+/// little before each command would fill the list with useless branches.
 const BRANCH_US_MIN: u64 = 100_000;
 
 /// A branch that was left, because a command in its past started another one.
@@ -28,7 +28,7 @@ impl Timeline {
     /// How many branches are kept. The one left longest ago is dropped first.
     pub const BRANCHES_MAX: usize = 20;
 
-    /// The branches that were left, the one left longest ago first.
+    /// The abandoned branches, least recently left first.
     #[must_use]
     pub fn branches(&self) -> &[Branch] {
         &self.branches
@@ -47,11 +47,11 @@ impl Timeline {
             return false;
         }
         let branch = self.branches.remove(branch);
-        self.leave_for(branch.number, branch.recording, branch.end, true);
+        self.switch_to(branch.number, branch.recording, branch.end, true);
         true
     }
 
-    /// Returns to what the history was when it had this recording and this end, for example before a command. The
+    /// Restores an earlier state of the history, given by its recording and its end, for example before a command. The
     /// cursor moves to that end. The current branch is kept, unless another one contains all of it.
     ///
     /// The recording must be one that this timeline had.
@@ -61,24 +61,24 @@ impl Timeline {
             let next = all.get(own.len()).map_or(branch.end, |(moment, _)| *moment);
             all.starts_with(own) && self.end <= next
         };
-        let keeps = !self.branches.iter().any(contains_all);
+        let keep_current = !self.branches.iter().any(contains_all);
         match self.branches.iter().position(|branch| branch.recording == recording) {
             Some(pos) => {
                 let branch = self.branches.remove(pos);
-                self.leave_for(branch.number, recording, branch.end.max(end), keeps);
+                self.switch_to(branch.number, recording, branch.end.max(end), keep_current);
             }
             None => {
                 self.branches_begun += 1;
-                self.leave_for(self.branches_begun, recording, end, keeps);
+                self.switch_to(self.branches_begun, recording, end, keep_current);
             }
         }
     }
 
-    /// Goes to the end of another branch, and keeps the current one if `keeps`.
-    fn leave_for(&mut self, number: u64, recording: Recording, end: Moment, keeps: bool) {
+    /// Goes to the end of another branch, and keeps the current one if `keep_current`.
+    fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, keep_current: bool) {
         let fork = self.recording.diverges_at(&recording).unwrap_or(self.end.min(end));
         self.seek(fork);
-        if keeps {
+        if keep_current {
             self.keep_branch();
         }
         self.forget_future();
@@ -87,7 +87,7 @@ impl Timeline {
         self.seek(end);
     }
 
-    /// Compares a branch that was left with the current one, at the cursor's time. None: there is no such branch.
+    /// Compares a branch that was left with the current one, at the cursor's time. `None` if there is no such branch.
     #[must_use]
     pub fn difference(&self, branch: usize) -> Option<Difference> {
         let other = &self.branches.get(branch)?.recording;
@@ -100,7 +100,7 @@ impl Timeline {
         Some(Difference::between([&self.recording, other], start, at))
     }
 
-    /// Whether what comes after the cursor is kept as a branch when a command changes it.
+    /// Whether the history after the cursor is kept as a branch when a command changes it.
     pub(super) fn is_future_worth_keeping(&self) -> bool {
         let has_commands = self.player.commands_done < self.recording.commands.len();
         has_commands || self.end.at.0 - self.player.world.now().0 >= BRANCH_US_MIN

@@ -22,7 +22,7 @@ impl Timeline {
         self.chain(id, max, |event, _| event.cause)
     }
 
-    /// Like [`Timeline::causes`], but leaves out repetitions, as a person would who explains the event:
+    /// Like [`Timeline::causes`], but skips repetitions, as a person explaining the event would:
     ///
     /// - A timer that restarts itself leads to the [milestone](Milestone) since which it does so: a leader's heartbeat
     ///   timer to the election of the leader, and a candidate's election timer to the first of its candidacies in a

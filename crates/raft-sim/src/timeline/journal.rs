@@ -28,7 +28,7 @@ impl Journal {
         self.events.drain(..old);
     }
 
-    /// Forgets the milestones after a step. The branch had so many `events` then.
+    /// Forgets the milestones after a step. `events` is the branch's event count at that step.
     pub(super) fn forget_after(&mut self, step: u64, events: u64) {
         self.milestones.retain(|milestone| milestone.moment.step <= step);
         self.searched = events;

@@ -12,7 +12,7 @@ pub struct Milestone {
     pub event: EventId,
     /// When it happened.
     pub moment: Moment,
-    /// The server; none: the whole cluster.
+    /// The server; `None` for the whole cluster.
     pub server: Option<NodeId>,
     /// What happened.
     pub kind: MilestoneKind,

@@ -1,4 +1,4 @@
-//! Questions about the past, which take a replay or a look at the recording.
+//! Queries about the past, answered by replaying or reading the recording.
 
 use std::sync::Arc;
 
@@ -9,8 +9,8 @@ use crate::{ClientId, Command, Event, InFlight, MessageId, World, kv};
 
 impl Timeline {
     /// Replays the events between two times, and perhaps some before them.
-    pub fn replay_between(&self, from: Instant, until: Instant, mut see: impl FnMut(&Event)) {
-        self.advance_cursor(&mut self.cursor_before(from), until, |_, event| see(event));
+    pub fn replay_between(&self, from: Instant, until: Instant, mut observe: impl FnMut(&Event)) {
+        self.advance_cursor(&mut self.cursor_before(from), until, |_, event| observe(event));
     }
 
     /// A message that was sent in an event.
@@ -62,12 +62,12 @@ impl Timeline {
 }
 
 /// Reads something from the cluster right after an event, by replaying it.
-fn right_after<T>(timeline: &Timeline, event: &Event, look: impl Fn(&World) -> Option<T>) -> Option<T> {
-    let mut seen = None;
+fn right_after<T>(timeline: &Timeline, event: &Event, query: impl Fn(&World) -> Option<T>) -> Option<T> {
+    let mut result = None;
     timeline.advance_cursor(&mut timeline.cursor_before(event.at), event.at, |world, passed| {
         if passed.id == event.id {
-            seen = look(world);
+            result = query(world);
         }
     });
-    seen
+    result
 }

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use raft_core::session::{ClientId, Serial};
-use raft_core::{Index, NodeId, Refusal};
+use raft_core::Index;
+use raft_core::session::ClientId;
 
 use super::World;
-use crate::client::{Client, Next, QueuedCall, Reply, Request};
+use crate::client::{Client, QueuedCall, Reply, ReplyAction, Request};
 use crate::event_queue::{RequestTimeout, Scheduled};
 use crate::{Config, EventId, EventKind, InFlight, Observer, Packet, Server, kv};
 
@@ -116,11 +116,10 @@ impl World {
             let next = self.servers.iter().map(Server::id).find(|&id| id > fallback);
             fallback = next.unwrap_or(self.servers[0].id());
         }
-        if self.clients[pos].handle_timeout(serial, attempt, fallback) {
-            let kind = EventKind::ClientTimedOut { client, serial };
-            let timed_out = self.emit(Some(started_by), None, kind, observer);
-            self.send_request(pos, timed_out, observer);
-        }
+        self.clients[pos].handle_timeout(fallback);
+        let kind = EventKind::ClientTimedOut { client, serial };
+        let timed_out = self.emit(Some(started_by), None, kind, observer);
+        self.send_request(pos, timed_out, observer);
     }
 
     /// A reply arrives at its client, or is lost.
@@ -152,9 +151,15 @@ impl World {
             return;
         }
         let pos = self.client_position(client);
+        let turned_away = |why| EventKind::TurnedAway {
+            client,
+            serial,
+            from,
+            why,
+        };
         match self.clients[pos].handle_reply(reply) {
-            Next::Ignore => (),
-            Next::Return(answer, call) => {
+            ReplyAction::Ignore => (),
+            ReplyAction::Return(answer, call) => {
                 let latest = call.latest.clone();
                 let stale = latest.is_some_and(|(index, value)| applied < index && answer != kv::Answer::Value(value));
                 let returned = EventKind::Returned {
@@ -170,12 +175,12 @@ impl World {
                 });
                 self.start_next_call(pos, observer);
             }
-            Next::AskLeader(why) => {
-                let refused = self.emit_refused(client, serial, from, why, sent_by, observer);
+            ReplyAction::AskLeader(why) => {
+                let refused = self.emit(Some(sent_by), None, turned_away(why), observer);
                 self.send_request(pos, refused, observer);
             }
-            Next::Wait(why) => {
-                let refused = self.emit_refused(client, serial, from, why, sent_by, observer);
+            ReplyAction::Wait(why) => {
+                let refused = self.emit(Some(sent_by), None, turned_away(why), observer);
                 let timeout = RequestTimeout {
                     client,
                     serial,
@@ -185,23 +190,5 @@ impl World {
                 self.start_request_timeout(timeout, self.config.client_timeout_us / 4 + 1);
             }
         }
-    }
-
-    fn emit_refused(
-        &mut self,
-        client: ClientId,
-        serial: Serial,
-        from: NodeId,
-        why: Refusal,
-        cause: EventId,
-        observer: &mut dyn Observer,
-    ) -> EventId {
-        let kind = EventKind::TurnedAway {
-            client,
-            serial,
-            from,
-            why,
-        };
-        self.emit(Some(cause), None, kind, observer)
     }
 }

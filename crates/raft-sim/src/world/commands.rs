@@ -125,7 +125,7 @@ impl World {
         }
     }
 
-    /// A server of the first cluster is told its members again, as by its configuration file.
+    /// An initial server gets the initial members again, as it would from its configuration file.
     fn erase_disk(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
         self.crash(server, false, cause, observer);
         if let Some(pos) = self.position(server) {
@@ -156,7 +156,7 @@ impl World {
         }
     }
 
-    /// The server handles first what has arrived in the meantime, in order, and then the timers that have expired.
+    /// The server first handles its backlog, in order, and then the timers that have expired.
     fn resume(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
         let Some(pos) = self.position(server) else { return };
         let running = self.servers[pos].running.as_mut();
@@ -270,20 +270,13 @@ impl World {
         let Some(of) = self.in_flight().find(|in_flight| in_flight.id == message).cloned() else {
             return;
         };
-        let link = match &of.packet {
-            Packet::Raft(message) => self.network.link(message.from, message.to),
-            Packet::Request(_) | Packet::Reply(_) => self.network.all(),
-        };
+        let (link, is_cut) = self.network.route(&of.packet);
         let takes_us = draw_latency(link, &mut self.random);
-        let lost = match &of.packet {
-            Packet::Raft(message) => self.network.is_cut(message.from, message.to),
-            Packet::Request(_) | Packet::Reply(_) => false,
-        };
-        self.duplicate(&of, takes_us, lost, cause, observer);
+        self.duplicate(&of, takes_us, is_cut, cause, observer);
     }
 
     /// Adds the servers that the change names for the first time, and those with lower numbers, so that there is no
-    /// gap. They start with an empty disk and wait for a leader. `at` is the server to ask; none: the leader.
+    /// gap. They start with an empty disk and wait for a leader. `at` is the server to ask, or `None` for the leader.
     fn change_members(&mut self, at: Option<NodeId>, change: &Change, cause: EventId, observer: &mut dyn Observer) {
         let named: Vec<NodeId> = match change {
             Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => vec![*id],
@@ -294,7 +287,7 @@ impl World {
         }
         let has_leader = match at {
             None => self.leader().is_some(),
-            Some(id) => self.server(id).and_then(Server::node).and_then(leadership).is_some(),
+            Some(id) => self.node_of(id).and_then(leadership).is_some(),
         };
         if has_leader && !matches!(change, Change::Remove(_)) {
             let last = named.iter().map(|id| id.0).max().unwrap_or(0);

@@ -25,7 +25,7 @@ impl World {
         if server.incarnation != incarnation || server.running.is_none() {
             return;
         }
-        if server.disk.keep_if_stalled(done).is_none() {
+        if server.disk.hold_if_stalled(done).is_none() {
             return;
         }
         if server.disk.take_failure() {

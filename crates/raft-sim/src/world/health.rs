@@ -1,4 +1,4 @@
-//! Decides when the cluster owes liveness: Raft promises progress only while everything works.
+//! Decides when liveness is checked: Raft only promises progress while the cluster is healthy.
 
 use raft_core::{ElectionStyle, NodeId};
 
@@ -24,7 +24,7 @@ impl World {
         let works =
             |server: &Server| server.is_active() && !server.disk.is_stalled() && !server.clock.is_behind(self.now);
         let drifts = || self.servers.iter().map(|server| server.clock.drift_ppm());
-        // How long a server's clock takes, in real time, to measure so many microseconds.
+        // How long a server's clock takes, in real time, to measure `us` microseconds.
         let real_us = |us: u64, drift_ppm: Option<i64>| {
             let speed = u64::try_from(1_000_000 + drift_ppm.unwrap_or(0)).unwrap_or(1).max(1);
             us.saturating_mul(1_000_000) / speed
@@ -57,8 +57,8 @@ impl World {
         });
         let mut members = Vec::new();
         for id in self.committed_configuration.members().chain(appended) {
-            if let Err(place) = members.binary_search(&id) {
-                members.insert(place, id);
+            if let Err(position) = members.binary_search(&id) {
+                members.insert(position, id);
             }
         }
         members

@@ -1,10 +1,10 @@
-//! What the world shows: its settings, its servers, its clients and the messages in flight.
+//! Getters for the world's settings, servers, clients and messages in flight.
 
-use raft_core::{Instant, Message, NodeId, Rules, Settings};
+use raft_core::{Instant, Message, Node, NodeId, Rules, Settings};
 
 use super::World;
 use super::nodes::leadership;
-use crate::{Client, Config, InFlight, Moment, Network, Properties, Server, TraceHash, kv};
+use crate::{Client, ClientId, Config, InFlight, Moment, Network, Properties, Server, TraceHash, kv};
 
 /// The history so far.
 impl World {
@@ -47,7 +47,7 @@ impl World {
         self.trace_hash
     }
 
-    /// The checked properties; none if the world was created [without them](World::without_properties).
+    /// The checked properties; `None` if the world was created [without them](World::without_properties).
     #[must_use]
     pub fn properties(&self) -> Option<&Properties> {
         self.properties.as_ref()
@@ -100,17 +100,34 @@ impl World {
         &self.servers
     }
 
-    /// The server with this number, if there is one.
+    /// The server with this ID, if there is one.
     #[must_use]
     pub fn server(&self, id: NodeId) -> Option<&Server> {
         self.position(id).map(|pos| &self.servers[pos])
+    }
+
+    /// The Raft node of a server; `None` if the server is down or does not exist.
+    #[must_use]
+    pub fn node_of(&self, id: NodeId) -> Option<&Node<kv::Command>> {
+        self.server(id)?.node()
+    }
+
+    /// The Raft nodes of all running servers, in order of ID.
+    pub fn running_nodes(&self) -> impl Iterator<Item = &Node<kv::Command>> {
+        self.servers.iter().filter_map(Server::node)
+    }
+
+    /// The client with this ID, if it has made a call.
+    #[must_use]
+    pub fn client(&self, id: ClientId) -> Option<&Client> {
+        self.clients.iter().find(|client| client.id() == id)
     }
 
     /// The leader. If several servers believe that they lead, the one of the highest term: the others have been deposed
     /// and do not know it yet.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
-        let nodes = self.servers.iter().filter_map(Server::node);
+        let nodes = self.running_nodes();
         let leaders = nodes.filter_map(|node| leadership(node).map(|(term, _)| (term, node.id())));
         leaders.max().map(|(_, id)| id)
     }

@@ -27,14 +27,7 @@ impl World {
 
     /// Puts a packet on the network, which decides immediately when it arrives, and whether it is lost or duplicated.
     pub(super) fn transmit(&mut self, id: MessageId, packet: Packet, sent_by: EventId, observer: &mut dyn Observer) {
-        let (link, is_cut) = match &packet {
-            Packet::Raft(message) => {
-                let (from, to) = (message.from, message.to);
-                (self.network.link(from, to), self.network.is_cut(from, to))
-            }
-            // Partitions do not affect clients.
-            Packet::Request(_) | Packet::Reply(_) => (self.network.all(), false),
-        };
+        let (link, is_cut) = self.network.route(&packet);
         let delivery = Network::draw_delivery(link, &mut self.random);
         let in_flight = InFlight {
             id,

@@ -54,7 +54,7 @@ impl World {
         self.maybe_take_snapshot(pos, cause.event, observer);
     }
 
-    /// Takes a snapshot if the configuration asks for one after so many entries.
+    /// Takes a snapshot if enough entries have been applied since the last one.
     fn maybe_take_snapshot(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
         let Some(every) = self.config.snapshot_every else {
             return;
@@ -79,8 +79,7 @@ impl World {
 
 /// Timers.
 impl World {
-    /// The next Raft timer and the position of its server. Of several at the same time, the server with the lowest
-    /// number.
+    /// The next Raft timer and the position of its server. Ties go to the server with the lowest ID.
     pub(super) fn next_timer(&self) -> Option<(Instant, usize)> {
         let servers = self.servers.iter().enumerate();
         let timers = servers.filter_map(|(pos, server)| {
@@ -118,7 +117,7 @@ impl World {
     }
 }
 
-/// The term of a leader and the last index of its log; none for other roles.
+/// The term of a leader and the last index of its log; `None` for other roles.
 pub(super) fn leadership(node: &Node<kv::Command>) -> Option<(Term, Index)> {
     matches!(node.role(), Role::Leader(_)).then(|| (node.current_term(), node.log().last_index()))
 }

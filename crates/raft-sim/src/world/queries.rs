@@ -81,8 +81,8 @@ impl World {
             .filter(|(_, progress)| progress.match_index >= index);
         let mut servers: Vec<NodeId> = followers.map(|(id, _)| id).collect();
         if node.durable_index() >= index {
-            let place = servers.partition_point(|&server| server < leader);
-            servers.insert(place, leader);
+            let position = servers.partition_point(|&server| server < leader);
+            servers.insert(position, leader);
         }
         servers.retain(|&server| node.configuration().is_voter(server));
         servers
@@ -107,8 +107,7 @@ impl World {
     /// Whether a client has queued requests.
     #[must_use]
     pub fn has_queued(&self, client: ClientId) -> bool {
-        let mut clients = self.clients().iter();
-        clients.any(|it| it.id() == client && it.queued() > 0)
+        self.client(client).is_some_and(|client| client.queued() > 0)
     }
 
     /// Whether Raft's promises can be relied on: no rule for safety has been off, and no guarantee is violated.
@@ -143,9 +142,5 @@ impl World {
     pub fn has_on_disk(&self, server: NodeId, index: Index, term: Term) -> bool {
         let log = self.server(server).map(|it| &it.disk().stable().log);
         log.is_some_and(|log| index < log.base().index || log.term_at(index) == Some(term))
-    }
-
-    fn node_of(&self, server: NodeId) -> Option<&Node<kv::Command>> {
-        self.server(server)?.node()
     }
 }

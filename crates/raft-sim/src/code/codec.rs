@@ -1,11 +1,11 @@
-//! What parts of a recording look like in bits: numbers, lists and the names of servers, clients and messages.
+//! The bit encoding of the basic parts of a recording: numbers, lists, and the IDs of servers, clients and messages.
 
 use raft_core::NodeId;
 use raft_core::session::ClientId;
 
 use super::Problem;
 use super::bits::{BitReader, BitWriter};
-use super::texts::Memory;
+use super::texts::TextContext;
 use crate::MessageId;
 
 /// The longest list: of groups, and of the members of one.
@@ -14,16 +14,16 @@ const LIST_MAX: u64 = 64;
 #[derive(Default)]
 pub(super) struct Writer {
     pub(super) bits: BitWriter,
-    /// How many bits the number of one of the first servers has.
+    /// The width in bits of an initial server's ID.
     pub(super) server_bits: u32,
-    pub(super) memory: Memory,
+    pub(super) context: TextContext,
 }
 
 pub(super) struct Reader<'a> {
     pub(super) bits: BitReader<'a>,
-    /// How many bits the number of one of the first servers has.
+    /// The width in bits of an initial server's ID.
     pub(super) server_bits: u32,
-    pub(super) memory: Memory,
+    pub(super) context: TextContext,
 }
 
 impl Reader<'_> {
@@ -31,28 +31,27 @@ impl Reader<'_> {
         Reader {
             bits: BitReader::new(bytes),
             server_bits: 0,
-            memory: Memory::default(),
+            context: TextContext::default(),
         }
     }
 }
 
-/// How many bits the number of one of so many servers has, with zero for none of them.
+/// The width in bits of a server ID in a cluster of this size. The value zero is reserved for all other IDs.
 pub(super) fn server_bits(servers: u64) -> u32 {
     u64::BITS - servers.leading_zeros()
 }
 
 /// A part of a recording that can be written and read.
-pub(super) trait Part: Sized {
+pub(super) trait Codec: Sized {
     fn put(&self, w: &mut Writer);
 
     /// Reads what `put` has written. After a problem the reader returns only zeros, so every implementation must accept
-    /// zeros and come to an end.
+    /// zeros and terminate.
     fn take(r: &mut Reader<'_>) -> Self;
 }
 
-/// One of the first servers takes as many bits as the number of servers needs. A zero means that the whole number
-/// follows.
-impl Part for NodeId {
+/// An initial server's ID takes `server_bits` bits. Any other ID is written as a zero followed by the full number.
+impl Codec for NodeId {
     fn put(&self, w: &mut Writer) {
         let is_short = self.0 < 1 << w.server_bits;
         w.bits.bits(if is_short { self.0 } else { 0 }, w.server_bits);
@@ -70,7 +69,7 @@ impl Part for NodeId {
 }
 
 /// Clients are numbered from 1.
-impl Part for ClientId {
+impl Codec for ClientId {
     fn put(&self, w: &mut Writer) {
         w.bits.number(self.0.wrapping_sub(1), 0);
     }
@@ -80,7 +79,7 @@ impl Part for ClientId {
     }
 }
 
-impl Part for MessageId {
+impl Codec for MessageId {
     fn put(&self, w: &mut Writer) {
         w.bits.number(self.0, 10);
     }
@@ -90,25 +89,25 @@ impl Part for MessageId {
     }
 }
 
-/// People choose round numbers: so this is the number of zeros at the end, and what comes before them.
-impl Part for u64 {
+/// People choose round numbers, so this encodes the number of trailing zeros and then the remaining digits.
+impl Codec for u64 {
     fn put(&self, w: &mut Writer) {
-        let (mut zeros, mut front) = (0, *self);
-        while front != 0 && front.is_multiple_of(10) {
-            (zeros, front) = (zeros + 1, front / 10);
+        let (mut zeros, mut digits) = (0, *self);
+        while digits != 0 && digits.is_multiple_of(10) {
+            (zeros, digits) = (zeros + 1, digits / 10);
         }
         w.bits.number(zeros, 1);
-        w.bits.number(front, 4);
+        w.bits.number(digits, 4);
     }
 
     fn take(r: &mut Reader<'_>) -> u64 {
-        let (zeros, front) = (r.bits.number(1), r.bits.number(4));
+        let (zeros, digits) = (r.bits.number(1), r.bits.number(4));
         let power = u32::try_from(zeros).ok().and_then(|zeros| 10u64.checked_pow(zeros));
-        r.bits.or_too_large(power.and_then(|power| power.checked_mul(front)))
+        r.bits.or_too_large(power.and_then(|power| power.checked_mul(digits)))
     }
 }
 
-impl Part for usize {
+impl Codec for usize {
     fn put(&self, w: &mut Writer) {
         (*self as u64).put(w);
     }
@@ -124,7 +123,7 @@ impl Part for usize {
 }
 
 /// The sign and the absolute value.
-impl Part for i64 {
+impl Codec for i64 {
     fn put(&self, w: &mut Writer) {
         (*self < 0).put(w);
         self.unsigned_abs().put(w);
@@ -143,7 +142,7 @@ impl Part for i64 {
     }
 }
 
-impl Part for bool {
+impl Codec for bool {
     fn put(&self, w: &mut Writer) {
         w.bits.bit(*self);
     }
@@ -153,11 +152,11 @@ impl Part for bool {
     }
 }
 
-impl<P: Part> Part for Option<P> {
+impl<P: Codec> Codec for Option<P> {
     fn put(&self, w: &mut Writer) {
         self.is_some().put(w);
-        if let Some(part) = self {
-            part.put(w);
+        if let Some(item) = self {
+            item.put(w);
         }
     }
 
@@ -166,11 +165,11 @@ impl<P: Part> Part for Option<P> {
     }
 }
 
-impl<P: Part> Part for Vec<P> {
+impl<P: Codec> Codec for Vec<P> {
     fn put(&self, w: &mut Writer) {
         w.bits.number(self.len() as u64, 2);
-        for part in self {
-            part.put(w);
+        for item in self {
+            item.put(w);
         }
     }
 
