@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 struct Chapter {
-    /// Its folder; a course has none.
+    /// The chapter's folder. A course has none.
     name: String,
     title: String,
     files: Vec<File>,
@@ -13,7 +13,7 @@ struct Chapter {
 
 struct File {
     name: String,
-    /// What it is played with, unless it has this setting itself.
+    /// The setting that the scenario is played with, unless it has its own.
     setting: Option<String>,
 }
 
@@ -85,7 +85,7 @@ fn main() {
 /// Reads `contents.txt`.
 fn read(contents: &str) -> Vec<Chapter> {
     let mut chapters: Vec<Chapter> = Vec::new();
-    // It is for the files below it.
+    // The setting applies to the files below it.
     let mut setting = None;
     let is_meant = |line: &&str| !line.starts_with('#') && !line.trim().is_empty();
     for line in contents.lines().filter(is_meant) {

@@ -1,4 +1,4 @@
-//! What the reader of a puzzle may do, and how moves are counted.
+//! What a puzzle allows the reader to do, and how moves are counted.
 //!
 //! Both follow from the recorded commands alone, so a link can be checked like a reader's clicks.
 
@@ -57,10 +57,10 @@ const NAMES: &[(&[&str], Tool)] = &[
     (&["set options", "options"], Tool::Options),
 ];
 
-/// "everything" leaves these out: with them it is no longer the Raft of the puzzle.
+/// "everything" excludes these tools, because they change the Raft that the puzzle is about.
 const BEYOND_EVERYTHING: [Tool; 3] = [Tool::EraseDisks, Tool::Rules, Tool::Options];
 
-/// The commands of one click are at most so many microseconds apart, because the timeline rounds their times.
+/// The commands of one click are at most this many microseconds apart, because the timeline rounds their times.
 const CLICK_US_MAX: u64 = 100;
 
 /// What a puzzle allows.
@@ -77,9 +77,9 @@ pub struct Allowed {
 pub struct Permit {
     /// The tool.
     pub tool: Tool,
-    /// For how many moves; none: any number.
+    /// The maximum number of moves with this tool; `None` if there is no limit.
     pub times_max: Option<u64>,
-    /// The servers that it must leave alone, with their links.
+    /// The servers that the tool must not affect, including their links.
     pub except: Vec<NodeId>,
 }
 
@@ -88,18 +88,18 @@ pub struct Permit {
 pub struct Objection {
     /// The number of the move, from 1.
     pub nth: u64,
-    /// What it uses.
+    /// The tool that the move uses.
     pub tool: Tool,
-    /// What it exceeds; none: the tool is not allowed at all.
+    /// The limit that the move exceeds; `None` if the tool is not allowed at all.
     pub limit: Option<Limit>,
 }
 
 /// A limit of a [`Permit`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// The tool is allowed only so many times.
+    /// The tool can only be used this many times.
     Times(u64),
-    /// It must leave this server alone.
+    /// The tool must not affect this server.
     Server(NodeId),
 }
 
@@ -156,8 +156,8 @@ impl Allowed {
             halves.retain(|_| is_same_moment);
             let continues = match halves.iter().position(|first| is_other_half(first, command)) {
                 _ if tool == Tool::Partition => is_same_moment && moves.last() == Some(&tool),
-                Some(place) => {
-                    halves.swap_remove(place);
+                Some(position) => {
+                    halves.swap_remove(position);
                     true
                 }
                 None => {
@@ -249,7 +249,7 @@ impl Tool {
         }
     }
 
-    /// As a script calls it.
+    /// The tool's name in scripts.
     pub(crate) fn name(self) -> &'static str {
         let named = NAMES.iter().find(|(_, tool)| *tool == self);
         named.map_or("", |(names, _)| names[0])

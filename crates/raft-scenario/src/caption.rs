@@ -1,4 +1,4 @@
-//! Captions: what is said about a moment of a history, and where to look.
+//! Captions: the narration of a moment in a history, and what to highlight.
 //!
 //! ```text
 //! when S3 leads:
@@ -18,22 +18,22 @@ use crate::task::{Choice, Task};
 use crate::who::Who;
 use raft_sim::{Moment, World};
 
-/// What is said at a moment.
+/// The narration of one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
-    /// The words.
+    /// The caption's text.
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    /// Where to look.
+    /// What to highlight.
     pub look_at: Vec<Highlight>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
-    /// What the reader is to bring about from here; it has no goals if there is nothing.
+    /// The reader's task from here on. It has no goals if there is no task.
     pub task: Task,
 }
 
-/// Something to look at.
+/// Something that a caption highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Highlight {
     /// Servers.
@@ -47,35 +47,35 @@ pub enum Highlight {
 /// A caption with its moment in the history that was played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// When it is said.
+    /// When the caption appears.
     pub moment: Moment,
-    /// The words.
+    /// The caption's text.
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    /// The servers to look at.
+    /// The highlighted servers.
     pub servers: Vec<NodeId>,
-    /// The entries to look at.
+    /// The highlighted entries.
     pub entries: Vec<Index>,
-    /// The clients to look at.
+    /// The highlighted clients.
     pub clients: Vec<ClientId>,
     /// The possible answers to the question.
     pub choices: Vec<LocalizedText>,
-    /// The place of the one that came true; none: not exactly one did.
+    /// The position of the correct choice; `None` unless exactly one came true.
     pub right_choice: Option<usize>,
-    /// What the reader is to bring about from here.
+    /// The reader's task from here on.
     pub task: Task,
 }
 
 /// What a line adds to the captions of a step.
 pub(crate) enum CaptionLine {
-    /// Words, which the rest of the line and deeper lines below contain.
+    /// Text, in the rest of the line and in the more deeply indented lines below.
     Words { is_chinese: bool, is_question: bool },
-    /// Where to look.
-    Look(Vec<Highlight>),
-    /// A possible answer, which the rest of the line contains.
+    /// What to highlight.
+    Highlights(Vec<Highlight>),
+    /// A possible answer, in the rest of the line.
     Choice,
-    /// A goal, likewise.
+    /// A goal, in the rest of the line.
     Goal,
 }
 
@@ -87,7 +87,7 @@ const WORDS: &[(&[&str], bool, bool)] = &[
 ];
 
 impl CaptionLine {
-    /// None: the line is no part of a caption.
+    /// Returns `None` if the line is not part of a caption.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<CaptionLine>, ParseError> {
         for &(names, is_chinese, is_question) in WORDS {
             let start = *line;
@@ -119,7 +119,7 @@ impl CaptionLine {
         }
         line.accept_sign(".");
         line.expect_end()?;
-        Ok(Some(CaptionLine::Look(highlights)))
+        Ok(Some(CaptionLine::Highlights(highlights)))
     }
 }
 
@@ -152,7 +152,7 @@ impl Caption {
     ///
     /// # Errors
     ///
-    /// There is nothing to look at.
+    /// If a highlight matches no server.
     pub(crate) fn at(&self, world: &World) -> Result<Stop, FailureKind> {
         let mut stop = Stop {
             moment: world.moment(),

@@ -1,16 +1,17 @@
-//! Says the mistakes in a scenario in Chinese.
+//! Translates a scenario's error messages into Chinese.
 //!
 //! The messages come from the parser, the player, the configuration and the core, which all speak English. `chinese.txt`
 //! is their catalogue, keyed by the English as in gettext.
 
-/// The message of a [`ParseError`](crate::ParseError), of a [`Failure`](crate::Failure) or of [`decode`](crate::decode),
-/// in Chinese. What it quotes from the script stays, and so does a part that the catalogue lacks.
+/// The message of a [`ParseError`](crate::ParseError), of a [`Failure`](crate::Failure) or of
+/// [`decode`](crate::decode), in Chinese. Quotations from the script, and parts that the catalogue lacks, are left
+/// unchanged.
 #[must_use]
 pub fn in_chinese(message: &str) -> String {
     translate(message, DEPTH_MAX)
 }
 
-/// No message has parts within parts more often. A quoted line could.
+/// No real message nests deeper than this, but a quoted line could.
 const DEPTH_MAX: u8 = 12;
 
 fn translate(message: &str, depth: u8) -> String {
@@ -34,7 +35,7 @@ fn translate(message: &str, depth: u8) -> String {
     text
 }
 
-/// What stands for each `{}` of a pattern, if the message fits it. A part never ends inside of quotation marks.
+/// The text that matches each `{}` of a pattern, if the message matches. A part never ends inside quotation marks.
 fn parts<'a>(message: &'a str, pattern: &str) -> Option<Vec<&'a str>> {
     let mut between = pattern.split("{}").collect::<Vec<_>>().into_iter();
     let mut rest = message.strip_prefix(between.next()?)?;

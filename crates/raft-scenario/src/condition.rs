@@ -24,18 +24,18 @@ pub enum Condition {
     /// At least one of these groups is true. A group is true if all its conditions are.
     Either(Vec<Vec<Condition>>),
     /// An event on a server.
-    Happened(Who, ServerEvent),
-    /// An event on a server, so many times.
-    HappenedTimes(Who, ServerEvent, Times),
+    Happened(Who, EventFilter),
+    /// An event on a server, a given number of times.
+    HappenedTimes(Who, EventFilter, Times),
     /// A state of a client, or an event.
     Client(ClientId, ClientState),
-    /// An event at a client, so many times.
+    /// An event at a client, a given number of times.
     ClientTimes(ClientId, ClientState, Times),
     /// The membership of a server.
     Member(Who, Membership),
     /// The cluster has exactly these members.
     Members(Members),
-    /// Such a message is in flight, and will not be lost.
+    /// A matching message is in flight and will not be lost.
     InFlight(MessageFilter),
     /// There is no leader.
     NobodyLeads,
@@ -58,11 +58,11 @@ pub enum Condition {
 pub struct Members {
     /// All members, in order.
     pub ids: Vec<NodeId>,
-    /// The learners among them, in order, if the script names any; none: any member can be one.
+    /// The learners among them, in order, if the script names any; `None` if any member can be one.
     pub learners: Option<Vec<NodeId>>,
 }
 
-/// What a server is in a configuration.
+/// A server's status in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Membership {
     /// A voter or a learner.
@@ -72,7 +72,7 @@ pub enum Membership {
     /// A server that receives the log, but does not vote.
     Learner,
     /// Not a member.
-    Stranger,
+    NonMember,
 }
 
 /// The state of a server.
@@ -81,7 +81,7 @@ pub enum ServerState {
     /// It is the leader, of this term if one is named.
     Leads(Option<Term>),
     /// It is a candidate, in this term if one is named.
-    Stands(Option<Term>),
+    IsCandidate(Option<Term>),
     /// It is a follower, of this leader if one is named.
     Follows(Option<Who>),
     /// Two-stage elections: it has raised its term, and waits before it becomes a candidate.
@@ -95,12 +95,12 @@ pub enum ServerState {
     /// Its disk is stalled.
     DiskIsStalled,
     /// A disk write is in progress.
-    Writes,
-    /// Its clock runs fast by so many millionths; negative: slow.
+    IsWriting,
+    /// Its clock drifts by this many parts per million: positive is fast, negative is slow.
     ClockRuns(i64),
     /// It asks the others whether it could win an election (PreVote).
     AsksForPreVotes,
-    /// It is a candidate that has so many votes, its own included.
+    /// It is a candidate that has this many votes, its own included.
     HasVotes(u64),
     /// It is a leader that has committed an entry of its own term, so it can change the members.
     HasCommittedInTerm,
@@ -110,7 +110,7 @@ pub enum ServerState {
     HasVoteOnDisk,
     /// It has a snapshot, up to this entry if one is named.
     HasSnapshot(Option<Index>),
-    /// Its configuration is joint: a change of the members is on the way.
+    /// Its configuration is joint: a membership change is in progress.
     IsJoint,
     /// What it believes about others.
     Believes(Belief),
@@ -122,9 +122,9 @@ pub enum ServerState {
     InTerm(Term),
     /// It is in a later term than this.
     PastTerm(Term),
-    /// It voted for this server in its term; none: it has not voted.
+    /// It voted for this server in its term; `None` if it has not voted.
     VotedFor(Option<Who>),
-    /// Its log has so many entries.
+    /// Its log has this many entries.
     Entries(u64),
     /// It has an entry at this index.
     Entry {
@@ -144,7 +144,7 @@ pub enum ServerState {
     },
     /// Its log has entries of exactly these terms.
     Log(Vec<Term>),
-    /// Its log is the same as that of this server.
+    /// Its log is the same as this server's.
     SameLog(Who),
     /// Its log has an entry that puts this value.
     Logged(Arc<str>, Arc<str>),
@@ -154,7 +154,7 @@ pub enum ServerState {
     AnyValue,
     /// Its commit index is this or higher.
     Committed(Index),
-    /// Its state machine has this value for the key; none: no value.
+    /// Its state machine has this value for the key; `None` if it has no value.
     Value(Arc<str>, Option<Arc<str>>),
     /// It is a leader, and all followers have all its entries.
     AllMatched,
@@ -167,7 +167,7 @@ pub enum Belief {
     Members(Members),
     /// These servers are members of this kind.
     Member(Who, Membership),
-    /// This server leads its term; none: no server does.
+    /// This server leads its term; `None` if no server does.
     Leader(Option<Who>),
     /// It leads itself.
     LeadsItself,
@@ -175,75 +175,89 @@ pub enum Belief {
     HasEntry(Who, Index),
 }
 
-/// An event on a server.
+/// The events on a server that a condition counts.
 #[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EventFilter {
+    /// Events of this kind. The selector restricts the other server, for kinds that involve one.
+    Event(ServerEvent, Option<Who>),
+    /// Matching messages that the server sent, received or missed.
+    Message(MessageFate, MessageFilter),
+}
+
+/// What happened to a message, from the point of view of one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageFate {
+    /// The server sent it.
+    Sent,
+    /// The server received it.
+    Received,
+    /// It was lost on its way to the server, or arrived while the server was down.
+    Missed,
+}
+
+/// A kind of event on a server.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ServerEvent {
-    /// It granted its vote to this server.
-    Granted(Who),
-    /// It denied its vote to this server, for this reason if one is named.
-    Denied(Who, Option<DenialReason>),
+    /// It granted its vote to another server.
+    Granted,
+    /// It denied its vote to another server, for this reason if one is named.
+    Denied(Option<DenialReason>),
     /// It became a candidate.
-    Stood,
+    BecameCandidate,
     /// It was elected, in this term if one is named.
     Elected(Option<Term>),
-    /// It was a candidate, and became a follower of this leader.
-    GaveWay(Who),
+    /// It was a candidate and became another server's follower.
+    Conceded,
     /// It saw a higher term.
     MetHigherTerm,
-    /// It rejected this server's entries because of their term.
-    RefusedTerm(Who),
-    /// It rejected this server's entries because they do not fit its log.
-    RefusedLog(Who),
-    /// It removed so many entries from its log.
-    Cut(u64),
-    /// It is the leader, and did not commit an entry because it is of an earlier term.
-    HeldBack,
+    /// It rejected another server's entries because of their term.
+    RejectedTerm,
+    /// It rejected another server's entries because they do not match its log.
+    RejectedEntries,
+    /// It removed this many entries from its log.
+    Truncated(u64),
+    /// As leader, it did not commit an entry because the entry is from an earlier term.
+    HeldCommitBack,
     /// It applied this entry.
     Applied(Index),
     /// It installed a snapshot.
-    Installed,
-    /// It was the leader, and stepped down because it had not heard from a majority.
+    InstalledSnapshot,
+    /// As leader, it stepped down because it had not heard from a majority.
     LostQuorum,
-    /// It ignored a message from this server.
-    Ignored(Who),
+    /// It ignored another server's message.
+    Ignored,
     /// It refused a request.
     Refused,
-    /// It refused this change of the members or transfer of leadership, in the words of a script.
+    /// It refused this membership change or leadership transfer, in the words of a script.
     RefusedTo(String),
-    /// It delayed a read until it has committed an entry of its term.
-    PutReadOff,
-    /// It answered a read by its lease, without asking a majority.
+    /// It delayed a read until it had committed an entry from its term.
+    DelayedRead,
+    /// It answered a read using its lease, without asking a majority.
     ReadByLease,
-    /// It sent such a message.
-    Sent(MessageFilter),
-    /// It received such a message.
-    Got(MessageFilter),
-    /// A message to it was lost, or arrived while it was down.
-    Missed(MessageFilter),
     /// It crashed.
     Crashed,
-    /// It started again after a crash, or for the first time after it was added.
+    /// It restarted after a crash, or started for the first time after it was added.
     Restarted,
     /// It was paused.
     Paused,
     /// It resumed.
     Resumed,
-    /// A disk write of it failed.
+    /// One of its disk writes failed.
     WriteFailed,
     /// It took a snapshot of its own state.
     TookSnapshot,
-    /// It was the leader, and stepped down without a higher term: it had lost its quorum, or was removed.
+    /// As leader, it stepped down without seeing a higher term: it had lost its quorum or was removed.
     SteppedDown,
-    /// It began to transfer its leadership to this server.
-    BeganTransfer(Who),
-    /// It gave up the transfer of its leadership to this server.
-    AbandonedTransfer(Who),
-    /// It would vote for this server (PreVote).
-    GrantedPreVote(Who),
+    /// It began to transfer leadership to another server.
+    BeganTransfer,
+    /// It gave up transferring leadership to another server.
+    AbandonedTransfer,
+    /// It granted a pre-vote to another server.
+    GrantedPreVote,
 }
 
 /// Why a server denied its vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DenialReason {
     /// The candidate's log is behind.
     Log,
@@ -258,13 +272,13 @@ pub enum DenialReason {
 /// A state of a client, or something that happened to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientState {
-    /// It got an answer with this value: it wrote the value or read it; none: the key has no value.
+    /// It got an answer with this value: it wrote the value or read it; `None` if the key has no value.
     Told {
         /// The key.
         key: Arc<str>,
         /// The value.
         value: Option<Arc<str>>,
-        /// Whether the answer was outdated; none: it does not matter.
+        /// Whether the answer was outdated; `None` if it does not matter.
         stale: Option<bool>,
     },
     /// It got an answer about any key; whether that was outdated, if it matters.
@@ -273,7 +287,7 @@ pub enum ClientState {
     NotAsExpected,
     /// It is waiting for an answer.
     Waits,
-    /// It believes that this server leads; none: it knows no leader.
+    /// It believes that this server leads; `None` if it knows no leader.
     Believes(Option<Who>),
     /// A server refused its request, and named the leader if `to` is set.
     TurnedAway {

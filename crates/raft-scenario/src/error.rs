@@ -1,4 +1,4 @@
-//! Errors in the text of a scenario, with a hint how to fix them.
+//! Errors in the text of a scenario, with hints on how to fix them.
 
 use std::fmt;
 
@@ -48,7 +48,7 @@ pub enum ParseErrorKind {
     },
     /// There is a comma inside a number.
     Comma,
-    /// There is another sign between the thousands of a number.
+    /// A thousands separator other than a comma is inside a number.
     Thousands,
     /// A number is too large.
     TooLarge {
@@ -77,7 +77,7 @@ pub enum ParseErrorKind {
     NumberOfChoices,
     /// A puzzle has no caption before its solution, or several.
     NumberOfTasks,
-    /// The cluster cannot be simulated. The position is the first setting after which it could not.
+    /// The cluster cannot be simulated. The position is that of the first setting that made it invalid.
     Config(ConfigError),
 }
 
@@ -92,7 +92,7 @@ impl ParseError {
         }
     }
 
-    /// Adds a hint how to fix the error.
+    /// Adds a hint on how to fix the error.
     #[must_use]
     pub(crate) fn with_hint(self, hint: impl Into<String>) -> ParseError {
         ParseError {

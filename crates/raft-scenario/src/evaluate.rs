@@ -3,79 +3,79 @@
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
 use crate::condition::{Belief, ClientState, Condition, Members, Membership, ServerState};
-use crate::happened::{Happened, Part};
+use crate::tally::{Epoch, EventTally};
 use crate::who::Who;
 use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
 
 /// What conditions are evaluated against.
 #[derive(Clone, Copy)]
-pub(crate) struct View<'a> {
+pub(crate) struct Context<'a> {
     pub(crate) world: &'a World,
-    pub(crate) happened: &'a Happened,
-    /// Where the events begin that count.
-    pub(crate) since: Part,
+    pub(crate) tally: &'a EventTally,
+    /// Only events from this epoch on count.
+    pub(crate) since: Epoch,
 }
 
 impl Condition {
-    /// Whether it is true of a cluster whose past is not known: nothing counts as having happened.
+    /// Whether the condition holds in a cluster whose past is unknown: no event counts as having happened.
     #[must_use]
     pub fn holds_in(&self, world: &World) -> bool {
-        self.holds(View {
+        self.holds(Context {
             world,
-            happened: &Happened::default(),
-            since: Part::FIRST,
+            tally: &EventTally::default(),
+            since: Epoch::FIRST,
         })
     }
 
-    pub(crate) fn holds(&self, view: View<'_>) -> bool {
-        let View { world, happened, since } = view;
-        happened.add_work(1);
+    pub(crate) fn holds(&self, context: Context<'_>) -> bool {
+        let Context { world, tally, since } = context;
+        tally.add_work(1);
         match self {
-            Condition::Not(condition) => !condition.holds(view),
+            Condition::Not(condition) => !condition.holds(context),
             Condition::Either(groups) => groups
                 .iter()
-                .any(|conditions| conditions.iter().all(|condition| condition.holds(view))),
+                .any(|conditions| conditions.iter().all(|condition| condition.holds(context))),
             Condition::Server(who, state) => who.holds_for(world, |id| {
                 let server = world.server(id);
-                server.is_some_and(|server| state.holds(server, view))
+                server.is_some_and(|server| state.holds(server, context))
             }),
-            Condition::Happened(who, event) => who.holds_for(world, |id| happened.times(event, id, since, world) > 0),
+            Condition::Happened(who, event) => who.holds_for(world, |id| tally.times(event, id, since, world) > 0),
             Condition::HappenedTimes(who, event, times) => {
-                let count = |id| happened.times(event, id, since, world);
+                let count = |id| tally.times(event, id, since, world);
                 match who {
                     Who::Anybody => times.fit(who.ids(world).into_iter().map(count).sum()),
                     who => who.holds_for(world, |id| times.fit(count(id))),
                 }
             }
-            Condition::Client(client, ClientState::Waits) => {
-                let mut clients = world.clients().iter();
-                clients.any(|state| state.id() == *client && state.call().is_some())
-            }
-            Condition::Client(client, ClientState::Believes(leader)) => {
-                let mut clients = world.clients().iter();
-                let client = clients.find(|state| state.id() == *client);
-                names(leader.as_ref(), client.and_then(Client::known_leader), world)
-            }
-            Condition::Client(client, heard) => happened.times_at_client(*client, heard, since, world) > 0,
-            Condition::ClientTimes(client, heard, times) => {
-                times.fit(happened.times_at_client(*client, heard, since, world))
+            Condition::Client(client, ClientState::Waits) => world.client(*client).and_then(Client::call).is_some(),
+            Condition::Client(client, ClientState::Believes(leader)) => refers_to(
+                leader.as_ref(),
+                world.client(*client).and_then(Client::known_leader),
+                world,
+            ),
+            Condition::Client(client, state) => tally.times_at_client(*client, state, since, world) > 0,
+            Condition::ClientTimes(client, state, times) => {
+                times.fit(tally.times_at_client(*client, state, since, world))
             }
             Condition::Member(who, membership) => {
                 let configuration = configuration(world);
-                who.holds_for(world, |id| membership.is_that_of(id, &configuration))
+                who.holds_for(world, |id| membership.applies_to(id, &configuration))
             }
-            Condition::Members(members) => members.are_those_of(&configuration(world)),
+            Condition::Members(members) => members.equal_to(&configuration(world)),
             Condition::InFlight(filter) => {
-                let mut in_flight = world.in_flight().inspect(|_| happened.add_work(1));
+                let mut in_flight = world.in_flight().inspect(|_| tally.add_work(1));
                 in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
             }
             Condition::NobodyLeads => world.leader().is_none(),
             Condition::TwoLead => {
-                let nodes = world.servers().iter().filter_map(Server::node);
-                nodes.filter(|node| node.leader_state().is_some()).count() >= 2
+                world
+                    .running_nodes()
+                    .filter(|node| node.leader_state().is_some())
+                    .count()
+                    >= 2
             }
             Condition::SplitVote => is_vote_split(world),
-            Condition::WriteVanished => happened.has_write_vanished(world),
+            Condition::WriteVanished => tally.has_write_vanished(world),
             Condition::Violated(violated) => violated.iter().all(|&property| is_violated(world, property)),
             Condition::NothingViolated => {
                 let properties = world.properties();
@@ -92,19 +92,19 @@ impl Condition {
     }
 }
 
-/// The current configuration: that of the leader, or else of the server with the most up-to-date log.
+/// The current configuration: the leader's, or else that of the server with the most up-to-date log.
 pub(crate) fn configuration(world: &World) -> Configuration {
     let leader = world.leader().and_then(|id| world.server(id));
     let end = |server: &&Server| {
-        let log = server.node().map_or(&server.disk().stable().log, Node::log);
+        let log = server.log();
         (log.term_at(log.last_index()), log.last_index())
     };
     let server = leader.or_else(|| world.servers().iter().max_by_key(end));
     server.map(Server::configuration).unwrap_or_default()
 }
 
-/// Whether these words name the server that is meant; without words, whether none is.
-fn names(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
+/// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.
+fn refers_to(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
     match (who, meant) {
         (None, meant) => meant.is_none(),
         (Some(who), Some(id)) => who.ids(world).contains(&id),
@@ -115,7 +115,7 @@ fn names(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
 fn is_vote_split(world: &World) -> bool {
     let configuration = configuration(world);
     let vote = |id: &NodeId| {
-        let node = world.server(*id)?.node()?;
+        let node = world.node_of(*id)?;
         Some((node.current_term(), node.voted_for()?))
     };
     let votes: Option<Vec<(Term, NodeId)>> = configuration.voters().iter().map(vote).collect();
@@ -133,7 +133,7 @@ fn is_violated(world: &World, property: Property) -> bool {
 }
 
 impl Members {
-    fn are_those_of(&self, configuration: &Configuration) -> bool {
+    fn equal_to(&self, configuration: &Configuration) -> bool {
         let learners = self.learners.as_deref();
         configuration.members().eq(self.ids.iter().copied())
             && learners.is_none_or(|learners| learners == configuration.learners())
@@ -144,12 +144,12 @@ impl Belief {
     /// Whether a server that is up believes this.
     fn is_held_by(&self, node: &Node<kv::Command>, world: &World) -> bool {
         match self {
-            Belief::Members(members) => members.are_those_of(node.configuration()),
+            Belief::Members(members) => members.equal_to(node.configuration()),
             Belief::Member(who, membership) => {
-                who.holds_for(world, |id| membership.is_that_of(id, node.configuration()))
+                who.holds_for(world, |id| membership.applies_to(id, node.configuration()))
             }
             Belief::LeadsItself => node.leader() == Some(node.id()),
-            Belief::Leader(who) => names(who.as_ref(), node.leader(), world),
+            Belief::Leader(who) => refers_to(who.as_ref(), node.leader(), world),
             Belief::HasEntry(who, index) => node.leader_state().is_some_and(|leader| {
                 who.holds_for(world, |id| match id == node.id() {
                     true => node.log().last_index() >= *index,
@@ -161,26 +161,26 @@ impl Belief {
 }
 
 impl Membership {
-    fn is_that_of(self, id: NodeId, configuration: &Configuration) -> bool {
+    fn applies_to(self, id: NodeId, configuration: &Configuration) -> bool {
         match self {
             Membership::Member => configuration.contains(id),
             Membership::Voter => configuration.is_voter(id),
             Membership::Learner => configuration.contains(id) && !configuration.is_voter(id),
-            Membership::Stranger => !configuration.contains(id),
+            Membership::NonMember => !configuration.contains(id),
         }
     }
 }
 
 impl ServerState {
-    fn holds(&self, server: &Server, view: View<'_>) -> bool {
-        let View { world, happened, .. } = view;
+    fn holds(&self, server: &Server, context: Context<'_>) -> bool {
+        let Context { world, tally, .. } = context;
         let Some(node) = server.node() else {
             return self.holds_down(server);
         };
         let in_term = |term: &Option<Term>| term.is_none_or(|term| node.current_term() == term);
         match self {
             ServerState::Leads(term) => matches!(node.role(), Role::Leader(_)) && in_term(term),
-            ServerState::Stands(term) => matches!(node.role(), Role::Candidate(_)) && in_term(term),
+            ServerState::IsCandidate(term) => matches!(node.role(), Role::Candidate(_)) && in_term(term),
             ServerState::Follows(of) => match (node.role(), of) {
                 (Role::Follower(_), None) => true,
                 (Role::Follower(follower), Some(who)) => follower.leader.is_some_and(|id| who.ids(world).contains(&id)),
@@ -191,7 +191,7 @@ impl ServerState {
             ServerState::IsUp => true,
             ServerState::IsPaused => server.is_paused(),
             ServerState::DiskIsStalled => server.disk().is_stalled(),
-            ServerState::Writes => server.disk().pending() > 0,
+            ServerState::IsWriting => server.disk().pending() > 0,
             ServerState::ClockRuns(ppm) => server.clock().drift_ppm() == *ppm,
             ServerState::AsksForPreVotes => matches!(node.role(), Role::PreCandidate(_)),
             ServerState::HasVotes(votes) => match node.role() {
@@ -213,8 +213,8 @@ impl ServerState {
             ServerState::HasSnapshot(last) => has_snapshot(node.snapshot(), *last),
             ServerState::IsJoint => node.configuration().is_joint(),
             ServerState::Believes(belief) => belief.is_held_by(node, world),
-            ServerState::Reaches(who, is_so) => {
-                who.holds_for(world, |id| world.network().is_cut(server.id(), id) != *is_so)
+            ServerState::Reaches(who, is_reachable) => {
+                who.holds_for(world, |id| world.network().is_cut(server.id(), id) != *is_reachable)
             }
             ServerState::IsIsolated => {
                 let is_cut = |from, to| from == to || world.network().is_cut(from, to);
@@ -242,13 +242,13 @@ impl ServerState {
             }
             ServerState::SameLog(who) => {
                 let same = |id: &NodeId| {
-                    let other = world.server(*id).and_then(Server::node);
-                    other.is_some_and(|other| happened.have_same_log(node, other))
+                    let other = world.node_of(*id);
+                    other.is_some_and(|other| tally.have_same_log(node, other))
                 };
                 let ids = who.ids(world);
                 !ids.is_empty() && ids.iter().all(same)
             }
-            ServerState::Logged(key, value) => happened.has_logged(node, key, value),
+            ServerState::Logged(key, value) => tally.has_logged(node, key, value),
             ServerState::LoggedAnyValue => {
                 let mut entries = node.log().iter_from(Index(1));
                 entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
@@ -265,7 +265,7 @@ impl ServerState {
         }
     }
 
-    /// Of a server that is down, only the disk is known.
+    /// Evaluates the state for a server that is down, of which only the disk is known.
     fn holds_down(&self, server: &Server) -> bool {
         let stable = server.disk().stable();
         match self {

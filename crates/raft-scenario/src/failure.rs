@@ -1,4 +1,4 @@
-//! What was not as a script says.
+//! Failures: where a run deviated from its script.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 use crate::allowed::Objection;
 use raft_sim::Property;
 
-/// Something that was not as a script says.
+/// A deviation from the script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// The line; zero: the whole script.
@@ -19,17 +19,17 @@ pub struct Failure {
     /// What failed.
     pub kind: FailureKind,
     /// The state of the cluster at that time, in the words of a script: what the condition asks about, or else the
-    /// roles of all servers. For a server that does not exist, the servers that do. For a script that was stopped, what
-    /// became too much, and how to get by with less.
+    /// roles of all servers. For a server that does not exist, the servers that do. For a script that was stopped, the
+    /// limit that it exceeded, and how to stay within it.
     pub situation: String,
 }
 
 /// What failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FailureKind {
-    /// A step waited in vain. Its actions were carried out all the same.
+    /// A step timed out. Its actions were carried out anyway.
     TimedOut,
-    /// A step waited in vain: the condition had become true before the last `when` began to wait, and not again.
+    /// A step timed out: its condition had become true before the last `when` began to wait, but not again.
     TrueTooEarly,
     /// The time of a step had already passed.
     TimePassed,
@@ -38,11 +38,11 @@ pub enum FailureKind {
     NoServer(NodeId),
     /// An instruction asks a server that is down or paused, and was not carried out.
     NotActive(NodeId),
-    /// A server was to crash in the middle of a disk write, but writes nothing, and was left alone.
+    /// A server was told to crash during a disk write but was not writing, so it was left alone.
     NotWriting(NodeId),
     /// A server refused what an instruction asks it to do.
     Refused {
-        /// The server; none: there was no leader.
+        /// The server; `None` if there was no leader.
         by: Option<NodeId>,
         /// The request, in the words of a script.
         request: String,
@@ -61,15 +61,15 @@ pub enum FailureKind {
     False,
     /// A property was violated unexpectedly.
     Violated(Property),
-    /// The script took too many steps, or too much of something else that the situation names, and was stopped.
+    /// The script exceeded the step limit, or another limit that the situation names, and was stopped.
     TooManySteps,
-    /// So many choices of a question are true at the next caption, and not exactly one.
+    /// This many of a question's choices are true at the next caption, instead of exactly one.
     TrueChoices(usize),
     /// The solution of a puzzle does not meet its goals.
     NotSolved,
     /// A move of the solution is not allowed.
     NotAllowed(Objection),
-    /// The solution has so many moves, and the puzzle says something else.
+    /// The solution has this many moves, but the puzzle states a different number.
     OtherMoves(u64),
     /// The goals of a puzzle are met without any move.
     SolvesItself,
@@ -168,7 +168,7 @@ fn reason(why: Refusal) -> String {
     }
 }
 
-/// The beginning of a line, which can be as long as a book.
+/// Truncates a line, which can be arbitrarily long.
 fn short(text: &str) -> String {
     const CHARS_MAX: usize = 200;
     match text.char_indices().nth(CHARS_MAX) {

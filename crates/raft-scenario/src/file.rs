@@ -1,18 +1,18 @@
-//! Decodes the file of a scenario in any common encoding, for the command and for the page. The caller brings the tables
-//! of the encodings: a browser has them, and they would make the page's download larger.
+//! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder,
+//! so that the page can use the browser's encoding tables.
 
 const UTF_8: &str = "UTF-8";
 const UTF_16LE: &str = "UTF-16LE";
 const UTF_16BE: &str = "UTF-16BE";
 const GBK: &str = "GBK";
 
-/// Decodes bytes in the encoding with this label of the Encoding Standard, without a byte order mark. None: they are not
-/// valid there.
+/// Decodes bytes in the encoding with this label of the Encoding Standard, without a byte order mark. `None` if they
+/// are not valid there.
 pub type Decoder<'a> = &'a dyn Fn(&str, &[u8]) -> Option<String>;
 
 /// A decoded file.
 #[derive(Debug, PartialEq)]
-pub struct Saved {
+pub struct DecodedFile {
     /// Its text.
     pub text: String,
     /// The label of its encoding.
@@ -45,9 +45,9 @@ const CHINESE: &[(&str, [&str; 2])] = &[(GBK, ["标题", "说明"]), ("Big5", ["
 /// # Errors
 ///
 /// A message for the person who saved the file.
-pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<Saved, String> {
+pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String> {
     let decode = |encoding, is_guess| {
-        decoder(encoding, bytes).map(|text| Saved {
+        decoder(encoding, bytes).map(|text| DecodedFile {
             text,
             encoding,
             is_guess,
@@ -74,7 +74,8 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<Saved, String> {
     if let Some(saved) = decode(UTF_8, false) {
         return Ok(saved);
     }
-    let has_headings = |saved: &Saved, headings: &[&str]| headings.iter().any(|heading| saved.text.contains(heading));
+    let has_headings =
+        |saved: &DecodedFile, headings: &[&str]| headings.iter().any(|heading| saved.text.contains(heading));
     let known = CHINESE
         .iter()
         .find_map(|(encoding, headings)| decode(encoding, true).filter(|saved| has_headings(saved, headings)));
@@ -86,7 +87,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<Saved, String> {
 fn utf_16_without_mark(bytes: &[u8]) -> Option<&'static str> {
     let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let (high, low) = (zeros(0), zeros(1));
-    // A few zeros are damage.
+    // A few zeros indicate damage, not UTF-16.
     if high.max(low) < bytes.len() / 8 || high.max(low) < 4 * high.min(low) || high == low {
         None
     } else if high > low {

@@ -7,7 +7,7 @@ use crate::instruction::Instruction;
 use crate::line::Line;
 use crate::setting::Setting;
 use crate::task::Task;
-use crate::{Action, Caption, LocalizedText, Puzzle, Question, Scenario, Step, When};
+use crate::{Action, Caption, LocalizedText, Puzzle, Question, Scenario, ScriptStep, When};
 use raft_sim::Config;
 
 /// How long a step waits, in microseconds, unless the scenario says otherwise.
@@ -15,9 +15,9 @@ const WAIT_US_MAX: u64 = 5_000_000;
 
 #[derive(Default)]
 pub(crate) struct Head {
-    title: Translated,
-    text: Translated,
-    keywords: Translated,
+    title: PartialText,
+    text: PartialText,
+    keywords: PartialText,
     /// Questions and answers in English and Chinese, each kind in its order.
     questions: [Vec<Option<String>>; 4],
     /// The lines where they begin.
@@ -25,35 +25,35 @@ pub(crate) struct Head {
     /// Each setting with its line.
     settings: Vec<(usize, Setting)>,
     /// Settings of single servers and links, each with its line and text. They are carried out before the script.
-    of_servers: Vec<(usize, String, Action)>,
+    initial_actions: Vec<(usize, String, Action)>,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
 }
 
-/// What only a puzzle has.
+/// The lines that only a puzzle has.
 #[derive(Default)]
 struct PuzzleLines {
     task: Task,
     idea: Task,
     moves: Option<u64>,
-    hint: Translated,
-    learned: Translated,
+    hint: PartialText,
+    learned: PartialText,
     /// The line that says `solution:`.
     solution: Option<usize>,
 }
 
 #[derive(Default)]
-struct Translated {
+struct PartialText {
     en: Option<String>,
     zh: Option<String>,
 }
 
-/// The title or the text in one language.
-pub(crate) type Part = fn(&mut Head) -> &mut Option<String>;
+/// An accessor for a text field of the head, in one language.
+pub(crate) type TextField = fn(&mut Head) -> &mut Option<String>;
 
 /// The headings of titles and texts, and what an error calls them.
-pub(crate) const HEADINGS: &[(&[&str], &str, Part)] = &[
+pub(crate) const HEADINGS: &[(&[&str], &str, TextField)] = &[
     (&["title"], "the title", |head| &mut head.title.en),
     (&["标题", "標題"], "the Chinese title", |head| &mut head.title.zh),
     (&["text", "description"], "the text", |head| &mut head.text.en),
@@ -68,24 +68,24 @@ pub(crate) const HEADINGS: &[(&[&str], &str, Part)] = &[
     (&["收获", "收穫"], "\"收获\"", |head| &mut head.puzzle.learned.zh),
 ];
 
-/// The same for what can appear several times.
-const REPEATABLE: [(&[&str], Part); 4] = [
+/// The headings that can appear several times.
+const REPEATABLE: [(&[&str], TextField); 4] = [
     (&["question"], |head| last(&mut head.questions[0])),
     (&["问题", "問題"], |head| last(&mut head.questions[1])),
     (&["answer"], |head| last(&mut head.questions[2])),
     (&["回答", "答案"], |head| last(&mut head.questions[3])),
 ];
 
-/// The last one of a list, which is never empty once one has begun.
+/// The last text of a list. An empty list gets a first one.
 fn last(texts: &mut Vec<Option<String>>) -> &mut Option<String> {
     if texts.is_empty() {
         texts.push(None);
     }
-    let place = texts.len() - 1;
-    &mut texts[place]
+    let position = texts.len() - 1;
+    &mut texts[position]
 }
 
-/// All names of headings: what begins with one belongs to the head.
+/// The names of all headings. A line that begins with one belongs to the head.
 pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
     let once = HEADINGS.iter().flat_map(|(names, ..)| *names);
     once.chain(REPEATABLE.iter().flat_map(|(names, _)| *names)).copied()
@@ -93,9 +93,9 @@ pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
 
 /// What an indented line continues.
 #[derive(Clone, Copy)]
-pub(crate) enum Continues {
+pub(crate) enum Continuation {
     Nothing,
-    Text(Part),
+    Text(TextField),
     Step,
     /// A caption whose first line is indented this far.
     Caption {
@@ -104,14 +104,14 @@ pub(crate) enum Continues {
     },
 }
 
-/// An error: the line that begins here repeats another one.
+/// The error for a line that repeats an earlier one.
 fn repeated(start: Line<'_>, what: &'static str) -> ParseError {
     let error = start.error(ParseErrorKind::Repeated(what));
     error.with_hint("remove one of the two lines")
 }
 
 impl Head {
-    pub(crate) fn parse(&mut self, line: &mut Line<'_>, continues: Continues) -> Result<Continues, ParseError> {
+    pub(crate) fn parse(&mut self, line: &mut Line<'_>, continues: Continuation) -> Result<Continuation, ParseError> {
         let start = *line;
         for (names, what, of) in HEADINGS {
             if line.accept_any(names) {
@@ -121,25 +121,25 @@ impl Head {
                     return Err(repeated(start, what));
                 }
                 *text = Some(line.rest_as_written().to_string());
-                return Ok(Continues::Text(*of));
+                return Ok(Continuation::Text(*of));
             }
         }
-        for (place, (names, of)) in REPEATABLE.into_iter().enumerate() {
+        for (position, (names, of)) in REPEATABLE.into_iter().enumerate() {
             if line.accept_any(names) {
                 line.expect_colon(&start)?;
-                self.questions[place].push(Some(line.rest_as_written().to_string()));
-                self.lines_of_questions[place].push(start.number());
-                return Ok(Continues::Text(of));
+                self.questions[position].push(Some(line.rest_as_written().to_string()));
+                self.lines_of_questions[position].push(start.number());
+                return Ok(Continuation::Text(of));
             }
         }
         // Without a colon, "My crash" is rather a title than a misspelt "may".
         let is_prose = !line.rest_as_written().contains([':', '：']);
         if !is_prose && self.puzzle.task.parse_line(line)? {
-            return Ok(Continues::Nothing);
+            return Ok(Continuation::Nothing);
         }
         if line.accept("idea") {
             line.expect_colon(&start)?;
-            return self.puzzle.idea.parse_goal(line).map(|()| Continues::Nothing);
+            return self.puzzle.idea.parse_goal(line).map(|()| Continuation::Nothing);
         }
         if line.accept("moves") {
             line.expect_colon(&start)?;
@@ -161,7 +161,7 @@ impl Head {
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("it begins so");
             let text = line.written_since(&start).to_string();
-            self.of_servers.push((start.number(), text, Action::Do(change)));
+            self.initial_actions.push((start.number(), text, Action::Do(change)));
         } else {
             let (setting, whose) = Setting::parse(line)?.ok_or_else(|| {
                 let what = "a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\"";
@@ -169,10 +169,10 @@ impl Head {
                 let written = start.rest_as_written();
                 let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
                 match continues {
-                    Continues::Nothing if is_prose && is_first && error.hint.is_none() => {
+                    Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
                         error.with_hint(format!("write \"title: {written}\""))
                     }
-                    Continues::Text(_) if is_prose && error.hint.is_none() => {
+                    Continuation::Text(_) if is_prose && error.hint.is_none() => {
                         error.with_hint("indent the lines that continue a text")
                     }
                     _ => error,
@@ -181,9 +181,9 @@ impl Head {
             if let Some(who) = whose {
                 let action = Action::Do(Instruction::set_of(who, setting));
                 let text = line.written_since(&start).to_string();
-                self.of_servers.push((start.number(), text, action));
+                self.initial_actions.push((start.number(), text, action));
                 line.expect_end()?;
-                return Ok(Continues::Nothing);
+                return Ok(Continuation::Nothing);
             }
             let is_same = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
             let mut others = self.settings.iter().map(|(_, other)| other);
@@ -197,11 +197,11 @@ impl Head {
         }
         line.accept_sign(".");
         line.expect_end()?;
-        Ok(Continues::Nothing)
+        Ok(Continuation::Nothing)
     }
 
-    /// Skips the word that begins the solution of a puzzle, if it follows. `script` is what stands above it.
-    pub(crate) fn begins_solution(&mut self, line: &mut Line<'_>, script: &[Step]) -> Result<bool, ParseError> {
+    /// Skips the keyword that begins a puzzle's solution, if it comes next. `script` holds the steps above it.
+    pub(crate) fn begins_solution(&mut self, line: &mut Line<'_>, script: &[ScriptStep]) -> Result<bool, ParseError> {
         let start = *line;
         if !line.accept("solution") {
             return Ok(false);
@@ -209,33 +209,33 @@ impl Head {
         if self.puzzle.solution.replace(start.number()).is_some() {
             return Err(repeated(start, "the solution"));
         }
-        match script.iter().flat_map(Step::captions).count() {
+        match script.iter().flat_map(ScriptStep::captions).count() {
             1 => Ok(true),
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
         }
     }
 
-    pub(crate) fn finish(self, mut script: Vec<Step>, last_line: usize) -> Result<Scenario, ParseError> {
+    pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let config = self.config()?;
         let title = self.title.words().ok_or_else(|| {
             let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
             missing(1, "the title", hint)
         })?;
-        let alone = alone(&self.lines_of_questions);
+        let first_unpaired_line = first_unpaired_line(&self.lines_of_questions);
         let questions = questions(self.questions).ok_or_else(|| {
             let hint = "each question needs an answer, in the same languages";
-            missing(alone.unwrap_or(last_line), "an answer", hint)
+            missing(first_unpaired_line.unwrap_or(last_line), "an answer", hint)
         })?;
         if script.is_empty() {
             let hint = "add a step, like \"at 0 ms: time out S1\"";
             return Err(missing(last_line, "the script", hint));
         }
-        if let Some((line, text, _)) = self.of_servers.first() {
-            let first = Step {
+        if let Some((line, text, _)) = self.initial_actions.first() {
+            let first = ScriptStep {
                 line: *line,
                 text: text.clone(),
                 when: When::At(Instant(0)),
-                actions: self.of_servers,
+                actions: self.initial_actions,
             };
             script.insert(0, first);
         }
@@ -252,8 +252,8 @@ impl Head {
         })
     }
 
-    /// The configuration that all settings result in. It must be valid only after the last one. If it is not, the error
-    /// has the line of the first setting after which the same thing was wrong.
+    /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
+    /// setting after which the same error occurred.
     fn config(&self) -> Result<Config, ParseError> {
         let mut config = Config::default();
         let mut errors = Vec::new();
@@ -274,8 +274,8 @@ fn missing(line: usize, what: &'static str, hint: &str) -> ParseError {
 }
 
 impl PuzzleLines {
-    /// Gives the task to the first caption. None: the scenario is no puzzle.
-    fn finish(self, script: &mut [Step], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
+    /// Gives the task to the first caption. `None` if the scenario is not a puzzle.
+    fn finish(self, script: &mut [ScriptStep], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
         let (hint, learned) = (self.hint.words(), self.learned.words());
         let has_lines = self.task != Task::default() || self.idea != Task::default() || self.moves.is_some();
         if !has_lines && hint.is_none() && learned.is_none() && self.solution.is_none() {
@@ -299,7 +299,7 @@ impl PuzzleLines {
             idea: self.idea,
         };
         let has_goals = |(line, caption): (usize, &Caption)| caption.task.goals.first().map(|_| line);
-        if let Some(line) = script.iter().flat_map(Step::captions).find_map(has_goals) {
+        if let Some(line) = script.iter().flat_map(ScriptStep::captions).find_map(has_goals) {
             return Err(ParseError::in_line(line, ParseErrorKind::Repeated("the goal")).with_hint("move it up"));
         }
         let mut actions = script.iter_mut().flat_map(|step| &mut step.actions);
@@ -310,7 +310,7 @@ impl PuzzleLines {
     }
 }
 
-impl Translated {
+impl PartialText {
     /// A text in only one language is used for both.
     fn words(self) -> Option<LocalizedText> {
         let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
@@ -322,8 +322,8 @@ impl Translated {
     }
 }
 
-/// The line of the first question that has no answer, or is not there in the other language; or of such an answer.
-fn alone([en, zh, answers_en, answers_zh]: &[Vec<usize>; 4]) -> Option<usize> {
+/// The line of the first question or answer that lacks its counterpart or its translation.
+fn first_unpaired_line([en, zh, answers_en, answers_zh]: &[Vec<usize>; 4]) -> Option<usize> {
     let pairs = [(en, answers_en), (zh, answers_zh), (en, zh)];
     // A language can be missing altogether.
     let mut pairs = pairs.into_iter().enumerate();
@@ -338,7 +338,7 @@ fn alone([en, zh, answers_en, answers_zh]: &[Vec<usize>; 4]) -> Option<usize> {
     })
 }
 
-/// Puts together what belongs together. `None` if something is missing.
+/// Pairs questions with their answers and translations. Returns `None` if any is missing.
 fn questions([en, zh, answers_en, answers_zh]: [Vec<Option<String>>; 4]) -> Option<Vec<Question>> {
     if en.len() != answers_en.len() || zh.len() != answers_zh.len() {
         return None;
@@ -346,15 +346,15 @@ fn questions([en, zh, answers_en, answers_zh]: [Vec<Option<String>>; 4]) -> Opti
     if !en.is_empty() && !zh.is_empty() && en.len() != zh.len() {
         return None;
     }
-    let at = |texts: &[Option<String>], place: usize| texts.get(place).cloned().flatten();
-    let pair = |en: &[Option<String>], zh: &[Option<String>], place| Translated {
-        en: at(en, place),
-        zh: at(zh, place),
+    let at = |texts: &[Option<String>], position: usize| texts.get(position).cloned().flatten();
+    let pair = |en: &[Option<String>], zh: &[Option<String>], position| PartialText {
+        en: at(en, position),
+        zh: at(zh, position),
     };
-    let question = |place| {
+    let question = |position| {
         Some(Question {
-            question: pair(&en, &zh, place).words()?,
-            answer: pair(&answers_en, &answers_zh, place).words()?,
+            question: pair(&en, &zh, position).words()?,
+            answer: pair(&answers_en, &answers_zh, position).words()?,
         })
     };
     (0..en.len().max(zh.len())).map(question).collect()

@@ -1,20 +1,20 @@
 //! The scenarios that come with the simulation: those of the lecture, one for each rule that breaks without it, and more.
 //!
-//! They are files of their own, so that they can be read, changed and added without Rust: `build.rs` lists them. Programs
-//! that do not use [`CHAPTERS`] do not contain their texts, and in WebAssembly there are none.
+//! Each scenario is a separate file, so that it can be read, changed and added without Rust; `build.rs` lists them.
+//! Programs that do not use [`CHAPTERS`] do not contain their texts, and the WebAssembly build has none.
 
 use crate::Scenario;
 
 /// All scenarios by chapter, in the order in which they are best read.
 pub const CHAPTERS: &[Chapter] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
-/// Words that mean the same, for a search: a line for each meaning. The file explains itself.
+/// Synonyms for the search, one meaning per line. The file documents its format.
 pub const SYNONYMS: &str = include_str!("../scenarios/synonyms.txt");
 
 /// Scenarios about one topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chapter {
-    /// Whether it leads through scenarios of other chapters, perhaps with another setting.
+    /// Whether the chapter is a tour through scenarios of other chapters, possibly with different settings.
     pub is_course: bool,
     /// Its title in English.
     pub en: &'static str,

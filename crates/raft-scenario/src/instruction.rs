@@ -16,7 +16,7 @@ use raft_sim::{DiskConfig, Operation};
 pub use request::Request;
 pub use server_action::ServerAction;
 
-pub(crate) use parse::{drift_ppm, rule};
+pub(crate) use parse::{disk, drift_ppm, rule};
 pub(crate) use request::members;
 
 /// Something that a script does.
@@ -28,9 +28,9 @@ pub enum Instruction {
     Disk(Who, DiskConfig),
     /// Sets how long all disks take for a write, also those of servers that are added later.
     Disks(DiskConfig),
-    /// Sets by how many millionths the clocks of these servers run fast; negative: slow.
+    /// Sets the clock drift of these servers, in parts per million: positive is fast, negative is slow.
     Drift(Who, i64),
-    /// Sets the clocks of these servers forward by so many microseconds; negative: back.
+    /// Sets the clocks of these servers forward by this many microseconds; a negative value sets it back.
     Clock(Who, i64),
     /// Cuts or restores links.
     Links {
@@ -46,7 +46,7 @@ pub enum Instruction {
     /// Changes the quality of the links between these servers, or of all links.
     Link(LinkChange, Option<LinkEnds>),
     /// Drops, delays or duplicates messages.
-    Messages(MessageFault, Which, MessageFilter),
+    Messages(MessageFault, MessageScope, MessageFilter),
     /// Stops dropping, delaying and duplicating messages.
     LeaveMessages,
     /// A client makes a call, to this server if one is named.
@@ -106,7 +106,7 @@ pub enum LinkChange {
 pub enum MessageFault {
     /// It is lost.
     Drop,
-    /// It takes so many microseconds longer.
+    /// It takes this many microseconds longer.
     Delay(u64),
     /// It is duplicated.
     Duplicate,
@@ -114,7 +114,7 @@ pub enum MessageFault {
 
 /// Which of the matching messages a fault applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Which {
+pub enum MessageScope {
     /// All that are in flight now.
     Now,
     /// The next one that is sent.

@@ -15,17 +15,17 @@ pub struct Judge {
     progress: GoalProgress,
 }
 
-/// What an attempt has come to at a moment.
+/// The state of an attempt at a given moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// The goals have not been met, after so many moves.
+    /// The goals have not been met yet.
     Open {
         /// See [`Allowed::count_moves`].
         moves: u64,
     },
-    /// They were met. What came later does not count.
+    /// The goals were met. Later events do not count.
     Solved {
-        /// The first moment at which they were.
+        /// The first moment at which the goals were met.
         at: Moment,
         /// The moves until then.
         moves: u64,
@@ -34,7 +34,7 @@ pub enum Verdict {
     OtherStart,
     /// A move is not allowed.
     NotAllowed(Objection),
-    /// A command stands at a moment that the history does not have: no reader can record that.
+    /// A command is recorded at a moment that the history does not have, which no reader can produce.
     Forged,
 }
 
@@ -58,7 +58,7 @@ impl Judge {
         &self.start
     }
 
-    /// What the task allows; none: there are no limits.
+    /// What the task allows; `None` if there are no limits.
     #[must_use]
     pub fn allowed(&self) -> Option<&Allowed> {
         self.allowed.as_ref()
@@ -96,7 +96,7 @@ impl Judge {
         self.count_moves(&all).err()
     }
 
-    /// The commands after the start; none: the recording has another start.
+    /// The commands after the start; `None` if the recording has another start.
     fn own_commands<'a>(&self, recording: &'a Recording) -> Option<&'a [(Moment, Command)]> {
         let own = recording.commands.strip_prefix(&*self.start.commands)?;
         let is_later = |(moment, _): &(Moment, Command)| moment.step >= self.begin.step && moment.at >= self.begin.at;

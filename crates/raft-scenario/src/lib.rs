@@ -41,13 +41,13 @@
 //! changed before their servers are added. To crash, restart or resume a server that is already down, up or running is not
 //! a failure.
 //!
-//! **Expectations** begin with `expect` and contain the same conditions. They are checked where they stand, and events
+//! **Expectations** begin with `expect` and contain the same conditions. They are checked where they appear, and events
 //! count since the start of the cluster. If the script does not expect a property to be violated, a violation is a
 //! failure.
 //!
-//! **Captions** say what is to be seen at a moment: `say: …` or `说: …` in the other language, `ask: …` or `问: …` for a
-//! question that the next caption answers, and `look at S1, entry 3 and c1`. Deeper lines below continue their text. Each
-//! is a stop of the [`Play`], and the page shows it there.
+//! **Captions** narrate a moment: `say: …` or `说: …` in the other language, `ask: …` or `问: …` for a question that the
+//! next caption answers, and `look at S1, entry 3 and c1`. More deeply indented lines continue their text. Each is a
+//! stop of the [`Play`], and the page shows it there.
 //!
 //! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
 //! exactly one of their conditions must be true.
@@ -55,10 +55,10 @@
 //! **Goals** are a [`Task`] for the reader. Below a caption they make it a step of a tour. In the head they make the
 //! scenario a [`Puzzle`]: its first caption is the task, and the script goes on after `solution:`.
 //!
-//! **Questions** that a scenario answers stand in its head, each with its answer: `question: …` and `answer: …`, or `问题: …`
-//! and `回答: …`. There can be several.
+//! **Questions** that a scenario answers are listed in its head, each with its answer: `question: …` and `answer: …`,
+//! or `问题: …` and `回答: …`. There can be several.
 //!
-//! **Keywords**, `keywords: …` or `关键词: …`, are other words by which people look for the same.
+//! **Keywords**, `keywords: …` or `关键词: …`, are additional search terms.
 //!
 //! **Spelling** is tolerant: full-width characters (`：，；｜`), the dashes and arrows of word processors, singular and
 //! plural, upper and lower case, and spaces make no difference. A semicolon separates several instructions on one line,
@@ -84,7 +84,6 @@ mod error;
 mod evaluate;
 mod failure;
 mod file;
-mod happened;
 mod head;
 pub mod included;
 mod instruction;
@@ -103,6 +102,7 @@ mod search;
 mod setting;
 mod situation;
 mod spelling;
+mod tally;
 mod task;
 mod times;
 mod who;
@@ -112,18 +112,21 @@ use raft_core::{Instant, Rules};
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use caption::{Caption, Highlight, Stop};
 pub use chinese::in_chinese;
-pub use condition::{Belief, ClientState, Condition, DenialReason, Members, Membership, ServerEvent, ServerState};
+pub use condition::{
+    Belief, ClientState, Condition, DenialReason, EventFilter, Members, Membership, MessageFate, ServerEvent,
+    ServerState,
+};
 pub use error::{ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
-pub use file::{Decoder, Saved, decode};
-pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, Request, ServerAction, Which};
+pub use file::{DecodedFile, Decoder, decode};
+pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, Request, ServerAction};
 pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
-pub use play::{Play, Playing, Progress};
+pub use play::{Play, PlayProgress, Playing};
 pub use puzzle::Puzzle;
 #[cfg(not(target_family = "wasm"))]
-pub use search::{Findings, Found};
+pub use search::{Findings, Solution};
 pub use setting::Setting;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
@@ -131,26 +134,26 @@ pub use who::Who;
 
 use raft_sim::{Config, Property};
 
-/// A cluster, what is done to it, and what is to be seen.
+/// A cluster, a script of what to do to it, and what to expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// What it is called.
+    /// The scenario's title.
     pub title: LocalizedText,
-    /// What it is about.
+    /// The scenario's description.
     pub text: LocalizedText,
     /// The questions that it answers.
     pub questions: Vec<Question>,
-    /// By what else a search finds it: words and questions, with commas between them.
+    /// Additional search terms: words and questions, separated by commas.
     pub keywords: LocalizedText,
     /// How the cluster is set up.
     pub config: Config,
-    /// Where all chance comes from.
+    /// The seed of all random choices.
     pub seed: u64,
-    /// How long a step waits for something to come to pass, in microseconds.
+    /// How long a step waits for its condition, in microseconds.
     pub wait_us_max: u64,
     /// What is done and expected, in order.
-    pub script: Vec<Step>,
-    /// What else it has if it is a puzzle.
+    pub script: Vec<ScriptStep>,
+    /// The additional parts of a puzzle, if the scenario is one.
     pub puzzle: Option<Puzzle>,
 }
 
@@ -163,7 +166,7 @@ pub struct Question {
     pub answer: LocalizedText,
 }
 
-/// The same in both languages.
+/// A text in both languages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LocalizedText {
     /// In English.
@@ -186,18 +189,18 @@ impl LocalizedText {
 
 /// One step of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct ScriptStep {
     /// The line where it begins.
     pub line: usize,
-    /// What that line says.
+    /// The text of that line.
     pub text: String,
-    /// When it is its turn.
+    /// When the step runs.
     pub when: When,
-    /// What is done and expected then, each with its line and what that says.
+    /// The step's actions, each with its line number and text.
     pub actions: Vec<(usize, String, Action)>,
 }
 
-impl Step {
+impl ScriptStep {
     /// Its captions, each with its line.
     fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         self.actions.iter().filter_map(|(line, _, action)| match action {
@@ -207,25 +210,25 @@ impl Step {
     }
 }
 
-/// When a step has its turn.
+/// When a step runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum When {
     /// At this time.
     At(Instant),
-    /// So many microseconds after the step before.
+    /// This many microseconds after the previous step.
     After(u64),
-    /// As soon as all this is so, or has happened since the last step of this kind.
+    /// As soon as all these conditions hold. Events count since the last step of this kind.
     Until(Vec<Condition>),
 }
 
-/// What is to be done, or to be seen.
+/// One action of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// This is done.
+    /// Carries out an instruction.
     Do(Instruction),
-    /// All this is to be so, or to have happened since the beginning.
+    /// Checks that all these conditions hold. Events count since the start of the cluster.
     Expect(Vec<Condition>),
-    /// This is said.
+    /// Shows a caption.
     Say(Caption),
 }
 
@@ -249,7 +252,7 @@ impl Scenario {
         conditions.flat_map(violated).collect()
     }
 
-    /// The same script in a cluster with all rules: what a rule would have prevented does not come about.
+    /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.
     #[must_use]
     pub fn with_all_rules(mut self) -> Scenario {
         self.config.raft.rules = Rules::ALL;

@@ -1,28 +1,27 @@
-//! How much a script may take. Whatever it says, it comes to an end within these limits, after some seconds and with some
-//! hundred megabytes.
+//! Resource limits for scripts. Any script ends within them, after a few seconds and a few hundred megabytes.
 
 use std::collections::BTreeMap;
 
 use raft_core::Body;
 
-use crate::happened::Happened;
+use crate::tally::EventTally;
 use raft_sim::{Packet, World};
 
-/// The most steps of the cluster.
+/// The maximum number of simulation steps.
 const STEPS_MAX: u64 = 1_000_000;
-/// The most steps together with those that were undone, because a `when` had waited in vain.
+/// The maximum number of steps, including those that were undone after a `when` timed out.
 const ALL_STEPS_MAX: u64 = 2 * STEPS_MAX;
-/// The most messages in flight.
+/// The maximum number of messages in flight.
 const MESSAGES_MAX: usize = 50_000;
-/// The most events.
+/// The maximum number of events.
 const EVENTS_MAX: u64 = 5_000_000;
-/// The most that conditions may look at: each event once, each condition whenever it is evaluated.
+/// The maximum work for conditions: each event counts once, and each condition whenever it is evaluated.
 const WORK_MAX: u64 = 50_000_000;
 
-/// The messages in flight are counted whenever so many more have been sent: it takes the longer, the more there are.
+/// Counting the messages in flight takes linear time, so it is only done after this many more have been sent.
 const SENT_PER_COUNT: u64 = 1_000;
 
-/// Watches over a script.
+/// Checks a running script against the limits.
 #[derive(Debug, Default)]
 pub(crate) struct Limits {
     /// How many messages had been sent when those in flight were last counted.
@@ -30,8 +29,8 @@ pub(crate) struct Limits {
 }
 
 impl Limits {
-    /// What became too much, and how to get by with less; none: nothing did. `steps` are all that were taken.
-    pub(crate) fn exceeded(&mut self, world: &World, steps: u64, happened: &Happened) -> Option<String> {
+    /// Describes the exceeded limit, if any, and how to stay within it. `steps` includes the undone steps.
+    pub(crate) fn exceeded(&mut self, world: &World, steps: u64, tally: &EventTally) -> Option<String> {
         if world.steps() >= STEPS_MAX {
             let advice = "wait for less time, or let the clients of the workload write less often";
             return Some(format!("the cluster has taken {} steps; {advice}", grouped(STEPS_MAX)));
@@ -47,13 +46,13 @@ impl Limits {
             let advice = "wait for less time, or let the clients of the workload write less often";
             return Some(format!("there have been {} events; {advice}", grouped(EVENTS_MAX)));
         }
-        if happened.work() >= WORK_MAX {
+        if tally.work() >= WORK_MAX {
             let advice = "wait for fewer conditions at once, or for less time";
             return Some(format!(
                 "the conditions take too long to evaluate after each event; {advice}"
             ));
         }
-        // After a wait in vain there are fewer again.
+        // The count goes down when a wait is undone.
         self.sent = self.sent.min(world.messages());
         if world.messages() - self.sent < SENT_PER_COUNT {
             return None;
@@ -65,14 +64,14 @@ impl Limits {
             let messages = grouped(messages as u64);
             format!(
                 "{messages} messages are in flight, most of them {}; {advice}",
-                most(world)
+                most_common(world)
             )
         })
     }
 }
 
-/// The commonest messages in flight.
-fn most(world: &World) -> String {
+/// Describes the most common kind of message in flight.
+fn most_common(world: &World) -> String {
     let mut counts: BTreeMap<String, u64> = BTreeMap::new();
     for in_flight in world.in_flight() {
         let what = match &in_flight.packet {
@@ -82,8 +81,8 @@ fn most(world: &World) -> String {
         };
         *counts.entry(what).or_default() += 1;
     }
-    let most = counts.into_iter().max_by_key(|(_, count)| *count);
-    most.map_or_else(String::new, |(what, _)| what)
+    let most_common = counts.into_iter().max_by_key(|(_, count)| *count);
+    most_common.map_or_else(String::new, |(what, _)| what)
 }
 
 fn name<C>(body: &Body<C>) -> &'static str {
@@ -99,9 +98,9 @@ fn name<C>(body: &Body<C>) -> &'static str {
 /// A number with commas: 1,000,000.
 fn grouped(number: u64) -> String {
     let digits = number.to_string();
-    let place = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
+    let needs_comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
     let chars = digits.chars().enumerate();
     chars
-        .flat_map(|(at, digit)| place(at).then_some(',').into_iter().chain([digit]))
+        .flat_map(|(at, digit)| needs_comma(at).then_some(',').into_iter().chain([digit]))
         .collect()
 }

@@ -11,7 +11,7 @@ use crate::spelling::{in_ascii, is_keyword, nearest};
 
 /// A line of the text, and the keywords that the parser has tried to find in it.
 #[derive(Debug)]
-pub(crate) struct Source<'a> {
+pub(crate) struct SourceLine<'a> {
     number: usize,
     written: &'a str,
     /// The same line with ASCII characters instead of their typographic variants. It has as many characters.
@@ -19,22 +19,22 @@ pub(crate) struct Source<'a> {
     /// Where the spaces at the end of `ascii` begin.
     end: usize,
     /// For each character, its position in bytes in `ascii` and in `written`.
-    places: OnceCell<Vec<(usize, usize)>>,
+    offsets: OnceCell<Vec<(usize, usize)>>,
     /// Keywords that would have been valid, by their position in bytes.
     tried: RefCell<HashMap<usize, Vec<&'static str>>>,
-    /// Whether an error would not be shown to anybody: then it needs no hints, which take long to find.
+    /// Whether errors are discarded. They then need no hints, which are slow to compute.
     hides_errors: Cell<bool>,
 }
 
-impl<'a> Source<'a> {
-    pub(crate) fn new(number: usize, written: &'a str) -> Source<'a> {
+impl<'a> SourceLine<'a> {
+    pub(crate) fn new(number: usize, written: &'a str) -> SourceLine<'a> {
         let ascii = in_ascii(written);
-        Source {
+        SourceLine {
             number,
             written,
             end: ascii.trim_end().len(),
             ascii,
-            places: OnceCell::new(),
+            offsets: OnceCell::new(),
             tried: RefCell::default(),
             hides_errors: Cell::new(false),
         }
@@ -49,21 +49,22 @@ impl<'a> Source<'a> {
 
     /// The original text between two positions of `ascii`.
     fn original(&self, from: usize, to: usize) -> &'a str {
-        let place = |at: usize| {
-            let place = self.places().get(self.chars_before(at));
-            place.map_or(self.written.len(), |(_, written)| *written)
+        let offset = |at: usize| {
+            let offset = self.offsets().get(self.chars_before(at));
+            offset.map_or(self.written.len(), |(_, written)| *written)
         };
-        self.written[place(from)..place(to)].trim()
+        self.written[offset(from)..offset(to)].trim()
     }
 
     /// How many characters there are before a position of `ascii`.
     fn chars_before(&self, at: usize) -> usize {
-        self.places().partition_point(|(place, _)| *place < at)
+        self.offsets().partition_point(|(offset, _)| *offset < at)
     }
 
-    fn places(&self) -> &[(usize, usize)] {
-        self.places.get_or_init(|| {
-            let [ascii, written] = [&self.ascii, self.written].map(|text| text.char_indices().map(|(place, _)| place));
+    fn offsets(&self) -> &[(usize, usize)] {
+        self.offsets.get_or_init(|| {
+            let [ascii, written] =
+                [&self.ascii, self.written].map(|text| text.char_indices().map(|(offset, _)| offset));
             ascii.zip(written).collect()
         })
     }
@@ -72,7 +73,7 @@ impl<'a> Source<'a> {
 /// The rest of a line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Line<'a> {
-    source: &'a Source<'a>,
+    source: &'a SourceLine<'a>,
     /// The current position in bytes.
     at: usize,
 }
@@ -117,7 +118,7 @@ impl<'a> Line<'a> {
         self.skip_space();
     }
 
-    /// Whether something of the line has been read.
+    /// Whether any of the line has been consumed.
     pub(crate) fn is_after_beginning(&self) -> bool {
         self.at > self.beginning().at
     }
@@ -183,7 +184,7 @@ impl<'a> Line<'a> {
         let end = rest
             .char_indices()
             .nth(CHARS_MAX)
-            .map_or(rest.len(), |(place, _)| place);
+            .map_or(rest.len(), |(offset, _)| offset);
         let tried = self.source.tried.borrow();
         let here = tried.get(&self.at).into_iter().flatten();
         nearest(&rest[..end], here.copied())
@@ -193,15 +194,15 @@ impl<'a> Line<'a> {
     pub(crate) fn peek(&self) -> &'a str {
         let rest = self.rest();
         let mut end = 0;
-        for (place, char) in rest.char_indices() {
-            let after = rest[place + char.len_utf8()..].chars().next();
+        for (offset, char) in rest.char_indices() {
+            let after = rest[offset + char.len_utf8()..].chars().next();
             let is_inside = char.is_alphanumeric()
                 || char == '_'
-                || char == '-' && place > 0 && after.is_some_and(char::is_alphanumeric);
+                || char == '-' && offset > 0 && after.is_some_and(char::is_alphanumeric);
             if !is_inside {
                 break;
             }
-            end = place + char.len_utf8();
+            end = offset + char.len_utf8();
         }
         &rest[..end]
     }
@@ -224,18 +225,18 @@ impl<'a> Line<'a> {
     pub(crate) fn accept(&mut self, words: &'static str) -> bool {
         let mut ahead = *self;
         for word in words.split(' ') {
-            let said = ahead.peek();
-            if !is_keyword(said, word) {
+            let token = ahead.peek();
+            if !is_keyword(token, word) {
                 self.source.tried.borrow_mut().entry(self.at).or_default().push(words);
                 return false;
             }
-            ahead.skip(said.len());
+            ahead.skip(token.len());
         }
         *self = ahead;
         true
     }
 
-    /// Skips the first of several phrases with the same meaning that follows.
+    /// Skips the first of several synonymous phrases that comes next.
     pub(crate) fn accept_any(&mut self, ways: &[&'static str]) -> bool {
         ways.iter().any(|words| self.accept(words))
     }
@@ -301,6 +302,15 @@ impl<'a> Line<'a> {
                 false => error,
             })
         }
+    }
+
+    /// Parses something that is introduced by one of these keywords, if one comes next.
+    pub(crate) fn after_keyword<T>(
+        &mut self,
+        keywords: &[&'static str],
+        read: impl FnOnce(&mut Line<'a>) -> Result<T, ParseError>,
+    ) -> Result<Option<T>, ParseError> {
+        self.accept_any(keywords).then(|| read(self)).transpose()
     }
 
     /// Parses something optional. If that fails, the position does not change.

@@ -156,7 +156,7 @@ impl MessageFilter {
         }
     }
 
-    /// Only those that these servers send.
+    /// Restricts the filter to messages that these servers send.
     pub(crate) fn sent_by(self, who: Who) -> MessageFilter {
         MessageFilter {
             from: Some(Endpoint::Server(who)),
@@ -215,17 +215,7 @@ impl MessageFilter {
 
 /// Whether a message carries a client's write of this value, in an entry or as a request.
 fn has_write(packet: &Packet, (key, value): &(Arc<str>, Arc<str>)) -> bool {
-    let is_it = |write: &kv::Write| match write {
-        kv::Write::Put {
-            key: other,
-            value: written,
-        }
-        | kv::Write::CompareAndSet {
-            key: other,
-            value: written,
-            ..
-        } => (other, written) == (key, value),
-    };
+    let is_it = |write: &kv::Write| (write.key(), write.value()) == (key, value);
     match packet {
         Packet::Raft(message) => match &message.body {
             Body::AppendEntries(request) => request.entries.iter().any(|entry| match &entry.payload {

@@ -5,12 +5,12 @@ use raft_core::Instant;
 use crate::caption::{Caption, CaptionLine};
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::head::{Continues, Head, heading_names, hint_at_time};
+use crate::head::{Continuation, Head, heading_names, hint_at_time};
 use crate::instruction::Instruction;
-use crate::line::{Line, Source};
+use crate::line::{Line, SourceLine};
 use crate::setting::Setting;
 use crate::task::Choice;
-use crate::{Action, Scenario, Step, When};
+use crate::{Action, Scenario, ScriptStep, When};
 
 impl Scenario {
     /// Parses a scenario. The [module](super) describes the format.
@@ -20,18 +20,18 @@ impl Scenario {
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Scenario, ParseError> {
         let mut head = Head::default();
-        let mut script: Vec<Step> = Vec::new();
-        let mut continues = Continues::Nothing;
+        let mut script: Vec<ScriptStep> = Vec::new();
+        let mut continues = Continuation::Nothing;
         let mut last_line = 1;
         // Some editors put an invisible mark at the start of a file.
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
         let margin = margin(text);
-        for (place, written) in lines(text).enumerate() {
-            last_line = place + 1;
-            let source = Source::new(place + 1, written);
+        for (position, written) in lines(text).enumerate() {
+            last_line = position + 1;
+            let source = SourceLine::new(position + 1, written);
             let mut line = source.line();
             // Captions and texts can begin with anything.
-            let is_text = matches!(continues, Continues::Text(_) | Continues::Caption { .. });
+            let is_text = matches!(continues, Continuation::Text(_) | Continuation::Caption { .. });
             if let Some(mark) = comment_mark(written)
                 && !(is_text && indentation(written) > margin)
             {
@@ -39,7 +39,7 @@ impl Scenario {
                 return Err(error.with_hint("a comment begins with \"#\""));
             }
             if line.is_at_end() {
-                if let Continues::Text(of) = continues
+                if let Continuation::Text(of) = continues
                     && written.trim().is_empty()
                 {
                     // An empty line separates two paragraphs.
@@ -49,14 +49,14 @@ impl Scenario {
             }
             if indentation(written) > margin {
                 match continues {
-                    Continues::Text(_) if is_certainly_script(line) => {
+                    Continuation::Text(_) if is_certainly_script(line) => {
                         let error = line.error(ParseErrorKind::Indented);
                         return Err(error.with_hint("remove the spaces before it"));
                     }
-                    Continues::Text(of) => {
+                    Continuation::Text(of) => {
                         continue_text(of(&mut head).get_or_insert_default(), line.rest_as_written());
                     }
-                    Continues::Caption {
+                    Continuation::Caption {
                         indentation: column,
                         is_chinese,
                     } if indentation(written) > column => {
@@ -65,17 +65,17 @@ impl Scenario {
                             continue_text(caption.words_mut(is_chinese), line.rest_as_written());
                         }
                     }
-                    Continues::Step | Continues::Caption { .. } => {
+                    Continuation::Step | Continuation::Caption { .. } => {
                         let step = script.last_mut().expect("there is a step");
                         continues = match actions(&mut line, step)? {
-                            Some(is_chinese) => Continues::Caption {
+                            Some(is_chinese) => Continuation::Caption {
                                 indentation: indentation(written),
                                 is_chinese,
                             },
-                            None => Continues::Step,
+                            None => Continuation::Step,
                         };
                     }
-                    Continues::Nothing => {
+                    Continuation::Nothing => {
                         let error = line.error(ParseErrorKind::Indented);
                         return Err(error.with_hint("remove the spaces before it"));
                     }
@@ -89,8 +89,8 @@ impl Scenario {
                 When::parse(&mut line)?
             };
             if let Some(when) = when {
-                let mut step = Step {
-                    line: place + 1,
+                let mut step = ScriptStep {
+                    line: position + 1,
                     text: written.trim().to_string(),
                     when,
                     actions: Vec::new(),
@@ -102,7 +102,7 @@ impl Scenario {
                     actions(&mut line, &mut step)?;
                 }
                 script.push(step);
-                continues = Continues::Step;
+                continues = Continuation::Step;
             } else if let Some(step) = script.last_mut() {
                 // An action or expectation that belongs to the last step.
                 let start = line;
@@ -119,7 +119,7 @@ impl Scenario {
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
         lines(text).any(|written| {
-            let source = Source::new(1, written);
+            let source = SourceLine::new(1, written);
             let (mut title, mut step) = (source.line(), source.line());
             let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
             let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
@@ -129,8 +129,8 @@ impl Scenario {
 }
 
 /// A question with choices has two to four, and a later caption that answers it.
-fn check_choices(script: &[Step]) -> Result<(), ParseError> {
-    let mut captions = script.iter().flat_map(Step::captions).peekable();
+fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
+    let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
     while let Some((line, caption)) = captions.next() {
         let kind = match caption.choices.len() {
             1 | 5.. => ParseErrorKind::NumberOfChoices,
@@ -165,7 +165,7 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// By how much all lines are indented, as in a text that was copied from another one.
+/// The indentation that all lines share, as in a scenario copied from another text.
 fn margin(text: &str) -> usize {
     let filled = lines(text).filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with(['#', '＃']));
     filled.map(indentation).min().unwrap_or(0)
@@ -219,13 +219,13 @@ fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
     Err(here.expected("\":\", \"and\", \"or\" or the end of the line"))
 }
 
-/// Parses one or more actions and expectations, or a line of a caption. Returns the language, whether it is Chinese, of the
-/// words that deeper lines below continue.
-fn actions(line: &mut Line<'_>, step: &mut Step) -> Result<Option<bool>, ParseError> {
+/// Parses one or more actions and expectations, or a line of a caption. If the line starts a caption's text, which more
+/// deeply indented lines can continue, returns whether that text is Chinese.
+fn actions(line: &mut Line<'_>, step: &mut ScriptStep) -> Result<Option<bool>, ParseError> {
     loop {
         let start = *line;
-        if let Some(said) = CaptionLine::parse(line)? {
-            return add_to_caption(said, *line, start, step);
+        if let Some(caption_line) = CaptionLine::parse(line)? {
+            return add_to_caption(caption_line, *line, start, step);
         }
         let action = action(line)?;
         step.actions
@@ -244,10 +244,10 @@ fn actions(line: &mut Line<'_>, step: &mut Step) -> Result<Option<bool>, ParseEr
 /// Adds a line to the last caption of a step, or begins another one: if there is none, if something was done since, or if
 /// the last one has words in this language.
 fn add_to_caption(
-    said: CaptionLine,
+    caption_line: CaptionLine,
     mut line: Line<'_>,
     start: Line<'_>,
-    step: &mut Step,
+    step: &mut ScriptStep,
 ) -> Result<Option<bool>, ParseError> {
     let text = start.rest_as_written().to_string();
     let last = match step.actions.last_mut() {
@@ -255,8 +255,8 @@ fn add_to_caption(
         _ => None,
     };
     let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
-    match said {
-        CaptionLine::Look(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
+    match caption_line {
+        CaptionLine::Highlights(highlights) => last.ok_or_else(no_caption)?.look_at.extend(highlights),
         CaptionLine::Goal => last.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
             let no_question = || {
@@ -328,7 +328,7 @@ fn late_error(start: Line<'_>) -> Option<ParseError> {
 }
 
 impl When {
-    /// None: the line does not begin a step.
+    /// Returns `None` if the line does not begin a step.
     fn parse(line: &mut Line<'_>) -> Result<Option<When>, ParseError> {
         if line.accept("at") && !line.accept_sign("+") {
             Ok(Some(When::At(Instant(line.time_us()?))))

@@ -1,16 +1,16 @@
-//! Single instructions and conditions, for a cluster that is running already: the text around a playground acts with them.
+//! Single instructions and conditions for a cluster that is already running. Command buttons and links use them.
 
 use std::fmt;
 
 use crate::condition::Condition;
 use crate::error::ParseError;
-use crate::evaluate::View;
+use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
-use crate::happened::{Happened, Part};
 use crate::instruction::Instruction;
 use crate::judge::Judge;
-use crate::line::{Line, Source};
+use crate::line::{Line, SourceLine};
 use crate::progress::step_and_count;
+use crate::tally::{Epoch, EventTally};
 use crate::task::Task;
 use raft_sim::Replayer;
 use raft_sim::{Command, Timeline};
@@ -22,7 +22,7 @@ pub struct Phrase<'a>(pub &'a str);
 /// Why a phrase has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PhraseError {
-    /// It cannot be understood.
+    /// The phrase cannot be parsed.
     Parse(ParseError),
     /// The instruction can do nothing now.
     Failed(Box<Failure>),
@@ -35,7 +35,7 @@ impl Phrase<'_> {
     ///
     /// # Errors
     ///
-    /// If it is no instruction, or can do nothing.
+    /// If the phrase is not an instruction, or the instruction has no effect.
     pub fn commands(self, timeline: &Timeline) -> Result<Vec<Command>, PhraseError> {
         let instruction = self.parse(Instruction::parse)?;
         if matches!(instruction, Instruction::Messages(..) | Instruction::LeaveMessages) {
@@ -57,30 +57,30 @@ impl Phrase<'_> {
     ///
     /// # Errors
     ///
-    /// If it is no condition.
+    /// If the phrase is not a condition.
     pub fn holds(self, timeline: &Timeline) -> Result<bool, PhraseError> {
         let conditions = self.parse(|line| Condition::parse_all(line, false))?;
-        let mut happened = Happened::new(conditions.iter());
-        if happened.needs_events() {
+        let mut tally = EventTally::new(conditions.iter());
+        if tally.needs_events() {
             let recording = timeline.recording();
             let mut player = Replayer::new(recording);
             for _ in 0..timeline.moment().step {
-                step_and_count(&mut player, recording, &mut happened);
+                step_and_count(&mut player, recording, &mut tally);
             }
         }
-        let view = View {
+        let context = Context {
             world: timeline.world(),
-            happened: &happened,
-            since: Part::FIRST,
+            tally: &tally,
+            since: Epoch::FIRST,
         };
-        Ok(conditions.iter().all(|condition| condition.holds(view)))
+        Ok(conditions.iter().all(|condition| condition.holds(context)))
     }
 
     /// A judge with this as its goal. Events count from the cursor on.
     ///
     /// # Errors
     ///
-    /// If it is no goal.
+    /// If the phrase is not a goal.
     pub fn judge(self, timeline: &Timeline) -> Result<Judge, PhraseError> {
         let mut task = Task::default();
         self.parse(|line| task.parse_goal(line))?;
@@ -88,7 +88,7 @@ impl Phrase<'_> {
     }
 
     fn parse<T>(self, parse: impl FnOnce(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
-        let source = Source::new(1, self.0);
+        let source = SourceLine::new(1, self.0);
         let mut line = source.line();
         let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
         parsed.map_err(PhraseError::Parse)

@@ -1,8 +1,8 @@
 //! Plays a script: carries out its instructions at the right time, and checks its expectations. All commands are
 //! recorded, so that the history can be replayed without the script.
 //!
-//! A [`Playing`] advances piece by piece, so that a page can answer in between. The time that it takes grows with what
-//! happens, and [`Limits`] end what would never come to an end.
+//! A [`Playing`] advances incrementally, so that the page stays responsive. Its running time grows with the number of
+//! events, and [`Limits`] stop scripts that would never end.
 
 use std::collections::VecDeque;
 
@@ -10,17 +10,17 @@ use raft_core::{ElectionStyle, Instant, NodeId, Role};
 
 use crate::caption::{Caption, Stop};
 use crate::condition::Condition;
-use crate::evaluate::View;
+use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
-use crate::happened::{Happened, Latest, Part};
-use crate::instruction::{Instruction, MessageFault, Which};
+use crate::instruction::{Instruction, MessageFault, MessageScope};
 use crate::limits::Limits;
 use crate::message_filter::MessageFilter;
-use crate::refusal::{expected_of, refusal};
+use crate::refusal::{expected_refusers, refusal};
 use crate::situation::situation;
+use crate::tally::{Epoch, EventTally, Latest};
 use crate::task::Choice;
 use crate::who::Who;
-use crate::{Action, Puzzle, Scenario, Step, When};
+use crate::{Action, Puzzle, Scenario, ScriptStep, When};
 use raft_sim::{
     Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World,
 };
@@ -36,29 +36,29 @@ pub struct Play {
     pub trace_hash: TraceHash,
     /// The cluster at the last moment.
     pub world: World,
-    /// All events; none if the script was [played without them](Scenario::begin).
+    /// All events; `None` if the script was [played without them](Scenario::begin).
     pub events: Vec<Event>,
     /// The captions, each at its moment.
     pub stops: Vec<Stop>,
-    /// What was not as the script says.
+    /// Where the run deviated from the script.
     pub failures: Vec<Failure>,
 }
 
 /// A script that is being played.
 #[derive(Debug)]
 pub struct Playing {
-    player: Replayer,
+    runner: ScriptRunner,
     /// What remains of the script.
-    script: VecDeque<Step>,
+    script: VecDeque<ScriptStep>,
     /// How long a step waits for its condition.
     wait_us_max: u64,
     /// What the first step waits for, if it has begun.
     wait: Option<Wait>,
-    /// How many actions of the first step have been carried out, if it does not wait any longer.
+    /// How many actions of the first step have been carried out; `None` while the step is waiting.
     acted: Option<usize>,
     /// When the last step began.
     begun_at: Moment,
-    /// Whether the script became too much.
+    /// Whether the script exceeded a limit.
     is_stopped: bool,
     /// The properties that the script expects to be violated.
     violates: Vec<Property>,
@@ -67,7 +67,7 @@ pub struct Playing {
 
 /// How far a script has been played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct PlayProgress {
     /// The line of the step that is being played.
     pub line: usize,
     /// The time in the cluster.
@@ -86,31 +86,31 @@ struct Wait {
 
 #[derive(Debug)]
 struct WaitForCondition {
-    /// The part of the history that began with the wait.
-    part: Part,
-    /// The cluster as it was then, if the condition had come true while the last `when` waited. If it does not come true
-    /// again, the script continues from there.
-    before: Option<Box<Before>>,
+    /// The epoch that began with the wait.
+    epoch: Epoch,
+    /// The cluster at the start of the wait, if the condition had come true while the previous `when` was waiting. If
+    /// it does not come true again, the script continues from this state.
+    checkpoint: Option<Box<Checkpoint>>,
 }
 
 impl Wait {
-    fn can_go_back(&self) -> bool {
+    fn can_rewind(&self) -> bool {
         self.condition
             .as_ref()
-            .is_some_and(|condition| condition.before.is_some())
+            .is_some_and(|condition| condition.checkpoint.is_some())
     }
 }
 
-/// What is restored after a wait in vain.
+/// The state that is restored after a wait times out.
 #[derive(Debug)]
-struct Before {
+struct Checkpoint {
     world: World,
     latest: Latest,
     commands: usize,
     events: usize,
     messages_seen: u64,
     fault_rules: Vec<FaultRule>,
-    waits: Vec<(Instant, NodeId)>,
+    election_delays: Vec<(Instant, NodeId)>,
 }
 
 /// A fault for messages that are sent from now on.
@@ -126,37 +126,37 @@ struct FaultRule {
 struct OpenQuestion {
     line: usize,
     text: String,
-    /// Its place among the stops.
+    /// The question's position in the list of stops.
     stop: usize,
     choices: Vec<Choice>,
-    since: Part,
+    since: Epoch,
 }
 
 #[derive(Debug)]
-struct Replayer {
+struct ScriptRunner {
     world: World,
     recording: Recording,
     events: Vec<Event>,
     /// Whether events are kept after they have been counted.
     keeps_events: bool,
-    happened: Happened,
+    tally: EventTally,
     limits: Limits,
     /// All steps that the cluster has taken, also those that were undone.
     steps: u64,
-    /// How many messages had been sent when they were last looked at.
+    /// How many messages had been sent when they were last examined.
     messages_seen: u64,
     fault_rules: Vec<FaultRule>,
     /// Servers that were told to time out, and when their waits in a two-stage election end.
-    waits: Vec<(Instant, NodeId)>,
-    /// Where the events begin that count for a step that waits. Steps with a time do not change it, so the next `when` also
+    election_delays: Vec<(Instant, NodeId)>,
+    /// The first epoch whose events count for a waiting step. Timed steps do not change it, so the next `when` also
     /// counts what happens during them.
-    since: Part,
+    since: Epoch,
     /// Where the last `when` began to wait.
-    since_wait: Part,
-    /// The servers of which the script expects that they refuse something.
+    since_wait: Epoch,
+    /// The servers that the script expects to refuse something.
     may_refuse: Vec<Who>,
     /// Servers whose links were changed before they were added, each with the line of the instruction and its text.
-    to_come: Vec<(usize, String, NodeId)>,
+    future_servers: Vec<(usize, String, NodeId)>,
     stops: Vec<Stop>,
     question: Option<OpenQuestion>,
     failures: Vec<Failure>,
@@ -191,7 +191,7 @@ impl Playing {
         Playing {
             begun_at: Moment::default(),
             is_stopped: false,
-            player: Replayer::new(scenario, keeps_events),
+            runner: ScriptRunner::new(scenario, keeps_events),
             script: scenario.script.iter().cloned().collect(),
             wait_us_max: scenario.wait_us_max,
             wait: None,
@@ -206,16 +206,16 @@ impl Playing {
         let Some(step) = self.script.front().filter(|_| !self.is_stopped) else {
             return false;
         };
-        let player = &mut self.player;
+        let runner = &mut self.runner;
         let action = self.acted.and_then(|acted| step.actions.get(acted));
-        let exceeded = player.exceeded();
-        let can_go_back = self.wait.as_ref().is_some_and(Wait::can_go_back);
-        if let Some(reason) = exceeded.clone().filter(|_| !can_go_back) {
+        let exceeded = runner.exceeded();
+        let can_rewind = self.wait.as_ref().is_some_and(Wait::can_rewind);
+        if let Some(reason) = exceeded.clone().filter(|_| !can_rewind) {
             let (line, text) = action.map_or((step.line, &step.text), |(line, text, _)| (*line, text));
-            player.failures.push(Failure {
+            runner.failures.push(Failure {
                 line,
                 text: text.clone(),
-                at: player.world.now(),
+                at: runner.world.now(),
                 kind: FailureKind::TooManySteps,
                 situation: reason,
             });
@@ -225,7 +225,7 @@ impl Playing {
         if let Some(acted) = &mut self.acted {
             *acted += 1;
             match action {
-                Some((line, text, action)) => player.act(*line, text, action),
+                Some((line, text, action)) => runner.act(*line, text, action),
                 None => {
                     self.acted = None;
                     self.script.pop_front();
@@ -234,68 +234,67 @@ impl Playing {
             return true;
         }
         let wait = self.wait.get_or_insert_with(|| {
-            self.begun_at = player.world.moment();
-            player.begin_wait(step, self.wait_us_max)
+            self.begun_at = runner.world.moment();
+            runner.begin_wait(step, self.wait_us_max)
         });
-        if exceeded.is_none() && player.goes_on_waiting(wait, &step.when) {
-            player.step();
+        if exceeded.is_none() && runner.keeps_waiting(wait, &step.when) {
+            runner.step();
             return true;
         }
         let wait = self.wait.take().expect("the step waited");
-        player.end_wait(wait, step);
+        runner.end_wait(wait, step);
         self.acted = Some(0);
         true
     }
 
-    /// How far the script has been played; none: to its end.
+    /// How far the script has been played; `None` once it has ended.
     #[must_use]
-    pub fn progress(&self) -> Option<Progress> {
-        let now = self.player.world.now();
+    pub fn progress(&self) -> Option<PlayProgress> {
+        let now = self.runner.world.now();
         let step = self.script.front()?;
-        Some(Progress {
+        Some(PlayProgress {
             line: step.line,
             now,
             until: self.wait.as_ref().map_or(now, |wait| wait.until),
         })
     }
 
-    /// When the last step that was played began. If the script was stopped, this is before it became too much.
+    /// When the most recent step began. If the script was stopped, this is before it exceeded the limit.
     #[must_use]
     pub fn begun_at(&self) -> Moment {
         self.begun_at
     }
 
-    /// How much work the script has been so far, in steps of the cluster and looks at events and conditions. It is the
-    /// same on every machine.
+    /// The script's cost so far: simulation steps plus examined events and conditions. It is the same on every machine.
     #[must_use]
     pub fn work(&self) -> u64 {
-        self.player.steps + self.player.happened.work()
+        self.runner.steps + self.runner.tally.work()
     }
 
-    /// The result. If the script is not at its end, it is that of the part that was played.
+    /// The result of the part of the script that has been played.
     #[must_use]
     pub fn finish(self) -> Play {
-        let mut player = self.player;
+        let mut runner = self.runner;
         if self.script.is_empty() {
-            player.check_servers();
+            runner.check_servers();
             if let Some(puzzle) = &self.puzzle {
-                player.finish_puzzle(puzzle, self.wait_us_max);
+                runner.finish_puzzle(puzzle, self.wait_us_max);
             }
         }
-        player.check_violations(&self.violates);
+        runner.check_violations(&self.violates);
         Play {
-            end: player.world.moment(),
-            trace_hash: player.world.trace_hash(),
-            world: player.world,
-            recording: player.recording,
-            events: player.events,
-            stops: player.stops,
-            failures: player.failures,
+            end: runner.world.moment(),
+            trace_hash: runner.world.trace_hash(),
+            world: runner.world,
+            recording: runner.recording,
+            events: runner.events,
+            stops: runner.stops,
+            failures: runner.failures,
         }
     }
 }
 
-/// The conditions of a script, outermost ones.
+/// The top-level conditions of a script.
 fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
     scenario.script.iter().flat_map(|step| {
         let awaited = match &step.when {
@@ -314,33 +313,29 @@ fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
     })
 }
 
-impl Replayer {
-    fn new(scenario: &Scenario, keeps_events: bool) -> Replayer {
-        let mut player = Replayer {
+impl ScriptRunner {
+    fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
+        let mut runner = ScriptRunner {
             world: World::new(scenario.config.clone(), scenario.seed),
-            recording: Recording {
-                config: scenario.config.clone(),
-                seed: scenario.seed,
-                commands: Vec::new(),
-            },
+            recording: Recording::new(scenario.config.clone(), scenario.seed),
             events: Vec::new(),
             keeps_events,
-            happened: Happened::new(conditions(scenario)),
+            tally: EventTally::new(conditions(scenario)),
             limits: Limits::default(),
             steps: 0,
             messages_seen: 0,
             fault_rules: Vec::new(),
-            waits: Vec::new(),
-            since: Part::FIRST,
-            since_wait: Part::FIRST,
-            may_refuse: expected_of(conditions(scenario)),
-            to_come: Vec::new(),
+            election_delays: Vec::new(),
+            since: Epoch::FIRST,
+            since_wait: Epoch::FIRST,
+            may_refuse: expected_refusers(conditions(scenario)),
+            future_servers: Vec::new(),
             stops: Vec::new(),
             question: None,
             failures: Vec::new(),
         };
-        player.look_at_messages(0);
-        player
+        runner.process_events(0);
+        runner
     }
 
     /// Adds a failure. `conditions` are the conditions that are false, if it is about any.
@@ -350,7 +345,7 @@ impl Replayer {
                 let ids = self.world.servers().iter().map(Server::id);
                 format!("there are {}", Who::List(ids.collect()))
             }
-            _ => situation(self.view(Part::FIRST), conditions),
+            _ => situation(self.context(Epoch::FIRST), conditions),
         };
         self.failures.push(Failure {
             line,
@@ -361,7 +356,7 @@ impl Replayer {
         });
     }
 
-    fn begin_wait(&mut self, step: &Step, wait_us_max: u64) -> Wait {
+    fn begin_wait(&mut self, step: &ScriptStep, wait_us_max: u64) -> Wait {
         let now = self.world.now();
         let conditions = match &step.when {
             When::At(at) => {
@@ -383,28 +378,28 @@ impl Replayer {
         };
         // What happened while the last `when` waited counts too, if it does not happen again.
         let has_been = !self.holds(conditions, self.since) && self.holds(conditions, self.since_wait);
-        let before = has_been.then(|| {
-            Box::new(Before {
+        let checkpoint = has_been.then(|| {
+            Box::new(Checkpoint {
                 world: self.world.clone(),
-                latest: self.happened.latest().clone(),
+                latest: self.tally.latest().clone(),
                 commands: self.recording.commands.len(),
                 events: self.events.len(),
                 messages_seen: self.messages_seen,
                 fault_rules: self.fault_rules.clone(),
-                waits: self.waits.clone(),
+                election_delays: self.election_delays.clone(),
             })
         });
         Wait {
             until: now.after_us(wait_us_max),
             condition: Some(WaitForCondition {
-                part: self.happened.begin_part(),
-                before,
+                epoch: self.tally.begin_epoch(),
+                checkpoint,
             }),
         }
     }
 
-    /// Whether there is a step to execute before what a step of the script waits for.
-    fn goes_on_waiting(&self, wait: &Wait, when: &When) -> bool {
+    /// Whether the simulation must execute another step before the wait ends.
+    fn keeps_waiting(&self, wait: &Wait, when: &When) -> bool {
         let is_met = match when {
             When::Until(conditions) => self.holds(conditions, self.since),
             When::At(_) | When::After(_) => false,
@@ -412,16 +407,17 @@ impl Replayer {
         !is_met && self.next_step_at().is_some_and(|next| next <= wait.until)
     }
 
-    fn end_wait(&mut self, wait: Wait, step: &Step) {
-        let (Some(WaitForCondition { part, before }), When::Until(conditions)) = (wait.condition, &step.when) else {
+    fn end_wait(&mut self, wait: Wait, step: &ScriptStep) {
+        let (Some(WaitForCondition { epoch, checkpoint }), When::Until(conditions)) = (wait.condition, &step.when)
+        else {
             return self.world.idle_until(wait.until);
         };
         if !self.holds(conditions, self.since) {
-            if let Some(before) = before {
-                self.restore(*before, part);
+            if let Some(checkpoint) = checkpoint {
+                self.restore(*checkpoint, epoch);
             } else {
                 self.world.idle_until(wait.until);
-                let has_been = self.holds(conditions, Part::FIRST);
+                let has_been = self.holds(conditions, Epoch::FIRST);
                 let kind = if has_been {
                     FailureKind::TrueTooEarly
                 } else {
@@ -430,33 +426,33 @@ impl Replayer {
                 self.fail(step.line, &step.text, kind, conditions);
             }
         }
-        self.since_wait = part;
-        self.since = self.happened.begin_part();
+        self.since_wait = epoch;
+        self.since = self.tally.begin_epoch();
     }
 
-    /// Undoes what has happened since a part of the history began.
-    fn restore(&mut self, before: Before, part: Part) {
-        self.happened.forget_since(part, before.latest);
-        self.world = before.world;
-        self.recording.commands.truncate(before.commands);
-        self.events.truncate(before.events);
-        self.messages_seen = before.messages_seen;
-        self.fault_rules = before.fault_rules;
-        self.waits = before.waits;
+    /// Undoes everything since the start of an epoch.
+    fn restore(&mut self, checkpoint: Checkpoint, epoch: Epoch) {
+        self.tally.forget_since(epoch, checkpoint.latest);
+        self.world = checkpoint.world;
+        self.recording.commands.truncate(checkpoint.commands);
+        self.events.truncate(checkpoint.events);
+        self.messages_seen = checkpoint.messages_seen;
+        self.fault_rules = checkpoint.fault_rules;
+        self.election_delays = checkpoint.election_delays;
     }
 
     fn act(&mut self, line: usize, text: &str, action: &Action) {
         let done = match action {
             Action::Expect(conditions) => {
-                if !self.holds(conditions, Part::FIRST) {
+                if !self.holds(conditions, Epoch::FIRST) {
                     self.fail(line, text, FailureKind::False, conditions);
                 }
                 Ok(())
             }
             Action::Say(caption) => self.say(line, text, caption),
             Action::Do(instruction) => {
-                if let Some(id) = instruction.server_to_come(&self.world) {
-                    self.to_come.push((line, text.to_string(), id));
+                if let Some(id) = instruction.future_server(&self.world) {
+                    self.future_servers.push((line, text.to_string(), id));
                 }
                 self.carry_out(instruction)
             }
@@ -469,7 +465,7 @@ impl Replayer {
     /// Adds a stop. It answers the question before it.
     fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
         if let Some(question) = self.question.take() {
-            let is_true = |place: &usize| self.holds(&question.choices[*place].conditions, question.since);
+            let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
             match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
                 [right] => self.stops[question.stop].right_choice = Some(right),
                 ref all => {
@@ -489,12 +485,12 @@ impl Replayer {
             text: text.to_string(),
             stop: self.stops.len() - 1,
             choices: caption.choices.clone(),
-            since: self.happened.begin_part(),
+            since: self.tally.begin_epoch(),
         });
         Ok(())
     }
 
-    /// Checks the solution, goes on until it meets the goals, and says there what was learned.
+    /// Checks the solution, runs until it meets the goals, and adds the "learned" caption there.
     fn finish_puzzle(&mut self, puzzle: &Puzzle, wait_us: u64) {
         let Some(first) = self.stops.first() else { return };
         let span = [first.moment, self.world.moment()];
@@ -516,89 +512,89 @@ impl Replayer {
     }
 
     /// Whether all conditions are true, counting the events from `since` on.
-    fn holds(&self, conditions: &[Condition], since: Part) -> bool {
-        let view = self.view(since);
-        conditions.iter().all(|condition| condition.holds(view))
+    fn holds(&self, conditions: &[Condition], since: Epoch) -> bool {
+        let context = self.context(since);
+        conditions.iter().all(|condition| condition.holds(context))
     }
 
     /// The view for conditions that count the events from `since` on.
-    fn view(&self, since: Part) -> View<'_> {
-        View {
+    fn context(&self, since: Epoch) -> Context<'_> {
+        Context {
             world: &self.world,
-            happened: &self.happened,
+            tally: &self.tally,
             since,
         }
     }
 
     fn step(&mut self) {
         self.steps += 1;
-        match self.next_wait() {
+        match self.next_delay_end() {
             Some((at, server)) if self.world.next_step_at().is_none_or(|next| next > at) => {
-                self.waits.retain(|wait| *wait != (at, server));
+                self.election_delays.retain(|wait| *wait != (at, server));
                 self.world.idle_until(at);
-                if self.is_waiting(server) {
+                if self.is_in_election_delay(server) {
                     self.command(Command::TimeOut { server });
                 }
             }
             _ => {
                 let first = self.events.len();
                 self.world.step(&mut self.events);
-                self.look_at_messages(first);
+                self.process_events(first);
             }
         }
     }
 
     fn next_step_at(&self) -> Option<Instant> {
-        let wait = self.next_wait().map(|(at, _)| at);
+        let wait = self.next_delay_end().map(|(at, _)| at);
         self.world.next_step_at().into_iter().chain(wait).min()
     }
 
-    fn next_wait(&self) -> Option<(Instant, NodeId)> {
-        self.waits.iter().copied().min()
+    fn next_delay_end(&self) -> Option<(Instant, NodeId)> {
+        self.election_delays.iter().copied().min()
     }
 
     /// Whether a server has raised its term in a two-stage election, and is not a candidate yet.
-    fn is_waiting(&self, server: NodeId) -> bool {
-        let node = self.world.server(server).and_then(Server::node);
+    fn is_in_election_delay(&self, server: NodeId) -> bool {
+        let node = self.world.node_of(server);
         node.is_some_and(|node| matches!(node.role(), Role::Follower(follower) if follower.waits_to_stand))
     }
 
-    /// What has become too much, if anything has.
+    /// Describes the exceeded limit, if any.
     fn exceeded(&mut self) -> Option<String> {
-        self.limits.exceeded(&self.world, self.steps, &self.happened)
+        self.limits.exceeded(&self.world, self.steps, &self.tally)
     }
 
     /// The error says why nothing was done.
     fn carry_out(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
         match instruction {
             Instruction::LeaveMessages => self.fault_rules.clear(),
-            Instruction::Messages(fault, Which::Now, filter) => {
+            Instruction::Messages(fault, MessageScope::Now, filter) => {
                 let on_their_way = self.world.in_flight().filter(|in_flight| !in_flight.lost);
-                let meant = on_their_way.filter(|in_flight| filter.matches(in_flight, &self.world));
-                let mut meant: Vec<MessageId> = meant.map(|in_flight| in_flight.id).collect();
-                if meant.is_empty() {
+                let matching = on_their_way.filter(|in_flight| filter.matches(in_flight, &self.world));
+                let mut matching: Vec<MessageId> = matching.map(|in_flight| in_flight.id).collect();
+                if matching.is_empty() {
                     return Err(FailureKind::NoMessage);
                 }
-                meant.sort_by_cached_key(|message| message.0);
-                for &message in &meant {
+                matching.sort_by_cached_key(|message| message.0);
+                for &message in &matching {
                     self.command(fault.command(message));
                 }
             }
             Instruction::Messages(fault, which, filter) => self.fault_rules.push(FaultRule {
                 fault: *fault,
                 filter: filter.clone().settled(&self.world),
-                once: *which == Which::Next,
+                once: *which == MessageScope::Next,
             }),
             instruction => {
                 let mut refused = None;
                 for command in instruction.commands(&self.world)? {
                     if let Command::TimeOut { server } = command {
-                        self.shorten_wait(server);
+                        self.shorten_election_delay(server);
                     }
                     let first = self.events.len();
                     self.record(command);
                     refused = refused.or_else(|| refusal(&self.events[first..], &self.world));
-                    self.look_at_messages(first);
+                    self.process_events(first);
                 }
                 return refused
                     .filter(|refused| !self.is_expected(instruction, refused))
@@ -612,12 +608,7 @@ impl Replayer {
     fn is_expected(&self, instruction: &Instruction, refused: &FailureKind) -> bool {
         let is_named = |by| self.may_refuse.iter().any(|who| who.ids(&self.world).contains(&by));
         match (instruction, refused) {
-            (
-                Instruction::Request {
-                    may_be_refused: true, ..
-                },
-                _,
-            ) => true,
+            (Instruction::Request { may_be_refused, .. }, _) if *may_be_refused => true,
             (_, FailureKind::Refused { by: Some(by), .. }) => is_named(*by),
             _ => false,
         }
@@ -625,18 +616,18 @@ impl Replayer {
 
     /// In a two-stage election a server that times out waits for a random time before it asks for votes. One that a script
     /// names gets the shortest wait, so that it asks first, as in a standard election.
-    fn shorten_wait(&mut self, server: NodeId) {
+    fn shorten_election_delay(&mut self, server: NodeId) {
         let settings = self.world.settings_of(server);
-        if settings.election_style != ElectionStyle::Standard && !self.is_waiting(server) {
+        if settings.election_style != ElectionStyle::Standard && !self.is_in_election_delay(server) {
             let end = self.world.now().after_us(settings.election_timeout_us_min);
-            self.waits.push((end, server));
+            self.election_delays.push((end, server));
         }
     }
 
     fn command(&mut self, command: Command) {
         let first = self.events.len();
         self.record(command);
-        self.look_at_messages(first);
+        self.process_events(first);
     }
 
     fn record(&mut self, command: Command) {
@@ -647,26 +638,26 @@ impl Replayer {
 
     /// Counts the events from `first` on, which have just happened, and applies the fault rules to the messages that were
     /// sent in them. The duplicates that this makes are exempt, or they would be duplicated without end.
-    fn look_at_messages(&mut self, first: usize) {
-        for in_flight in self.note_events(first) {
+    fn process_events(&mut self, first: usize) {
+        for in_flight in self.count_events(first) {
             let applies = |rule: &FaultRule| rule.filter.matches(&in_flight, &self.world);
-            if let Some(place) = self.fault_rules.iter().position(applies) {
-                let fault = self.fault_rules[place].fault;
-                if self.fault_rules[place].once {
-                    self.fault_rules.remove(place);
+            if let Some(position) = self.fault_rules.iter().position(applies) {
+                let fault = self.fault_rules[position].fault;
+                if self.fault_rules[position].once {
+                    self.fault_rules.remove(position);
                 }
                 let first = self.events.len();
                 self.record(fault.command(in_flight.id));
-                self.note_events(first);
+                self.count_events(first);
             }
         }
     }
 
     /// Counts the events from `first` on. Returns the messages that were sent in them and are not lost anyway, in the order
     /// of sending, if there are fault rules for them.
-    fn note_events(&mut self, first: usize) -> Vec<InFlight> {
+    fn count_events(&mut self, first: usize) -> Vec<InFlight> {
         let sent = self.messages_sent();
-        self.happened.count(&self.events[first..], &sent, &self.world);
+        self.tally.count(&self.events[first..], &sent, &self.world);
         if !self.keeps_events {
             self.events.truncate(first);
         }
@@ -678,15 +669,15 @@ impl Replayer {
     /// The messages that have been sent since the last call, in the order of sending, if anything asks for their content.
     fn messages_sent(&mut self) -> Vec<InFlight> {
         let seen = std::mem::replace(&mut self.messages_seen, self.world.messages());
-        if seen == self.messages_seen || self.fault_rules.is_empty() && !self.happened.needs_messages() {
+        if seen == self.messages_seen || self.fault_rules.is_empty() && !self.tally.needs_messages() {
             return Vec::new();
         }
-        self.happened.sent_after(seen, &self.world)
+        self.tally.sent_after(seen, &self.world)
     }
 
     /// Checks that all servers whose links were changed have been added in the end.
     fn check_servers(&mut self) {
-        for (line, text, id) in std::mem::take(&mut self.to_come) {
+        for (line, text, id) in std::mem::take(&mut self.future_servers) {
             if self.world.server(id).is_none() {
                 self.fail(line, &text, FailureKind::NoServer(id), &[]);
             }

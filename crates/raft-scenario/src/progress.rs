@@ -1,17 +1,17 @@
 //! Follows a recording, and finds the first moment at which the goals of a task are met.
 //!
-//! It replays the recording in a world of its own. So the result depends only on the recording and the moment, and not on
-//! how a reader came there: by playing, by seeking, or by a link.
+//! It replays the recording in a world of its own. So the result depends only on the recording and the moment, and not
+//! on how the reader got there: by playing, by seeking, or by a link.
 
 use raft_core::Instant;
 
-use crate::evaluate::View;
-use crate::happened::{Happened, Part};
+use crate::evaluate::Context;
+use crate::tally::{Epoch, EventTally};
 use crate::task::Goal;
 use raft_sim::Replayer;
 use raft_sim::{Moment, Recording};
 
-/// How far a history is with some goals.
+/// A history's progress towards a list of goals.
 #[derive(Clone, Debug)]
 pub(crate) struct GoalProgress {
     goals: Vec<Goal>,
@@ -22,10 +22,10 @@ pub(crate) struct GoalProgress {
     followed: Recording,
     /// The time of the last step, or the later one at which goals had lasted long enough.
     now: Instant,
-    happened: Happened,
-    /// Where the events begin that count; none: the task has not begun.
-    since: Option<Part>,
-    /// How many goals are behind: they were met, and others follow them.
+    tally: EventTally,
+    /// The first epoch whose events count; `None` until the task begins.
+    since: Option<Epoch>,
+    /// How many goals have been met and are no longer evaluated.
     passed: usize,
     /// For each goal, since when its conditions have been true.
     true_since: Vec<Option<Instant>>,
@@ -40,13 +40,9 @@ impl GoalProgress {
     pub(crate) fn new(goals: Vec<Goal>, recording: &Recording, begin: Moment) -> GoalProgress {
         let player = Replayer::new(recording);
         GoalProgress {
-            happened: Happened::new(goals.iter().flat_map(|goal| &goal.conditions)),
+            tally: EventTally::new(goals.iter().flat_map(|goal| &goal.conditions)),
             true_since: vec![None; goals.len()],
-            followed: Recording {
-                config: recording.config.clone(),
-                seed: recording.seed,
-                commands: Vec::new(),
-            },
+            followed: Recording::new(recording.config.clone(), recording.seed),
             now: player.world.now(),
             since: None,
             passed: 0,
@@ -59,7 +55,7 @@ impl GoalProgress {
 
     /// The first moment up to `until` at which all goals are met. It goes on from the last call if it can.
     pub(crate) fn follow(&mut self, recording: &Recording, until: Moment) -> Result<Option<Moment>, Forged> {
-        if !self.leads_to(recording, until) {
+        if !self.is_prefix_of(recording, until) {
             *self = GoalProgress::new(std::mem::take(&mut self.goals), recording, self.begin);
         }
         while self.reached.is_none() {
@@ -69,10 +65,10 @@ impl GoalProgress {
                 world.next_step_at().is_none_or(|step| *due < step) && next.is_none_or(|next| *due <= next)
             };
             if self.since.is_none() && world.steps() >= self.begin.step && self.begin.at <= until.at {
-                self.since = Some(self.happened.begin_part());
-                self.look(self.begin.at);
+                self.since = Some(self.tally.begin_epoch());
+                self.evaluate(self.begin.at);
             } else if let Some(due) = self.due().filter(|due| *due <= until.at).filter(is_before_next) {
-                self.look(due);
+                self.evaluate(due);
             } else if world.steps() < until.step && next.is_some_and(|next| next <= until.at) {
                 self.step(recording)?;
             } else {
@@ -84,8 +80,8 @@ impl GoalProgress {
 
     /// For each goal, how much of it is met at a time before the next step, in percent.
     pub(crate) fn percents(&self, now: Instant) -> Vec<u8> {
-        let percent = |(place, goal): (usize, &Goal)| match self.true_since[place] {
-            _ if place < self.passed => 100,
+        let percent = |(position, goal): (usize, &Goal)| match self.true_since[position] {
+            _ if position < self.passed => 100,
             None => 0,
             Some(since) => {
                 let lasted_us = now.0.saturating_sub(since.0).min(goal.lasts_us);
@@ -97,8 +93,8 @@ impl GoalProgress {
         self.goals.iter().enumerate().map(percent).collect()
     }
 
-    /// Whether what has been replayed is the beginning of a history.
-    fn leads_to(&self, recording: &Recording, until: Moment) -> bool {
+    /// Whether the part replayed so far is a prefix of this history.
+    fn is_prefix_of(&self, recording: &Recording, until: Moment) -> bool {
         let Recording { config, seed, commands } = &self.followed;
         let is_ahead = |moment: Moment| moment.step >= self.player.world.steps() && moment.at >= self.now;
         let next = recording.commands.get(commands.len());
@@ -117,45 +113,45 @@ impl GoalProgress {
             }
             self.followed.commands.push(recorded.clone());
         }
-        step_and_count(&mut self.player, recording, &mut self.happened);
-        self.look(self.player.world.now());
+        step_and_count(&mut self.player, recording, &mut self.tally);
+        self.evaluate(self.player.world.now());
         Ok(())
     }
 
-    /// The places of the goals that count now.
+    /// The positions of the goals that count now.
     fn current(&self) -> std::ops::Range<usize> {
-        let later = (self.passed + 1..self.goals.len()).find(|&place| self.goals[place].follows);
+        let later = (self.passed + 1..self.goals.len()).find(|&position| self.goals[position].follows);
         self.passed..later.unwrap_or(self.goals.len())
     }
 
     /// When the current goals will have lasted long enough, if all are true.
     fn due(&self) -> Option<Instant> {
         self.current()
-            .try_fold(self.now, |due, place| {
-                Some(due.max(self.true_since[place]?.after_us(self.goals[place].lasts_us)))
+            .try_fold(self.now, |due, position| {
+                Some(due.max(self.true_since[position]?.after_us(self.goals[position].lasts_us)))
             })
             .filter(|_| self.since.is_some())
     }
 
     /// Evaluates the current goals. Those that follow them are first evaluated after the next step.
-    fn look(&mut self, now: Instant) {
+    fn evaluate(&mut self, now: Instant) {
         self.now = self.now.max(now);
         let Some(since) = self.since else { return };
-        let view = View {
+        let context = Context {
             world: &self.player.world,
-            happened: &self.happened,
+            tally: &self.tally,
             since,
         };
-        for place in self.current() {
-            let holds = self.goals[place]
+        for position in self.current() {
+            let holds = self.goals[position]
                 .conditions
                 .iter()
-                .all(|condition| condition.holds(view));
-            self.true_since[place] = self.true_since[place].or(Some(self.now)).filter(|_| holds);
+                .all(|condition| condition.holds(context));
+            self.true_since[position] = self.true_since[position].or(Some(self.now)).filter(|_| holds);
         }
         if self.due() == Some(self.now) {
             self.passed = self.current().end;
-            self.since = Some(self.happened.begin_part());
+            self.since = Some(self.tally.begin_epoch());
             self.reached = (self.passed == self.goals.len()).then_some(Moment {
                 step: self.player.world.steps(),
                 at: self.now,
@@ -165,12 +161,12 @@ impl GoalProgress {
 }
 
 /// Replays the next step, and counts what happens in it.
-pub(crate) fn step_and_count(player: &mut Replayer, recording: &Recording, happened: &mut Happened) {
+pub(crate) fn step_and_count(player: &mut Replayer, recording: &Recording, tally: &mut EventTally) {
     let (mut events, messages) = (Vec::new(), player.world.messages());
     player.step(recording, &mut events);
-    let sent = match happened.needs_messages() {
-        true => happened.sent_after(messages, &player.world),
+    let sent = match tally.needs_messages() {
+        true => tally.sent_after(messages, &player.world),
         false => Vec::new(),
     };
-    happened.count(&events, &sent, &player.world);
+    tally.count(&events, &sent, &player.world);
 }

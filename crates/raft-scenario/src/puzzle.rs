@@ -9,7 +9,7 @@ use raft_sim::{Moment, Recording};
 /// The most steps that a cluster gets to reach a goal by itself, so that a busy one does not block a page.
 const WAIT_STEPS_MAX: u64 = 50_000;
 
-/// What a puzzle has besides its [`Task`], which is that of its first caption.
+/// The parts of a puzzle besides its [`Task`], which belongs to its first caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Puzzle {
     /// How many moves its solution has: the fewest that are known.

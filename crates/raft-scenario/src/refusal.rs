@@ -2,7 +2,7 @@
 
 use raft_core::{Change, Configuration, Index, Node, NodeId, Refusal};
 
-use crate::condition::{Condition, ServerEvent};
+use crate::condition::{Condition, EventFilter, ServerEvent};
 use crate::failure::FailureKind;
 use crate::who::Who;
 use raft_sim::{Command, Event, EventKind, World};
@@ -13,7 +13,7 @@ pub(crate) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
     if is_already_so(command, by, why) {
         return None;
     }
-    let node = by.and_then(|id| world.server(id)?.node());
+    let node = by.and_then(|id| world.node_of(id));
     Some(FailureKind::Refused {
         by,
         request: describe_request(command)?,
@@ -42,7 +42,7 @@ fn refused(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
     })
 }
 
-/// To ask for what is the case already is no mistake, like crashing a server that is down.
+/// Asking for what is already the case is not a mistake, just like crashing a server that is down.
 fn is_already_so(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
     match command {
         Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
@@ -52,7 +52,7 @@ fn is_already_so(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
     }
 }
 
-/// The entry with which the change ends that is under way.
+/// The entry that completes the change in progress.
 fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index> {
     match why {
         // The entry that ends a joint configuration comes next.
@@ -62,7 +62,7 @@ fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index
     }
 }
 
-/// What the command asks a leader to do, in the words of a script; none: nothing.
+/// What the command asks a leader to do, in the words of a script; `None` if it is not a request.
 pub(crate) fn describe_request(command: &Command) -> Option<String> {
     Some(match command {
         Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
@@ -87,15 +87,18 @@ fn members(configuration: &Configuration) -> String {
     }
 }
 
-/// The servers of which a script expects that they refuse something.
-pub(crate) fn expected_of<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<Who> {
+/// The servers that a script expects to refuse something.
+pub(crate) fn expected_refusers<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<Who> {
     let mut rest: Vec<&Condition> = conditions.collect();
     let mut expected = Vec::new();
     while let Some(condition) = rest.pop() {
         match condition {
             Condition::Either(groups) => rest.extend(groups.iter().flatten()),
             Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)
-                if matches!(event, ServerEvent::Refused | ServerEvent::RefusedTo(_)) =>
+                if matches!(
+                    event,
+                    EventFilter::Event(ServerEvent::Refused | ServerEvent::RefusedTo(_), _)
+                ) =>
             {
                 expected.push(who.clone());
             }

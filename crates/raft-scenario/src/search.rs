@@ -1,4 +1,4 @@
-//! Searches for other solutions of a puzzle: shorter ones, and ones that go around its idea.
+//! Searches for other solutions of a puzzle: shorter ones, and ones that bypass its idea.
 //!
 //! It tries the moves that the page offers, at random moments, and variations of the author's solution. Finding nothing
 //! is no proof, so the page says "fewest known".
@@ -10,7 +10,7 @@ use crate::judge::{Judge, Verdict};
 use crate::{Play, Scenario};
 use raft_sim::{ClientId, Code, Command, Moment, Recording, Timeline, World};
 
-/// After its last move an attempt runs for as long as the author's whole solution, and so many microseconds more.
+/// After its last move an attempt runs for as long as the author's whole solution, and this many microseconds more.
 const EXTRA_US: u64 = 1_000_000;
 
 /// The commands of one click.
@@ -22,14 +22,14 @@ pub struct Findings {
     /// How many attempts solved the puzzle.
     pub solutions: u64,
     /// The shortest solution, if it has fewer moves than the puzzle says.
-    pub shorter: Option<Found>,
+    pub shorter: Option<Solution>,
     /// A solution without the puzzle's idea.
-    pub around: Option<Found>,
+    pub around: Option<Solution>,
 }
 
 /// A solution.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub struct Solution {
     /// Its history.
     pub recording: Recording,
     /// When it meets the goals.
@@ -38,7 +38,7 @@ pub struct Found {
     pub moves: u64,
 }
 
-impl Found {
+impl Solution {
     /// Its code, for a link.
     #[must_use]
     pub fn code(&self) -> String {
@@ -49,7 +49,8 @@ impl Found {
 }
 
 impl Scenario {
-    /// Makes so many attempts at this puzzle, the same ones each time. None: it is no puzzle, or its script has failures.
+    /// Makes a deterministic series of attempts at this puzzle. Returns `None` if the scenario is not a puzzle, or its
+    /// script fails.
     #[must_use]
     pub fn search(&self, attempts: u64) -> Option<Findings> {
         let (puzzle, play) = (self.puzzle.as_ref()?, self.play());
@@ -73,7 +74,7 @@ impl Scenario {
             };
             findings.solutions += 1;
             let is_around = !matches!(idea.verdict(&recording, at), Verdict::Solved { .. });
-            let found = Found { recording, at, moves };
+            let found = Solution { recording, at, moves };
             if is_around && findings.around.as_ref().is_none_or(|other| moves < other.moves) {
                 findings.around = Some(found.clone());
             }
@@ -147,7 +148,7 @@ impl Search {
         plan
     }
 
-    /// None, that of a few messages, of an election, or of the whole solution.
+    /// A random pause: none, or up to the length of a few messages, an election, or the whole solution.
     fn pause_us(&mut self) -> u64 {
         let most = [1, 60_000, 400_000, self.solution_us + 1][self.below(4) as usize];
         self.below(most)
@@ -169,9 +170,9 @@ fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
     let allowed = play.stops[0].task.allowed.as_ref();
     let count = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&own[..len]).ok());
     let (mut moves, mut last): (Vec<(u64, Move)>, _) = (Vec::new(), begin.at);
-    for (place, (moment, command)) in own.iter().enumerate() {
+    for (position, (moment, command)) in own.iter().enumerate() {
         match moves.last_mut() {
-            Some((_, commands)) if count(place) == count(place + 1) => commands.push(command.clone()),
+            Some((_, commands)) if count(position) == count(position + 1) => commands.push(command.clone()),
             _ => moves.push((moment.at.0 - last.0, vec![command.clone()])),
         }
         last = moment.at;
@@ -182,7 +183,7 @@ fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
 /// What the buttons and the menus of the servers offer.
 fn offered(world: &World) -> Vec<Move> {
     let ids: Vec<NodeId> = world.servers().iter().map(raft_sim::Server::id).collect();
-    let is_free = |id: &ClientId| world.clients().iter().all(|it| it.id() != *id || it.call().is_none());
+    let is_free = |id: &ClientId| world.client(*id).is_none_or(|client| client.call().is_none());
     let client = (1..=3).map(ClientId).find(is_free).unwrap_or(ClientId(1));
     let members = |change| Command::ChangeMembers { change };
     let mut single = vec![

@@ -3,10 +3,10 @@
 use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
 
 use crate::error::{ParseError, ParseErrorKind};
-use crate::instruction::rule;
+use crate::instruction::{disk, rule};
 use crate::line::Line;
 use crate::who::Who;
-use raft_sim::{Config, Workload};
+use raft_sim::{Config, DiskConfig, Workload};
 
 /// A setting and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub enum Setting {
     /// "reordering: 5 %".
     Reordering(u64),
     /// "disk: 2 to 4 ms".
-    Disk(u64, u64),
+    Disk(DiskConfig),
     /// "client timeout: 500 ms".
     ClientTimeout(u64),
     /// "snapshot every: 10 entries".
@@ -64,8 +64,8 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// Parses a setting, and the servers that it is for if it is not for all: "options of S2: pre-vote". None: the line
-    /// does not begin with a setting.
+    /// Parses a setting, and the servers that it is for if it is not for all: "options of S2: pre-vote". `None` if the
+    /// line does not begin with a setting.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Setting, Option<Who>)>, ParseError> {
         let start = *line;
         Setting::parse_after(&start, line)
@@ -98,15 +98,15 @@ impl Setting {
                 whose = of;
                 return true;
             }
-            no_colon = no_colon.filter(|place| place.column() > ahead.column()).or(Some(ahead));
+            no_colon = no_colon
+                .filter(|name_end| name_end.column() > ahead.column())
+                .or(Some(ahead));
             false
         };
         let setting = if is("servers") {
-            {
-                let servers = line.integer("a number of servers, like \"3\"")?;
-                line.accept("servers");
-                Setting::Servers(servers)
-            }
+            let servers = line.integer("a number of servers, like \"3\"")?;
+            line.accept("servers");
+            Setting::Servers(servers)
         } else if is("election timeout") {
             let (min, max) = line.times_us()?;
             Setting::ElectionTimeout(min, max)
@@ -146,8 +146,7 @@ impl Setting {
         } else if is("reordering") {
             Setting::Reordering(line.share_ppm()?)
         } else if is("disk") {
-            let (min, max) = line.times_us()?;
-            Setting::Disk(min, max)
+            Setting::Disk(disk(line)?)
         } else if is("client timeout") {
             Setting::ClientTimeout(line.time_us()?)
         } else if is("snapshot every") {
@@ -155,10 +154,10 @@ impl Setting {
         } else if is("workload") {
             Setting::Workload(workload(line)?)
         } else {
-            let Some(mut place) = no_colon else {
+            let Some(mut name_end) = no_colon else {
                 return Ok(None);
             };
-            return place.expect_colon(beginning).map(|()| None);
+            return name_end.expect_colon(beginning).map(|()| None);
         };
         if whose.is_some() && !setting.can_differ() {
             let hint = match setting.is_of_links() {
@@ -233,11 +232,11 @@ impl Setting {
             }
             Setting::Heartbeat(us) => settings.heartbeat_interval_us = *us,
             Setting::Election(style) => {
-                let is_so = matches!(
+                let stays_two_stage = matches!(
                     (style, settings.election_style),
                     (ElectionStyle::TwoStage { .. }, ElectionStyle::TwoStage { .. })
                 );
-                if !is_so {
+                if !stays_two_stage {
                     settings.election_style = *style;
                 }
             }
@@ -279,7 +278,7 @@ impl Setting {
             Setting::Loss(ppm) => network.loss_ppm = *ppm,
             Setting::Duplication(ppm) => network.duplication_ppm = *ppm,
             Setting::Reordering(ppm) => network.reordering_ppm = *ppm,
-            Setting::Disk(min, max) => (config.disk.write_us_min, config.disk.write_us_max) = (*min, *max),
+            Setting::Disk(disk) => config.disk = disk.clone(),
             Setting::ClientTimeout(us) => config.client_timeout_us = *us,
             Setting::SnapshotEvery(entries) => config.snapshot_every = Some(*entries),
             Setting::Workload(workload) => config.workload = Some(workload.clone()),
@@ -344,9 +343,9 @@ fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
                 workload.keys = number;
                 continue;
             }
-            line.accept_sign("%")
-                .then_some(())
-                .ok_or_else(|| line.expected("\"keys\" or \"%\""))?;
+            if !line.accept_sign("%") {
+                return Err(line.expected("\"keys\" or \"%\""));
+            }
             if line.accept("reads") {
                 workload.reads_percent = number;
             } else if line.accept("compare-and-sets") {

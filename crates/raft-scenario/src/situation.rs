@@ -7,13 +7,13 @@ use raft_core::session::ClientId;
 use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
-use crate::evaluate::{View, configuration};
+use crate::evaluate::{Context, configuration};
 use crate::who::Who;
 use raft_sim::{Config, Server, World, kv};
 
 /// What a condition asks about.
 #[derive(Clone, PartialEq, Eq)]
-enum Topic {
+enum Aspect {
     /// Roles and terms. This is also the answer to conditions that have none of their own.
     Roles,
     Members,
@@ -37,70 +37,72 @@ enum Topic {
 }
 
 /// Describes what these conditions ask about, or else the roles.
-pub(crate) fn situation(view: View<'_>, conditions: &[Condition]) -> String {
+pub(crate) fn situation(context: Context<'_>, conditions: &[Condition]) -> String {
     let mut asked = Vec::new();
     conditions
         .iter()
-        .for_each(|condition| Topic::collect(condition, &mut asked));
-    // "a client" asks about all that there can be.
-    let clients = asked.iter().filter(|topic| matches!(topic, Topic::Client(_))).count();
+        .for_each(|condition| Aspect::collect(condition, &mut asked));
+    // "a client" expands to every possible client. Describe only those that exist.
+    let clients = asked
+        .iter()
+        .filter(|aspect| matches!(aspect, Aspect::Client(_)))
+        .count();
     if clients as u64 == Config::CLIENTS_MAX {
-        let exists = |id: &ClientId| view.world.clients().iter().any(|client| client.id() == *id);
-        asked.retain(|topic| !matches!(topic, Topic::Client(id) if !exists(id)));
+        asked.retain(|aspect| !matches!(aspect, Aspect::Client(id) if context.world.client(*id).is_none()));
     }
     if asked.is_empty() {
-        asked.push(Topic::Roles);
+        asked.push(Aspect::Roles);
     }
-    let answers: Vec<String> = asked.iter().map(|asked| asked.answer(view)).collect();
+    let answers: Vec<String> = asked.iter().map(|asked| asked.answer(context)).collect();
     answers.join("; ")
 }
 
-impl Topic {
+impl Aspect {
     /// Adds what a condition asks about, without duplicates.
-    fn collect(condition: &Condition, all: &mut Vec<Topic>) {
+    fn collect(condition: &Condition, all: &mut Vec<Aspect>) {
         let asked = match condition {
-            Condition::Not(condition) => return Topic::collect(condition, all),
+            Condition::Not(condition) => return Aspect::collect(condition, all),
             Condition::Either(groups) => {
                 let conditions = groups.iter().flatten();
-                return conditions.for_each(|condition| Topic::collect(condition, all));
+                return conditions.for_each(|condition| Aspect::collect(condition, all));
             }
-            Condition::Member(..) | Condition::Members(_) => Topic::Members,
-            Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Topic::Client(*client),
+            Condition::Member(..) | Condition::Members(_) => Aspect::Members,
+            Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Aspect::Client(*client),
             Condition::Server(_, state) => match state {
-                ServerState::VotedFor(_) => Topic::Votes,
-                ServerState::Entries(_) => Topic::Entries,
-                ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Topic::Entry(*index),
-                ServerState::Log(_) => Topic::Log,
-                ServerState::Logged(key, _) => Topic::Logged(key.clone()),
-                ServerState::Committed(_) => Topic::Committed,
-                ServerState::HasSnapshot(_) => Topic::Snapshots,
-                ServerState::DiskIsStalled | ServerState::Writes => Topic::Disks,
-                ServerState::ClockRuns(_) => Topic::Clocks,
+                ServerState::VotedFor(_) => Aspect::Votes,
+                ServerState::Entries(_) => Aspect::Entries,
+                ServerState::Entry { index, .. } | ServerState::Lacks { index, .. } => Aspect::Entry(*index),
+                ServerState::Log(_) => Aspect::Log,
+                ServerState::Logged(key, _) => Aspect::Logged(key.clone()),
+                ServerState::Committed(_) => Aspect::Committed,
+                ServerState::HasSnapshot(_) => Aspect::Snapshots,
+                ServerState::DiskIsStalled | ServerState::IsWriting => Aspect::Disks,
+                ServerState::ClockRuns(_) => Aspect::Clocks,
                 ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => {
-                    Topic::KnownMembers
+                    Aspect::KnownMembers
                 }
-                ServerState::Believes(Belief::Leader(_)) => Topic::KnownLeaders,
-                ServerState::Believes(Belief::HasEntry(..)) => Topic::KnownLogs,
-                ServerState::Value(key, _) => Topic::Value(key.clone()),
-                _ => Topic::Roles,
+                ServerState::Believes(Belief::Leader(_)) => Aspect::KnownLeaders,
+                ServerState::Believes(Belief::HasEntry(..)) => Aspect::KnownLogs,
+                ServerState::Value(key, _) => Aspect::Value(key.clone()),
+                _ => Aspect::Roles,
             },
-            _ => Topic::Roles,
+            _ => Aspect::Roles,
         };
         if !all.contains(&asked) {
             all.push(asked);
         }
     }
 
-    fn answer(&self, view: View<'_>) -> String {
-        let world = view.world;
+    fn answer(&self, context: Context<'_>) -> String {
+        let world = context.world;
         match self {
-            Topic::Client(client) => of_client(view, *client),
-            Topic::Roles => {
+            Aspect::Client(client) => of_client(context, *client),
+            Aspect::Roles => {
                 let servers = world.servers().iter();
                 let servers = servers.map(|server| format!("S{} {}", server.id(), self.of(server)));
                 servers.collect::<Vec<_>>().join(", ")
             }
-            Topic::Members => describe_members(&configuration(world)),
+            Aspect::Members => describe_members(&configuration(world)),
             _ => self.of_servers(world),
         }
     }
@@ -134,40 +136,40 @@ impl Topic {
     /// The state of a server, without its name.
     fn of(&self, server: &Server) -> String {
         let state = self.of_running(server).unwrap_or_else(|| "is down".to_string());
-        let is_paused = *self == Topic::Roles && server.is_paused();
+        let is_paused = *self == Aspect::Roles && server.is_paused();
         state + if is_paused { " (paused)" } else { "" }
     }
 
-    /// None: the server is down, and its disk does not say.
+    /// Returns `None` if the server is down and its disk does not have the answer.
     fn of_running(&self, server: &Server) -> Option<String> {
         let node = server.node();
-        let log = node.map_or(&server.disk().stable().log, |node| node.log());
+        let log = server.log();
         Some(match self {
-            Topic::Roles | Topic::Members | Topic::Client(_) => role(node?),
-            Topic::Votes => match node?.voted_for() {
+            Aspect::Roles | Aspect::Members | Aspect::Client(_) => role(node?),
+            Aspect::Votes => match node?.voted_for() {
                 Some(id) => format!("voted for S{id}"),
                 None => "voted for nobody".to_string(),
             },
-            Topic::Entries => match log.last_index() {
+            Aspect::Entries => match log.last_index() {
                 Index(1) => "has 1 entry".to_string(),
                 last => format!("has {last} entries"),
             },
-            Topic::Entry(index) if log.last_index() < *index => format!("has no entry {index}"),
-            Topic::Entry(index) => {
+            Aspect::Entry(index) if log.last_index() < *index => format!("has no entry {index}"),
+            Aspect::Entry(index) => {
                 let term = log.term_at(*index);
                 let term = term.map_or_else(|| " in a snapshot".to_string(), |term| format!(" of term {term}"));
                 let is_on_disk = node.is_none_or(|node| node.durable_index() >= *index);
                 let disk = if is_on_disk { "" } else { ", not yet on disk" };
                 format!("has entry {index}{term}{disk}")
             }
-            Topic::Log => {
+            Aspect::Log => {
                 let terms = node?.log().iter_from(Index(1)).map(|(_, entry)| entry.term.to_string());
                 match joined(terms, " ") {
                     terms if terms.is_empty() => "has no entries".to_string(),
                     terms => format!("has log {terms}"),
                 }
             }
-            Topic::Logged(key) => {
+            Aspect::Logged(key) => {
                 let entries = node?.log().iter_from(Index(1));
                 let put = entries.filter_map(|(_, entry)| match &entry.payload {
                     Payload::Command(command) => match &command.write {
@@ -181,27 +183,27 @@ impl Topic {
                     put => format!("logged {put}"),
                 }
             }
-            Topic::Committed => format!("has committed {}", node?.commit_index()),
-            Topic::Snapshots => match node.map_or(&*server.disk().stable().snapshot, Node::snapshot).last {
+            Aspect::Committed => format!("has committed {}", node?.commit_index()),
+            Aspect::Snapshots => match node.map_or(&*server.disk().stable().snapshot, Node::snapshot).last {
                 last if last.index == Index(0) => "has no snapshot".to_string(),
                 last => format!("has a snapshot up to entry {}", last.index),
             },
-            Topic::Disks if server.disk().is_stalled() => "has a stalled disk".to_string(),
-            Topic::Disks => match server.disk().pending() {
+            Aspect::Disks if server.disk().is_stalled() => "has a stalled disk".to_string(),
+            Aspect::Disks => match server.disk().pending() {
                 0 => "writes nothing".to_string(),
                 _ => "is writing".to_string(),
             },
-            Topic::Clocks => match server.clock().drift_ppm() {
+            Aspect::Clocks => match server.clock().drift_ppm() {
                 0 => "has a clock that runs right".to_string(),
                 fast @ 1.. => format!("has a clock that runs {} % fast", fast as f64 / 10_000.0),
                 slow => format!("has a clock that runs {} % slow", slow.unsigned_abs() as f64 / 10_000.0),
             },
-            Topic::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
-            Topic::KnownLeaders => match node?.leader() {
+            Aspect::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
+            Aspect::KnownLeaders => match node?.leader() {
                 Some(leader) => format!("believes S{leader} leads"),
                 None => "believes nobody leads".to_string(),
             },
-            Topic::KnownLogs => {
+            Aspect::KnownLogs => {
                 let Some(leader) = node?.leader_state() else {
                     return Some("is no leader".to_string());
                 };
@@ -209,7 +211,7 @@ impl Topic {
                 let peers = peers.map(|(id, peer)| format!("S{id} has entry {}", peer.match_index));
                 format!("believes {}", peers.collect::<Vec<_>>().join(" and "))
             }
-            Topic::Value(key) => match node.and(server.state())?.get(key) {
+            Aspect::Value(key) => match node.and(server.state())?.get(key) {
                 Some(value) => format!("has {key}={value}"),
                 None => format!("has no {key}"),
             },
@@ -229,8 +231,8 @@ fn describe_members(members: &Configuration) -> String {
 }
 
 /// The latest answer to a client, and whether it is waiting for another one.
-fn of_client(view: View<'_>, client: ClientId) -> String {
-    let told = match view.happened.latest().answer_to(client) {
+fn of_client(context: Context<'_>, client: ClientId) -> String {
+    let told = match context.tally.latest().answer_to(client) {
         None => "has no answer yet".to_string(),
         Some((None, _)) => "was last told not as expected".to_string(),
         Some((Some((key, value)), is_stale)) => {
@@ -241,8 +243,10 @@ fn of_client(view: View<'_>, client: ClientId) -> String {
             }
         }
     };
-    let mut clients = view.world.clients().iter();
-    let waits = clients.any(|state| state.id() == client && state.call().is_some());
+    let waits = context
+        .world
+        .client(client)
+        .is_some_and(|client| client.call().is_some());
     format!("c{} {told}{}", client.0, if waits { ", and waits" } else { "" })
 }
 

@@ -24,18 +24,18 @@ fn char_in_ascii(char: char) -> char {
 }
 
 /// Whether a word is this keyword. Upper and lower case, singular and plural make no difference.
-pub(crate) fn is_keyword(said: &str, keyword: &str) -> bool {
+pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
     const IRREGULAR: &[[&str; 2]] = &[["is", "are"], ["has", "have"], ["was", "were"], ["entry", "entries"]];
     let same = |one: &str, other: &str| one.eq_ignore_ascii_case(other);
     // Units are shorter: "ms" is not the plural of "m".
     let is_one_more =
         |many: &str, one: &str| one.len() > 2 && many.strip_suffix(['s', 'S']).is_some_and(|s| same(s, one));
-    same(said, keyword)
-        || is_one_more(said, keyword)
-        || is_one_more(keyword, said)
+    same(token, keyword)
+        || is_one_more(token, keyword)
+        || is_one_more(keyword, token)
         || IRREGULAR
             .iter()
-            .any(|[one, many]| same(said, one) && same(keyword, many) || same(said, many) && same(keyword, one))
+            .any(|[one, many]| same(token, one) && same(keyword, many) || same(token, many) && same(keyword, one))
 }
 
 /// Other words for a keyword, in both languages. They are not accepted, but suggested in errors.
@@ -88,9 +88,9 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
         // At most a third of the letters can be wrong: "as" does not mean "at".
         let letters = keyword.chars().count();
         let most = letters / 3;
-        let said = (1..=count.min(words.len())).map(|count| words[..count].join(" "));
-        let said = said.filter(|said| said.chars().count().abs_diff(letters) <= most);
-        let distance = said.map(|said| distance(&said, keyword)).min().unwrap_or(usize::MAX);
+        let token = (1..=count.min(words.len())).map(|count| words[..count].join(" "));
+        let token = token.filter(|token| token.chars().count().abs_diff(letters) <= most);
+        let distance = token.map(|token| distance(&token, keyword)).min().unwrap_or(usize::MAX);
         if distance <= most && nearest.is_none_or(|(least, _)| distance < least) {
             nearest = Some((distance, keyword));
         }
@@ -98,8 +98,7 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
     nearest.map(|(_, keyword)| keyword.to_string())
 }
 
-/// The edit distance: how many letters must be added, removed, changed or swapped with their neighbour. It is own code
-/// to keep the page's download small.
+/// The edit distance: how many letters must be added, removed, changed or swapped with their neighbour.
 fn distance(one: &str, other: &str) -> usize {
     let letters = |text: &str| text.to_lowercase().chars().collect::<Vec<char>>();
     let (one, other) = (letters(one), letters(other));
@@ -141,16 +140,16 @@ mod tests {
 
     #[test]
     fn keywords_are_the_same_for_one_and_for_several() {
-        for (said, keyword) in [
+        for (token, keyword) in [
             ("Server", "servers"),
             ("lead", "leads"),
             ("have", "has"),
             ("ENTRIES", "entry"),
         ] {
-            assert!(is_keyword(said, keyword), "{said} is {keyword}");
+            assert!(is_keyword(token, keyword), "{token} is {keyword}");
         }
-        for (said, keyword) in [("m", "ms"), ("u", "us"), ("los", "lost"), ("as", "a")] {
-            assert!(!is_keyword(said, keyword), "{said} is not {keyword}");
+        for (token, keyword) in [("m", "ms"), ("u", "us"), ("los", "lost"), ("as", "a")] {
+            assert!(!is_keyword(token, keyword), "{token} is not {keyword}");
         }
     }
 
@@ -162,7 +161,7 @@ mod tests {
                 ["at", "when", "time out", "latency", "pre-vote", "term", "标题", "crash"].into_iter(),
             )
         };
-        for (said, meant) in [
+        for (token, meant) in [
             ("latncy: 10 ms", Some("latency")),
             ("wjen S1 leads", Some("when")),
             ("timeout S1", Some("time out")),
@@ -179,7 +178,7 @@ mod tests {
             (": 5", None),
             ("", None),
         ] {
-            assert_eq!(nearest(said).as_deref(), meant, "{said}");
+            assert_eq!(nearest(token).as_deref(), meant, "{token}");
         }
     }
 

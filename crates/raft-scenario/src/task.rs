@@ -1,4 +1,4 @@
-//! Tasks: what a reader is to bring about, and by which means.
+//! Tasks: the reader's goals, and the tools allowed for reaching them.
 //!
 //! ```text
 //! goal: S2 is down for 100 ms | S2 is switched off | S2 已关机
@@ -10,20 +10,20 @@ use crate::LocalizedText;
 use crate::allowed::Allowed;
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::line::{Line, Source};
+use crate::line::{Line, SourceLine};
 
 /// Goals, and what the reader may do to reach them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
     /// All must be met at the same moment, up to the next one that [follows](Goal::follows) them.
     pub goals: Vec<Goal>,
-    /// None: there are no limits.
+    /// The allowed tools; `None` if there are no limits.
     pub allowed: Option<Allowed>,
     /// Its lines without their words, for [`Task::parse`].
     pub source: String,
 }
 
-/// One line of what is to be reached.
+/// One goal of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     /// Whether it counts only strictly after the goals above it were met.
@@ -53,8 +53,8 @@ impl Task {
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
-        for (place, written) in text.lines().enumerate() {
-            let source = Source::new(place + 1, written);
+        for (position, written) in text.lines().enumerate() {
+            let source = SourceLine::new(position + 1, written);
             let mut line = source.line();
             if !task.parse_line(&mut line)? {
                 return Err(line.expected("\"goal\" or \"may\""));
@@ -63,7 +63,7 @@ impl Task {
         Ok(task)
     }
 
-    /// Adds a line. Returns whether it is one of a task.
+    /// Adds a line. Returns whether the line belongs to a task.
     pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
         let start = *line;
         if line.accept("goal") {

@@ -6,17 +6,18 @@ use crate::line::Line;
 /// A condition on the number of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Times {
-    /// So many events.
+    /// This many events.
     Exactly(u64),
-    /// So many events or more.
+    /// This many events or more.
     AtLeast(u64),
-    /// So many events or fewer.
+    /// This many events or fewer.
     AtMost(u64),
 }
 
 impl Times {
-    /// Parses "twice", "3 times" or "at least once"; none: the text does not continue with a number of times. A step
-    /// that waits until something happens "twice" continues after the second time, so then the number is a minimum.
+    /// Parses "twice", "3 times" or "at least once"; `None` if the text does not continue with a number of times. A
+    /// step that waits until something happens "twice" continues after the second time, so then the number is a
+    /// minimum.
     pub(crate) fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Option<Times>, ParseError> {
         let plain = if is_awaited { Times::AtLeast } else { Times::Exactly };
         let bound: Option<fn(u64) -> Times> = if line.accept("at least") {

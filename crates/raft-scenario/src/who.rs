@@ -148,27 +148,16 @@ impl Who {
             server.node().is_some_and(|node| is_follower(node.role()))
         };
         let followers = || world.servers().iter().filter(follows).map(Server::id);
+        let first = |matches: fn(&&Server) -> bool| world.servers().iter().find(matches).map(Server::id);
         let is_down = |server: &&Server| server.node().is_none();
-        let stands = |server: &&Server| {
+        let is_candidate = |server: &&Server| {
             let role = server.node().map(raft_core::Node::role);
             matches!(role, Some(Role::Candidate(_) | Role::PreCandidate(_)))
         };
         match self {
             Who::Server(id) => vec![*id],
-            Who::Candidate => world
-                .servers()
-                .iter()
-                .find(stands)
-                .map(Server::id)
-                .into_iter()
-                .collect(),
-            Who::Crashed => world
-                .servers()
-                .iter()
-                .find(is_down)
-                .map(Server::id)
-                .into_iter()
-                .collect(),
+            Who::Candidate => first(is_candidate).into_iter().collect(),
+            Who::Crashed => first(is_down).into_iter().collect(),
             Who::Leader => leader.into_iter().collect(),
             Who::Follower => followers().take(1).collect(),
             Who::Followers => followers().collect(),

@@ -16,7 +16,7 @@ fn holds(script: &str) {
 }
 
 #[test]
-fn a_candidate_that_receives_nothing_does_not_prevent_a_leader() {
+fn deaf_candidate_does_not_block_elections() {
     for servers in 3..=9 {
         holds(&format!(
             "servers: {servers}\n\
@@ -29,7 +29,7 @@ fn a_candidate_that_receives_nothing_does_not_prevent_a_leader() {
 }
 
 #[test]
-fn followers_that_hear_nothing_do_not_stop_a_cluster() {
+fn deaf_followers_do_not_stop_the_cluster() {
     for election in ["standard", "two-stage"] {
         holds(&format!(
             "servers: 9\nelection: {election}\npatience: 10 s\n\
@@ -44,7 +44,7 @@ fn followers_that_hear_nothing_do_not_stop_a_cluster() {
 }
 
 #[test]
-fn with_both_options_a_follower_that_receives_nothing_deposes_no_leader() {
+fn deaf_follower_deposes_nobody_with_both_options() {
     holds(
         "servers: 5\noptions: pre-vote, check-quorum\n\
          at 0 ms: time out S2\n\
@@ -68,7 +68,7 @@ fn removed_servers_learn_of_their_removal() {
 }
 
 #[test]
-fn a_server_removed_while_it_was_away_deposes_no_leader() {
+fn server_removed_while_away_deposes_nobody() {
     for (away, back) in [
         ("isolate S5", "rejoin S5"),
         ("crash S5", "restart S5"),
@@ -86,7 +86,7 @@ fn a_server_removed_while_it_was_away_deposes_no_leader() {
 }
 
 #[test]
-fn a_restarted_member_does_not_help_a_removed_server() {
+fn restarted_member_does_not_help_a_removed_server() {
     for options in ["", "options: check-quorum\n"] {
         holds(&format!(
             "servers: 5\n{options}\

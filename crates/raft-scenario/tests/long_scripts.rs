@@ -8,7 +8,7 @@ fn parse(rest: &str) -> Scenario {
     Scenario::parse(&format!("title: t\n{rest}")).unwrap_or_else(|error| panic!("{error}\n{rest}"))
 }
 
-/// Plays a script, and returns how much work it was.
+/// Plays a script and returns the work that it took.
 fn work(rest: &str) -> u64 {
     let mut playing = parse(rest).begin();
     let mut slices = 0..10_000_000;
@@ -28,7 +28,7 @@ fn lines(count: u64, line: impl Fn(u64) -> String) -> String {
     })
 }
 
-/// A script of a size.
+/// Generates a script of a given size.
 type ScriptOf = fn(u64) -> String;
 
 /// Each script is twice as long as another one, in its text or in what happens.
@@ -87,7 +87,7 @@ fn stopped(rest: &str) -> Play {
 }
 
 #[test]
-fn a_script_that_never_ends_is_stopped_where_it_is_and_told_why() {
+fn endless_script_stops_with_a_reason() {
     let flood = "servers: 9\nlatency: 3600 s\nelection timeout: 2 to 4 ms\nheartbeat: 1 ms\nat 10 s: crash S1\nat 11 s: crash S2";
     let play = stopped(flood);
     let [failure] = &play.failures[..] else {
@@ -102,7 +102,7 @@ fn a_script_that_never_ends_is_stopped_where_it_is_and_told_why() {
 }
 
 #[test]
-fn messages_that_a_script_multiplies_are_too_many_at_some_time() {
+fn multiplying_messages_hit_the_limit() {
     let double = "  duplicate the message\n".repeat(40);
     let play = stopped(&format!("latency: 1 s\nat 0 ms: time out S1\n+1 ms:\n{double}"));
     let line = play.failures[0].line;

@@ -29,7 +29,7 @@ fn puzzles() -> impl Iterator<Item = (&'static str, Scenario)> {
 }
 
 #[test]
-fn each_puzzle_is_solved_by_its_solution_and_not_by_waiting() {
+fn puzzles_need_their_solutions() {
     assert_eq!(puzzles().count(), 16);
     for (name, scenario) in puzzles() {
         let (puzzle, play) = (scenario.puzzle.as_ref().unwrap(), scenario.play());
@@ -52,7 +52,7 @@ fn each_puzzle_is_solved_by_its_solution_and_not_by_waiting() {
 }
 
 #[test]
-fn the_search_finds_no_shorter_way_and_none_around_the_idea() {
+fn search_finds_no_shortcut() {
     let attempts = std::env::var("PUZZLE_ATTEMPTS").map_or(ATTEMPTS, |number| number.parse().expect("a number"));
     let mut wrong = Vec::new();
     for (name, scenario) in puzzles() {
@@ -147,7 +147,7 @@ fn wrong_ways_do_not_count() {
             "then: time out S1\n+20 ms: time out S2\n+20 ms: time out S3\n+20 ms: time out S4",
         ),
         ("two-links", "then: heal S1 <-> S2; heal S3 <-> S4"),
-        // A crashed leader is none.
+        // A crashed leader does not count as a leader.
         ("two-leaders", "then: crash S1"),
         // The write is late, but its client hears of it.
         ("nobody-was-told", "then: crash S1; write x=1 by c1 to S1\n+25 s"),
@@ -197,7 +197,7 @@ fn moves_that_are_not_allowed_are_named() {
 }
 
 #[test]
-fn a_recording_that_was_tampered_with_proves_nothing() {
+fn tampered_recording_is_rejected() {
     type Tamper = fn(&mut Recording);
     let cheats: [(Tamper, Verdict); 5] = [
         (|recording| recording.seed += 1, Verdict::OtherStart),
@@ -216,7 +216,7 @@ fn a_recording_that_was_tampered_with_proves_nothing() {
 }
 
 #[test]
-fn a_verdict_does_not_depend_on_the_way_to_its_moment() {
+fn verdict_is_independent_of_seek_order() {
     let steps = "then: write x=1 by c1 to S1\nwhen S1 sent entries with 2 to S5: crash S1";
     let (mut judge, recording, _) = attempt("nobody-was-told", steps);
     let fresh = judge.clone();
@@ -237,7 +237,7 @@ fn a_verdict_does_not_depend_on_the_way_to_its_moment() {
 }
 
 #[test]
-fn a_goal_lasts_without_a_break_and_then_means_afterwards() {
+fn goals_must_last_and_follow_in_order() {
     let solved_ms = |goals: &str| {
         let script = "at 10 ms: say: Go.\nsolution: crash S1\nat 60 ms: restart S1\nat 70 ms: crash S1\nat 900 ms";
         let text = format!("title: t\n{goals}\nmay: everything\nmoves: 3\n{script}");
@@ -304,7 +304,7 @@ fn the_author_is_told_what_is_wrong_with_a_puzzle() {
 }
 
 #[test]
-fn every_question_of_an_example_has_choices_in_both_languages() {
+fn questions_have_choices_in_both_languages() {
     let stops = all().flat_map(|included| included.scenario().play().stops);
     let questions: Vec<_> = stops.filter(|stop| stop.is_question).collect();
     assert!(questions.len() > 50);

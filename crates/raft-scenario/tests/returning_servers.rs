@@ -1,4 +1,4 @@
-//! A server that comes back learns what it has missed, at the price that this costs. Each script is played with many
+//! A server that comes back learns what it has missed, without wasting messages. Each script is played with many
 //! seeds and options.
 
 use raft_scenario::Scenario;
@@ -27,7 +27,7 @@ const ELECTIONS: [&str; 3] = [
 ];
 
 #[test]
-fn a_removed_server_that_does_not_know_the_leader_is_told() {
+fn removal_is_reported_without_a_known_leader() {
     for election in ELECTIONS {
         holds(
             &format!("servers: 3\n{election}\nbatch: 1 byte\nin flight: 1 message"),
@@ -44,7 +44,7 @@ fn a_removed_server_that_does_not_know_the_leader_is_told() {
     }
 }
 
-/// S1 and S2 are no members either, but they know who is.
+/// S1 and S2 are not members either, but they know who is.
 #[test]
 fn a_removed_server_is_told_by_removed_servers() {
     holds(
@@ -112,7 +112,7 @@ fn a_removed_leader_that_had_begun_a_change_is_told() {
 }
 
 #[test]
-fn a_dead_server_that_was_removed_gets_no_more_messages() {
+fn removed_dead_server_gets_no_messages() {
     holds(
         "servers: 3\nworkload: 3 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
         "at 50 ms: time out S1\n\
@@ -124,7 +124,7 @@ fn a_dead_server_that_was_removed_gets_no_more_messages() {
 
 /// S5 has the higher term of the two, and S4 learns of it while it receives the snapshot.
 #[test]
-fn a_removed_server_gets_the_whole_snapshot_although_its_term_rises() {
+fn removed_server_gets_snapshot_despite_rising_term() {
     holds(
         "servers: 5\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte",
         "at 50 ms: time out S1\n\
@@ -140,7 +140,7 @@ fn a_removed_server_gets_the_whole_snapshot_although_its_term_rises() {
 }
 
 #[test]
-fn a_leader_that_compacts_its_log_stops_telling_a_removed_server() {
+fn removal_finishes_despite_compaction() {
     holds(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
         "at 50 ms: time out S1\n\
@@ -153,7 +153,7 @@ fn a_leader_that_compacts_its_log_stops_telling_a_removed_server() {
 }
 
 #[test]
-fn a_server_that_joined_a_moment_ago_is_told_of_its_removal() {
+fn removal_reaches_a_server_that_just_joined() {
     for change in ["remove S4", "replace members by S1, S2, S3"] {
         holds(
             "servers: 3",
@@ -171,7 +171,7 @@ fn a_server_that_joined_a_moment_ago_is_told_of_its_removal() {
 }
 
 #[test]
-fn a_lost_chunk_of_a_snapshot_is_sent_again_to_a_removed_server() {
+fn lost_chunk_is_resent_to_a_removed_server() {
     holds(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes",
         "at 50 ms: time out S1\n\
@@ -218,7 +218,7 @@ fn a_removed_learner_is_told() {
 }
 
 #[test]
-fn a_server_that_lost_its_disk_gets_the_log_when_it_is_added_again() {
+fn erased_server_catches_up_when_added_again() {
     for joins in ["voter", "learner"] {
         holds(
             "servers: 3\nbatch: 10 bytes\nworkload: 2 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
@@ -234,7 +234,7 @@ fn a_server_that_lost_its_disk_gets_the_log_when_it_is_added_again() {
 }
 
 #[test]
-fn a_snapshot_is_sent_once_however_often_the_network_repeats_it() {
+fn snapshot_is_sent_once_despite_duplication() {
     // The snapshot has about 60 bytes.
     holds(
         "servers: 3\ncompaction keeps: 0 entries\nsnapshot chunk: 1 byte\nduplication: 50 %\nreordering: 30 %\n\
@@ -274,7 +274,7 @@ fn a_slow_follower_needs_one_snapshot_under_load() {
 
 /// Messages overtake each other. A follower rejects those that arrive too early, but most entries are sent once.
 #[test]
-fn a_follower_that_is_behind_gets_each_entry_a_few_times_at_most() {
+fn lagging_follower_gets_few_copies_of_each_entry() {
     holds(
         "servers: 3\nbatch: 1 byte\nworkload: 4 clients every 50 ms, 4 keys, 0 % reads, 0 % compare-and-sets",
         "at 50 ms: time out S1\n\

@@ -7,7 +7,7 @@ use raft_sim::{Code, Property};
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../raft-sim/tests/violations.txt");
 
 #[test]
-fn each_property_that_a_scenario_violates_has_a_golden_recording() {
+fn violated_properties_have_golden_recordings() {
     let scenarios: Vec<_> = included::all().map(Included::scenario).collect();
     let violating = |property| scenarios.iter().find(|it| it.violates().contains(property));
     let violating: Vec<_> = Property::ALL.iter().filter_map(violating).collect();

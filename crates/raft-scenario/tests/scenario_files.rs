@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE};
-use raft_scenario::{Action, Saved, Scenario, When, in_chinese};
+use raft_scenario::{Action, DecodedFile, Scenario, When, in_chinese};
 use raft_sim::Config;
 
 #[path = "../examples/play/text.rs"]
@@ -53,7 +53,7 @@ fn full_width_characters_count_as_ascii() {
 }
 
 #[test]
-fn word_processors_change_arrows_dashes_and_quotation_marks() {
+fn typographic_signs_are_accepted() {
     check_same(&[
         (
             "latency: 10–15 ms\nat 0 ms: cut S1 → S2; cut S1 ↔ S3; cut S2 –> S3",
@@ -64,7 +64,7 @@ fn word_processors_change_arrows_dashes_and_quotation_marks() {
 }
 
 #[test]
-fn one_or_several_spaces_and_synonyms_make_no_difference() {
+fn spacing_and_synonyms_are_tolerated() {
     check_same(&[
         ("server: 3\nat 0ms: crash S1", "servers: 3\nat 0 ms: crash S1"),
         ("batch: 1 bytes\nat 0: crash S 1", "batch: 1 byte\nat 0 ms: crash S1"),
@@ -319,7 +319,7 @@ fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 #[test]
-fn files_are_read_in_the_encoding_that_they_were_saved_in() {
+fn file_encoding_is_detected() {
     let traditional = "標題: 選舉\nat 0 ms: crash S1\n";
     for (bytes, text, encoding, is_guess) in [
         (CHINESE.into(), CHINESE, UTF_8, false),
@@ -342,7 +342,7 @@ fn files_are_read_in_the_encoding_that_they_were_saved_in() {
         (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
         (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
     ] {
-        let expected = Saved {
+        let expected = DecodedFile {
             text: text.to_string(),
             encoding: encoding.name(),
             is_guess,

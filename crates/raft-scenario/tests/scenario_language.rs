@@ -154,7 +154,7 @@ fn a_refused_request_can_be_expected() {
         "remove S3 at S2\nexpect S2 refused to remove S3 and not S2 refused to remove S1",
         "try to remove S3 at S2",
         "crash S1; try to remove S3",
-        // What is the case already needs no change.
+        // Asking for the current state is not a failure.
         "remove S3\nwhen S1 has committed 2: remove S3",
         "transfer leadership to S1",
     ] {
@@ -184,7 +184,7 @@ fn disks_can_fail() {
 
 #[test]
 fn clocks_can_be_set() {
-    // S2 and S3 wait as much longer for a heartbeat.
+    // S2 and S3 wait correspondingly longer for a heartbeat.
     let back = "the clock of S2 jumps back by 1 s; set the clock of S3 back by 1 s; crash S1\n+900 ms:";
     holds(&format!("{back} expect nobody became a candidate in vain").replace(" in vain", " twice"));
     holds(&format!("{back} expect S2 follows S1\n+500 ms: expect S2 or S3 leads"));

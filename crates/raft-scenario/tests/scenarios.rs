@@ -76,7 +76,7 @@ fn without_a_rule_something_breaks() {
     }
 }
 
-/// The same scripts, with all rules on: steps can wait in vain, but no property is violated.
+/// The same scripts, with all rules on: steps can time out, but no property is violated.
 #[test]
 fn with_all_rules_nothing_breaks() {
     check_all(
@@ -137,7 +137,7 @@ fn error(rest: &str) -> String {
 }
 
 #[test]
-fn errors_name_line_and_column_and_what_was_expected() {
+fn errors_name_position_and_expectation() {
     let expected = [
         ("at 0 ms: expect nobody leads", "no error"),
         (
@@ -267,7 +267,7 @@ fn errors_name_line_and_column_and_what_was_expected() {
 
 /// An invalid cluster is blamed on the setting that makes it invalid.
 #[test]
-fn a_cluster_that_cannot_be_names_the_line_of_its_setting() {
+fn invalid_config_names_the_line() {
     let raft = |error| ParseErrorKind::Config(ConfigError::Raft(error));
     let servers = ParseErrorKind::Config(ConfigError::Servers(10));
     let too_slow = raft(SettingsError::HeartbeatTooSlow);
@@ -438,7 +438,7 @@ fn instructions_for_missing_servers_fail() {
 }
 
 #[test]
-fn a_server_that_is_not_there_is_named_beside_those_that_are() {
+fn unknown_server_lists_the_existing_ones() {
     let text = format!("{HEAD}servers: 3\noptions of S9: pre-vote\nat 0 ms: crash S1");
     let failure = Scenario::parse(&text).unwrap().play().failures.remove(0);
     assert_eq!(
@@ -502,7 +502,7 @@ fn when_counts_events_during_the_last_when() {
 }
 
 #[test]
-fn a_failure_says_whether_it_was_too_early_and_how_the_cluster_was() {
+fn failure_reports_timing_and_cluster_state() {
     let script = "at 10 ms: time out S1; crash S3\nwhen S1 leads: write x=1 by c1\nwhen c1 was told x=1: crash S3\n\
         when S1 has entry 2\nwhen S1 was elected\nexpect S2 leads";
     let play = Scenario::parse(&format!("{HEAD}servers: 3\npatience: 1 s\n{script}"))
@@ -553,7 +553,7 @@ fn a_failure_describes_the_subject_of_its_condition() {
 }
 
 #[test]
-fn a_step_that_waits_in_vain_is_carried_out_all_the_same() {
+fn timed_out_step_still_runs() {
     let text = format!("{HEAD}servers: 3\npatience: 10 ms\nwhen S1 leads and S2 leads: crash S1\nexpect S1 is down");
     let failures = Scenario::parse(&text).unwrap().play().failures;
     let failures: Vec<String> = failures.iter().map(ToString::to_string).collect();
@@ -727,7 +727,7 @@ fn two_nots_are_none() {
         Scenario::parse(&text).unwrap()
     };
     let actions = |nots| script(nots).script[0].actions[0].2.clone();
-    // So deep that a recursive parser would overflow the stack.
+    // Nested so deeply that a recursive parser would overflow the stack.
     assert_eq!(actions(200_000), actions(0));
     assert_eq!(actions(200_001), actions(1));
     assert!(script(200_000).play().failures.is_empty());

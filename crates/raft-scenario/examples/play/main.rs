@@ -7,7 +7,7 @@
 //!
 //! `--all-rules` switches all rules on, `--events` prints all events, and `--seed` changes the random numbers, which a
 //! good script tolerates. `--code` prints only the code of the recording, and `--page` sets the address of the page in
-//! the link. `--trace` writes the history to a file as a trace. `--search` makes so many attempts at a
+//! the link. `--trace` writes the history to a file as a trace. `--search` makes this many attempts at a
 //! puzzle, to find shorter solutions and ways around its idea. The exit code is 1 if the script has failures, and 2 if
 //! the file cannot be played.
 
@@ -122,7 +122,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     } else {
         report::end(&scenario, &play, &mut out);
         report::failures(file, &play, &mut out);
-        // The text knows nothing of other seeds and rules.
+        // The scenario's text does not include the overridden seed and rules.
         let is_as_written = !options.all_rules && options.seed.is_none();
         let link = match is_as_written && !play.stops.is_empty() {
             true => Ok(format!("example={}", raft_sim::example_name(&saved.text))),
@@ -145,7 +145,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     Ok(ExitCode::from(u8::from(has_found || !play.failures.is_empty())))
 }
 
-/// A title must not control the terminal, nor turn the words after it.
+/// A title must not contain terminal control codes or change the direction of the text after it.
 fn plain(text: &str) -> String {
     let shown = |letter: char| match letter {
         '\n' | '\t' => letter.to_string(),

@@ -1,6 +1,6 @@
 //! Parses conditions. What they say about a server is parsed in `server`.
 
-use super::{ClientState, Condition, Members, Membership, ServerEvent, ServerState};
+use super::{ClientState, Condition, EventFilter, Members, Membership, ServerState};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
@@ -52,14 +52,14 @@ impl Condition {
         }
     }
 
-    /// Any number of "not" results in at most one: a condition must not nest as deep as a text is long.
+    /// Collapses repeated "not"s into at most one, so that a long text cannot produce a deeply nested condition.
     fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
-        let mut is_so = true;
+        let mut is_positive = true;
         while line.accept("not") {
-            is_so = !is_so;
+            is_positive = !is_positive;
         }
         let condition = Condition::parse_positive(line, is_awaited)?;
-        Ok(if is_so {
+        Ok(if is_positive {
             condition
         } else {
             Condition::Not(Box::new(condition))
@@ -175,14 +175,14 @@ impl Condition {
         line: &mut Line<'_>,
         is_awaited: bool,
     ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
-        let heard = ClientState::parse(line)?;
-        let times = match heard {
+        let state = ClientState::parse(line)?;
+        let times = match state {
             ClientState::Waits | ClientState::Believes(_) => None,
             _ => Times::parse(line, is_awaited)?,
         };
         Ok(move |client| match times {
-            Some(times) => Condition::ClientTimes(client, heard.clone(), times),
-            None => Condition::Client(client, heard.clone()),
+            Some(times) => Condition::ClientTimes(client, state.clone(), times),
+            None => Condition::Client(client, state.clone()),
         })
     }
 
@@ -207,10 +207,10 @@ impl Condition {
     ) -> Result<Condition, ParseError> {
         let condition: Box<dyn Fn(Who) -> Condition> = if let Some(membership) = Membership::parse(line) {
             Box::new(move |who| Condition::Member(who, membership))
-        } else if let Some(event_kind) = ServerEvent::parse(line)? {
+        } else if let Some(filter) = EventFilter::parse(line)? {
             match Times::parse(line, is_awaited)? {
-                Some(times) => Box::new(move |who| Condition::HappenedTimes(who, event_kind.clone(), times)),
-                None => Box::new(move |who| Condition::Happened(who, event_kind.clone())),
+                Some(times) => Box::new(move |who| Condition::HappenedTimes(who, filter.clone(), times)),
+                None => Box::new(move |who| Condition::Happened(who, filter.clone())),
             }
         } else {
             let state = ServerState::parse(line)?;
@@ -253,21 +253,13 @@ impl ClientState {
             return Ok(ClientState::Believes(Some(leader)));
         }
         if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
-            let by = if line.accept("by") {
-                Some(Who::parse(line)?)
-            } else {
-                None
-            };
-            let to = if line.accept("to") {
-                Some(Who::parse(line)?)
-            } else {
-                None
-            };
+            let by = line.after_keyword(&["by"], Who::parse)?;
+            let to = line.after_keyword(&["to"], Who::parse)?;
             return Ok(ClientState::TurnedAway { by, to });
         }
-        line.accept("was told")
-            .then_some(())
-            .ok_or_else(|| line.expected("a condition of a client, like \"waits\" or \"was told x=1\""))?;
+        if !line.accept("was told") {
+            return Err(line.expected("a condition of a client, like \"waits\" or \"was told x=1\""));
+        }
         if line.accept("not as expected") {
             return Ok(ClientState::NotAsExpected);
         }

@@ -1,6 +1,6 @@
 //! Parses what a condition says about a server.
 
-use super::{Belief, DenialReason, Members, Membership, ServerEvent, ServerState};
+use super::{Belief, DenialReason, EventFilter, Members, Membership, MessageFate, ServerEvent, ServerState};
 use crate::error::ParseError;
 use crate::instruction::{Request, members};
 use crate::line::Line;
@@ -24,7 +24,7 @@ impl Membership {
             (&["is a member", "is member"], Membership::Member),
             (&["is a voter", "is voter"], Membership::Voter),
             (&["is a learner", "is learner"], Membership::Learner),
-            (&["is no member", "is not a member"], Membership::Stranger),
+            (&["is no member", "is not a member"], Membership::NonMember),
         ];
         let way = WAYS.iter().find(|(words, _)| line.accept_any(words));
         way.map(|(_, membership)| *membership)
@@ -38,7 +38,7 @@ const STATES: &[(&[&str], ServerState)] = &[
     (&["is down"], ServerState::IsDown),
     (&["is up", "is running"], ServerState::IsUp),
     (&["is paused"], ServerState::IsPaused),
-    (&["is writing", "writes to its disk"], ServerState::Writes),
+    (&["is writing", "writes to its disk"], ServerState::IsWriting),
     (&["asks for pre-votes"], ServerState::AsksForPreVotes),
     (&["is in joint consensus"], ServerState::IsJoint),
     (&["is isolated", "is cut off"], ServerState::IsIsolated),
@@ -68,7 +68,7 @@ impl ServerState {
             return line.optional_term().map(ServerState::Leads);
         }
         if line.accept_any(&["stands", "is a candidate", "is candidate"]) {
-            return line.optional_term().map(ServerState::Stands);
+            return line.optional_term().map(ServerState::IsCandidate);
         }
         if line.accept("follows") {
             return Ok(ServerState::Follows(line.optional(Who::parse)));
@@ -89,12 +89,8 @@ impl ServerState {
             return line.term().map(ServerState::InTerm);
         }
         if line.accept("voted for") {
-            let nobody = line.accept("nobody");
-            return Ok(ServerState::VotedFor(if nobody {
-                None
-            } else {
-                Some(Who::parse(line)?)
-            }));
+            let candidate = (!line.accept("nobody")).then(|| Who::parse(line));
+            return candidate.transpose().map(ServerState::VotedFor);
         }
         if line.accept("is past term") {
             return line.term().map(ServerState::PastTerm);
@@ -144,10 +140,7 @@ impl ServerState {
             return line.index().map(ServerState::Committed);
         }
         if line.accept("a snapshot") {
-            let last = match line.accept_any(&["up to entry", "up to"]) {
-                true => Some(line.index()?),
-                false => None,
-            };
+            let last = line.after_keyword(&["up to entry", "up to"], Line::index)?;
             return Ok(ServerState::HasSnapshot(last));
         }
         if line.accept("entry") {
@@ -197,13 +190,13 @@ impl Belief {
 
 /// The events that need no more words.
 const EVENTS: &[(&[&str], ServerEvent)] = &[
-    (&["became a candidate", "stood"], ServerEvent::Stood),
+    (&["became a candidate", "stood"], ServerEvent::BecameCandidate),
     (&["met a higher term"], ServerEvent::MetHigherTerm),
     (&["refused"], ServerEvent::Refused),
-    (&["held a commit back"], ServerEvent::HeldBack),
-    (&["installed a snapshot"], ServerEvent::Installed),
+    (&["held a commit back"], ServerEvent::HeldCommitBack),
+    (&["installed a snapshot"], ServerEvent::InstalledSnapshot),
     (&["lost its quorum"], ServerEvent::LostQuorum),
-    (&["delayed a read", "put a read off"], ServerEvent::PutReadOff),
+    (&["delayed a read", "put a read off"], ServerEvent::DelayedRead),
     (&["read by lease"], ServerEvent::ReadByLease),
     (&["crashed"], ServerEvent::Crashed),
     (&["restarted", "started"], ServerEvent::Restarted),
@@ -214,57 +207,56 @@ const EVENTS: &[(&[&str], ServerEvent)] = &[
     (&["stepped down"], ServerEvent::SteppedDown),
 ];
 
-impl ServerEvent {
-    /// None: the text does not continue with an event.
-    pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<ServerEvent>, ParseError> {
-        let event_kind = if line.accept("granted") {
-            ServerEvent::Granted(Who::parse(line)?)
+impl EventFilter {
+    /// Returns `None` if the text does not continue with an event.
+    pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<EventFilter>, ParseError> {
+        let plain = |event| EventFilter::Event(event, None);
+        let with_peer = |event, line: &mut Line<'_>| Who::parse(line).map(|who| EventFilter::Event(event, Some(who)));
+        let filter = if line.accept("granted") {
+            with_peer(ServerEvent::Granted, line)?
         } else if line.accept("denied") {
             let to = Who::parse(line)?;
-            let because = if line.accept("because of its") || line.accept("because of the") {
-                Some(DenialReason::parse(line)?)
-            } else {
-                None
-            };
-            ServerEvent::Denied(to, because)
+            let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
+            EventFilter::Event(ServerEvent::Denied(because), Some(to))
         } else if line.accept("was elected") {
-            ServerEvent::Elected(line.optional_term()?)
+            plain(ServerEvent::Elected(line.optional_term()?))
         } else if line.accept("gave way to") {
-            ServerEvent::GaveWay(Who::parse(line)?)
+            with_peer(ServerEvent::Conceded, line)?
         } else if line.accept_any(&["rejected the term of", "refused the term of"]) {
-            ServerEvent::RefusedTerm(Who::parse(line)?)
+            with_peer(ServerEvent::RejectedTerm, line)?
         } else if line.accept_any(&["rejected the entries of", "refused the entries of"]) {
-            ServerEvent::RefusedLog(Who::parse(line)?)
+            with_peer(ServerEvent::RejectedEntries, line)?
         } else if line.accept("refused to") {
             let start = *line;
             let request = Request::parse(line)?.and_then(|(request, _)| request.plain_command());
             let what = request.and_then(|command| describe_request(&command));
-            ServerEvent::RefusedTo(what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?)
+            let what = what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?;
+            plain(ServerEvent::RefusedTo(what))
         } else if line.accept_any(&["removed", "cut off"]) {
             let entries = line.integer("a number of entries")?;
             line.accept("entries");
-            ServerEvent::Cut(entries)
+            plain(ServerEvent::Truncated(entries))
         } else if line.accept("applied") {
-            ServerEvent::Applied(line.index()?)
+            plain(ServerEvent::Applied(line.index()?))
         } else if line.accept("ignored") {
-            ServerEvent::Ignored(Who::parse(line)?)
+            with_peer(ServerEvent::Ignored, line)?
         } else if line.accept("sent") {
-            ServerEvent::Sent(MessageFilter::parse(line)?)
+            EventFilter::Message(MessageFate::Sent, MessageFilter::parse(line)?)
         } else if line.accept("got") {
-            ServerEvent::Got(MessageFilter::parse(line)?)
+            EventFilter::Message(MessageFate::Received, MessageFilter::parse(line)?)
         } else if line.accept("missed") {
-            ServerEvent::Missed(MessageFilter::parse(line)?)
+            EventFilter::Message(MessageFate::Missed, MessageFilter::parse(line)?)
         } else if line.accept("began to transfer leadership to") {
-            ServerEvent::BeganTransfer(Who::parse(line)?)
+            with_peer(ServerEvent::BeganTransfer, line)?
         } else if line.accept("gave up the transfer to") {
-            ServerEvent::AbandonedTransfer(Who::parse(line)?)
+            with_peer(ServerEvent::AbandonedTransfer, line)?
         } else if line.accept("would vote for") {
-            ServerEvent::GrantedPreVote(Who::parse(line)?)
+            with_peer(ServerEvent::GrantedPreVote, line)?
         } else {
             let event = EVENTS.iter().find(|(words, _)| line.accept_any(words));
-            return Ok(event.map(|(_, event)| event.clone()));
+            return Ok(event.map(|(_, event)| plain(event.clone())));
         };
-        Ok(Some(event_kind))
+        Ok(Some(filter))
     }
 }
 

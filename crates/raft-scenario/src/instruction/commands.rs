@@ -99,8 +99,8 @@ impl Instruction {
 }
 
 impl Instruction {
-    /// A server whose links the instruction changes, although it does not exist yet.
-    pub(crate) fn server_to_come(&self, world: &World) -> Option<NodeId> {
+    /// A server that does not exist yet, but whose links the instruction changes.
+    pub(crate) fn future_server(&self, world: &World) -> Option<NodeId> {
         let named: Vec<&Who> = match self {
             Instruction::Links { links, .. } | Instruction::Link(_, Some(links)) => vec![&links.from, &links.to],
             Instruction::To(ServerAction::Isolate | ServerAction::Rejoin, who) => vec![who],

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::session::ClientId;
 use raft_core::{ReadMode, Rule};
 
-use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, ServerAction, Which};
+use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction};
 use crate::error::ParseError;
 use crate::line::Line;
 use crate::message_filter::MessageFilter;
@@ -42,12 +42,12 @@ impl Instruction {
         }
         for (word, fault) in [("drop", MessageFault::Drop), ("duplicate", MessageFault::Duplicate)] {
             if line.accept(word) {
-                let which = Which::parse(line);
+                let which = MessageScope::parse(line);
                 return Ok(Instruction::Messages(fault, which, MessageFilter::parse(line)?));
             }
         }
         if line.accept("delay") {
-            let which = Which::parse(line);
+            let which = MessageScope::parse(line);
             let filter = MessageFilter::parse(line)?;
             line.expect("by")?;
             return Ok(Instruction::Messages(
@@ -64,8 +64,8 @@ impl Instruction {
         line.accept_any(&LINK_SETTINGS) && names_links(line)
     }
 
-    /// "latency 10 ms" for all links, "latency S1 <-> S3 10 ms" for some. After a link a colon makes no difference. None: the
-    /// line does not begin so.
+    /// "latency 10 ms" for all links, "latency S1 <-> S3 10 ms" for some. After a link a colon makes no difference.
+    /// Returns `None` if the line begins with something else.
     pub(crate) fn parse_link_change(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
         let Some(which) = LINK_SETTINGS.iter().position(|word| line.accept(word)) else {
             return Ok(None);
@@ -111,9 +111,9 @@ impl Instruction {
             if line.accept("stalls") {
                 return Ok(Instruction::To(ServerAction::Stall, who));
             }
-            line.accept("takes")
-                .then_some(())
-                .ok_or_else(|| line.expected("\"takes\" and a time, \"fails\" or \"stalls\""))?;
+            if !line.accept("takes") {
+                return Err(line.expected("\"takes\" and a time, \"fails\" or \"stalls\""));
+            }
             Ok(Instruction::Disk(who, disk(line)?))
         } else if line.accept("disk") {
             disk(line).map(Instruction::Disks)
@@ -151,13 +151,7 @@ impl Instruction {
     /// Changes a setting of these servers only.
     pub(crate) fn set_of(who: Who, setting: Setting) -> Instruction {
         match setting {
-            Setting::Disk(write_us_min, write_us_max) => {
-                let disk = DiskConfig {
-                    write_us_min,
-                    write_us_max,
-                };
-                Instruction::Disk(who, disk)
-            }
+            Setting::Disk(config) => Instruction::Disk(who, config),
             setting => Instruction::SetOf(who, setting),
         }
     }
@@ -189,9 +183,9 @@ impl Instruction {
         if line.accept_any(&["jumps", "goes", "is set"]) {
             return parse_jump(line, who);
         }
-        line.accept("runs")
-            .then_some(())
-            .ok_or_else(|| line.expected("\"runs 5 % fast\" or \"jumps back by 100 ms\""))?;
+        if !line.accept("runs") {
+            return Err(line.expected("\"runs 5 % fast\" or \"jumps back by 100 ms\""));
+        }
         drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
     }
 
@@ -277,7 +271,7 @@ fn parse_jump(line: &mut Line<'_>, who: Who) -> Result<Instruction, ParseError> 
     Ok(Instruction::Clock(who, sign * us.cast_signed()))
 }
 
-fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
+pub(crate) fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
     let (write_us_min, write_us_max) = line.times_us()?;
     Ok(DiskConfig {
         write_us_min,
@@ -297,11 +291,7 @@ fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
 fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<Who>), ParseError> {
     line.expect("by")?;
     let client = line.client()?;
-    let to = if line.accept_any(&["to", "on"]) {
-        Some(Who::parse(line)?)
-    } else {
-        None
-    };
+    let to = line.after_keyword(&["to", "on"], Who::parse)?;
     Ok((client, to))
 }
 
@@ -324,10 +314,8 @@ fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     }
     let from = Who::parse_joined(line)?;
     let both_ways = line.accept_sign("<->");
-    if !both_ways {
-        line.accept_sign("->")
-            .then_some(())
-            .ok_or_else(|| line.expected("\"->\" or \"<->\""))?;
+    if !both_ways && !line.accept_sign("->") {
+        return Err(line.expected("\"->\" or \"<->\""));
     }
     let to = Who::parse_joined(line)?;
     Ok(LinkEnds { from, to, both_ways })
@@ -339,15 +327,15 @@ pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
     found.copied().ok_or_else(|| line.unknown("rule"))
 }
 
-impl Which {
-    fn parse(line: &mut Line<'_>) -> Which {
+impl MessageScope {
+    fn parse(line: &mut Line<'_>) -> MessageScope {
         if line.accept("every") {
-            Which::Every
+            MessageScope::Every
         } else if line.accept("the next") || line.accept("next") {
-            Which::Next
+            MessageScope::Next
         } else {
             line.accept("the");
-            Which::Now
+            MessageScope::Now
         }
     }
 }

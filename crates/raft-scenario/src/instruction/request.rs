@@ -29,7 +29,7 @@ pub enum Request {
 }
 
 impl Instruction {
-    /// None: the line does not begin with a request.
+    /// Returns `None` if the line does not begin with a request.
     pub(super) fn parse_request(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
         let mut asked = None;
         if line.accept("ask") {
@@ -53,7 +53,8 @@ impl Instruction {
 }
 
 impl Request {
-    /// Also returns the server that is asked, if it is not the leader. None: the line does not begin with a request.
+    /// Also returns the server that is asked, if it is not the leader. `None` if the line does not begin with a
+    /// request.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Request, Option<Who>)>, ParseError> {
         let mut from = None;
         let request = if line.accept("add learner") {

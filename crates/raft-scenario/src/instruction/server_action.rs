@@ -38,7 +38,7 @@ server_actions! { |world, server|
     Pause ["pause"] => vec![Command::Pause { server }];
     /// Resumes it.
     Resume ["resume"] => vec![Command::Resume { server }];
-    /// Lets its next timer expire now; that of a candidate, for the election.
+    /// Makes its next timer expire now. For a candidate, that is the election timer.
     TimeOut ["time out", "timeout"] => vec![Command::TimeOut { server }];
     /// Stalls its disk.
     Stall ["stall the disk of"] => vec![Command::StallDisk { server }];
@@ -57,7 +57,7 @@ server_actions! { |world, server|
 }
 
 impl ServerAction {
-    /// Why the action can do nothing to this server.
+    /// Why the action cannot be applied to this server, if it cannot.
     pub(super) fn problem(self, id: NodeId, world: &World) -> Option<FailureKind> {
         let is_writing = world.server(id).is_some_and(|server| server.disk().pending() > 0);
         (self == ServerAction::CrashWhileWriting && !is_writing).then_some(FailureKind::NotWriting(id))

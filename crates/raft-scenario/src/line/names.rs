@@ -34,13 +34,13 @@ impl<'a> Line<'a> {
         let mut ahead = *self;
         // "S1-S2" is not a name.
         let word = |line: &Line<'a>| line.peek().split('-').next().unwrap_or_default();
-        let said = word(&ahead);
+        let token = word(&ahead);
         let is_name = ["server", "node", "client"].iter().any(|name| {
             let is_of_kind = name.starts_with(letters) || *name == "node" && letters.contains(&'s');
-            is_of_kind && is_keyword(said, name)
+            is_of_kind && is_keyword(token, name)
         });
-        let mut digits = if is_name { "" } else { said.strip_prefix(letters)? };
-        ahead.skip(said.len());
+        let mut digits = if is_name { "" } else { token.strip_prefix(letters)? };
+        ahead.skip(token.len());
         if digits.is_empty() {
             // "S 1", "server 1" or "server S1".
             let next = word(&ahead);
@@ -56,13 +56,9 @@ impl<'a> Line<'a> {
         self.integer("a term").map(Term)
     }
 
-    /// Reads "term 2" or "in term 2"; none: no term follows.
+    /// Reads "term 2" or "in term 2"; `None` if no term follows.
     pub(crate) fn optional_term(&mut self) -> Result<Option<Term>, ParseError> {
-        if self.accept_any(&["term", "in term", "of term"]) {
-            self.term().map(Some)
-        } else {
-            Ok(None)
-        }
+        self.after_keyword(&["term", "in term", "of term"], Line::term)
     }
 
     pub(crate) fn index(&mut self) -> Result<Index, ParseError> {

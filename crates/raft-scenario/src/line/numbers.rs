@@ -41,8 +41,8 @@ impl Line<'_> {
         // "10..15 ms".
         let len = rest.find("..").map_or(len, |dots| len.min(dots));
         self.reject_comma(&rest[len..])?;
-        let (whole, places) = rest[..len].split_once('.').unwrap_or((&rest[..len], ""));
-        let is_number = !whole.is_empty() && places.len() <= 6 && !places.contains('.');
+        let (whole, decimals) = rest[..len].split_once('.').unwrap_or((&rest[..len], ""));
+        let is_number = !whole.is_empty() && decimals.len() <= 6 && !decimals.contains('.');
         if !is_number {
             return Err(self.expected(what));
         }
@@ -51,9 +51,9 @@ impl Line<'_> {
         if whole > NUMBER_MAX {
             return Err(too_large());
         }
-        let places: u64 = format!("{places:0<6}").parse().expect("six digits are a number");
+        let decimals: u64 = format!("{decimals:0<6}").parse().expect("six digits are a number");
         self.skip(len);
-        Ok(whole * ONE + places)
+        Ok(whole * ONE + decimals)
     }
 
     /// Rejects a comma inside a number: it could separate thousands or decimals.
@@ -111,11 +111,11 @@ impl Line<'_> {
             return Some(*us);
         }
         // "10ms-15ms" is a single word elsewhere.
-        let (said, _) = self.peek().split_once('-')?;
+        let (token, _) = self.peek().split_once('-')?;
         let unit = UNITS
             .iter()
-            .find(|(names, _)| names.iter().any(|name| is_keyword(said, name)));
-        self.skip(said.len());
+            .find(|(names, _)| names.iter().any(|name| is_keyword(token, name)));
+        self.skip(token.len());
         unit.map(|(_, us)| *us)
     }
 

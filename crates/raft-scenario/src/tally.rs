@@ -1,0 +1,588 @@
+//! Counts events as they happen, so that no condition has to search the history.
+//!
+//! Each event is examined once, right after it happens, and counted under the [`CountKey`]s that the script asks about.
+//! A role like "the leader" can refer to a different server each time a condition is evaluated, so events are counted
+//! separately for each pair of servers involved.
+
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
+
+use raft_core::aliases::TimeoutNowReceived;
+use raft_core::session::{ClientId, Serial};
+use raft_core::{EntriesRejection, Index, Node, NodeId, Payload, Reason, Refusal, Term, VoteDenial};
+
+use crate::condition::{ClientState, Condition, DenialReason, EventFilter, MessageFate, ServerEvent, ServerState};
+use crate::message_filter::MessageFilter;
+use crate::refusal::refused_request;
+use crate::who::Who;
+use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, Server, World, kv};
+
+/// What a condition about events asks for, apart from the servers.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum CountKey {
+    Server(ServerEvent),
+    Told {
+        client: ClientId,
+        key: Arc<str>,
+        value: Option<Arc<str>>,
+        /// Whether the answer was stale; `None` matches both.
+        stale: Option<bool>,
+    },
+    /// The flag says whether the answer was stale; `None` matches both.
+    ToldAnyValue(ClientId, Option<bool>),
+    NotAsExpected(ClientId),
+    TurnedAway(ClientId),
+    AskedAgain(ClientId),
+}
+
+/// A numbered stretch of the history. Each epoch begins when the previous one ends.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Epoch(u64);
+
+impl Epoch {
+    /// The beginning of the history.
+    pub(crate) const FIRST: Epoch = Epoch(0);
+}
+
+/// How many events there have been.
+#[derive(Clone, Debug, Default)]
+struct Count {
+    total: u64,
+    /// The epochs that have such events, each with the count at its start.
+    epochs: Vec<(Epoch, u64)>,
+}
+
+impl Count {
+    fn add(&mut self, epoch: Epoch) {
+        if self.epochs.last().is_none_or(|(last, _)| *last < epoch) {
+            self.epochs.push((epoch, self.total));
+        }
+        self.total += 1;
+    }
+
+    /// The count at the start of an epoch.
+    fn before(&self, epoch: Epoch) -> u64 {
+        let position = self.epochs.partition_point(|(other, _)| *other < epoch);
+        self.epochs.get(position).map_or(self.total, |(_, before)| *before)
+    }
+
+    fn since(&self, epoch: Epoch) -> u64 {
+        self.total - self.before(epoch)
+    }
+
+    fn forget_since(&mut self, epoch: Epoch) {
+        self.total = self.before(epoch);
+        self.epochs.retain(|(other, _)| *other < epoch);
+    }
+}
+
+/// The server on which an event happened, and the other one that it names, if there is any.
+type Servers = (Option<NodeId>, Option<NodeId>);
+
+/// The messages that a condition asks for.
+#[derive(Clone, Debug)]
+struct Messages {
+    fate: MessageFate,
+    filter: MessageFilter,
+    /// Keyed by the server that sends or receives the messages, and its peer. The first message represents them all.
+    counts: BTreeMap<(NodeId, Option<NodeId>), (InFlight, Count)>,
+}
+
+/// State that later events replace instead of adding to.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Latest {
+    /// The latest call of each client.
+    calls: HashMap<ClientId, (Serial, Operation)>,
+    /// The latest answer to each client: the key and the value that it tells, if any, and whether it is outdated.
+    answers: HashMap<ClientId, (Option<KeyValue>, bool)>,
+    /// The messages in flight, if there is a condition about messages.
+    in_flight: HashMap<MessageId, InFlight>,
+    /// All entries with a write that have been in a log, if the script asks whether one has vanished.
+    writes: Option<BTreeSet<(Index, Term)>>,
+}
+
+/// A key and its value, if it has one.
+pub(crate) type KeyValue = (Arc<str>, Option<Arc<str>>);
+
+/// The key and the value of an entry.
+type Put = (Arc<str>, Arc<str>);
+
+/// What has happened so far, as far as a script asks about it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EventTally {
+    epoch: Epoch,
+    counts: BTreeMap<CountKey, BTreeMap<Servers, Count>>,
+    messages: Vec<Messages>,
+    latest: Latest,
+    /// For each write that the script looks for in logs: where servers have written it. It may have been removed since.
+    written: HashMap<Put, BTreeSet<(NodeId, Index)>>,
+    /// For two servers whose logs have been compared: the last index up to which they are known to be the same.
+    same_until: RefCell<HashMap<(NodeId, NodeId), Index>>,
+    work: Cell<u64>,
+}
+
+impl EventTally {
+    /// Prepares for the conditions of a script.
+    pub(crate) fn new<'a>(conditions: impl Iterator<Item = &'a Condition>) -> EventTally {
+        let mut tally = EventTally::default();
+        let mut rest: Vec<&Condition> = conditions.collect();
+        while let Some(condition) = rest.pop() {
+            match condition {
+                Condition::Not(condition) => rest.push(condition),
+                Condition::Either(groups) => rest.extend(groups.iter().flatten()),
+                Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) => tally.prepare(event),
+                Condition::Client(client, state) | Condition::ClientTimes(client, state, _) => {
+                    tally
+                        .counts
+                        .extend(CountKey::of_client(*client, state).map(|count_key| (count_key, BTreeMap::new())));
+                }
+                Condition::Server(_, ServerState::Logged(key, value)) => {
+                    tally.written.entry((key.clone(), value.clone())).or_default();
+                }
+                Condition::WriteVanished => tally.latest.writes = Some(BTreeSet::new()),
+                _ => {}
+            }
+        }
+        tally
+    }
+
+    fn prepare(&mut self, filter: &EventFilter) {
+        match filter {
+            EventFilter::Event(event, _) => drop(self.counts.entry(CountKey::Server(event.clone())).or_default()),
+            EventFilter::Message(fate, filter) if self.messages_of(*fate, filter).is_none() => {
+                self.messages.push(Messages {
+                    fate: *fate,
+                    filter: filter.clone(),
+                    counts: BTreeMap::new(),
+                });
+            }
+            EventFilter::Message(..) => {}
+        }
+    }
+
+    fn messages_of(&self, fate: MessageFate, filter: &MessageFilter) -> Option<&Messages> {
+        let mut all = self.messages.iter();
+        all.find(|messages| messages.fate == fate && messages.filter == *filter)
+    }
+
+    /// Whether any condition needs more than the world's current state.
+    pub(crate) fn needs_events(&self) -> bool {
+        !self.counts.is_empty() || !self.written.is_empty() || self.latest.writes.is_some() || self.needs_messages()
+    }
+
+    /// Whether a condition asks for the content of messages.
+    pub(crate) fn needs_messages(&self) -> bool {
+        !self.messages.is_empty()
+    }
+
+    /// The messages in flight that were sent after the first `seen`, in the order of sending.
+    pub(crate) fn sent_after(&self, seen: u64, world: &World) -> Vec<InFlight> {
+        let all = world.in_flight().inspect(|_| self.add_work(1));
+        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
+        sent.sort_by_cached_key(|in_flight| in_flight.id.0);
+        sent
+    }
+
+    /// Begins a new epoch and returns it.
+    pub(crate) fn begin_epoch(&mut self) -> Epoch {
+        self.epoch.0 += 1;
+        self.epoch
+    }
+
+    pub(crate) fn latest(&self) -> &Latest {
+        &self.latest
+    }
+
+    /// Forgets everything since the start of an epoch. `latest` is the state at that time.
+    pub(crate) fn forget_since(&mut self, epoch: Epoch, latest: Latest) {
+        let counts = self.counts.values_mut().flat_map(BTreeMap::values_mut);
+        let messages = self
+            .messages
+            .iter_mut()
+            .flat_map(|messages| messages.counts.values_mut());
+        let counts = counts.chain(messages.map(|(_, count)| count));
+        counts.for_each(|count| count.forget_since(epoch));
+        self.same_until.get_mut().clear();
+        self.latest = latest;
+    }
+
+    /// How many events, conditions and entries have been examined: the script's cost beyond simulating its cluster.
+    pub(crate) fn work(&self) -> u64 {
+        self.work.get()
+    }
+
+    pub(crate) fn add_work(&self, work: u64) {
+        self.work.set(self.work.get() + work);
+    }
+}
+
+/// Counting.
+impl EventTally {
+    /// Counts events that have just happened. `sent` are the messages that were sent in them, if conditions ask for
+    /// messages.
+    pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
+        self.add_work(events.len() as u64);
+        if self.needs_messages() {
+            let sent = sent.iter().map(|in_flight| (in_flight.id, in_flight.clone()));
+            self.latest.in_flight.extend(sent);
+        }
+        for event in events {
+            self.count_event(event, world);
+        }
+        if let Some((Some(by), request)) = refused_request(events) {
+            self.add_event(ServerEvent::RefusedTo(request), (Some(by), None));
+        }
+    }
+
+    fn add_event(&mut self, event: ServerEvent, servers: Servers) {
+        self.add(&CountKey::Server(event), servers);
+    }
+
+    fn add(&mut self, count_key: &CountKey, servers: Servers) {
+        if let Some(counts) = self.counts.get_mut(count_key) {
+            counts.entry(servers).or_default().add(self.epoch);
+        }
+    }
+
+    fn count_event(&mut self, event: &Event, world: &World) {
+        let on = event.server;
+        match &event.kind {
+            EventKind::Because(reason) => self.count_reason(on, *reason),
+            EventKind::Applied { index, .. } => self.add_event(ServerEvent::Applied(*index), (on, None)),
+            EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {
+                self.add_event(ServerEvent::Refused, (on, None));
+            }
+            EventKind::Crashed { kept, .. } => {
+                self.add_event(ServerEvent::Crashed, (on, None));
+                self.record_log_change(on, *kept);
+            }
+            EventKind::WriteIssued {
+                entries: Some((first, last)),
+                ..
+            } => {
+                self.record_log_change(on, first.previous());
+                self.record_written(on.and_then(|id| world.server(id)), *first, *last);
+            }
+            EventKind::Sent { message, .. } | EventKind::Answered { message, .. } => {
+                self.count_message(MessageFate::Sent, on, *message, world);
+            }
+            EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. } => {
+                self.count_message(MessageFate::Received, on, *message, world);
+                self.latest.in_flight.remove(message);
+            }
+            EventKind::Lost { message, .. }
+            | EventKind::Undeliverable { message, .. }
+            | EventKind::RequestLost { message, .. } => {
+                self.count_message(MessageFate::Missed, on, *message, world);
+                self.latest.in_flight.remove(message);
+            }
+            EventKind::AnswerLost { message, .. } => drop(self.latest.in_flight.remove(message)),
+            EventKind::Started { .. } => self.add_event(ServerEvent::Restarted, (on, None)),
+            EventKind::Paused => self.add_event(ServerEvent::Paused, (on, None)),
+            EventKind::Resumed => self.add_event(ServerEvent::Resumed, (on, None)),
+            EventKind::WriteFailed { .. } => self.add_event(ServerEvent::WriteFailed, (on, None)),
+            EventKind::Called {
+                client,
+                serial,
+                operation,
+            } => drop(self.latest.calls.insert(*client, (*serial, operation.clone()))),
+            EventKind::Returned {
+                client,
+                serial,
+                answer,
+                stale,
+                ..
+            } => self.count_answer(*client, *serial, answer, *stale),
+            EventKind::TurnedAway { client, from, why, .. } => {
+                let named = match why {
+                    Refusal::NotLeader { leader } => *leader,
+                    Refusal::Transferring { to } => Some(*to),
+                    _ => None,
+                };
+                self.add(&CountKey::TurnedAway(*client), (Some(*from), named));
+            }
+            EventKind::ClientTimedOut { client, .. } => self.add(&CountKey::AskedAgain(*client), (None, None)),
+            _ => {}
+        }
+    }
+
+    fn count_reason(&mut self, on: Option<NodeId>, reason: Reason) {
+        let (event, other) = match reason {
+            Reason::VoteGranted { to, .. } => (ServerEvent::Granted, Some(to)),
+            Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => {
+                self.add_event(ServerEvent::Denied(Some(by.into())), (on, Some(to)));
+                (ServerEvent::Denied(None), Some(to))
+            }
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+                (ServerEvent::BecameCandidate, None)
+            }
+            Reason::Elected { term, .. } => {
+                self.add_event(ServerEvent::Elected(Some(term)), (on, None));
+                (ServerEvent::Elected(None), None)
+            }
+            Reason::LeaderHeard {
+                leader,
+                was_candidate: true,
+                ..
+            } => (ServerEvent::Conceded, Some(leader)),
+            Reason::HigherTerm { .. } => (ServerEvent::MetHigherTerm, None),
+            Reason::EntriesRejected {
+                from,
+                by: EntriesRejection::LowerTerm { .. },
+            } => (ServerEvent::RejectedTerm, Some(from)),
+            Reason::EntriesRejected { from, .. } => (ServerEvent::RejectedEntries, Some(from)),
+            Reason::EntriesAccepted { truncated, .. } => (ServerEvent::Truncated(truncated), None),
+            Reason::CommitHeld { .. } => (ServerEvent::HeldCommitBack, None),
+            Reason::SnapshotInstalled { .. } => (ServerEvent::InstalledSnapshot, None),
+            Reason::QuorumLost { .. } => {
+                self.add_event(ServerEvent::SteppedDown, (on, None));
+                (ServerEvent::LostQuorum, None)
+            }
+            Reason::Removed { .. } => (ServerEvent::SteppedDown, None),
+            Reason::Compacted { .. } => (ServerEvent::TookSnapshot, None),
+            Reason::TransferBegan { to } => (ServerEvent::BeganTransfer, Some(to)),
+            Reason::TransferAbandoned { to } => (ServerEvent::AbandonedTransfer, Some(to)),
+            Reason::PreVoteGranted { to, .. } => (ServerEvent::GrantedPreVote, Some(to)),
+            Reason::Ignored { from, .. } => (ServerEvent::Ignored, Some(from)),
+            Reason::ReadWaitsForCommit { .. } => (ServerEvent::DelayedRead, None),
+            Reason::LeaseHolds { .. } => (ServerEvent::ReadByLease, None),
+            _ => return,
+        };
+        self.add_event(event, (on, other));
+    }
+
+    fn count_answer(&mut self, client: ClientId, serial: Serial, answer: &kv::Answer, is_stale: bool) {
+        let call = self.latest.calls.get(&client).filter(|(number, _)| *number == serial);
+        let reported = call.and_then(|(_, operation)| reported_value(operation, answer));
+        if let Some((key, value)) = &reported {
+            for stale in [None, Some(is_stale)] {
+                let (key, value) = (key.clone(), value.clone());
+                let count_key = CountKey::Told {
+                    client,
+                    key,
+                    value,
+                    stale,
+                };
+                self.add(&count_key, (None, None));
+                self.add(&CountKey::ToldAnyValue(client, stale), (None, None));
+            }
+        }
+        if *answer == kv::Answer::NotAsExpected {
+            self.add(&CountKey::NotAsExpected(client), (None, None));
+        }
+        self.latest.answers.insert(client, (reported, is_stale));
+    }
+
+    fn count_message(&mut self, fate: MessageFate, on: Option<NodeId>, message: MessageId, world: &World) {
+        let (Some(on), Some(in_flight)) = (on, self.latest.in_flight.get(&message)) else {
+            return;
+        };
+        let (from, to) = match &in_flight.packet {
+            Packet::Raft(message) => (Some(message.from), Some(message.to)),
+            Packet::Request(request) => (None, Some(request.to)),
+            Packet::Reply(reply) => (Some(reply.from), None),
+        };
+        for messages in self.messages.iter_mut().filter(|messages| messages.fate == fate) {
+            // The condition's servers are only resolved when it is evaluated.
+            let filter = messages.filter.clone();
+            let filter = from
+                .into_iter()
+                .fold(filter, |filter, id| filter.sent_by(Who::Server(id)));
+            let filter = to
+                .into_iter()
+                .fold(filter, |filter, id| filter.received_by(Who::Server(id)));
+            self.work.set(self.work.get() + 1);
+            if filter.matches(in_flight, world) {
+                let other = if fate == MessageFate::Sent { to } else { from };
+                let first = || (in_flight.clone(), Count::default());
+                let (_, count) = messages.counts.entry((on, other)).or_insert_with(first);
+                count.add(self.epoch);
+            }
+        }
+    }
+
+    /// Records that a server's log has changed after index `same`.
+    fn record_log_change(&mut self, server: Option<NodeId>, same: Index) {
+        let pairs = self.same_until.get_mut().iter_mut();
+        let pairs = pairs.filter(|((one, other), _)| [Some(*one), Some(*other)].contains(&server));
+        pairs.for_each(|(_, until)| *until = same.min(*until));
+    }
+
+    fn record_written(&mut self, server: Option<&Server>, first: Index, last: Index) {
+        let Some((server, node)) = server.and_then(|server| Some((server, server.node()?))) else {
+            return;
+        };
+        if self.written.is_empty() && self.latest.writes.is_none() {
+            return;
+        }
+        for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
+            self.work.set(self.work.get() + 1);
+            if let (Some(writes), Payload::Command(_)) = (&mut self.latest.writes, &entry.payload) {
+                writes.insert((index, entry.term));
+            }
+            if let Some((key, value)) = key_and_value(&entry.payload)
+                && let Some(locations) = self.written.get_mut(&(key.clone(), value.clone()))
+            {
+                locations.insert((server.id(), index));
+            }
+        }
+    }
+}
+
+/// Queries for conditions.
+impl EventTally {
+    /// How many matching events there have been on a server since the start of an epoch.
+    pub(crate) fn times(&self, filter: &EventFilter, id: NodeId, since: Epoch, world: &World) -> usize {
+        let (event, peer) = match filter {
+            EventFilter::Event(event, peer) => (event, peer),
+            EventFilter::Message(fate, filter) => return self.times_of_messages(*fate, filter, id, since, world),
+        };
+        let counts = self.counts.get(&CountKey::Server(event.clone())).into_iter().flatten();
+        let matching = counts.filter(|((on, other), _)| *on == Some(id) && selects(peer.as_ref(), *other, world));
+        self.sum(matching.map(|(_, count)| count.since(since)))
+    }
+
+    fn times_of_messages(
+        &self,
+        fate: MessageFate,
+        filter: &MessageFilter,
+        id: NodeId,
+        since: Epoch,
+        world: &World,
+    ) -> usize {
+        let from_here = match fate {
+            MessageFate::Sent => filter.clone().sent_by(Who::Server(id)),
+            MessageFate::Received | MessageFate::Missed => filter.clone().received_by(Who::Server(id)),
+        };
+        let counts = self.messages_of(fate, filter).map(|messages| &messages.counts);
+        let counts = counts.into_iter().flatten();
+        let matching = counts.filter(|((on, _), (first, _))| *on == id && from_here.matches(first, world));
+        self.sum(matching.map(|(_, (_, count))| count.since(since)))
+    }
+
+    /// How many matching events there have been at a client since the start of an epoch.
+    pub(crate) fn times_at_client(&self, client: ClientId, state: &ClientState, since: Epoch, world: &World) -> usize {
+        let counts = CountKey::of_client(client, state).and_then(|count_key| self.counts.get(&count_key));
+        let counts = counts.into_iter().flatten();
+        let matching = counts.filter(|((from, named), _)| match state {
+            ClientState::TurnedAway { by, to } => {
+                selects(by.as_ref(), *from, world) && selects(to.as_ref(), *named, world)
+            }
+            _ => true,
+        });
+        self.sum(matching.map(|(_, count)| count.since(since)))
+    }
+
+    fn sum(&self, counts: impl Iterator<Item = u64>) -> usize {
+        let total: u64 = counts.inspect(|_| self.add_work(1)).sum();
+        usize::try_from(total).unwrap_or(usize::MAX)
+    }
+
+    /// Whether the log of a server has an entry that puts this value.
+    pub(crate) fn has_logged(&self, node: &Node<kv::Command>, key: &Arc<str>, value: &Arc<str>) -> bool {
+        let puts = |index: Index| {
+            self.add_work(1);
+            let write = node.log().get(index).and_then(|entry| key_and_value(&entry.payload));
+            write == Some((key, value))
+        };
+        let locations = self.written.get(&(key.clone(), value.clone()));
+        let all = (node.id(), Index(0))..=(node.id(), Index(u64::MAX));
+        let mut locations = locations
+            .into_iter()
+            .flat_map(|locations| locations.range(all.clone()).rev());
+        locations.any(|(_, index)| puts(*index))
+    }
+
+    /// Whether an entry with a write was in a log, and is in none now. One that a snapshot covers counts as kept.
+    pub(crate) fn has_write_vanished(&self, world: &World) -> bool {
+        self.latest.writes.iter().flatten().any(|&(index, term)| {
+            self.add_work(1);
+            let mut logs = world.servers().iter().map(Server::log);
+            !logs.any(|log| index < log.first_index() || log.term_at(index) == Some(term))
+        })
+    }
+
+    /// Whether two servers have the same entries in their logs.
+    pub(crate) fn have_same_log(&self, one: &Node<kv::Command>, other: &Node<kv::Command>) -> bool {
+        let pair = (one.id(), other.id());
+        let (one, other) = (one.log(), other.log());
+        // One of them may have compacted more.
+        if one.last_position() != other.last_position() {
+            return false;
+        }
+        let mut all = self.same_until.borrow_mut();
+        let until = all.entry(pair).or_default();
+        *until = one.base().index.max(other.base().index).max(*until);
+        let mut entries = one.iter_from(until.next()).zip(other.iter_from(until.next()));
+        let first_other = entries.find(|(mine, theirs)| {
+            self.add_work(1);
+            mine != theirs
+        });
+        *until = first_other.map_or(one.last_index(), |((index, _), _)| index.previous());
+        *until == one.last_index()
+    }
+}
+
+impl Latest {
+    /// The latest answer to a client: the key and value that it reports, if any, and whether it is stale.
+    pub(crate) fn answer_to(&self, client: ClientId) -> Option<&(Option<KeyValue>, bool)> {
+        self.answers.get(&client)
+    }
+}
+
+impl CountKey {
+    /// Returns `None` for a state that is not an event.
+    fn of_client(client: ClientId, state: &ClientState) -> Option<CountKey> {
+        Some(match state {
+            ClientState::Told { key, value, stale } => CountKey::Told {
+                client,
+                key: key.clone(),
+                value: value.clone(),
+                stale: *stale,
+            },
+            ClientState::ToldAnyValue(stale) => CountKey::ToldAnyValue(client, *stale),
+            ClientState::NotAsExpected => CountKey::NotAsExpected(client),
+            ClientState::TurnedAway { .. } => CountKey::TurnedAway(client),
+            ClientState::AskedAgain => CountKey::AskedAgain(client),
+            ClientState::Waits | ClientState::Believes(_) => return None,
+        })
+    }
+}
+
+/// Whether `who` selects this server. No selector matches anything.
+fn selects(who: Option<&Who>, id: Option<NodeId>, world: &World) -> bool {
+    who.is_none_or(|who| id.is_some_and(|id| who.ids(world).contains(&id)))
+}
+
+impl From<VoteDenial> for DenialReason {
+    fn from(by: VoteDenial) -> DenialReason {
+        match by {
+            VoteDenial::LowerTerm { .. } => DenialReason::Term,
+            VoteDenial::AlreadyVoted { .. } => DenialReason::Vote,
+            VoteDenial::LogBehind { .. } => DenialReason::Log,
+            VoteDenial::LeaderAlive { .. } => DenialReason::Leader,
+        }
+    }
+}
+
+/// The key and the value that an answer reports to a client, if it reports one.
+fn reported_value(operation: &Operation, answer: &kv::Answer) -> Option<KeyValue> {
+    let value = match (operation, answer) {
+        (Operation::Write(write), kv::Answer::Written) => Some(write.value().clone()),
+        (Operation::Read { .. }, kv::Answer::Value(value)) => value.clone(),
+        _ => return None,
+    };
+    Some((operation.key().clone(), value))
+}
+
+/// The key and the value that an entry puts; `None` if it does something else.
+fn key_and_value(payload: &Payload<kv::Command>) -> Option<(&Arc<str>, &Arc<str>)> {
+    match payload {
+        Payload::Command(command) => match &command.write {
+            kv::Write::Put { key, value } => Some((key, value)),
+            kv::Write::CompareAndSet { .. } => None,
+        },
+        _ => None,
+    }
+}
