@@ -42,7 +42,7 @@ pub enum Budget {
 
 impl Row {
     #[must_use]
-    pub fn is_kept(&self) -> bool {
+    pub fn meets_budget(&self) -> bool {
         match self.budget {
             Budget::AtLeast(least) => self.figure >= least,
             Budget::AtMost(most) => self.figure <= most,
@@ -55,7 +55,7 @@ impl std::fmt::Display for Row {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Row { name, figure, unit, .. } = self;
         write!(f, "{name:<48} {figure:>12.1} {unit:<28}")?;
-        let verdict = if self.is_kept() { "kept" } else { "MISSED" };
+        let verdict = if self.meets_budget() { "kept" } else { "MISSED" };
         match self.budget {
             Budget::AtLeast(least) => write!(f, "at least {least:>8}  {verdict}"),
             Budget::AtMost(most) => write!(f, "at most  {most:>8}  {verdict}"),
@@ -136,7 +136,7 @@ fn yardstick() -> Row {
     }
 }
 
-fn turn(mut world: World, cluster_seconds: u64) -> Duration {
+fn time_simulation(mut world: World, cluster_seconds: u64) -> Duration {
     let start = Stopwatch::start();
     world.advance_to(Instant(cluster_seconds * SECOND_US), &mut ());
     black_box(world.trace_hash());
@@ -144,7 +144,7 @@ fn turn(mut world: World, cluster_seconds: u64) -> Duration {
 }
 
 fn without_properties() -> Row {
-    let seconds = median(|seed| turn(World::without_properties(subject(), seed), 1_000));
+    let seconds = median(|seed| time_simulation(World::without_properties(subject(), seed), 1_000));
     Row {
         name: "simulation, 5 servers, 10 writes per second",
         figure: 1_000.0 / seconds,
@@ -154,7 +154,7 @@ fn without_properties() -> Row {
 }
 
 fn with_properties() -> Row {
-    let seconds = median(|seed| turn(World::new(subject(), seed), 1_000));
+    let seconds = median(|seed| time_simulation(World::new(subject(), seed), 1_000));
     Row {
         name: "the same with all properties checked",
         figure: 1_000.0 / seconds,
@@ -169,10 +169,10 @@ fn in_wasm(wasm: &Path, native: f64) -> Result<[Row; 2], String> {
     node.args(["--input-type=module", "--eval", include_str!("turn.mjs"), "--"]);
     let output = node.arg(wasm).output();
     let output = output.map_err(|error| format!("`node` could not be started: {error}"))?;
-    let told = String::from_utf8_lossy(&output.stdout);
-    let seconds: f64 = told.trim().parse().map_err(|_| {
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let seconds: f64 = stdout.trim().parse().map_err(|_| {
         let complaint = String::from_utf8_lossy(&output.stderr);
-        format!("{} cannot be run in Node: {told}{complaint}", wasm.display())
+        format!("{} cannot be run in Node: {stdout}{complaint}", wasm.display())
     })?;
     let figure = 1_000.0 / seconds;
     Ok([
@@ -197,17 +197,17 @@ fn seek() -> Row {
     let mut timeline = Timeline::new(subject(), 1);
     timeline.advance_to(Instant(600 * SECOND_US));
     let mut random = Random::new(2);
-    let mut places: Vec<_> = (0..1_000)
+    let mut seeks: Vec<_> = (0..1_000)
         .map(|_| (Instant(random.between(0, 600 * SECOND_US)), Duration::MAX))
         .collect();
     for _ in 0..3 {
-        for (at, best) in &mut places {
+        for (at, best) in &mut seeks {
             let start = Clock::now();
             timeline.seek_to(*at);
             *best = start.elapsed().min(*best);
         }
     }
-    let slowest = places.iter().map(|(_, best)| *best).max().unwrap_or_default();
+    let slowest = seeks.iter().map(|(_, best)| *best).max().unwrap_or_default();
     Row {
         name: "slowest of 1,000 seeks in 10 minutes, native",
         figure: slowest.as_secs_f64() * 1e3,
@@ -216,7 +216,7 @@ fn seek() -> Row {
     }
 }
 
-/// The memory of a thousand simulated seconds of history, if the system tells how much a process uses.
+/// The memory of a thousand simulated seconds of history, if the system reports a process's memory use.
 fn history_memory() -> Option<Row> {
     let before = resident_kb()?;
     let mut timeline = Timeline::new(subject(), 1);

@@ -40,7 +40,7 @@ pub struct Summary {
     pub committed: u64,
     /// The coverage properties that were seen.
     pub seen: Vec<Property>,
-    /// How near any server came to the bounds on what it may receive.
+    /// How close any server came to its limits on received messages.
     pub usages: Usages,
 }
 
@@ -146,7 +146,7 @@ pub(crate) struct Campaign {
     pub(crate) world: World,
     /// How many values have been written. Each write has a new one.
     values: u64,
-    /// The only property that counts; none: all of them.
+    /// The only property that counts; `None` if all of them count.
     target: Option<Property>,
     /// Checks liveness and cost in the second and third phase.
     liveness: Option<LivenessChecker>,
@@ -154,7 +154,7 @@ pub(crate) struct Campaign {
     usages: Usages,
 }
 
-type Found = Result<(), Problem>;
+type PhaseResult = Result<(), Problem>;
 
 impl Campaign {
     pub(crate) fn new(swarm: Swarm, random: Random, seed: u64) -> Campaign {
@@ -163,11 +163,7 @@ impl Campaign {
             swarm,
             random,
             world: World::new(config.clone(), seed),
-            recording: Recording {
-                config,
-                seed,
-                commands: Vec::new(),
-            },
+            recording: Recording::new(config, seed),
             values: 0,
             target: None,
             liveness: None,
@@ -192,7 +188,7 @@ impl Campaign {
         self.world.properties().expect("campaigns check the properties")
     }
 
-    pub(crate) fn inject_faults(&mut self) -> Found {
+    pub(crate) fn inject_faults(&mut self) -> PhaseResult {
         for (at, command) in self.swarm.opening.clone() {
             self.advance_us(at.since_us(self.world.now()))?;
             self.command(command);
@@ -209,7 +205,7 @@ impl Campaign {
 
     /// The last phase. The world's own properties check that there is a leader and agreement in time. Then a client
     /// that has not made a call before must get an answer.
-    pub(crate) fn check_recovery(&mut self) -> Found {
+    pub(crate) fn check_recovery(&mut self) -> PhaseResult {
         self.repair_everything();
         if !self.world.is_healthy() {
             return Err(Problem::NotHealthy);
@@ -235,7 +231,7 @@ impl Campaign {
     /// Allows larger batches if many entries wait for their commit. With one entry in each round trip, clients can repeat
     /// their writes faster than any leader could commit them.
     fn end_overload(&mut self) {
-        let leader = self.world.leader().and_then(|leader| self.world.server(leader)?.node());
+        let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
         if leader.is_some_and(|node| node.log().last_index().0 > node.commit_index().0 + 100) {
             let mut settings = self.world.settings().clone();
             settings.batch_bytes_max = 64 * 1024;
@@ -245,11 +241,9 @@ impl Campaign {
 
     /// Whether a client waits for an answer.
     fn waits(&self, id: ClientId) -> bool {
-        let mut clients = self.world.clients().iter();
-        clients.any(|client| client.id() == id && client.call().is_some())
+        self.world.client(id).is_some_and(|client| client.call().is_some())
     }
 
-    /// Repairs everything.
     fn repair(&mut self) {
         for repair in repairs(&self.world) {
             self.command(repair);
@@ -275,7 +269,7 @@ impl Campaign {
         }
     }
 
-    fn advance_us(&mut self, us: u64) -> Found {
+    fn advance_us(&mut self, us: u64) -> PhaseResult {
         let until = self.world.now().after_us(us);
         match &mut self.liveness {
             Some(liveness) => liveness.advance(&mut self.world, until).map_err(Problem::Outage)?,
@@ -382,8 +376,8 @@ impl Campaign {
     }
 
     fn random_server(&mut self) -> NodeId {
-        let place = pick(&mut self.random, self.world.servers().len());
-        self.world.servers()[place].id()
+        let position = pick(&mut self.random, self.world.servers().len());
+        self.world.servers()[position].id()
     }
 
     /// A random server; the leader more often than others, because faults of the leader have more effect.
@@ -395,7 +389,7 @@ impl Campaign {
     }
 
     /// Two different servers, if there are two.
-    fn two(&mut self) -> (NodeId, NodeId) {
+    fn two_servers(&mut self) -> (NodeId, NodeId) {
         let (from, mut to) = (self.random_server_or_leader(), self.random_server());
         if from == to {
             to = self.random_server();
@@ -425,8 +419,8 @@ impl Campaign {
     /// With a probability of one half, a random server that matches, if there is one.
     fn random_match(&mut self, is_meant: impl Fn(&Server) -> bool) -> Option<NodeId> {
         let servers = self.world.servers().iter().filter(|server| is_meant(server));
-        let meant: Vec<NodeId> = servers.map(Server::id).collect();
-        (!meant.is_empty() && coin(&mut self.random)).then(|| meant[pick(&mut self.random, meant.len())])
+        let matching: Vec<NodeId> = servers.map(Server::id).collect();
+        (!matching.is_empty() && coin(&mut self.random)).then(|| matching[pick(&mut self.random, matching.len())])
     }
 
     fn cut_power(&mut self) {
@@ -470,7 +464,7 @@ impl Campaign {
             let (from, to) = cuts[pick(&mut self.random, cuts.len())];
             return Command::Heal { from, to };
         }
-        let (from, to) = self.two();
+        let (from, to) = self.two_servers();
         Command::Cut { from, to }
     }
 
@@ -490,7 +484,7 @@ impl Campaign {
         if self.random.between(0, 2) == 0 {
             return Links::All;
         }
-        let (from, to) = self.two();
+        let (from, to) = self.two_servers();
         Links::One { from, to }
     }
 
@@ -617,7 +611,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn some_hundred_campaigns_pass_and_see_every_coverage_property() {
+    fn campaigns_pass_with_full_coverage() {
         let mut seen = BTreeSet::new();
         let mut committed = 0;
         for seed in 0..400 {

@@ -147,7 +147,7 @@ impl Usages {
         exceeded.next().map(|(resource, _)| resource)
     }
 
-    /// Replaces each usage that is nearer to its limit in `other`.
+    /// Replaces each usage that is closer to its limit in `other`.
     pub fn raise(&mut self, other: &Usages) {
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             if theirs.share() > mine.share() {
@@ -169,7 +169,7 @@ impl CostChecker {
     /// Begins to count.
     #[must_use]
     pub fn new(world: &World) -> CostChecker {
-        let nodes = || world.servers().iter().filter_map(Server::node);
+        let nodes = || world.running_nodes();
         let account = |node: &raft_core::Node<kv::Command>| {
             // A deposed leader, too, sends what it believes to be missing.
             let known = nodes().filter_map(|leader| Some(leader.leader_state()?.progress.get(node.id())?.match_index));
@@ -322,7 +322,7 @@ impl Account {
 
 /// The size of the snapshot of which a leader has just sent a chunk.
 fn snapshot_bytes(world: &World, chunk: &Message<kv::Command>) -> Option<u64> {
-    let Role::Leader(leader) = world.server(chunk.from)?.node()?.role() else {
+    let Role::Leader(leader) = world.node_of(chunk.from)?.role() else {
         return None;
     };
     match &leader.progress.get(chunk.to)?.state {
@@ -400,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_on_a_network_that_duplicates_messages_stays_within_the_bounds() {
+    fn snapshot_cost_is_bounded_under_duplication() {
         let mut world = three_servers(|config| {
             config.raft.snapshot_chunk_bytes = 1;
             config.raft.compaction_keeps = 0;

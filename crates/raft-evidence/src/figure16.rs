@@ -50,7 +50,7 @@ pub enum Distance {
     Percent(f64),
     /// The largest ratio, in both directions.
     Factor(f64),
-    /// Any time above so many milliseconds.
+    /// Any time above this many milliseconds.
     LongerThanMs(f64),
 }
 

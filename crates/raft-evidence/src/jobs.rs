@@ -18,13 +18,13 @@ pub struct Total {
     /// The simulated time, in microseconds.
     pub cluster_us: u64,
     pub committed: u64,
-    /// How near any server came to the bounds on what it may receive.
+    /// How close any server came to its limits on received messages.
     pub usages: Usages,
     /// The failure of the lowest seed that failed.
     pub failure: Option<Box<Failure>>,
 }
 
-/// The most threads. `cargo xtask fuzz --jobs` has the same limit.
+/// The maximum number of threads. `cargo xtask fuzz --jobs` has the same limit.
 pub const JOBS_MAX: usize = 256;
 
 /// The number of processors, within the limit.
@@ -33,7 +33,7 @@ pub fn available() -> usize {
     std::thread::available_parallelism().map_or(1, |threads| threads.get().min(JOBS_MAX))
 }
 
-/// How many threads run so many seeds: never more than there are seeds.
+/// How many threads to use: never more than there are seeds.
 #[must_use]
 pub fn threads(seeds: u64, jobs: usize) -> usize {
     let seeds = usize::try_from(seeds).unwrap_or(usize::MAX);
@@ -65,7 +65,7 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
                 })
             })
             .collect();
-        let mut bar = Bar::new(count);
+        let mut bar = ProgressBar::new(count);
         while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
             std::thread::sleep(Duration::from_millis(50));
             let total = total.lock().expect("no thread panics with the lock");
@@ -97,19 +97,19 @@ impl Total {
 }
 
 /// Shows the progress: as a bar on a terminal, else as a line every few seconds.
-struct Bar {
+struct ProgressBar {
     count: u64,
     start: Instant,
-    shown: Option<Instant>,
+    last_drawn: Option<Instant>,
     is_terminal: bool,
 }
 
-impl Bar {
-    fn new(count: u64) -> Bar {
-        Bar {
+impl ProgressBar {
+    fn new(count: u64) -> ProgressBar {
+        ProgressBar {
             count,
             start: Instant::now(),
-            shown: None,
+            last_drawn: None,
             is_terminal: std::io::stderr().is_terminal(),
         }
     }
@@ -117,10 +117,10 @@ impl Bar {
     fn show(&mut self, passed: u64, events: u64) {
         let now = Instant::now();
         let every = Duration::from_millis(if self.is_terminal { 200 } else { 5_000 });
-        if now.duration_since(self.shown.unwrap_or(self.start)) < every {
+        if now.duration_since(self.last_drawn.unwrap_or(self.start)) < every {
             return;
         }
-        self.shown = Some(now);
+        self.last_drawn = Some(now);
         let seconds = now.duration_since(self.start).as_secs_f64();
         let text = progress(passed, self.count, events, seconds);
         let mut out = std::io::stderr();
@@ -132,7 +132,7 @@ impl Bar {
     }
 
     fn end(&self) {
-        if self.is_terminal && self.shown.is_some() {
+        if self.is_terminal && self.last_drawn.is_some() {
             let _ = write!(std::io::stderr(), "\r\x1b[K");
         }
     }

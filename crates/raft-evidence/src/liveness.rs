@@ -123,7 +123,7 @@ pub struct LivenessChecker {
     leader: Option<(NodeId, Term)>,
     /// How often each removed server has campaigned while there was a leader.
     campaigns: BTreeMap<NodeId, u32>,
-    /// The same for servers that may have been away when they were removed, and have terms of their own.
+    /// The same count for servers that may have been away when they were removed, and so have their own terms.
     uninformed_campaigns: BTreeMap<NodeId, u32>,
     /// The terms that only removed servers have started.
     removed_terms: Vec<Term>,
@@ -131,7 +131,7 @@ pub struct LivenessChecker {
     guarantee: Guarantee,
     /// Counts what servers receive while there is a guarantee.
     cost: Option<CostChecker>,
-    /// How near any member has come to the bounds.
+    /// How close any member has come to the bounds.
     highest: Usages,
 }
 
@@ -277,7 +277,7 @@ impl LivenessChecker {
                 }
             } else if self.group.contains(&id) {
                 // A removed server may need a snapshot to learn of its removal. Its questions make the leader start over, so
-                // it may get more chunks than a member, but not for ever.
+                // it may get more chunks than a member, but not forever.
                 let is_endless =
                     |(resource, usage): (_, Usage)| resource == Resource::Chunks && usage.spent > 3 * usage.allowed;
                 if usages.iter().any(is_endless) {
@@ -288,13 +288,13 @@ impl LivenessChecker {
         Ok(())
     }
 
-    /// How near any member has come to the bounds of [`CostChecker`].
+    /// How close any member has come to the bounds of [`CostChecker`].
     #[must_use]
     pub fn highest_usages(&self) -> &Usages {
         &self.highest
     }
 
-    /// Starts again: the leader must stay only after there is one.
+    /// Starts over: the leader only has to stay once there is one.
     fn reset(&mut self) {
         (self.is_led, self.was_led) = (false, false);
         (self.transfer, self.leader) = (None, None);
@@ -344,7 +344,7 @@ impl LivenessChecker {
         let Some(&removed_at) = self.removed_at.get(&server) else {
             return Ok(());
         };
-        let node = |id| world.server(id).and_then(Server::node);
+        let node = |id| world.node_of(id);
         let knows = |id: &NodeId| node(*id).is_some_and(|node| node.commit_index() >= removed_at);
         let mut asked = node(server).into_iter().flat_map(|node| node.configuration().voters());
         let can_learn = self.group.contains(&server)
@@ -420,7 +420,7 @@ impl LivenessChecker {
             (None, _) => Guarantee::LeaderStays,
             _ if raft.pre_vote && raft.check_quorum => Guarantee::LeaderStays,
             (Some(server), None) if receives_nothing(world, server) && !leads(server) => Guarantee::Commits,
-            (Some(server), None) if server.disk().is_stalled() && is_whole(world, server) => Guarantee::Commits,
+            (Some(server), None) if server.disk().is_stalled() && is_connected(world, server) => Guarantee::Commits,
             _ => Guarantee::Nothing,
         }
     }
@@ -433,11 +433,7 @@ impl LivenessChecker {
     /// The last committed configuration, and all later ones in the logs of running servers. Any of them can be in
     /// force.
     fn configurations<'a>(&'a self, world: &'a World) -> impl Iterator<Item = &'a Configuration> {
-        let logs = world
-            .servers()
-            .iter()
-            .filter_map(Server::node)
-            .map(raft_core::Node::log);
+        let logs = world.running_nodes().map(raft_core::Node::log);
         let later = logs.flat_map(|log| log.iter_from(self.searched.next()));
         let later = later.filter_map(|(_, entry)| match &entry.payload {
             Payload::Configuration(configuration) => Some(configuration),
@@ -483,28 +479,27 @@ pub(crate) fn find_group(world: &World, configuration: &Configuration) -> BTreeS
     let works = |server: &&Server| server.is_active() && !server.disk().is_stalled();
     let ids: Vec<NodeId> = world.servers().iter().filter(works).map(Server::id).collect();
     let network = world.network();
-    let is_whole = |a: NodeId, b: NodeId| !network.is_cut(a, b) && !network.is_cut(b, a);
+    let is_connected = |a: NodeId, b: NodeId| !network.is_cut(a, b) && !network.is_cut(b, a);
     // For each server, the set of servers that it reaches, itself included, as bits.
     let reach = |&a: &NodeId| {
         (0..ids.len())
-            .filter(|&b| is_whole(a, ids[b]))
+            .filter(|&b| is_connected(a, ids[b]))
             .fold(0, |set, b| set | 1 << b)
     };
     let reached: Vec<u32> = ids.iter().map(reach).collect();
-    let members = |set: u32| (0..ids.len()).filter(move |place| set >> place & 1 == 1);
-    let is_group = |&set: &u32| members(set).all(|place| set & reached[place] == set);
+    let members = |set: u32| (0..ids.len()).filter(move |position| set >> position & 1 == 1);
+    let is_group = |&set: &u32| members(set).all(|position| set & reached[position] == set);
     // If there are several, the one with the leader, because that leader may have to stay.
     let leader = world
         .leader()
         .and_then(|leader| ids.iter().position(|&id| id == leader));
-    let has_leader = |set: u32| leader.is_some_and(|place| set >> place & 1 == 1);
+    let has_leader = |set: u32| leader.is_some_and(|position| set >> position & 1 == 1);
     let largest = (0..1 << ids.len()).filter(is_group);
-    let has_majority = |set| configuration.is_quorum(Rules::ALL, |id| members(set).any(|place| ids[place] == id));
+    let has_majority = |set| configuration.is_quorum(Rules::ALL, |id| members(set).any(|position| ids[position] == id));
     let largest = largest.max_by_key(|&set| (has_majority(set), set.count_ones(), has_leader(set)));
-    members(largest.unwrap_or(0)).map(|place| ids[place]).collect()
+    members(largest.unwrap_or(0)).map(|position| ids[position]).collect()
 }
 
-/// Whether a server receives nothing.
 fn receives_nothing(world: &World, server: &Server) -> bool {
     let others = world.servers().iter().filter(|other| other.id() != server.id());
     let mut running = others.filter(|other| other.node().is_some());
@@ -512,7 +507,7 @@ fn receives_nothing(world: &World, server: &Server) -> bool {
 }
 
 /// Whether no link of a server is cut.
-fn is_whole(world: &World, server: &Server) -> bool {
+fn is_connected(world: &World, server: &Server) -> bool {
     let mut cuts = world.network().cuts();
     !cuts.any(|(from, to)| from == server.id() || to == server.id())
 }
@@ -524,7 +519,7 @@ fn leads(server: &Server) -> bool {
 /// The leader and its term, if it is in the group.
 fn leader_of(world: &World, group: &BTreeSet<NodeId>) -> Option<(NodeId, Term)> {
     let leader = world.leader().filter(|leader| group.contains(leader))?;
-    Some((leader, world.server(leader)?.node()?.current_term()))
+    Some((leader, world.node_of(leader)?.current_term()))
 }
 
 /// Whether the whole group follows one of its servers, and no old message can depose it.
@@ -532,16 +527,16 @@ fn is_led(world: &World, group: &BTreeSet<NodeId>) -> bool {
     let Some((leader, term)) = leader_of(world, group) else {
         return false;
     };
-    let nodes = || world.servers().iter().filter_map(Server::node);
+    let nodes = || world.running_nodes();
     let follows = |node: &raft_core::Node<_>| node.leader() == Some(leader) && node.current_term() == term;
     let is_later = |of: Term| of > term;
-    let mut on_their_way = world.in_flight().filter_map(|in_flight| match &in_flight.packet {
+    let mut terms_in_flight = world.in_flight().filter_map(|in_flight| match &in_flight.packet {
         Packet::Raft(message) => Some(message.term),
         Packet::Request(_) | Packet::Reply(_) => None,
     });
     nodes().all(|node| !is_later(node.current_term()))
         && nodes().all(|node| !group.contains(&node.id()) || follows(node) || !can_campaign(node))
-        && !on_their_way.any(is_later)
+        && !terms_in_flight.any(is_later)
 }
 
 /// Whether a server can become a candidate: it is a voter, or does not know yet that it is not.
@@ -554,7 +549,7 @@ fn can_campaign(node: &raft_core::Node<raft_sim::kv::Command>) -> bool {
 /// The progress of all servers: the sum of the commit indexes, and the bytes of snapshots that are arriving. A new
 /// voter with an empty log can have to catch up before anything else is committed.
 fn progress(world: &World) -> (u64, u64) {
-    let nodes = || world.servers().iter().filter_map(Server::node);
+    let nodes = || world.running_nodes();
     let committed = nodes().map(|node| node.commit_index().0).sum();
     let received = nodes().map(raft_core::Node::snapshot_bytes_received).sum();
     (committed, received)
@@ -610,7 +605,7 @@ mod tests {
     }
 
     #[test]
-    fn a_candidate_that_receives_nothing_does_not_prevent_commits() {
+    fn deaf_candidate_does_not_block_commits() {
         for others in [&[2, 3][..], &[2, 3, 4, 5]] {
             let config = servers(others.len() as u64 + 1);
             let (ends, checker, world) = check_cluster(config, &deafen(NodeId(1), others));
@@ -646,7 +641,7 @@ mod tests {
     }
 
     #[test]
-    fn a_transfer_during_a_change_of_members_costs_no_timeout() {
+    fn transfer_during_membership_change_has_no_timeout() {
         let four = Configuration::new([1, 2, 3, 4].map(NodeId));
         // Server 2 or 3 is told to campaign before the other's answer commits the joint configuration.
         for (after_ms, to) in [0, 10, 20, 30, 40, 60]

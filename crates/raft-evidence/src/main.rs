@@ -19,7 +19,7 @@ fn main() -> ExitCode {
         ["bench"] => run_bench(None),
         ["bench", "--wasm", path] => run_bench(Some(Path::new(path))),
         ["figure16"] => run_figure16(),
-        ["fuzz", ref flags @ ..] => match Campaign::parse(flags) {
+        ["fuzz", ref flags @ ..] => match FuzzArgs::parse(flags) {
             Ok(campaign) => campaign.run(),
             Err(problem) => usage(&problem),
         },
@@ -50,7 +50,7 @@ fn run_bench(wasm: Option<&Path>) -> ExitCode {
     for row in &rows {
         println!("{row}");
     }
-    ExitCode::from(u8::from(!rows.iter().all(bench::Row::is_kept)))
+    ExitCode::from(u8::from(!rows.iter().all(bench::Row::meets_budget)))
 }
 
 fn run_figure16() -> ExitCode {
@@ -72,15 +72,15 @@ fn run_figure16() -> ExitCode {
 }
 
 /// The arguments of `fuzz`.
-struct Campaign {
+struct FuzzArgs {
     seeds: u64,
     from: u64,
     jobs: usize,
 }
 
-impl Campaign {
-    fn parse(flags: &[&str]) -> Result<Campaign, String> {
-        let mut campaign = Campaign {
+impl FuzzArgs {
+    fn parse(flags: &[&str]) -> Result<FuzzArgs, String> {
+        let mut campaign = FuzzArgs {
             seeds: 1_000,
             from: 0,
             jobs: jobs::available(),
@@ -158,9 +158,9 @@ fn print_failure(failure: &Failure) {
         failure.recording.commands.len()
     );
     std::panic::set_hook(Box::new(|_| ()));
-    let hit = shrink::shrink(&failure.recording, Goal::of(&failure.problem), failure.moment.at);
+    let counterexample = shrink::shrink(&failure.recording, Goal::of(&failure.problem), failure.moment.at);
     let _ = std::panic::take_hook();
-    println!("{}", report::of_failure(failure, hit.as_ref()));
+    println!("{}", report::of_failure(failure, counterexample.as_ref()));
 }
 
 /// Searches for a violation without one rule, and prints the full report.
@@ -170,8 +170,8 @@ fn run_rule(id: &str) -> ExitCode {
     };
     let result = search.run();
     println!("{id} off: {} after {:?} seeds", search.breaks.id(), result.seeds);
-    match &result.hit {
-        Some(hit) => println!("{}", report::report(hit)),
+    match &result.counterexample {
+        Some(counterexample) => println!("{}", report::report(counterexample)),
         None => println!("not found"),
     }
     result.panics.iter().for_each(|failure| print_failure(failure));
@@ -188,7 +188,10 @@ fn run_rules(path: Option<&str>) -> ExitCode {
         let median = result
             .median()
             .map_or_else(|| "not found".to_owned(), |median| format!("median {median} seeds"));
-        let commands = result.hit.as_ref().map_or(0, |hit| hit.recording.commands.len());
+        let commands = result
+            .counterexample
+            .as_ref()
+            .map_or(0, |counterexample| counterexample.recording.commands.len());
         let (id, breaks, of) = (search.rule.id(), search.breaks.id(), rules::SEARCHES.len());
         println!("{seconds:6.0} s  {done:2} of {of}  {id:<30} {breaks:<22} {median}, {commands} commands");
     });
@@ -199,12 +202,12 @@ fn run_rules(path: Option<&str>) -> ExitCode {
         Some((path, Err(error))) => return usage(&format!("cannot write {path}: {error}")),
         None => println!("{text}"),
     }
-    let mut is_well = true;
+    let mut is_ok = true;
     for failure in results.iter().flat_map(|result| &result.panics) {
-        is_well = false;
+        is_ok = false;
         print_failure(failure);
     }
-    ExitCode::from(u8::from(!is_well))
+    ExitCode::from(u8::from(!is_ok))
 }
 
 #[cfg(test)]
@@ -213,7 +216,7 @@ mod tests {
 
     #[test]
     fn a_campaign_has_seeds_and_not_too_many_threads() {
-        let jobs = |flags: &[&str]| Campaign::parse(flags).map(|campaign| campaign.jobs);
+        let jobs = |flags: &[&str]| FuzzArgs::parse(flags).map(|campaign| campaign.jobs);
         assert_eq!(jobs(&["--jobs", "1"]), Ok(1));
         assert_eq!(jobs(&["--from", "0", "--jobs", "256"]), Ok(256));
         for refused in ["0", "257", "4294967295", "18446744073709551616", "-1", "many"] {

@@ -5,28 +5,34 @@ use raft_sim::{Code, Moment, Recording};
 
 use crate::campaign::Failure;
 use crate::reproduce::{Counterexample, Goal};
-use crate::script::watch;
+use crate::script::replay;
 
 /// The part of a link after the page's address. The page then shows this moment of the recording.
 #[must_use]
 pub fn link(recording: &Recording, moment: Moment) -> String {
-    let (_, world) = watch(recording, moment);
+    let (_, world) = replay(recording, moment);
     let code = Code::new(recording.clone(), world.moment(), world.trace_hash());
     format!("#{}", code.encode())
 }
 
 /// The full report: the cluster, the contradiction, the events that led to it, and a link.
 #[must_use]
-pub fn report(hit: &Counterexample) -> String {
-    let (commands, seconds) = (hit.recording.commands.len(), hit.moment.at.0 as f64 / 1e6);
-    let cluster = describe_cluster(&hit.recording);
-    let mut lines = history(&hit.recording, hit.moment);
-    match hit.goal {
+pub fn report(counterexample: &Counterexample) -> String {
+    let (commands, seconds) = (
+        counterexample.recording.commands.len(),
+        counterexample.moment.at.0 as f64 / 1e6,
+    );
+    let cluster = describe_cluster(&counterexample.recording);
+    let mut lines = history(&counterexample.recording, counterexample.moment);
+    match counterexample.goal {
         Goal::Panics => lines.push("An assertion fails in the next step.".to_owned()),
         Goal::Outage(outage) => lines.push(format!("{} at {seconds:.6} s.", outage.describe())),
         _ => (),
     }
-    let (lines, link) = (lines.join("\n  "), link(&hit.recording, hit.moment));
+    let (lines, link) = (
+        lines.join("\n  "),
+        link(&counterexample.recording, counterexample.moment),
+    );
     format!("After {commands} commands and {seconds:.6} s, in a cluster of {cluster}:\n\n  {lines}\n\n  Link: {link}\n")
 }
 
@@ -92,9 +98,9 @@ mod tests {
             problem: Problem::NoAnswer,
         };
         let goal = Goal::of(&failure.problem);
-        let hit = shrink(&failure.recording, goal, failure.moment.at);
-        assert!(hit.is_none(), "no client waits");
-        let text = of_failure(&failure, hit.as_ref());
+        let counterexample = shrink(&failure.recording, goal, failure.moment.at);
+        assert!(counterexample.is_none(), "no client waits");
+        let text = of_failure(&failure, counterexample.as_ref());
         let code = text.rsplit('#').next().expect("the last line is a link");
         let code = Code::decode(code.trim()).expect("which can be read");
         assert_eq!((code.recording, code.moment), (failure.recording, failure.moment));

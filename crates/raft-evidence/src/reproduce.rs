@@ -63,11 +63,11 @@ pub fn before_last_step(world: &World) -> Moment {
 /// Plays a script until the problem occurs, or until a time.
 #[must_use]
 pub fn play(script: &Script, goal: Goal, until: Instant) -> Option<Counterexample> {
-    play_before(script, goal, until, &mut ())
+    play_observed(script, goal, until, &mut ())
 }
 
 /// Like [`play`], and shows the events to an observer.
-pub fn play_before(
+pub fn play_observed(
     script: &Script,
     goal: Goal,
     until: Instant,
@@ -78,11 +78,7 @@ pub fn play_before(
     }
     let mut player = Player {
         world: World::new(script.config.clone(), script.seed),
-        recording: Recording {
-            config: script.config.clone(),
-            seed: script.seed,
-            commands: Vec::new(),
-        },
+        recording: Recording::new(script.config.clone(), script.seed),
         goal,
         called_at: BTreeMap::new(),
         liveness: matches!(goal, Goal::Outage(_)).then(LivenessChecker::default),

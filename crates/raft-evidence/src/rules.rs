@@ -28,15 +28,13 @@ const MS: u64 = 1_000;
 /// How many searches there are for each rule. The table shows the median of the seeds that they need.
 pub const STARTS: u64 = 5;
 
-/// The most seeds of a search.
+/// The maximum number of seeds in a search.
 pub const SEEDS_MAX: u64 = 2_000;
 
 /// A search for a violation without a rule.
 pub struct RuleSearch {
     pub rule: Rule,
-    /// Other rules that are off, because they would hide the effect.
-    pub also_off: &'static [Rule],
-    /// What it means that the rule is off.
+    /// What the server does while the rule is off.
     pub off: &'static str,
     /// The property that must be violated.
     pub breaks: Property,
@@ -47,16 +45,16 @@ pub struct RuleSearch {
 
 #[derive(Clone, Debug)]
 pub struct SearchResult {
-    /// How many seeds each search needed; none: it found nothing.
+    /// How many seeds each search needed; `None` if it found nothing.
     pub seeds: Vec<Option<u64>>,
     /// The shortest history found.
-    pub hit: Option<Counterexample>,
+    pub counterexample: Option<Counterexample>,
     /// Failed assertions in the campaigns. There should be none.
     pub panics: Vec<Box<Failure>>,
 }
 
 impl SearchResult {
-    /// The median of the seeds; none: more than half of the searches found nothing.
+    /// The median of the seeds; `None` if more than half of the searches found nothing.
     #[must_use]
     pub fn median(&self) -> Option<u64> {
         let mut seeds: Vec<u64> = self.seeds.iter().map(|seeds| seeds.unwrap_or(u64::MAX)).collect();
@@ -71,7 +69,7 @@ impl RuleSearch {
     pub fn run(&self) -> SearchResult {
         let mut result = SearchResult {
             seeds: Vec::new(),
-            hit: None,
+            counterexample: None,
             panics: Vec::new(),
         };
         let mut found = Vec::new();
@@ -100,17 +98,18 @@ impl RuleSearch {
         let goal = Goal::Violates(self.breaks);
         // Short histories shrink faster, and more likely to the shortest one.
         found.sort_by_key(|failure| failure.moment.at);
-        let hits = found
+        let counterexamples = found
             .iter()
             .take(2)
             .filter_map(|failure| shrink::shrink(&failure.recording, goal, failure.moment.at));
-        let shortest = hits.min_by_key(|hit| (hit.recording.commands.len(), hit.moment));
-        result.hit = shortest.or_else(|| self.tell());
+        let shortest = counterexamples
+            .min_by_key(|counterexample| (counterexample.recording.commands.len(), counterexample.moment));
+        result.counterexample = shortest.or_else(|| self.scenario_counterexample());
         result
     }
 
     /// The violation in the scenario with the rule's name.
-    fn tell(&self) -> Option<Counterexample> {
+    fn scenario_counterexample(&self) -> Option<Counterexample> {
         let play = included::named(self.rule.id())?.scenario().play();
         let violation = *play.world.properties()?.violation(self.breaks)?;
         let mut timeline = Timeline::replay(play.recording);
@@ -125,9 +124,8 @@ impl RuleSearch {
     /// The rules in force besides this one.
     #[must_use]
     pub fn others(&self) -> Rules {
-        self.also_off
-            .iter()
-            .fold(Rules::ALL, |rules, &rule| rules.without(rule))
+        let also_off = catalogue::ALSO_OFF.iter().filter(|(rule, _)| *rule == self.rule);
+        also_off.fold(Rules::ALL, |rules, &(_, other)| rules.without(other))
     }
 
     fn try_seed(&self, seed: u64) -> Result<(), Box<Failure>> {
@@ -157,8 +155,8 @@ impl RuleSearch {
     }
 }
 
-/// Runs all searches on several threads. Calls `tell` after each.
-pub fn run_all(jobs: usize, tell: impl Fn(&RuleSearch, &SearchResult) + Sync) -> Vec<SearchResult> {
+/// Runs all searches on several threads. Calls `on_result` after each.
+pub fn run_all(jobs: usize, on_result: impl Fn(&RuleSearch, &SearchResult) + Sync) -> Vec<SearchResult> {
     let next = AtomicUsize::new(0);
     let results = Mutex::new(Vec::new());
     let hook = std::panic::take_hook();
@@ -173,7 +171,7 @@ pub fn run_all(jobs: usize, tell: impl Fn(&RuleSearch, &SearchResult) + Sync) ->
                         eprintln!("{}: {}", search.rule.id(), campaign::panic_message(&*panic));
                         resume_unwind(panic)
                     });
-                    tell(search, &result);
+                    on_result(search, &result);
                     let mut results = results.lock().expect("no thread panics with the lock");
                     results.push((search.rule, result));
                 }

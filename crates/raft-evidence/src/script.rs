@@ -40,28 +40,23 @@ impl Script {
     }
 }
 
-/// Plays a whole script, and on until a time. Returns its recording and the world at the end.
+/// Plays a whole script and continues until a time. Returns its recording and the final world.
 #[must_use]
 pub fn play_through(script: &Script, until: Instant) -> (Recording, World) {
     let mut world = World::new(script.config.clone(), script.seed);
-    let mut commands = Vec::new();
+    let mut recording = Recording::new(script.config.clone(), script.seed);
     for (at, command) in &script.commands {
         world.advance_to(*at, &mut ());
-        commands.push((world.moment(), command.clone()));
+        recording.commands.push((world.moment(), command.clone()));
         world.command(command, &mut ());
     }
     world.advance_to(until.max(world.now()), &mut ());
-    let recording = Recording {
-        config: script.config.clone(),
-        seed: script.seed,
-        commands,
-    };
     (recording, world)
 }
 
 /// Replays a recording up to a moment. Returns all events and the world.
 #[must_use]
-pub fn watch(recording: &Recording, moment: Moment) -> (Vec<Event>, World) {
+pub fn replay(recording: &Recording, moment: Moment) -> (Vec<Event>, World) {
     let mut events = Vec::new();
     let mut world = World::new(recording.config.clone(), recording.seed);
     let mut commands = recording.commands.iter().peekable();

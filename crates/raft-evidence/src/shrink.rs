@@ -4,7 +4,7 @@
 //! the seed.
 
 use raft_core::{ElectionStyle, Settings};
-use raft_sim::{Config, DiskConfig, Instant, PropertyKind, Recording};
+use raft_sim::{Config, Instant, PropertyKind, Recording};
 
 use crate::liveness::Outage;
 use crate::reproduce::{Counterexample, Goal, play};
@@ -15,7 +15,7 @@ pub struct Shrinker {
     goal: Goal,
     /// The smallest script so far.
     best: Script,
-    hit: Counterexample,
+    counterexample: Counterexample,
     /// How much more can be tried, in simulated microseconds.
     budget_us: u64,
     /// How many other seeds are tried with each smaller script.
@@ -25,28 +25,28 @@ pub struct Shrinker {
 /// How much is tried for one recording, in simulated microseconds.
 const BUDGET_US: u64 = 8_000_000_000;
 
-/// Shrinks a recording that has the problem at `at`. None: the problem does not occur again.
+/// Shrinks a recording that has the problem at `at`. `None` if the problem does not occur again.
 #[must_use]
 pub fn shrink(recording: &Recording, goal: Goal, at: Instant) -> Option<Counterexample> {
     shrink_with(recording, goal, at, 20)
 }
 
-/// Like [`shrink`], and tries so many other seeds with each smaller script.
+/// Like [`shrink`], but tries `seeds` other seeds with each smaller script.
 #[must_use]
 pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -> Option<Counterexample> {
     let script = Script::of(recording);
-    let hit = play(&script, goal, at)?;
+    let counterexample = play(&script, goal, at)?;
     let mut shrinker = Shrinker {
         goal,
         best: script,
-        hit,
+        counterexample,
         budget_us: BUDGET_US,
         seeds: 0,
     };
     shrinker.truncate();
     shrinker.drop_beginning();
-    // The less is random, the fewer later events change when a command is left out. So the configuration is simplified
-    // first.
+    // The less randomness there is, the fewer later events change when a command is left out. So the configuration is
+    // simplified first.
     shrinker.simplify();
     shrinker.drop_chunks();
     shrinker.simplify();
@@ -63,13 +63,15 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
             break;
         }
     }
-    Some(shrinker.hit)
+    Some(shrinker.counterexample)
 }
 
 impl Shrinker {
     /// Removes the commands after the problem.
     fn truncate(&mut self) {
-        self.best.commands.truncate(self.hit.recording.commands.len());
+        self.best
+            .commands
+            .truncate(self.counterexample.recording.commands.len());
     }
 
     /// How long a smaller script is played: as long as the best one, or until liveness is violated after the last
@@ -89,7 +91,7 @@ impl Shrinker {
         if is_late {
             script.last_command_at().after_us(liveness_us)
         } else {
-            self.hit.moment.at
+            self.counterexample.moment.at
         }
     }
 
@@ -106,9 +108,9 @@ impl Shrinker {
             }
             self.budget_us -= until.0;
             let script = Script { seed, ..script.clone() };
-            if let Some(hit) = play(&script, self.goal, until) {
+            if let Some(counterexample) = play(&script, self.goal, until) {
                 self.best = script;
-                self.hit = hit;
+                self.counterexample = counterexample;
                 self.truncate();
                 return true;
             }
@@ -190,38 +192,38 @@ impl Shrinker {
 
     /// Shortens the time between commands.
     fn shorten_gaps(&mut self) {
-        let mut place = 0;
-        while place < self.best.commands.len() {
-            let before = place
+        let mut position = 0;
+        while position < self.best.commands.len() {
+            let before = position
                 .checked_sub(1)
                 .map_or(Instant(0), |before| self.best.commands[before].0);
-            let gap_us = self.best.commands[place].0.since_us(before);
+            let gap_us = self.best.commands[position].0.since_us(before);
             for less_us in [gap_us, gap_us / 2, gap_us / 4].into_iter().filter(|&us| us >= 1_000) {
                 let mut script = self.best.clone();
-                for (at, _) in &mut script.commands[place..] {
+                for (at, _) in &mut script.commands[position..] {
                     *at = Instant(at.0 - less_us);
                 }
                 if self.try_script(&script) {
                     break;
                 }
             }
-            place += 1;
+            position += 1;
         }
     }
 
     /// Rounds the times, which makes them easier to read, and links shorter.
     fn round_times(&mut self) {
         for unit in [100_000, 10_000, 1_000] {
-            let mut place = 0;
-            while let Some(&(at, _)) = self.best.commands.get(place) {
+            let mut position = 0;
+            while let Some(&(at, _)) = self.best.commands.get(position) {
                 for round in [at.0 / unit * unit, at.0.div_ceil(unit) * unit] {
                     let mut script = self.best.clone();
-                    script.commands[place].0 = Instant(round);
+                    script.commands[position].0 = Instant(round);
                     if round != at.0 && script.commands.is_sorted_by_key(|&(at, _)| at) && self.try_script(&script) {
                         break;
                     }
                 }
-                place += 1;
+                position += 1;
             }
         }
     }
@@ -249,13 +251,7 @@ const SIMPLER: &[fn(&mut Config, &Config)] = &[
         config.network.latency_us_max = plain.network.latency_us_max;
     },
     |config, _| config.network.latency_us_max = config.network.latency_us_min,
-    |config, _| {
-        let DiskConfig {
-            write_us_min,
-            write_us_max,
-        } = &mut config.disk;
-        *write_us_max = *write_us_min;
-    },
+    |config, _| config.disk.write_us_max = config.disk.write_us_min,
     |config, plain| {
         let rules = config.raft.rules;
         config.raft = Settings {
@@ -292,8 +288,8 @@ mod tests {
     use super::*;
     use crate::campaign;
     use crate::report::report;
-    use crate::reproduce::play_before;
-    use crate::script::{play_through, watch};
+    use crate::reproduce::play_observed;
+    use crate::script::{play_through, replay};
 
     /// A cluster of four in which two votes are enough, so both halves of a partition elect a leader. Many other things
     /// happen, too.
@@ -335,14 +331,18 @@ mod tests {
     fn a_noisy_recording_shrinks_to_one_command() {
         let noisy = noisy();
         let goal = Goal::Violates(Property::ElectionSafety);
-        let hit = shrink(&noisy, goal, Instant(10_000_000)).expect("two halves elect two leaders");
-        assert!(hit.recording.commands.len() <= 1, "{:?}", hit.recording.commands);
-        assert!(hit.recording.config.servers <= 4);
-        assert_eq!(hit.recording.config.network, Config::default().network);
-        let (_, world) = watch(&hit.recording, hit.moment);
-        assert_eq!(world.moment(), hit.moment);
+        let counterexample = shrink(&noisy, goal, Instant(10_000_000)).expect("two halves elect two leaders");
+        assert!(
+            counterexample.recording.commands.len() <= 1,
+            "{:?}",
+            counterexample.recording.commands
+        );
+        assert!(counterexample.recording.config.servers <= 4);
+        assert_eq!(counterexample.recording.config.network, Config::default().network);
+        let (_, world) = replay(&counterexample.recording, counterexample.moment);
+        assert_eq!(world.moment(), counterexample.moment);
         let violation = world.properties().unwrap().violation(Property::ElectionSafety);
-        assert_eq!(violation.map(|violation| violation.at), Some(hit.moment.at));
+        assert_eq!(violation.map(|violation| violation.at), Some(counterexample.moment.at));
     }
 
     /// A healthy cluster that can never elect a leader.
@@ -368,18 +368,23 @@ mod tests {
 
     /// The number of retries makes no difference.
     #[test]
-    fn a_client_without_an_answer_must_have_waited_for_the_liveness_timeout() {
+    fn no_answer_needs_the_full_liveness_timeout() {
         for client_timeout_us in [100_000, 60_000_000] {
             let recording = cluster_without_a_leader(client_timeout_us);
             let liveness_us = World::new(recording.config.clone(), 1).liveness_timeout_us();
             assert!(shrink(&recording, Goal::NoAnswer, Instant(liveness_us - 1)).is_none());
-            let hit = shrink(&recording, Goal::NoAnswer, Instant(liveness_us)).expect("a client waits");
-            assert_eq!(hit.recording.commands.len(), 1, "{:?}", hit.recording.commands);
+            let counterexample = shrink(&recording, Goal::NoAnswer, Instant(liveness_us)).expect("a client waits");
+            assert_eq!(
+                counterexample.recording.commands.len(),
+                1,
+                "{:?}",
+                counterexample.recording.commands
+            );
         }
     }
 
     #[test]
-    fn an_unhealthy_cluster_is_reproduced_without_the_recorded_repair() {
+    fn not_healthy_reproduces_without_the_repair() {
         let (mut script, until) = (Script::of(&noisy()), Instant(4_000_000));
         assert!(shrink(&noisy(), Goal::NotHealthy, until).is_none());
         // If all timeouts are equal, the cluster is never healthy.
@@ -392,12 +397,12 @@ mod tests {
             commands: recording.commands.iter().cloned().chain(healing).collect(),
             ..recording
         };
-        let hit = shrink(&recording, Goal::NotHealthy, until).expect("it is not healthy");
-        let (_, world) = watch(&hit.recording, hit.moment);
+        let counterexample = shrink(&recording, Goal::NotHealthy, until).expect("it is not healthy");
+        let (_, world) = replay(&counterexample.recording, counterexample.moment);
         assert!(!world.is_healthy());
-        let begun = World::new(hit.recording.config.clone(), 0);
+        let begun = World::new(counterexample.recording.config.clone(), 0);
         assert_eq!(
-            hit.recording.commands.len(),
+            counterexample.recording.commands.len(),
             campaign::repairs(&begun).len(),
             "only the repair remains"
         );
@@ -413,33 +418,47 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_assertion_is_reported_with_the_moment_before() {
+    fn panic_is_reported_with_the_moment_before() {
         for is_cause in [
             // In a step, and in a command.
             (|kind| matches!(kind, EventKind::Because(Reason::Elected { .. }))) as fn(&EventKind) -> bool,
             |kind| matches!(kind, EventKind::Commanded(Command::Crash { .. })),
         ] {
             let (script, until) = (Script::of(&noisy()), Instant(10_000_000));
-            let hit = play_before(&script, Goal::Panics, until, &mut FailingAssertion(is_cause))
+            let counterexample = play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause))
                 .expect("the assertion fails");
             let has_cause = |events: &[Event]| events.iter().any(|event| is_cause(&event.kind));
-            let (events, world) = watch(&hit.recording, hit.moment);
+            let (events, world) = replay(&counterexample.recording, counterexample.moment);
             assert!(!has_cause(&events), "it ends before the failing step");
             let next = Moment {
-                step: hit.moment.step + 1,
-                ..hit.moment
+                step: counterexample.moment.step + 1,
+                ..counterexample.moment
             };
-            assert!(has_cause(&watch(&hit.recording, next).0), "and the next one fails");
+            assert!(
+                has_cause(&replay(&counterexample.recording, next).0),
+                "and the next one fails"
+            );
 
-            let report = report(&hit);
+            let report = report(&counterexample);
             let code = report.rsplit('#').next().expect("the last line is a link");
             let code = Code::decode(code.trim()).expect("which can be read");
-            assert_eq!((&code.recording, code.moment), (&hit.recording, world.moment()));
+            assert_eq!(
+                (&code.recording, code.moment),
+                (&counterexample.recording, world.moment())
+            );
             assert!(code.matches(world.trace_hash()));
 
             // Shrinking it again does not play beyond that moment.
-            let script = Script::of(&hit.recording);
-            assert!(play_before(&script, Goal::Panics, hit.moment.at, &mut FailingAssertion(is_cause)).is_some());
+            let script = Script::of(&counterexample.recording);
+            assert!(
+                play_observed(
+                    &script,
+                    Goal::Panics,
+                    counterexample.moment.at,
+                    &mut FailingAssertion(is_cause)
+                )
+                .is_some()
+            );
         }
     }
 

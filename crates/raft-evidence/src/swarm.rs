@@ -111,7 +111,7 @@ impl Swarm {
     /// Draws a random swarm.
     #[must_use]
     pub fn draw(random: &mut Random) -> Swarm {
-        // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
+        // A cluster barely works with half of all fault kinds at once, so half of the swarms have fewer.
         let one_in = if coin(random) { 2 } else { 5 };
         let faults = Fault::ALL.iter().filter_map(|&fault| {
             let (is_in, weight) = (random.between(1, one_in) == 1, random.between(1, 8));
@@ -167,10 +167,10 @@ impl Swarm {
     /// Draws a random fault.
     pub(crate) fn draw_fault(&self, random: &mut Random) -> Option<Fault> {
         let total: u64 = self.faults.iter().map(|(_, weight)| weight).sum();
-        let mut place = random.between(1, total.max(1));
+        let mut roll = random.between(1, total.max(1));
         self.faults.iter().find_map(|&(fault, weight)| {
-            let is_here = place <= weight;
-            place = place.saturating_sub(weight);
+            let is_here = roll <= weight;
+            roll = roll.saturating_sub(weight);
             is_here.then_some(fault)
         })
     }

@@ -9,7 +9,7 @@ use raft_sim::{Command, Config, Event, EventKind, Instant, Moment, NodeId, Obser
 
 use crate::report::link;
 use crate::rules::{RuleSearch, SEARCHES, SEEDS_MAX, STARTS, SearchResult};
-use crate::script::{Script, play_through, watch};
+use crate::script::{Script, play_through, replay};
 
 /// The path from the root of the repository.
 pub const PATH: &str = "crates/raft-evidence/rules.md";
@@ -27,7 +27,7 @@ pub const EXPLAINED: &[(Rule, &str)] = &[(
 /// The part of a search's result that the table shows.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// The median of the seeds; none: most searches failed.
+    /// The median of the seeds; `None` if most searches failed.
     pub seeds: Option<u64>,
     /// The shortest history, and its last moment.
     pub history: Option<(Recording, Moment)>,
@@ -35,10 +35,10 @@ pub struct Row {
 
 impl From<&SearchResult> for Row {
     fn from(result: &SearchResult) -> Row {
-        let hit = result.hit.as_ref();
+        let counterexample = result.counterexample.as_ref();
         Row {
             seeds: result.median(),
-            history: hit.map(|hit| (hit.recording.clone(), hit.moment)),
+            history: counterexample.map(|counterexample| (counterexample.recording.clone(), counterexample.moment)),
         }
     }
 }
@@ -90,7 +90,7 @@ fn explanation(search: &RuleSearch, row: &Row) -> String {
     let bias = if search.bias.is_empty() { "none" } else { search.bias };
     let mut text = format!("- **{}**. Bias: {bias}.", search.rule.id());
     if let Some((recording, moment)) = &row.history {
-        let (_, world) = watch(recording, *moment);
+        let (_, world) = replay(recording, *moment);
         let properties = world.properties().expect("the world checks its properties");
         if let Some(violation) = properties.violation(search.breaks) {
             let _ = write!(text, " Found: {}", contradiction(violation.facts).sentence(Lang::En));
@@ -224,7 +224,7 @@ mod tests {
                 search.others().without(search.rule),
                 "{id}: the rule is off"
             );
-            let (_, world) = watch(&code.recording, code.moment);
+            let (_, world) = replay(&code.recording, code.moment);
             assert!(
                 code.matches(world.trace_hash()),
                 "{id} replays differently: run `cargo xtask rules` again"
@@ -275,7 +275,7 @@ mod tests {
         assert_eq!(elections(&recording, true), 0);
         let (_, code) = read(rows().last().unwrap());
         let code = code.unwrap();
-        let (_, world) = watch(&recording, end_of_the_minute(&recording));
+        let (_, world) = replay(&recording, end_of_the_minute(&recording));
         assert_eq!((code.recording.clone(), code.moment), (recording, world.moment()));
         assert!(code.matches(world.trace_hash()));
     }

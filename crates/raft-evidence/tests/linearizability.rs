@@ -114,7 +114,7 @@ impl Recipe {
     fn lie(&self, random: &mut Random, truth: &Answer) -> Answer {
         match truth {
             Answer::Value(_) => Answer::Value(self.some_value(random)),
-            // Not only a compare-and-set can fail here, but also a put.
+            // Here a put can fail too, not just a compare-and-set.
             Answer::Written => Answer::NotAsExpected,
             Answer::NotAsExpected => Answer::Written,
         }

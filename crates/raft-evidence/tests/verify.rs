@@ -4,7 +4,7 @@ use raft_core::Rule;
 use raft_evidence::verify::{NeededRule, Search, needed_rules, run, small_bounds};
 
 #[test]
-fn every_interleaving_of_a_small_cluster_keeps_every_property() {
+fn small_bounds_hold_every_property() {
     for bound in small_bounds() {
         let outcome = run(&bound, Search::Everything, &mut |_| ());
         assert!(outcome.holds(), "{}, {bound}: {outcome:?}", bound.name);
@@ -31,7 +31,7 @@ const FOUND_SOON: [Rule; 11] = [
 ];
 
 #[test]
-fn without_a_rule_a_violation_is_found_and_with_it_there_is_none() {
+fn needed_rules_prevent_their_violations() {
     for NeededRule { rule, breaks, bound } in soon() {
         let steps = steps_without(rule);
         let last = steps.last().expect("a violation has steps");

@@ -22,7 +22,7 @@ impl Curve {
         Curve { points }
     }
 
-    /// The curve of these trials, in microseconds. None: the trial had no result in time.
+    /// The curve of these trials, in microseconds. `None` if the trial had no result in time.
     ///
     /// # Panics
     ///
@@ -34,15 +34,15 @@ impl Curve {
         let mut times: Vec<f64> = trials.into_iter().map(in_ms).collect();
         times.sort_unstable_by(f64::total_cmp);
         // The published curves also have each trial in the middle of its step.
-        let shares = (0..times.len()).map(|place| (place as f64 + 0.5) / count);
+        let shares = (0..times.len()).map(|position| (position as f64 + 0.5) / count);
         Curve::new(times.iter().copied().zip(shares).collect())
     }
 
     /// The time that this share of the trials did not exceed, in milliseconds.
     #[must_use]
     pub fn quantile(&self, share: f64) -> f64 {
-        let place = self.points.partition_point(|&(_, reached)| reached < share);
-        self.points[place.min(self.points.len() - 1)].0
+        let position = self.points.partition_point(|&(_, reached)| reached < share);
+        self.points[position.min(self.points.len() - 1)].0
     }
 
     /// The median, in milliseconds.

@@ -6,7 +6,7 @@
 mod setup;
 
 use raft_core::Node;
-use raft_sim::{Code, Instant, Server, Term, World, kv};
+use raft_sim::{Code, Instant, Term, World};
 
 use crate::recorder::Recorder;
 
@@ -77,7 +77,7 @@ impl Trial {
         }
     }
 
-    /// Executes at most so many steps. Returns the outcome if the trial is over.
+    /// Executes at most `steps` steps. Returns the outcome if the trial is over.
     ///
     /// # Panics
     ///
@@ -115,18 +115,20 @@ impl Trial {
 
 /// Whether all running servers follow the leader of the highest term.
 fn everybody_follows(world: &World) -> bool {
-    let Some(leader) = world.leader().and_then(|id| world.server(id)?.node()) else {
+    let Some(leader) = world.leader().and_then(|id| world.node_of(id)) else {
         return false;
     };
-    nodes(world).all(|node| node.leader() == Some(leader.id()) && node.current_term() == leader.current_term())
+    world
+        .running_nodes()
+        .all(|node| node.leader() == Some(leader.id()) && node.current_term() == leader.current_term())
 }
 
 fn highest_term(world: &World) -> Term {
-    nodes(world).map(Node::current_term).max().expect("servers are running")
-}
-
-fn nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> {
-    world.servers().iter().filter_map(Server::node)
+    world
+        .running_nodes()
+        .map(Node::current_term)
+        .max()
+        .expect("servers are running")
 }
 
 #[cfg(test)]

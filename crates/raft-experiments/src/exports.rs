@@ -50,7 +50,7 @@ extern "C" fn write_report() -> usize {
     REPORT.with_borrow(String::len)
 }
 
-/// Where that report is, until the next one is written.
+/// The address of the report, valid until the next one is written.
 #[unsafe(no_mangle)]
 extern "C" fn report_address() -> *const u8 {
     REPORT.with_borrow(|report| report.as_ptr())

@@ -17,11 +17,7 @@ impl Recorder {
         Recorder {
             opening: (world.moment(), world.trace_hash()),
             opens_at: None,
-            recording: Recording {
-                config,
-                seed,
-                commands: Vec::new(),
-            },
+            recording: Recording::new(config, seed),
             world,
         }
     }

@@ -8,13 +8,13 @@ use crate::{Curve, downtime, throughput};
 /// How long a trial waits for a leader, in microseconds. Only clusters that hardly ever elect one need longer.
 const WAIT_US: u64 = 60_000_000;
 
-/// A run ends early if so many trials find no leader, and none finds one: such trials take the longest.
+/// A run ends early if this many trials find no leader, and none finds one: such trials take the longest.
 const HOPELESS_TRIALS: usize = 20;
 
 /// The shares of lost messages that a run tries, in percent.
 const LOSSES_PERCENT: [u64; 15] = [0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70];
 
-/// How many trials a run makes for each of them.
+/// How many trials a run makes for each loss rate.
 const TRIALS_PER_LOSS: usize = 5;
 
 /// The most steps in a slice: about a millisecond.
@@ -164,8 +164,8 @@ mod tests {
             clients_lose: false,
         }));
         let mut sums = [0; LOSSES_PERCENT.len()];
-        for (place, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
-            sums[place % LOSSES_PERCENT.len()] += rest.split(',').next().unwrap().parse::<u64>().unwrap();
+        for (position, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
+            sums[position % LOSSES_PERCENT.len()] += rest.split(',').next().unwrap().parse::<u64>().unwrap();
         }
         assert_listed(&format!("{sums:?}"));
     }

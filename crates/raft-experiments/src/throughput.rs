@@ -4,7 +4,7 @@
 //! leader, the network begins to lose messages, and the trial counts the answers that the clients receive.
 
 use raft_sim::{
-    Code, Command, Config, Event, EventKind, Instant, Links, NetworkConfig, NodeId, Observer, Server, Workload, World,
+    Code, Command, Config, Event, EventKind, Instant, Links, NetworkConfig, NodeId, Observer, Workload, World,
 };
 
 use crate::recorder::Recorder;
@@ -50,7 +50,7 @@ pub struct Trial {
 }
 
 impl Trial {
-    /// Starts a cluster, and makes its network lose so many of a hundred messages.
+    /// Starts a cluster, and makes its network lose `loss_percent` of the messages.
     ///
     /// # Panics
     ///
@@ -79,7 +79,7 @@ impl Trial {
         }
     }
 
-    /// Executes at most so many steps. Returns the outcome if the trial is over.
+    /// Executes at most `steps` steps. Returns the outcome if the trial is over.
     ///
     /// # Panics
     ///
@@ -133,8 +133,11 @@ fn lossy_links(settings: Settings) -> Vec<Links> {
 }
 
 fn highest_term(world: &World) -> u64 {
-    let nodes = world.servers().iter().filter_map(Server::node);
-    nodes.map(|node| node.current_term().0).max().unwrap_or(0)
+    world
+        .running_nodes()
+        .map(|node| node.current_term().0)
+        .max()
+        .unwrap_or(0)
 }
 
 /// Counts the calls that have returned.

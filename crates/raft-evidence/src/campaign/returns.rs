@@ -11,7 +11,7 @@ use raft_core::{Change, Payload};
 use raft_sim::{ClientId, Command, Config, Instant, Links, NodeId, Packet, Server, World};
 
 use super::standing::{WRITERS, has_majority};
-use super::{Campaign, Found, MS};
+use super::{Campaign, MS, PhaseResult};
 use crate::liveness::LivenessChecker;
 use crate::swarm::{coin, pick};
 
@@ -20,7 +20,7 @@ const WRITER: ClientId = ClientId(*WRITERS.start());
 
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
-    pub(super) fn let_servers_return(&mut self) -> Found {
+    pub(super) fn let_servers_return(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
         let mut plain = settings.clone();
@@ -43,7 +43,7 @@ impl Campaign {
         Ok(())
     }
 
-    fn let_server_return(&mut self) -> Found {
+    fn let_server_return(&mut self) -> PhaseResult {
         let members = self.configuration_in_force();
         let leader = self.world.leader();
         let others = |away| members.members().filter(move |&id| id != away).collect();
@@ -88,15 +88,15 @@ impl Campaign {
         self.await_agreement()
     }
 
-    /// Whether a server is no member, or has almost all that the leader has committed.
+    /// Whether a server is not a member, or has almost everything that the leader has committed.
     fn has_caught_up(&self, id: NodeId) -> bool {
-        let commit_index = |id| self.world.server(id)?.node().map(|node| node.commit_index().0);
+        let commit_index = |id| self.world.node_of(id).map(|node| node.commit_index().0);
         let leader = self.world.leader().and_then(commit_index);
         !self.configuration_in_force().contains(id) || commit_index(id).map(|index| index + 5) >= leader
     }
 
     /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
-    fn replace_at_once(&mut self, away: NodeId) -> Found {
+    fn replace_at_once(&mut self, away: NodeId) -> PhaseResult {
         self.change(Change::Remove(away))?;
         for _ in 0..30 {
             if may_lose_disk(&self.world, away) {
@@ -109,7 +109,7 @@ impl Campaign {
     }
 
     /// What happens while a server is away.
-    fn change_while_away(&mut self, away: NodeId) -> Found {
+    fn change_while_away(&mut self, away: NodeId) -> PhaseResult {
         let is_removed = coin(&mut self.random);
         self.write_for(1_000 * MS)?;
         self.maybe_take_snapshot();
@@ -147,7 +147,7 @@ impl Campaign {
     }
 
     /// Changes the members, and waits until the change is committed.
-    fn change(&mut self, change: Change) -> Found {
+    fn change(&mut self, change: Change) -> PhaseResult {
         self.command(Command::ChangeMembers { change });
         let deadline = self.deadline();
         while self.world.now() < deadline && self.changes_members() {
@@ -158,7 +158,7 @@ impl Campaign {
 
     /// Whether the leader has a configuration that is not committed yet.
     fn changes_members(&self) -> bool {
-        let leader = self.world.leader().and_then(|leader| self.world.server(leader)?.node());
+        let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
         leader.is_none_or(|node| {
             let mut uncommitted = node.log().iter_from(node.commit_index().next());
             uncommitted.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)))
@@ -166,20 +166,20 @@ impl Campaign {
     }
 
     /// Waits until the world's own properties have seen a leader and agreement.
-    fn await_agreement(&mut self) -> Found {
+    fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
             self.advance_us(10 * MS)?;
         }
         Ok(())
     }
 
-    fn write_for(&mut self, us_max: u64) -> Found {
+    fn write_for(&mut self, us_max: u64) -> PhaseResult {
         let ends = self.world.now().after_us(self.random.between(0, us_max));
         self.write_until(|campaign| campaign.world.now() >= ends)
     }
 
     /// Lets a client write, slowly enough for a follower that gets one entry in each round trip.
-    fn write_until(&mut self, is_enough: impl Fn(&Campaign) -> bool) -> Found {
+    fn write_until(&mut self, is_enough: impl Fn(&Campaign) -> bool) -> PhaseResult {
         while !is_enough(self) {
             if let Some(leader) = self.world.leader().filter(|_| !self.waits(WRITER)) {
                 let write = self.put(WRITER).to(leader);

@@ -1,4 +1,4 @@
-//! The second phase of a campaign: faults that stay, while a majority works.
+//! The second phase of a campaign: persistent faults, while a majority works.
 //!
 //! Everything is repaired. Then some servers are cut off in one or both directions, paused or crashed, and stay so.
 //! Meanwhile the members change, removed servers keep running, and leadership is transferred. [`LivenessChecker`] knows
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use raft_core::{Change, Configuration, ElectionStyle, Rules};
 use raft_sim::{ClientId, Command, Config, NodeId, Server};
 
-use super::{Campaign, Found, MS};
+use super::{Campaign, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, find_group};
 use crate::swarm::{coin, pick};
 
@@ -18,7 +18,7 @@ pub(super) const WRITERS: std::ops::RangeInclusive<u64> = 10..=Config::CLIENTS_M
 
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
-    pub(super) fn run_with_standing_faults(&mut self) -> Found {
+    pub(super) fn run_with_standing_faults(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
         let mut standing = settings.clone();
@@ -52,7 +52,7 @@ impl Campaign {
     fn add_faults(&mut self) {
         let has_options = self.has_options();
         let ids: Vec<NodeId> = self.world.servers().iter().map(Server::id).collect();
-        let mut whole = find_group(&self.world, &self.configuration_in_force());
+        let mut healthy = find_group(&self.world, &self.configuration_in_force());
         let tries = if has_options {
             self.random.between(0, ids.len() as u64)
         } else {
@@ -61,12 +61,12 @@ impl Campaign {
         for _ in 0..tries {
             let server = ids[pick(&mut self.random, ids.len())];
             let is_leader = self.world.leader() == Some(server);
-            let others: BTreeSet<NodeId> = whole.iter().copied().filter(|&id| id != server).collect();
+            let others: BTreeSet<NodeId> = healthy.iter().copied().filter(|&id| id != server).collect();
             if has_majority(&self.configuration_in_force(), &others) && (has_options || !is_leader) {
-                whole = others;
+                healthy = others;
             }
         }
-        for &server in ids.iter().filter(|id| !whole.contains(id)) {
+        for &server in ids.iter().filter(|id| !healthy.contains(id)) {
             let kind = if has_options {
                 self.random.between(0, 7)
             } else {
@@ -77,7 +77,7 @@ impl Campaign {
         // A stalled disk matters in elections only.
         let is_stalled = |server: &Server| server.disk().is_stalled();
         if self.world.servers().iter().any(is_stalled)
-            && let Some(server) = self.world.leader().filter(|leader| whole.contains(leader))
+            && let Some(server) = self.world.leader().filter(|leader| healthy.contains(leader))
         {
             self.command(Command::Crash { server });
             self.command(Command::Restart { server });
@@ -118,7 +118,7 @@ impl Campaign {
     }
 
     /// Makes the requests that a working cluster must be able to handle at any moment.
-    fn make_requests(&mut self) -> Found {
+    fn make_requests(&mut self) -> PhaseResult {
         let [changes, transfers, asks] = [4, 4, 8].map(|max| match coin(&mut self.random) {
             true => self.random.between(1, max),
             false => 0,
@@ -129,12 +129,12 @@ impl Campaign {
         while self.world.now() < ends {
             let pause_us = self.random.between(1, 2 * pause_us);
             self.advance_us(pause_us)?;
-            let place = self.random.between(1, total.max(1));
+            let roll = self.random.between(1, total.max(1));
             let command = if total == 0 {
                 None
-            } else if place <= changes {
+            } else if roll <= changes {
                 Some(self.change_members()).filter(|command| self.leaves_majority(command))
-            } else if place <= changes + transfers {
+            } else if roll <= changes + transfers {
                 Some(Command::TransferLeadership {
                     to: self.random_server(),
                 })
@@ -156,7 +156,7 @@ impl Campaign {
     }
 
     /// Writes until something new is committed.
-    fn await_commit(&mut self) -> Found {
+    fn await_commit(&mut self) -> PhaseResult {
         let committed = |campaign: &Campaign| campaign.properties().committed().last_index();
         let before = committed(self);
         // A new voter can have a long log to fetch first. The liveness checker sees whether it makes progress.

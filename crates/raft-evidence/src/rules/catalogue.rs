@@ -10,11 +10,13 @@ use super::openings::{
 use super::{MS, RuleSearch};
 use crate::swarm::Fault;
 
+/// Pairs of a searched rule and another rule that is off too, because it would hide the effect.
+pub(super) const ALSO_OFF: &[(Rule, Rule)] = &[(Rule::AcknowledgeOnlyTheRequest, Rule::NoOpPerTerm)];
+
 /// The searches, one for each rule, in the order of [`Rule::ALL`].
 pub const SEARCHES: &[RuleSearch] = &[
     RuleSearch {
         rule: Rule::OneVotePerTerm,
-        also_off: &[],
         off: "a server votes again in the same term",
         breaks: Property::ElectionSafety,
         bias: "",
@@ -22,7 +24,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::PersistVote,
-        also_off: &[],
         off: "a granted vote is not written to disk",
         breaks: Property::ElectionSafety,
         bias: "timeouts, and servers that restart immediately, because only a crash makes a server forget its vote",
@@ -34,7 +35,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::RecordOwnVote,
-        also_off: &[],
         off: "a candidate votes for itself without recording it",
         breaks: Property::ElectionSafety,
         bias: "",
@@ -42,7 +42,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::MatchVoteTerm,
-        also_off: &[],
         off: "replies to an earlier candidacy count",
         breaks: Property::ElectionSafety,
         bias: "timeouts and delayed messages, because an old reply must arrive late",
@@ -61,7 +60,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::DistinctVotes,
-        also_off: &[],
         off: "replies are counted instead of voters",
         breaks: Property::ElectionSafety,
         bias: "duplicated messages",
@@ -69,7 +67,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::Majority,
-        also_off: &[],
         off: "half of the servers are enough",
         breaks: Property::ElectionSafety,
         bias: "an even number of servers, because only then two halves exist",
@@ -77,7 +74,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::LogUpToDate,
-        also_off: &[],
         off: "logs are not compared when voting",
         breaks: Property::LeaderCompleteness,
         bias: "frequent elections and cut links",
@@ -85,7 +81,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::CompareTermFirst,
-        also_off: &[],
         off: "the longer log wins, even if its last term is older",
         breaks: Property::LeaderCompleteness,
         bias: "frequent elections and cut links",
@@ -93,7 +88,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::CommitOwnTermOnly,
-        also_off: &[],
         off: "entries of earlier terms are committed by counting servers",
         breaks: Property::LeaderCompleteness,
         bias: "an opening with random deviations in time: the paper's figure 8, with one entry per message so that earlier entries arrive before the leader's own",
@@ -101,7 +95,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::AdoptHigherTerm,
-        also_off: &[],
         off: "a vote at a higher term is granted without adopting the term",
         breaks: Property::LeaderCompleteness,
         bias: "frequent elections and cut links",
@@ -109,7 +102,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::RefuseLowerTerm,
-        also_off: &[],
         off: "AppendEntries of a lower term is accepted",
         breaks: Property::LeaderCompleteness,
         bias: "three servers and a third of all messages delayed, because the old leader's entries must arrive after the new one's",
@@ -131,7 +123,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::CheckPreviousEntry,
-        also_off: &[],
         off: "the term of the previous entry is not compared",
         breaks: Property::LogMatching,
         bias: "frequent elections and cut links",
@@ -139,7 +130,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::TruncateOnlyOnConflict,
-        also_off: &[],
         off: "all entries after the previous one are removed, even if they match",
         breaks: Property::LeaderCompleteness,
         bias: "messages out of order, several of them in flight, and frequent elections",
@@ -153,7 +143,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::BoundCommitByMatch,
-        also_off: &[],
         off: "a follower commits up to its own last entry, even if it does not match",
         breaks: Property::StateMachineSafety,
         bias: "frequent elections, and one entry per message",
@@ -164,7 +153,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::AcknowledgeOnlyTheRequest,
-        also_off: &[Rule::NoOpPerTerm],
         off: "a follower acknowledges its own last entry",
         breaks: Property::LeaderCompleteness,
         bias: "an opening with random deviations in time: a follower keeps old entries at the end of its log. A new leader's no-op is off as well, because it would replace them with the first accepted message",
@@ -172,7 +160,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::HintIsNotMatch,
-        also_off: &[],
         off: "the hint in a rejection counts as a match",
         breaks: Property::LeaderCompleteness,
         bias: "frequent elections and cut links",
@@ -180,7 +167,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::PersistBeforeAcknowledge,
-        also_off: &[],
         off: "entries are acknowledged before they are durable, also by the leader itself",
         breaks: Property::LeaderCompleteness,
         bias: "crashes and slow disks, because a crash loses only what is not durable",
@@ -192,7 +178,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::WriteTermWithEntries,
-        also_off: &[],
         off: "the term is written after the entries, and the acknowledgement waits only for the entries",
         breaks: Property::LeaderCompleteness,
         bias: "an opening with random deviations in time: a server learns a new term with entries, crashes between the two writes, and then hears from an older leader",
@@ -200,7 +185,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::ConfirmLeadershipForReads,
-        also_off: &[],
         off: "a leader answers reads without asking a majority",
         breaks: Property::Linearizability,
         bias: "partitions, and many reads of one key",
@@ -213,7 +197,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OwnTermBeforeReads,
-        also_off: &[],
         off: "a leader answers reads before it has committed an entry of its term",
         breaks: Property::Linearizability,
         bias: "frequent elections, slow disks, and many reads of one key, because a read must come before the leader's first commit",
@@ -227,7 +210,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::LeaseMargin,
-        also_off: &[],
         off: "a lease lasts for a full election timeout after the reply",
         breaks: Property::Linearizability,
         bias: "an opening with random deviations in time: clocks drift as much as allowed, and the leader is cut off",
@@ -235,7 +217,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OwnTermBeforeMembership,
-        also_off: &[],
         off: "a leader changes the members before it has committed an entry of its term",
         breaks: Property::LeaderCompleteness,
         bias: "four servers, frequent membership changes and elections, because a change must come before the new leader's first commit",
@@ -258,7 +239,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OverlappingMajorities,
-        also_off: &[],
         off: "the new half of a joint configuration decides alone",
         breaks: Property::ElectionSafety,
         bias: "an opening with random deviations in time: the new servers have the log, and are then cut off together with one of the old ones",
@@ -266,7 +246,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OnlyVotersCount,
-        also_off: &[],
         off: "learners count for majorities",
         breaks: Property::LeaderCompleteness,
         bias: "an opening with random deviations in time: a change by joint consensus that drops the learners, because only then two majorities do not overlap",
@@ -274,7 +253,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::KeepMatchingSuffix,
-        also_off: &[],
         off: "a snapshot removes all entries after it",
         breaks: Property::LeaderCompleteness,
         bias: "an opening with random deviations in time: a snapshot arrives after entries that were sent before it",
@@ -282,7 +260,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::ConfigurationWhenAppended,
-        also_off: &[],
         off: "a configuration takes effect only when it is committed",
         breaks: Property::ElectionSafety,
         bias: "membership changes and frequent elections",
@@ -293,7 +270,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::DeduplicateRetries,
-        also_off: &[],
         off: "a retried client write is applied again",
         breaks: Property::Linearizability,
         bias: "lost and duplicated messages, and many reads of one key",
@@ -306,7 +282,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::RandomizedTimeouts,
-        also_off: &[],
         off: "all election timeouts are equal",
         breaks: Property::LeaderEmerges,
         bias: "no faults: all servers start at the same time",
@@ -314,7 +289,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::EqualLogsMayWin,
-        also_off: &[],
         off: "only a strictly newer log gets a vote",
         breaks: Property::LeaderEmerges,
         bias: "no faults: all servers start with the same log",
@@ -322,7 +296,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::KeepTimerOnDeniedVote,
-        also_off: &[],
         off: "a denied vote restarts the election timer",
         breaks: Property::LeaderEmerges,
         bias: "after the repair all servers restart, and one clock runs so fast that its server campaigns before the others \
@@ -351,7 +324,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::NoOpPerTerm,
-        also_off: &[],
         off: "a new leader appends no entry of its own",
         breaks: Property::LogsAgree,
         bias: "clients that do not retry until the cluster has been repaired for a while",
@@ -362,7 +334,6 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::AnswerStaleLeaders,
-        also_off: &[],
         off: "a leader of an earlier term gets no reply",
         breaks: Property::LeaderEmerges,
         bias: "PreVote and CheckQuorum",

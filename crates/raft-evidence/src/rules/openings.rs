@@ -50,7 +50,7 @@ pub(super) fn term_after_entries(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// Starts with these commands, at about these milliseconds.
+/// Starts the swarm with these commands, at roughly these times in milliseconds.
 pub(super) fn open_with<const N: usize>(swarm: &mut Swarm, random: &mut Random, script: [(u64, Command); N]) {
     let mut ahead = Instant(0);
     for (ms, command) in script {
@@ -65,6 +65,11 @@ pub(super) fn open_with<const N: usize>(swarm: &mut Swarm, random: &mut Random, 
     only(swarm, &[(Fault::TimeOut, 1)]);
     swarm.safety_us = 3_000 * MS;
     swarm.pause_us = 300 * MS;
+}
+
+fn partition(groups: &[&[NodeId]]) -> Command {
+    let groups = groups.iter().map(|group| group.to_vec()).collect();
+    Command::Partition { groups }
 }
 
 /// Three servers on a network with a constant latency.
@@ -87,12 +92,7 @@ pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
     let [one, two, three] = [1, 2, 3].map(NodeId);
     let script = [
         (0, Command::TimeOut { server: one }),
-        (
-            200,
-            Command::Partition {
-                groups: vec![vec![two, three]],
-            },
-        ),
+        (200, partition(&[&[two, three]])),
         (200, Command::put(ClientId(1), "a", "1").to(one)),
         (250, Command::Crash { server: one }),
         (255, Command::TimeOut { server: three }),
@@ -132,12 +132,7 @@ pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
         (600, drift(one, -300_000)),
         (600, drift(two, 300_000)),
         (600, drift(three, 300_000)),
-        (
-            700,
-            Command::Partition {
-                groups: vec![vec![two, three]],
-            },
-        ),
+        (700, partition(&[&[two, three]])),
         (820, Command::put(ClientId(2), "x", "2").to(two)),
         (820, Command::put(ClientId(3), "x", "3").to(three)),
         (880, Command::read(ClientId(1), "x", ReadMode::Lease).to(one)),
@@ -158,12 +153,7 @@ pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
         (0, Command::TimeOut { server: one }),
         (150, change(Change::AddLearner(four))),
         (300, change(Change::AddLearner(five))),
-        (
-            450,
-            Command::Partition {
-                groups: vec![vec![one, four, five], vec![two, three]],
-            },
-        ),
+        (450, partition(&[&[one, four, five], &[two, three]])),
         (460, change(Change::Replace(Configuration::new([one, four, five])))),
         (520, Command::TimeOut { server: four }),
         (520, Command::TimeOut { server: two }),
@@ -185,12 +175,7 @@ pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
         (0, Command::TimeOut { server: three }),
         (150, change(Change::AddLearner(NodeId(6)))),
         (300, change(Change::AddLearner(NodeId(7)))),
-        (
-            450,
-            Command::Partition {
-                groups: vec![[1, 2, 4, 5, 6, 7].map(NodeId).to_vec()],
-            },
-        ),
+        (450, partition(&[&[1, 2, 4, 5, 6, 7].map(NodeId)])),
         (450, change(Change::Replace(Configuration::new([three, four, five])))),
         (470, Command::TimeOut { server: one }),
         (485, Command::Cut { from: one, to: four }),
@@ -243,12 +228,7 @@ pub(super) fn stale_tail(swarm: &mut Swarm, random: &mut Random) {
     let [one, two, three] = [1, 2, 3].map(NodeId);
     let script = [
         (0, Command::TimeOut { server: three }),
-        (
-            200,
-            Command::Partition {
-                groups: vec![vec![one, two]],
-            },
-        ),
+        (200, partition(&[&[one, two]])),
         (200, Command::put(ClientId(1), "x", "1").to(three)),
         (200, Command::put(ClientId(2), "y", "2").to(three)),
         (260, Command::TimeOut { server: one }),

@@ -4,7 +4,7 @@ use std::fmt;
 
 use raft_core::{Change, Configuration, ElectionStyle, Entry, NodeId, Rules, Settings, Stable};
 
-use super::state::place;
+use super::state::server_slot;
 
 /// The limits of a run. Within them, every interleaving is explored.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ pub enum Request {
     /// A compaction of the log up to the commit index.
     Compact,
     /// A transfer of leadership.
-    HandOver(NodeId),
+    Transfer(NodeId),
     /// A linearizable read (§8).
     Read,
 }
@@ -95,7 +95,7 @@ impl Bound {
             return Stable::new(Configuration::default());
         }
         let mut disk = Stable::new(Configuration::new((1..=self.voters).map(NodeId)));
-        for entry in self.logs.get(place(id)).into_iter().flatten() {
+        for entry in self.logs.get(server_slot(id)).into_iter().flatten() {
             disk.log.append(entry.clone());
         }
         let terms = self.logs.iter().flatten().map(|entry| entry.term);
@@ -160,7 +160,7 @@ impl fmt::Display for Request {
                 next.voters().iter().try_for_each(|id| write!(f, " S{id}"))
             }
             Request::Compact => f.write_str("a compaction"),
-            Request::HandOver(to) => write!(f, "a transfer of leadership to S{to}"),
+            Request::Transfer(to) => write!(f, "a transfer of leadership to S{to}"),
             Request::Read => f.write_str("a read"),
         }
     }

@@ -82,7 +82,7 @@ pub fn bounds() -> Vec<Bound> {
         Bound {
             timeouts: 2,
             crashes: 1,
-            requests: vec![Request::HandOver(NodeId(2))],
+            requests: vec![Request::Transfer(NodeId(2))],
             ..bound("a transfer of leadership")
         },
         Bound {

@@ -4,14 +4,14 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// A shared value with the hash of all of it. Equal prints are taken for equal values, as the checker itself does
-/// with whole states: of a hundred million values two have the same print with a chance of one in three thousand.
+/// A shared value with its hash. Values with equal fingerprints count as equal, as whole states do in the checker
+/// itself. Among a hundred million values, the chance of a collision is one in three thousand.
 #[derive(Debug)]
 pub(super) struct Fingerprinted<T>(Arc<(u64, T)>);
 
 impl<T: Hash> Fingerprinted<T> {
     pub(super) fn new(value: T) -> Fingerprinted<T> {
-        // Fixed keys: the same value has the same print in every run.
+        // Fixed keys: the same value has the same fingerprint in every run.
         let fingerprint = ahash::RandomState::with_seeds(1, 2, 3, 4).hash_one(&value);
         Fingerprinted(Arc::new((fingerprint, value)))
     }

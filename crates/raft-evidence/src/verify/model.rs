@@ -12,9 +12,9 @@ use stateright::{Model, Property};
 use super::bound::{Bound, Request};
 use super::fingerprint::Fingerprinted;
 use super::network::{Envelope, Messages, Network};
-use super::properties::{self, Found};
-use super::server::{Called, Server, SharedServer};
-use super::state::{Committed, History, State, Used, place};
+use super::properties::{self, Discoveries};
+use super::server::{CallContext, Server, SharedServer};
+use super::state::{Committed, History, State, Used, server_slot};
 
 /// A cluster within a bound.
 #[derive(Debug)]
@@ -25,8 +25,8 @@ pub struct Cluster {
     removes_dead: bool,
     /// Whether servers that have not acted yet act in the order of their numbers.
     is_symmetric: bool,
-    pub(super) seen: Seen,
-    pub(super) found: Found,
+    pub(super) seen: Coverage,
+    pub(super) found: Discoveries,
 }
 
 /// An event in the cluster.
@@ -50,7 +50,7 @@ pub enum Action {
 
 /// What a run has seen, to show that its bound is not too narrow. It is not part of any state.
 #[derive(Debug, Default)]
-pub(super) struct Seen {
+pub(super) struct Coverage {
     pub(super) lost_write: AtomicBool,
     pub(super) hidden_write: AtomicBool,
     pub(super) duplicated: AtomicBool,
@@ -67,12 +67,12 @@ impl Cluster {
             is_symmetric: bound.servers_are_alike(),
             bound,
             messages: Messages::default(),
-            seen: Seen::default(),
-            found: Found::default(),
+            seen: Coverage::default(),
+            found: Discoveries::default(),
         }
     }
 
-    /// The state after an action; none if nothing changes. Calls `observe` for each effect.
+    /// The state after an action; `None` if nothing changes. Calls `observe` for each effect.
     pub(super) fn act(
         &self,
         state: &State,
@@ -98,9 +98,9 @@ impl Cluster {
         }
         let mut refused = false;
         let envelope = |message: Message<u64>| self.messages.envelope(message);
-        let mut called = Called {
+        let mut context = CallContext {
             envelope: &envelope,
-            leaving: Vec::new(),
+            outgoing: Vec::new(),
             missing_rules,
             observe: &mut |node, effect| {
                 observe(node, &effect);
@@ -108,42 +108,42 @@ impl Cluster {
                 if let Effect::Restore { .. } = effect {
                     self.seen.snapshot.store(true, Ordering::Relaxed);
                 }
-                note(&mut history, node, effect);
+                record_effect(&mut history, node, effect);
             },
         };
         match (action, input) {
-            (_, Some(input)) => after.step(input, &mut called),
-            (Action::Timer(_), None) => after.tick(&mut called),
-            (_, None) => after.persist(&mut called),
+            (_, Some(input)) => after.step(input, &mut context),
+            (Action::Timer(_), None) => after.tick(&mut context),
+            (_, None) => after.persist(&mut context),
         }
         while !self.bound.slow_disks && !after.writes.is_empty() {
-            after.persist(&mut called);
+            after.persist(&mut context);
         }
-        let leaving = called.leaving;
+        let outgoing = context.outgoing;
         if refused {
             return None;
         }
-        note_log(&mut history, &before.node, &after.node);
-        self.state_after(state, action, after, history, &leaving)
+        record_log_change(&mut history, &before.node, &after.node);
+        self.state_after(state, action, after, history, &outgoing)
     }
 
-    /// The state after one server has changed; none if nothing changes.
+    /// The state after one server has changed; `None` if nothing changes.
     fn state_after(
         &self,
         state: &State,
         action: Action,
         server: Server,
         history: Cow<'_, History>,
-        leaving: &[Envelope],
+        outgoing: &[Envelope],
     ) -> Option<State> {
         let id = server.node.id();
         let mut servers = state.servers.clone();
         // Most messages that arrive again change nothing. This comparison is cheaper than the fingerprint of a server.
         let is_unchanged = server == **state.server(id);
         if !is_unchanged {
-            servers[place(id)] = Fingerprinted::new(server);
+            servers[server_slot(id)] = Fingerprinted::new(server);
         }
-        let network = self.network_after(&servers, &state.network, leaving);
+        let network = self.network_after(&servers, &state.network, outgoing);
         if is_unchanged && network == state.network {
             return None;
         }
@@ -179,14 +179,14 @@ impl Cluster {
     }
 
     /// The network after a server has sent messages or changed its state.
-    fn network_after(&self, servers: &[SharedServer], network: &Arc<Network>, leaving: &[Envelope]) -> Arc<Network> {
+    fn network_after(&self, servers: &[SharedServer], network: &Arc<Network>, outgoing: &[Envelope]) -> Arc<Network> {
         let mut network = Arc::clone(network);
-        for &message in leaving {
+        for &message in outgoing {
             if !network.contains(message) {
                 Arc::make_mut(&mut network).send(message);
             }
         }
-        let is_dead = |envelope: Envelope| self.removes_dead && envelope.is_dead(&servers[place(envelope.to())]);
+        let is_dead = |envelope: Envelope| self.removes_dead && envelope.is_dead(&servers[server_slot(envelope.to())]);
         if network.iter().any(is_dead) {
             Arc::make_mut(&mut network).retain(|envelope| !is_dead(envelope));
         }
@@ -221,7 +221,7 @@ impl Cluster {
                 index: state.server(id).node.commit_index(),
                 data: Vec::new(),
             },
-            Request::HandOver(to) => Input::TransferLeadership { to: *to },
+            Request::Transfer(to) => Input::TransferLeadership { to: *to },
             Request::Read => Input::Read {
                 id: ReadId(u64::from(number)),
                 mode: ReadMode::ReadIndex,
@@ -247,10 +247,10 @@ fn used_after(state: &State, action: Action, before: &Node<u64>) -> Used {
 }
 
 /// Updates the observer's history after an effect.
-fn note(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effect<u64>) {
+fn record_effect(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effect<u64>) {
     let known = |index: Index| {
-        let place = usize::try_from(index.0 - 1).expect("the first index is 1");
-        history.committed.get(place).map(|known| &known.entry)
+        let position = usize::try_from(index.0 - 1).expect("the first index is 1");
+        history.committed.get(position).map(|known| &known.entry)
     };
     match effect {
         Effect::Apply { index, entry } => match known(index) {
@@ -269,8 +269,8 @@ fn note(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effect<u64>) {
         }
         Effect::Because(Reason::Elected { term, .. }) => {
             let leadership = (term, node.id());
-            if let Err(place) = history.leaders.binary_search(&leadership) {
-                history.to_mut().leaders.insert(place, leadership);
+            if let Err(position) = history.leaders.binary_search(&leadership) {
+                history.to_mut().leaders.insert(position, leadership);
             }
         }
         Effect::ReadReady { id, index } => {
@@ -285,7 +285,7 @@ fn note(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effect<u64>) {
 }
 
 /// Notes if a leader has changed or removed entries of its own log.
-fn note_log(history: &mut Cow<'_, History>, before: &Node<u64>, after: &Node<u64>) {
+fn record_log_change(history: &mut Cow<'_, History>, before: &Node<u64>, after: &Node<u64>) {
     let leadership = |node: &Node<u64>| node.leader_state().map(|_| node.current_term());
     let still_leads = leadership(before).is_some() && leadership(before) == leadership(after);
     if still_leads && !properties::continues(after.log(), before.log()) {
@@ -312,7 +312,7 @@ impl Model for Cluster {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         let last = self.last_to_act(state);
-        let servers = &state.servers[..place(last) + 1];
+        let servers = &state.servers[..server_slot(last) + 1];
         for server in servers {
             let id = server.node.id();
             if self.can_time_out(state, &server.node) {
@@ -338,12 +338,12 @@ impl Model for Cluster {
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {
         let next = self.act(state, action, None, &mut |_, _| {})?;
-        self.note_duplicate(&next, action);
+        self.record_duplicate(&next, action);
         Some(next)
     }
 
-    /// A candidate counts replies, for the sake of a rule that can be off, and they can arrive again without end. Above
-    /// the number of servers the count makes no difference.
+    /// A candidate counts replies, for a rule that can be switched off, and replies can be duplicated without end.
+    /// Above the number of servers the count makes no difference.
     fn within_boundary(&self, state: &State) -> bool {
         let grants = |node: &Node<u64>| node.candidate_state().map_or(0, |candidate| candidate.grants);
         state
@@ -359,7 +359,7 @@ impl Model for Cluster {
 
 impl Cluster {
     /// Notes if a message still has an effect when it arrives a second time.
-    fn note_duplicate(&self, next: &State, action: Action) {
+    fn record_duplicate(&self, next: &State, action: Action) {
         if let Action::Arrival(_) = action
             && !self.seen.duplicated.load(Ordering::Relaxed)
             && self.act(next, action, None, &mut |_, _| {}).is_some()
@@ -420,12 +420,12 @@ mod tests {
     }
 
     #[test]
-    fn servers_come_to_the_same_whether_dead_messages_are_forgotten_or_not() {
+    fn dead_message_removal_preserves_states() {
         compare(|cluster| cluster.removes_dead = false, |state| state.servers.clone());
     }
 
     #[test]
-    fn servers_that_take_turns_come_to_the_same_but_for_their_names() {
+    fn symmetry_reduction_preserves_states() {
         let nameless = |state: &State| {
             let servers = state.servers.iter().map(|server| {
                 let node = &server.node;

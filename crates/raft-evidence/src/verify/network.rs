@@ -89,8 +89,8 @@ impl Network {
     }
 
     pub(super) fn send(&mut self, envelope: Envelope) {
-        if let Err(place) = self.sent.binary_search(&envelope) {
-            self.sent.insert(place, envelope);
+        if let Err(position) = self.sent.binary_search(&envelope) {
+            self.sent.insert(position, envelope);
         }
     }
 

@@ -11,10 +11,10 @@ use super::model::Cluster;
 use super::server::SharedServer;
 use super::state::State;
 
-/// What has been found so far. The checker asks for each state and stores the last result, which is expensive, so it is
-/// told only of the first.
+/// The properties that have been discovered so far. The checker evaluates them in every state and stores the last
+/// discovery, which is expensive, so only the first one is reported to it.
 #[derive(Debug, Default)]
-pub(super) struct Found {
+pub(super) struct Discoveries {
     always: [AtomicBool; ALWAYS.len()],
     sometimes: [AtomicBool; SOMETIMES.len()],
 }
@@ -57,7 +57,7 @@ const SOMETIMES: [(&str, Condition); 10] = [
 
 /// All properties of a run.
 pub(super) fn all(bound: &Bound) -> Vec<Property<Cluster>> {
-    let two_stands = bound.timeouts > 1;
+    let two_elections = bound.timeouts > 1;
     let slow_crashes = bound.crashes > 0 && bound.slow_disks;
     let reads = bound.requests.contains(&Request::Read);
     vec![
@@ -72,8 +72,8 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<Cluster>> {
     .chain([sometimes::<0>(), sometimes::<1>()])
     // With fast disks a duplicate can never have an effect: a voter replies once, and a granted vote stays granted.
     .chain(bound.slow_disks.then(sometimes::<2>))
-    .chain(two_stands.then(sometimes::<3>))
-    .chain(two_stands.then(sometimes::<4>))
+    .chain(two_elections.then(sometimes::<3>))
+    .chain(two_elections.then(sometimes::<4>))
     .chain(slow_crashes.then(sometimes::<5>))
     .chain(slow_crashes.then(sometimes::<6>))
     .chain((!bound.requests.is_empty()).then(sometimes::<7>))
@@ -108,7 +108,7 @@ fn log_matching(_: &Cluster, state: &State) -> bool {
     let logs = || state.servers.iter().map(|server| server.node.log());
     logs()
         .enumerate()
-        .all(|(place, log)| logs().skip(place + 1).all(|other| logs_match(log, other)))
+        .all(|(position, log)| logs().skip(position + 1).all(|other| logs_match(log, other)))
 }
 
 fn logs_match(one: &Log<u64>, other: &Log<u64>) -> bool {

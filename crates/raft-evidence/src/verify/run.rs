@@ -51,25 +51,25 @@ pub enum Search {
     Everything,
     /// Breadth first until this property is violated: this finds the shortest path.
     ShortestViolation(&'static str),
-    /// Breadth first, up to so many steps.
+    /// Breadth first, up to this many steps.
     Steps(usize),
 }
 
-/// Explores a bound. Calls `tell` with the progress every few seconds.
-pub fn run(bound: &Bound, search: Search, tell: &mut dyn FnMut(&Explored)) -> Outcome {
+/// Explores a bound. Calls `on_progress` with the progress every few seconds.
+pub fn run(bound: &Bound, search: Search, on_progress: &mut dyn FnMut(&Explored)) -> Outcome {
     let checker = Cluster::new(bound.clone()).checker();
     match search {
-        Search::Everything => watch(checker.threads(2).spawn_dfs(), tell),
+        Search::Everything => watch(checker.threads(2).spawn_dfs(), on_progress),
         Search::ShortestViolation(property) => {
             let violated = HasDiscoveries::AllOf([property].into());
-            watch(checker.finish_when(violated).spawn_bfs(), tell)
+            watch(checker.finish_when(violated).spawn_bfs(), on_progress)
         }
         // The checker counts states instead of steps, and excludes the maximum.
-        Search::Steps(steps) => watch(checker.target_max_depth(steps + 2).spawn_bfs(), tell),
+        Search::Steps(steps) => watch(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
     }
 }
 
-fn watch(mut checker: impl Checker<Cluster>, tell: &mut dyn FnMut(&Explored)) -> Outcome {
+fn watch(mut checker: impl Checker<Cluster>, on_progress: &mut dyn FnMut(&Explored)) -> Outcome {
     const PAUSE: Duration = Duration::from_millis(5);
     const BETWEEN_REPORTS: Duration = Duration::from_secs(10);
     let started = Clock::now();
@@ -79,7 +79,7 @@ fn watch(mut checker: impl Checker<Cluster>, tell: &mut dyn FnMut(&Explored)) ->
         thread::sleep(PAUSE);
         if reported.elapsed() >= BETWEEN_REPORTS {
             reported = Clock::now();
-            tell(&explored(&checker, started));
+            on_progress(&explored(&checker, started));
         }
     }
     for handle in handles {

@@ -27,11 +27,11 @@ pub(super) struct Server {
 }
 
 /// The results of a call that affect more than the server itself.
-pub(super) struct Called<'a> {
+pub(super) struct CallContext<'a> {
     pub(super) envelope: &'a dyn Fn(raft_core::Message<u64>) -> Envelope,
     /// The messages that the server sends now.
-    pub(super) leaving: Vec<Envelope>,
-    /// Collects those of each call, for a counterexample.
+    pub(super) outgoing: Vec<Envelope>,
+    /// Collects the missing rules of each call, for a counterexample.
     pub(super) missing_rules: Option<&'a mut Vec<MissingRules<u64>>>,
     /// Receives all other effects, in order.
     pub(super) observe: &'a mut dyn FnMut(&Node<u64>, Effect<u64>),
@@ -41,7 +41,7 @@ impl Server {
     /// Starts a server, for the first time or after a crash.
     pub(super) fn start(id: NodeId, settings: Settings, disk: Stable<u64>) -> Server {
         let mut node = Node::new(id, settings, disk.clone(), 0);
-        // The first call tells the node the time. That nothing has become durable is an input without any effect.
+        // The first call tells the node the time. Reporting that nothing has become durable has no other effect.
         let nothing = Input::Persisted { seq: Seq(0) };
         let mut effects = Effects::new();
         node.step(END_OF_TIME, nothing, &mut effects);
@@ -66,25 +66,25 @@ impl Server {
     }
 
     /// Lets the next timer expire.
-    pub(super) fn tick(&mut self, called: &mut Called<'_>) {
-        self.call(called, None);
+    pub(super) fn tick(&mut self, context: &mut CallContext<'_>) {
+        self.call(context, None);
     }
 
-    pub(super) fn step(&mut self, input: Input<u64>, called: &mut Called<'_>) {
-        self.call(called, Some(input));
+    pub(super) fn step(&mut self, input: Input<u64>, context: &mut CallContext<'_>) {
+        self.call(context, Some(input));
     }
 
     /// Makes the oldest write in progress durable.
-    pub(super) fn persist(&mut self, called: &mut Called<'_>) {
+    pub(super) fn persist(&mut self, context: &mut CallContext<'_>) {
         if let Some(write) = self.writes.pop_front() {
             self.disk.write(write);
-            self.step(Input::Persisted { seq: Seq(1) }, called);
+            self.step(Input::Persisted { seq: Seq(1) }, context);
         }
     }
 
-    fn call(&mut self, called: &mut Called<'_>, input: Option<Input<u64>>) {
+    fn call(&mut self, context: &mut CallContext<'_>, input: Option<Input<u64>>) {
         let mut effects = Effects::new();
-        if let Some(missing) = &mut called.missing_rules {
+        if let Some(missing) = &mut context.missing_rules {
             missing.push(self.node.missing_rules(END_OF_TIME, input.as_ref()));
         }
         match input {
@@ -94,21 +94,21 @@ impl Server {
         for effect in effects.drain() {
             match effect {
                 Effect::Persist { write, .. } => self.writes.push_back(write),
-                Effect::Send { message, after } => self.held.push((after, (called.envelope)(message))),
-                effect => (called.observe)(&self.node, effect),
+                Effect::Send { message, after } => self.held.push((after, (context.envelope)(message))),
+                effect => (context.observe)(&self.node, effect),
             }
         }
-        let fallen = self.node.normalize();
+        let shift = self.node.normalize();
         for (after, _) in &mut self.held {
-            after.0 = after.0.saturating_sub(fallen.0);
+            after.0 = after.0.saturating_sub(shift.0);
         }
-        let leaving = self.held.extract_if(.., |(after, _)| *after == Seq(0));
-        called.leaving.extend(leaving.map(|(_, message)| message));
+        let outgoing = self.held.extract_if(.., |(after, _)| *after == Seq(0));
+        context.outgoing.extend(outgoing.map(|(_, message)| message));
         // A message that is sent again needs to wait only for the earlier write.
         self.held.sort_unstable_by_key(|&(after, message)| (message, after));
         self.held.dedup_by_key(|(_, message)| *message);
     }
 }
 
-/// All states in which a server is the same share it.
+/// Shared between all states in which the server is unchanged.
 pub(super) type SharedServer = Fingerprinted<Server>;

@@ -11,7 +11,7 @@ use super::server::SharedServer;
 /// Everything that the future depends on, and what the properties need to know about the past.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// By number.
+    /// Sorted by ID.
     pub(super) servers: Vec<SharedServer>,
     pub(super) network: Arc<Network>,
     pub(super) used: Used,
@@ -25,7 +25,7 @@ pub(super) struct Used {
     pub(super) heartbeats: u8,
     pub(super) crashes: u8,
     pub(super) requests: u8,
-    /// The last server that has acted; zero: none.
+    /// The last server that has acted; zero if there is none.
     pub(super) last_actor: u64,
 }
 
@@ -58,11 +58,11 @@ pub(super) struct Committed {
 
 impl State {
     pub(super) fn server(&self, id: NodeId) -> &SharedServer {
-        &self.servers[place(id)]
+        &self.servers[server_slot(id)]
     }
 }
 
 /// The position of a server in the list.
-pub(super) fn place(id: NodeId) -> usize {
+pub(super) fn server_slot(id: NodeId) -> usize {
     usize::try_from(id.0 - 1).expect("servers are counted from 1")
 }

@@ -14,11 +14,9 @@
 use std::sync::Arc;
 
 use raft_core::{Node, Random};
-use raft_sim::{
-    ClientId, Command, Config, DiskConfig, Index, Instant, Links, NetworkConfig, NodeId, Server, World, kv,
-};
+use raft_sim::{ClientId, Command, Config, DiskConfig, Index, Instant, Links, NetworkConfig, NodeId, Server, World};
 
-use super::{Settings, WAIT_US_MAX, everybody_follows, nodes};
+use super::{Settings, WAIT_US_MAX, everybody_follows};
 use crate::recorder::Recorder;
 
 /// The time of a disk write, in microseconds.
@@ -160,7 +158,7 @@ impl Setup {
 
     fn next_heartbeat_at(&self) -> Instant {
         let world = self.cluster.world();
-        let next = node(world, self.leader).and_then(Node::next_deadline);
+        let next = world.node_of(self.leader).and_then(Node::next_deadline);
         time_of(world, self.leader, next.expect("a leader sends heartbeats"))
     }
 
@@ -169,8 +167,8 @@ impl Setup {
         self.cluster.command(Command::SetLatency { on, us_min, us_max });
     }
 
-    fn advance_until(&mut self, what: &str, is_so: impl Fn(&World) -> bool) {
-        while !is_so(self.cluster.world()) {
+    fn advance_until(&mut self, what: &str, predicate: impl Fn(&World) -> bool) {
+        while !predicate(self.cluster.world()) {
             let is_in_time = self.cluster.step_until(Instant(SET_UP_US_MAX), &mut ());
             assert!(is_in_time, "seed {}: timed out waiting for {what}", self.seed);
         }
@@ -179,20 +177,19 @@ impl Setup {
 
 /// Whether all running servers follow a leader and have committed their whole logs.
 fn everybody_agrees(world: &World) -> bool {
-    everybody_follows(world) && nodes(world).all(|node| node.commit_index() == node.log().last_index())
+    everybody_follows(world)
+        && world
+            .running_nodes()
+            .all(|node| node.commit_index() == node.log().last_index())
 }
 
-fn node(world: &World, id: NodeId) -> Option<&Node<kv::Command>> {
-    world.server(id).and_then(Server::node)
-}
-
-/// The time at which the clock of a server shows `shown`.
-fn time_of(world: &World, id: NodeId, shown: Instant) -> Instant {
-    world.server(id).expect("it exists").clock().time_of(shown)
+/// The time at which the clock of a server shows `reading`.
+fn time_of(world: &World, id: NodeId, reading: Instant) -> Instant {
+    world.server(id).expect("it exists").clock().time_of(reading)
 }
 
 fn last_index(world: &World, id: NodeId) -> Index {
-    node(world, id).map_or(Index(0), |node| node.log().last_index())
+    world.node_of(id).map_or(Index(0), |node| node.log().last_index())
 }
 
 /// Fisher–Yates.
@@ -223,7 +220,7 @@ mod tests {
             setup.cluster.advance_to(together.after_us(WRITE_US));
             let world = setup.cluster.world();
             let shortest = last_index(world, setup.followers[0]).0;
-            let nodes = || setup.followers.iter().map(|&id| node(world, id).unwrap());
+            let nodes = || setup.followers.iter().map(|&id| world.node_of(id).unwrap());
             let ends = nodes().map(|node| node.log().last_index().0 - shortest);
             assert!(ends.eq(0..settings.servers - 1), "{settings:?}");
             assert!(nodes().all(|node| node.durable_index() == node.log().last_index()));
