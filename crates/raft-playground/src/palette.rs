@@ -156,7 +156,6 @@ pub const STRONG_TERMS: [TermColour; TERM_COLOURS] = [
 ];
 
 /// The CSS class that sets `--term-line`, `--term-fill` and `--term-ink` to the colours of a term.
-#[must_use]
 pub fn term_class(term: u64) -> &'static str {
     const CLASSES: [&str; 2 * TERM_COLOURS] = [
         "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8", "term-9", "term-10", "term-11",
@@ -169,7 +168,6 @@ pub fn term_class(term: u64) -> &'static str {
 }
 
 /// The declarations of all colours as custom properties, for the inside of a CSS rule.
-#[must_use]
 pub fn custom_properties(theme: Theme) -> String {
     let mut css = String::new();
     for shade in shades() {
@@ -180,7 +178,6 @@ pub fn custom_properties(theme: Theme) -> String {
 }
 
 /// The CSS rules for all classes of [`term_class`].
-#[must_use]
 pub fn term_rules() -> String {
     let mut css = String::new();
     let colours = std::iter::once(&NO_TERM).chain(&TERMS).chain(&STRONG_TERMS);
@@ -195,7 +192,6 @@ pub fn term_rules() -> String {
 }
 
 impl Shade {
-    #[must_use]
     pub fn of(self, theme: Theme) -> Rgb {
         match theme {
             Theme::Light => self.light,
@@ -247,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn contrast_is_that_of_the_standard() {
+    fn contrast_matches_wcag() {
         assert!((contrast(rgb(0), rgb(0x00ff_ffff)) - 21.0).abs() < 0.001);
         assert!((contrast(rgb(0x0077_7777), rgb(0x00ff_ffff)) - 4.478).abs() < 0.001);
     }

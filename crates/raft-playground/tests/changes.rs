@@ -1,10 +1,10 @@
-//! What the page around an element hears of.
+//! The changes that the embedding page is notified of.
 
 use raft_playground::model::Scene;
 use raft_playground::session::{Action, Command, NodeId, Session};
 use raft_playground::view::changes;
 
-/// Does something, lets so many milliseconds pass, and returns the kinds of the changes.
+/// Performs an action, plays for some milliseconds, and returns the kinds of the changes.
 fn kinds(session: &mut Session, action: Action, ms: u64) -> Vec<&'static str> {
     let mut before = session.scene();
     let mut kinds = Vec::new();

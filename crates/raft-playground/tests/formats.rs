@@ -96,7 +96,7 @@ fn the_options_of_an_address_are_read_and_written_again() {
 }
 
 #[test]
-fn a_class_list_reads_solutions_that_were_changed_on_their_way() {
+fn a_class_list_reads_mangled_links() {
     let solutions = table("solutions");
     let links: Vec<&str> = rows(&solutions["links"]).iter().map(text).collect();
     let checked = check_class(&links.join("\n"));

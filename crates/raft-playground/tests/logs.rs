@@ -1,4 +1,4 @@
-//! The log table: what differs, what has been compacted, and entries that are asked.
+//! The log table: what differs, what has been compacted, and the details of entries.
 
 use playground_text::{logs, reasons};
 use raft_core::NodeId;
@@ -8,7 +8,7 @@ use raft_playground::session::{Action, Command, Config, Session};
 
 const SECOND_US: u64 = 1_000_000;
 
-/// A session with a leader, at a second, and the leader.
+/// A session one second in, and its leader.
 fn led() -> (Session, u64) {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: SECOND_US });
@@ -27,7 +27,7 @@ fn row(scene: &Scene, server: u64) -> &LogRow {
 }
 
 #[test]
-fn what_a_leader_cut_off_wrote_differs_until_it_is_overwritten() {
+fn minority_entries_differ_until_overwritten() {
     let (mut session, old) = led();
     session.update(Action::WriteNext);
     wait(&mut session, SECOND_US);
@@ -60,7 +60,7 @@ fn what_a_leader_cut_off_wrote_differs_until_it_is_overwritten() {
     let agree = |row: &&LogRow| row.differing.is_empty() && row.differing_keys.is_empty();
     assert_eq!(scene.logs.iter().filter(agree).count(), 4);
 
-    // Its map says what it said before.
+    // Its state machine is unchanged.
     session.update(Action::Write {
         key: "x".into(),
         value: "new".into(),
@@ -68,7 +68,7 @@ fn what_a_leader_cut_off_wrote_differs_until_it_is_overwritten() {
     wait(&mut session, SECOND_US);
     assert!(row(&session.scene(), old).differing_keys.contains(&"x".into()));
 
-    // Going to and fro makes no difference.
+    // Seeking back and forth makes no difference.
     let before = session.scene().logs.clone();
     let now = session.now_us();
     session.update(Action::SeekTo { us: SECOND_US });
@@ -123,7 +123,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
 }
 
 #[test]
-fn an_entry_tells_where_it_is() {
+fn entry_details_list_the_replicas() {
     let (mut session, leader) = led();
     session.update(Action::WriteNext);
     wait(&mut session, SECOND_US);

@@ -91,7 +91,7 @@ fn a_request_that_is_sent_again_is_no_copy_of_the_first() {
 }
 
 #[test]
-fn a_message_that_is_selected_stops_time_and_shows_its_fields() {
+fn selecting_a_message_pauses_and_shows_fields() {
     let mut session = session();
     session.update(Action::Play);
     let id = session.scene().messages[0].id;
@@ -115,7 +115,7 @@ fn a_message_that_is_selected_stops_time_and_shows_its_fields() {
 }
 
 #[test]
-fn the_messages_in_flight_can_be_gone_through_one_by_one() {
+fn next_message_cycles_through_messages() {
     let mut session = session();
     session.update(Action::Play);
     let count = session.scene().in_flight().count() as u64;
@@ -130,7 +130,7 @@ fn the_messages_in_flight_can_be_gone_through_one_by_one() {
 }
 
 #[test]
-fn where_no_message_is_in_flight_the_next_to_leave_is_opened() {
+fn next_message_advances_if_none_is_in_flight() {
     let mut session = session();
     let mut limit = Limit::default();
     while session.scene().in_flight().count() > 0 {
@@ -146,7 +146,7 @@ fn where_no_message_is_in_flight_the_next_to_leave_is_opened() {
     let sent_us = message(&mut session).message.sent_us;
     assert!(sent_us >= before_us && sent_us == session.now_us(), "{sent_us}");
 
-    // Where nobody is up none ever leaves, nor where nobody else is there: time stays.
+    // No message is sent if every server is down or there is only one, so time does not advance.
     let servers: Vec<u64> = session.scene().servers.iter().map(|server| server.id).collect();
     for server in servers {
         session.update(Action::Crash { server });
@@ -169,7 +169,7 @@ fn where_no_message_is_in_flight_the_next_to_leave_is_opened() {
 }
 
 #[test]
-fn a_message_in_the_hand_is_late_only_once_it_is_let_go() {
+fn a_dragged_message_is_delayed_on_release() {
     let mut session = session();
     let before = session.scene().messages[0].clone();
     let (commands, id) = (session.timeline().recording().commands.len(), before.id);
@@ -198,7 +198,7 @@ fn a_message_in_the_hand_is_late_only_once_it_is_let_go() {
 }
 
 #[test]
-fn a_message_that_is_dropped_is_gone_and_one_that_is_duplicated_is_there_twice() {
+fn messages_can_be_dropped_and_duplicated() {
     let mut session = session();
     let scene = session.scene();
     let (id, count) = (scene.messages[0].id, scene.messages.len());
@@ -212,7 +212,7 @@ fn a_message_that_is_dropped_is_gone_and_one_that_is_duplicated_is_there_twice()
 }
 
 #[test]
-fn what_a_client_asks_and_is_told_is_seen_on_its_way() {
+fn requests_and_answers_are_shown_in_flight() {
     let mut session = session();
     session.update(Action::WriteNext);
     let scene = session.scene();
@@ -250,7 +250,7 @@ fn what_a_client_asks_and_is_told_is_seen_on_its_way() {
     );
     assert_eq!(said[1], format!("Client 1 asked S{leader} to write x=1"));
 
-    // Before it asked there was nothing of it, and afterwards it is as it was.
+    // The client does not exist before its request, and is unchanged after seeking forward again.
     let now_us = session.now_us();
     session.update(Action::SeekTo { us: 1_000_000 });
     assert!(session.scene().clients.is_empty());
@@ -259,12 +259,12 @@ fn what_a_client_asks_and_is_told_is_seen_on_its_way() {
 }
 
 #[test]
-fn a_busy_client_knows_the_last_thing_it_was_told() {
+fn a_busy_client_shows_its_last_answer() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::Play);
     session.update(Action::SetSlowdown { milli: 1_000 });
-    // From frame to frame, and looked at afresh, it is the same.
+    // Building the scene incrementally and from scratch gives the same result.
     for frame in 0..200 {
         session.tick(16_000);
         session.scene_while_playing();
@@ -281,7 +281,7 @@ fn a_busy_client_knows_the_last_thing_it_was_told() {
 }
 
 #[test]
-fn in_passing_only_what_moves_is_new_and_a_tenth_of_a_second_later_all_is() {
+fn playing_updates_the_ring_before_the_panels() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 100 });
     session.update(Action::SeekTo { us: 1_000_000 });
@@ -304,7 +304,7 @@ fn in_passing_only_what_moves_is_new_and_a_tenth_of_a_second_later_all_is() {
         calm > 30 && (2..=17).contains(&all),
         "{calm} calm pictures, {all} with all"
     );
-    // As soon as time stands all is as it is.
+    // As soon as playback pauses, everything is up to date.
     session.update(Action::Pause);
     assert_eq!(session.scene_while_playing(), session.scene());
     let fresh = Session::with_code(&session.code()).unwrap().0.scene();
@@ -312,8 +312,8 @@ fn in_passing_only_what_moves_is_new_and_a_tenth_of_a_second_later_all_is() {
 }
 
 #[test]
-fn on_a_slow_machine_what_is_read_is_made_anew_more_seldom() {
-    // A picture takes so long, and one to be read so much longer.
+fn slow_machines_update_panels_less_often() {
+    // The time of an ordinary frame, and the extra time of one that updates the panels.
     let reads = |frame_us: u64, longer_us: u64, pause_at: u64| {
         let mut session = Session::new(7);
         session.update(Action::SetWritesPerSecond { writes: 500 });
@@ -362,7 +362,7 @@ fn parts_that_differ(one: &Scene, other: &Scene) -> usize {
 }
 
 #[test]
-fn while_time_runs_each_picture_draws_one_part_of_the_rest_anew_and_none_waits_long() {
+fn panels_take_turns_while_playing() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 500 });
     session.update(Action::SeekTo { us: 1_000_000 });
@@ -386,7 +386,7 @@ fn while_time_runs_each_picture_draws_one_part_of_the_rest_anew_and_none_waits_l
         most = most.max(waits);
         shown = next;
     }
-    // Two pictures for each of the four parts, and as many again where the ring is drawn anew in between.
+    // Two frames for each of the four parts, and twice as many if the ring is redrawn in between.
     assert!(
         drawn > 120 && most <= 16,
         "{drawn} parts drawn, all of it after {most} pictures"

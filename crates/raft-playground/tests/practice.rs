@@ -52,9 +52,9 @@ enum Deed {
     Click(Action),
     /// Chooses the item with this name in the menu of a server.
     Menu(u64, &'static str),
-    /// Plays, and pauses at the first frame in which this is so.
+    /// Plays, and pauses at the first frame in which the condition holds.
     Until(fn(&mut Session) -> bool),
-    /// Plays for so many milliseconds of the cluster.
+    /// Plays for this many milliseconds of cluster time.
     Wait(u64),
 }
 
@@ -158,7 +158,7 @@ fn solutions() -> [(&'static str, Vec<Deed>); 16] {
 }
 
 #[test]
-fn each_puzzle_is_solved_by_clicks_in_its_fewest_moves_and_its_link_proves_that() {
+fn puzzles_are_solvable_by_clicks_with_a_proof() {
     let library = library(Lang::En);
     for ((id, deeds), puzzle) in solutions().into_iter().zip(library.puzzles()) {
         assert_eq!(id, &*puzzle.id);
@@ -193,7 +193,7 @@ fn each_puzzle_is_solved_by_clicks_in_its_fewest_moves_and_its_link_proves_that(
 }
 
 #[test]
-fn what_a_puzzle_forbids_is_grey_and_is_not_carried_out() {
+fn forbidden_actions_are_disabled_and_ignored() {
     let mut session = open(example("one-cable"));
     let before = session.recorded();
     let why = |session: &mut Session| attempt(session).refusal.map(|why| why.text(Lang::En));

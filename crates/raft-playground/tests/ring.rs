@@ -47,7 +47,7 @@ fn link(session: &mut Session, a: u64, b: u64) -> Link {
         .expect("it is there")
 }
 
-/// Who reaches whom, as a row of signs a server.
+/// The connectivity matrix, with one row of symbols per server.
 fn reach(session: &mut Session) -> Vec<String> {
     let scene = session.scene();
     let ids = || scene.servers.iter().map(|server| server.id);
@@ -88,7 +88,7 @@ fn a_link_is_cut_in_both_directions_and_healed_again() {
     assert!(session.world().network().is_cut(NodeId(2), NodeId(5)));
     session.update(Action::ToggleLink { a: 2, b: 5 });
     assert!(!link(&mut session, 2, 5).is_cut());
-    // Whatever is cut of it, a click heals.
+    // A click heals the link, whichever direction is cut.
     do_(
         &mut session,
         Command::Cut {
@@ -162,7 +162,7 @@ fn nine_servers_in_three_groups_have_no_majority() {
 }
 
 #[test]
-fn a_line_across_the_ring_parts_the_servers_on_its_sides() {
+fn a_line_partitions_the_ring() {
     let ring = Ring::new(5);
     let (left, right) = (Point { x: 0.0, y: 330.0 }, Point { x: 540.0, y: 330.0 });
     let groups = |ids: [&[u64]; 2]| {
@@ -185,7 +185,7 @@ fn a_line_across_the_ring_parts_the_servers_on_its_sides() {
 }
 
 #[test]
-fn a_line_leaves_cut_what_is_cut_and_a_preset_does_not() {
+fn a_line_keeps_cuts_but_a_preset_does_not() {
     let cuts = |session: &Session| -> Vec<(u64, u64)> {
         let cuts = session.world().network().cuts();
         cuts.map(|(from, to)| (from.0, to.0)).collect()
@@ -233,7 +233,7 @@ fn a_line_leaves_cut_what_is_cut_and_a_preset_does_not() {
 }
 
 #[test]
-fn dials_of_a_link_are_its_own_and_those_of_all_are_for_all() {
+fn dials_apply_to_one_link_or_to_all() {
     let mut session = led();
     let turn = |session: &mut Session, dial: Dial, on, value| {
         let stop = dial.stop(value);
@@ -271,7 +271,7 @@ fn dials_of_a_link_are_its_own_and_those_of_all_are_for_all() {
 }
 
 #[test]
-fn every_stop_of_a_dial_stands_for_itself() {
+fn dial_stops_round_trip() {
     for dial in Dial::LINK.into_iter().chain([Dial::Disk]) {
         for stop in 0..=dial.last_stop() {
             assert_eq!(dial.stop(dial.value(stop)), stop, "{dial:?}");
@@ -312,7 +312,7 @@ fn a_selected_link_shows_how_it_is_set() {
 }
 
 #[test]
-fn a_read_goes_by_lease_where_leases_are_on_and_finds_what_the_workload_writes() {
+fn reads_use_leases_and_the_workload_key() {
     let mut session = led();
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 2 * SECOND_US });
@@ -341,7 +341,7 @@ fn a_read_goes_by_lease_where_leases_are_on_and_finds_what_the_workload_writes()
 }
 
 #[test]
-fn a_read_asks_the_leader_for_what_was_written_last() {
+fn a_read_uses_the_last_written_key() {
     let mut session = led();
     assert_eq!(&*session.scene().next_read, "x");
     session.update(Action::Write {

@@ -84,7 +84,7 @@ fn every_item_that_makes_sense_is_recorded() {
 }
 
 #[test]
-fn what_makes_no_sense_says_why() {
+fn impossible_actions_give_a_reason() {
     let (mut session, leader) = led();
     let follower = leader % 5 + 1;
     let why = |session: &mut Session, server: u64, name: &Text| item(session, server, name).why_not;
@@ -149,7 +149,7 @@ fn the_first_turn_of_a_server_is_that_of_a_follower() {
                     );
                     seen.0 = true;
                 }
-                // To take over a term is no turn of a follower.
+                // Adopting a term is not a role change for a follower.
                 (Some(Stage::Follower), last) => {
                     assert_eq!(last, None, "S{server} after {us}");
                     seen.1 |= session
@@ -170,7 +170,7 @@ fn the_first_turn_of_a_server_is_that_of_a_follower() {
 }
 
 #[test]
-fn what_a_state_machine_has_come_to_is_told_whole() {
+fn the_whole_state_machine_is_shown() {
     let (mut session, leader) = led();
     for _ in 0..3 {
         session.update(Action::WriteNext);
@@ -269,7 +269,7 @@ fn the_inspector_has_every_field_of_figure_2() {
 }
 
 #[test]
-fn what_a_crash_would_cost_is_what_it_costs() {
+fn predicted_crash_losses_match_the_crash() {
     let (mut session, leader) = led();
     choose(&mut session, leader, &words::disk_stalled());
     session.update(Action::WriteNextTo { server: leader });
@@ -292,7 +292,7 @@ fn what_a_crash_would_cost_is_what_it_costs() {
 }
 
 #[test]
-fn a_term_and_a_vote_that_are_not_durable_look_so_and_are_lost_by_name() {
+fn volatile_term_and_vote_are_shown_and_lost() {
     let (mut probe, leader) = led();
     let server = leader % 5 + 1;
     assert!(
@@ -334,7 +334,7 @@ fn the_diagram_has_the_stages_of_the_settings() {
     for _ in 0..400 {
         run(&mut session, 2_000);
         let diagram = details(&mut session, follower).diagram;
-        // Until its first turn it is the follower that it began as.
+        // Until its first role change, it is the follower that it started as.
         let now = diagram.last.as_ref().map_or(Some(Stage::Follower), |last| last.to);
         assert_eq!(now, diagram.now, "{:?}", diagram.last);
         seen.extend(diagram.last.map(|last| last.why));
@@ -346,7 +346,7 @@ fn the_diagram_has_the_stages_of_the_settings() {
 }
 
 #[test]
-fn options_that_exclude_each_other_are_refused_in_words() {
+fn incompatible_options_are_refused_with_a_reason() {
     let (mut session, _) = led();
     let switch = |session: &mut Session, switch| {
         let cluster = session.scene().cluster.clone();
@@ -381,7 +381,7 @@ fn options_that_exclude_each_other_are_refused_in_words() {
 }
 
 #[test]
-fn every_rule_stands_under_one_heading() {
+fn every_rule_has_one_heading() {
     let mut rules: Vec<Rule> = RULES.iter().flat_map(|(_, rules)| rules.iter().copied()).collect();
     rules.sort_unstable_by_key(|&rule| rule as u64);
     assert_eq!(rules, Rule::ALL);
@@ -410,7 +410,7 @@ fn rules_are_switched_and_all_come_back() {
 }
 
 #[test]
-fn who_is_made_to_time_out_is_told_so_and_not_by_its_own_clock() {
+fn a_forced_timeout_is_explained_as_forced() {
     for (pre_vote, stage) in [(false, Stage::Candidate), (true, Stage::PreCandidate)] {
         let (mut session, leader) = led();
         if pre_vote {
@@ -428,7 +428,7 @@ fn who_is_made_to_time_out_is_told_so_and_not_by_its_own_clock() {
 }
 
 #[test]
-fn a_timer_is_set_to_what_it_is_set_to_wherever_its_clock_has_jumped() {
+fn timer_duration_survives_a_clock_jump() {
     let (mut session, leader) = led();
     let follower = leader % 5 + 1;
     let set_to = |session: &mut Session, label| {
@@ -453,7 +453,7 @@ fn a_timer_is_set_to_what_it_is_set_to_wherever_its_clock_has_jumped() {
 }
 
 #[test]
-fn when_a_learner_last_heard_a_leader_stays_true_if_its_clock_jumps() {
+fn last_heard_survives_a_clock_jump() {
     let (mut session, leader) = led();
     let learner = leader % 5 + 1;
     choose(&mut session, learner, &words::make_learner());
@@ -474,7 +474,7 @@ fn when_a_learner_last_heard_a_leader_stays_true_if_its_clock_jumps() {
 }
 
 #[test]
-fn each_write_on_its_way_says_what_is_in_it_and_when_it_is_done() {
+fn pending_disk_writes_show_content_and_due_time() {
     let (mut session, leader) = led();
     let name = "pending writes";
     assert_eq!(field(&mut session, leader, name).as_deref(), Some("0"));
@@ -492,7 +492,7 @@ fn each_write_on_its_way_says_what_is_in_it_and_when_it_is_done() {
         .expect("a time");
     assert!((1.0..1.1).contains(&done), "{write}");
 
-    // A disk that stalls says no time; a term and a vote wait there too, and so do more than can be listed.
+    // A stalled disk shows no due time. A term and a vote are pending too, and so are more writes than can be listed.
     let follower = leader % 5 + 1;
     choose(&mut session, follower, &words::disk_stalled());
     run(&mut session, 50_000);
@@ -512,8 +512,8 @@ fn each_write_on_its_way_says_what_is_in_it_and_when_it_is_done() {
 }
 
 #[test]
-fn candidates_and_leaders_that_are_made_to_time_out_are_told_so_too() {
-    // A candidate does not ask again: its election times out, and it stands for the next term.
+fn forced_timeouts_are_explained_in_every_role() {
+    // A candidate does not ask again: its election times out, and it campaigns in the next term.
     let (mut session, leader) = led();
     let candidate = leader % 5 + 1;
     for _ in 0..3 {

@@ -118,7 +118,7 @@ fn it_opens_just_before_the_first_election() {
                 .all(|server| server.role == Role::Follower && server.term == 0)
         );
         assert!(scene.story.is_empty() && scene.messages.is_empty());
-        // Two seconds of the reader's time, at the speed it comes with.
+        // Two seconds of real time at the default speed.
         session.update(Action::Play);
         (0..120).for_each(|_| session.tick(16_667));
         let scene = session.scene();
@@ -172,7 +172,7 @@ fn a_write_reaches_every_log_and_every_map() {
 }
 
 #[test]
-fn what_a_crash_loses_is_shown() {
+fn crash_losses_are_shown() {
     let mut session = playing(7);
     let leader = play_until(&mut session, |scene| scene.leader.is_some()).leader.unwrap();
     play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 1));
@@ -194,7 +194,7 @@ fn what_a_crash_loses_is_shown() {
 }
 
 #[test]
-fn going_back_shows_what_was_seen_then() {
+fn rewinding_restores_the_scene() {
     let mut session = playing(11);
     let mut seen = Vec::new();
     for frame in 0..400 {
@@ -254,7 +254,7 @@ fn before_the_beginning_there_is_nothing() {
 }
 
 #[test]
-fn what_happens_does_not_depend_on_the_frame_rate() {
+fn history_is_independent_of_the_frame_rate() {
     let run = |frame_us: u64| {
         let mut session = Session::new(5);
         session.update(Action::SetSlowdown { milli: 300 });
@@ -319,7 +319,7 @@ fn the_speed_has_its_stops_and_its_limits() {
 }
 
 #[test]
-fn doing_something_in_the_past_begins_another_future_and_keeps_the_old_one() {
+fn a_command_in_the_past_starts_a_branch() {
     let mut session = playing(9);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
     let (elected_at, first) = (session.now_us(), scene.leader.unwrap());
@@ -348,7 +348,7 @@ fn doing_something_in_the_past_begins_another_future_and_keeps_the_old_one() {
 }
 
 #[test]
-fn the_other_future_can_be_taken_up_and_left_again() {
+fn branches_can_be_switched_back_and_forth() {
     let mut session = playing(9);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
     let (elected_at, first) = (session.now_us(), scene.leader.unwrap());
@@ -381,7 +381,7 @@ fn the_other_future_can_be_taken_up_and_left_again() {
 }
 
 #[test]
-fn all_futures_that_are_kept_can_be_taken_up_one_after_the_other() {
+fn cycling_visits_every_branch() {
     let mut session = playing(9);
     let mut hashes = Vec::new();
     for value in ["1", "2", "3", "4"] {
@@ -448,9 +448,9 @@ fn the_story_is_the_same_however_one_came_there() {
     assert!(!jumped.scene().story.is_empty());
 }
 
-/// The way of a request (§5.3): the leader's log, the followers' logs, a majority, the commit, and the word of it.
+/// The path of a request (§5.3): the leader's log, the followers' logs, a majority, the commit, and its announcement.
 #[test]
-fn one_write_is_told_step_by_step() {
+fn the_story_follows_one_write() {
     let mut session = playing(13);
     let leader = play_until(&mut session, |scene| scene.leader.is_some()).leader.unwrap();
     session.update(Action::SeekTo { us: SECOND_US });
@@ -517,7 +517,7 @@ fn each_line_of_the_story_leads_to_its_moment() {
 }
 
 #[test]
-fn what_makes_no_sense_does_nothing() {
+fn impossible_actions_are_ignored() {
     let mut session = playing(7);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
     let leader = scene.leader.unwrap();
@@ -562,7 +562,7 @@ fn what_makes_no_sense_does_nothing() {
 }
 
 #[test]
-fn a_write_to_a_follower_is_turned_away_with_the_leaders_name() {
+fn a_follower_redirects_a_write() {
     let mut session = playing(7);
     let scene = play_until(&mut session, |scene| {
         scene.servers.iter().all(|server| server.leader.is_some())
@@ -598,7 +598,7 @@ fn without_a_leader_a_client_asks_one_server_after_the_other() {
     assert!(told(&story::client_retried(1, 1)));
 }
 
-/// Beside clients that write on their own the reader's is another one.
+/// The reader's client is separate from the workload's clients.
 #[test]
 fn the_reader_writes_as_a_client_of_their_own() {
     for (writes, reader) in [(10, 2), (100, 11), (1_000, 16)] {
@@ -612,7 +612,7 @@ fn the_reader_writes_as_a_client_of_their_own() {
         session.update(Action::SeekTo { us: 2 * SECOND_US });
         let scene = session.scene();
         assert_eq!(scene.clients.len() as u64, reader);
-        // What the others write is not told one by one, but it fills the logs.
+        // The workload's writes get no lines in the story, but they fill the logs.
         assert!(scene.story.iter().all(|line| line.who != Who::Client(1)));
         let entries = scene.logs[0].commit_index;
         assert!(
@@ -663,7 +663,7 @@ fn a_scene_is_the_same_until_something_changes() {
 }
 
 #[test]
-fn what_has_not_changed_is_shared_with_the_scene_before() {
+fn scenes_share_unchanged_parts() {
     let mut session = playing(7);
     play_until(&mut session, |scene| scene.leader.is_some());
     session.update(Action::WriteNext);
@@ -755,7 +755,7 @@ fn nothing_is_heard_of_the_vote_of_a_crashed_server() {
 }
 
 #[test]
-fn turns_are_announced_once_and_only_while_time_runs_forward() {
+fn notices_come_once_and_only_going_forward() {
     let mut session = playing(7);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
     let (elected_at, first) = (session.now_us(), scene.leader.unwrap());
@@ -820,7 +820,7 @@ fn the_slider_grows_in_round_steps() {
 }
 
 #[test]
-fn lanes_tell_the_past_of_each_server() {
+fn lanes_show_each_servers_past() {
     let mut session = playing(7);
     let first = play_until(&mut session, |scene| scene.leader.is_some()).leader.unwrap();
     crash(&mut session, first);
@@ -893,9 +893,9 @@ fn clusters_of_every_size_work() {
     }
 }
 
-/// A long history of a busy cluster: the story of its beginning is forgotten, and told again when it is asked for.
+/// In a long, busy history, the beginning of the story is dropped and rebuilt on demand.
 #[test]
-fn a_forgotten_story_is_told_again() {
+fn a_dropped_story_is_rebuilt() {
     let config = Config {
         workload: Some(Workload::puts(20_000)),
         ..Config::default()
@@ -914,9 +914,9 @@ fn a_forgotten_story_is_told_again() {
     assert!(session.scene().marks.len() <= 500);
 }
 
-/// A server asks whether it could win, and stands only if a majority says yes (dissertation, §9.6).
+/// A server asks whether it could win, and campaigns only if a majority says yes (dissertation, §9.6).
 #[test]
-fn a_server_that_asks_before_it_stands_is_shown_and_told() {
+fn pre_vote_is_shown_and_explained() {
     let raft = Settings {
         pre_vote: true,
         ..Settings::default()
@@ -945,7 +945,7 @@ fn a_server_that_asks_before_it_stands_is_shown_and_told() {
 
 /// The lecture's election: the term rises first, then a random delay runs off.
 #[test]
-fn both_stages_of_a_two_stage_election_are_shown_and_told() {
+fn two_stage_elections_are_shown_and_explained() {
     let raft = Settings {
         election_style: ElectionStyle::TWO_STAGE,
         ..Settings::default()
@@ -971,8 +971,8 @@ fn both_stages_of_a_two_stage_election_are_shown_and_told() {
     assert_eq!(stood.why, Some(reasons::wait_ended()));
 }
 
-/// The names of all lines and reasons that are told of sixty clusters, with losses and crashes of all kinds. Fewer clusters
-/// are enough if all that is awaited has been told.
+/// The names of all lines and reasons in the stories of sixty clusters with all kinds of losses and crashes. Stops
+/// early once every expected name has appeared.
 fn told_in_bad_weather(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
     let config = Config {
         raft,
@@ -1029,10 +1029,10 @@ fn told_in_bad_weather(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
     told
 }
 
-/// Whatever happens is told in both languages, and nothing panics.
+/// Every event has a text in both languages, and nothing panics.
 #[test]
-fn everything_worth_telling_is_told() {
-    // One entry a message: the entries of an earlier term arrive before the leader's own.
+fn the_story_covers_every_notable_event() {
+    // One entry per message, so entries from an earlier term arrive before the leader's own.
     let settings = Settings {
         batch_bytes_max: 1,
         ..Settings::default()
@@ -1126,7 +1126,7 @@ fn everything_worth_telling_is_told() {
 }
 
 #[test]
-fn what_options_bring_is_told_too() {
+fn the_story_covers_the_options() {
     let options = Settings {
         pre_vote: true,
         check_quorum: true,
@@ -1169,7 +1169,7 @@ fn what_options_bring_is_told_too() {
 }
 
 #[test]
-fn the_story_of_a_quiet_past_is_told_again_after_a_busy_present() {
+fn rewinding_rebuilds_a_dropped_story() {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 19_900_000 });
     let then = session.scene().story.clone();
@@ -1185,7 +1185,7 @@ fn the_story_of_a_quiet_past_is_told_again_after_a_busy_present() {
 }
 
 #[test]
-fn what_happened_long_ago_in_a_quiet_cluster_is_not_forgotten() {
+fn a_quiet_cluster_keeps_its_old_story() {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 3 * SECOND_US });
     let then = session.scene().story.clone();

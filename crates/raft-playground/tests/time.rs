@@ -40,7 +40,7 @@ fn with_diagram() -> Session {
 }
 
 #[test]
-fn a_branch_says_where_it_parted_what_was_done_and_how_it_ended() {
+fn a_branch_shows_its_divergence_and_end() {
     let mut session = forked();
     assert_eq!(session.scene().branch_list, None, "it is closed at first");
     session.update(Action::TogglePanel(TimePanel::Branches));
@@ -66,7 +66,7 @@ fn a_branch_says_where_it_parted_what_was_done_and_how_it_ended() {
 }
 
 #[test]
-fn any_branch_can_be_taken_up_and_the_one_that_is_left_stays() {
+fn switching_branches_keeps_the_old_one() {
     let mut session = forked();
     session.update(Action::TogglePanel(TimePanel::Branches));
     let hash = session.trace_hash();
@@ -81,9 +81,9 @@ fn any_branch_can_be_taken_up_and_the_one_that_is_left_stays() {
     assert_eq!(session.trace_hash(), hash);
 }
 
-/// Numbers of messages and events mean others in each branch.
+/// Message and event ids mean different things in each branch.
 #[test]
-fn a_branch_is_shown_as_whoever_opens_its_link_sees_it() {
+fn a_branch_looks_the_same_as_its_link() {
     for seed in 1..=50 {
         let mut session = Session::new(seed);
         session.update(Action::SeekTo { us: 1_000_000 });
@@ -112,7 +112,7 @@ fn a_branch_is_shown_as_whoever_opens_its_link_sees_it() {
 fn a_branch_keeps_its_number_whichever_is_shown() {
     let mut session = forked();
     session.update(Action::TogglePanel(TimePanel::Branches));
-    // What is shown, and the others with where they part from it.
+    // The current branch, and the others with their points of divergence.
     let list = |session: &mut Session| {
         let branches = branches(session);
         (
@@ -139,7 +139,7 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
 }
 
 #[test]
-fn two_branches_stand_side_by_side_with_what_differs() {
+fn a_comparison_shows_the_differences() {
     let mut session = forked();
     session.update(Action::TogglePanel(TimePanel::Branches));
     session.update(Action::Play);
@@ -154,7 +154,7 @@ fn two_branches_stand_side_by_side_with_what_differs() {
         let rows_differ = server.rows.iter().any(|(_, [one, other])| one != other);
         assert!(rows_differ || server.log_from.is_some() || !server.keys.is_empty());
     }
-    // It says where the other one had been left, if it is played on for that.
+    // If the other branch is simulated further for the comparison, its original end is shown.
     let left_us = branches(&mut session).others[0].end_us;
     for (us, told) in [(left_us, None), (left_us + 1, Some(left_us))] {
         session.update(Action::SeekTo { us });
@@ -171,7 +171,7 @@ fn two_branches_stand_side_by_side_with_what_differs() {
 }
 
 #[test]
-fn the_diagram_shows_each_message_from_its_departure_to_its_arrival() {
+fn diagram_arrows_span_send_to_arrival() {
     let mut session = with_diagram();
     let diagram = diagram(&mut session);
     assert_eq!(diagram.rows.len(), 5);
@@ -202,7 +202,7 @@ fn a_diagram_of_the_past_shows_what_came_after_too() {
     let has = |kind| diagram.points.iter().any(|point| point.kind == kind);
     assert!(has(PointKind::BecameCandidate) && has(PointKind::Elected));
     assert!(diagram.arrows.len() <= 400, "{}", diagram.arrows.len());
-    // What a server is now goes on; the painter shows how far that has come.
+    // A server's current role extends past the cursor; the painter covers the future part.
     let ends = diagram
         .rows
         .iter()
@@ -233,13 +233,13 @@ fn zooming_about_a_moment_leaves_it_where_it_is() {
 }
 
 #[test]
-fn of_several_arrows_the_nearest_is_meant() {
+fn the_nearest_arrow_is_hit() {
     let mut session = with_diagram();
     let diagram = diagram(&mut session);
     let (width, row) = (900.0, 34.0);
     let place = |server: u64| diagram.rows.iter().position(|line| line.server == server).unwrap() as f64;
     for arrow in diagram.arrows.iter().filter(|arrow| arrow.fate == Fate::Arrived) {
-        // Near its head nothing else is: no two arrive at one server in the same moment.
+        // Nothing else is near the arrow's head: no two messages reach a server at the same moment.
         let at = |us: u64| (us as f64 - diagram.from_us as f64) / diagram.window_us() as f64 * width;
         let (x1, x2) = (at(arrow.sent_us), at(arrow.end_us));
         let (y1, y2) = ((place(arrow.from) + 0.5) * row, (place(arrow.to) + 0.5) * row);
@@ -262,7 +262,7 @@ fn a_message_to_a_server_that_is_down_finds_nobody() {
 }
 
 #[test]
-fn the_causes_of_what_is_selected_light_up() {
+fn the_selections_causes_are_highlighted() {
     let mut session = with_diagram();
     let answer = |diagram: &Diagram| {
         let mut arrows = diagram.arrows.iter().rev();
@@ -302,7 +302,7 @@ fn the_arrow_keys_walk_through_all_events_of_the_diagram_and_back() {
 }
 
 #[test]
-fn another_future_has_another_diagram() {
+fn each_branch_has_its_own_diagram() {
     let mut session = with_diagram();
     session.update(Action::SeekTo { us: 900_000 });
     let before = diagram(&mut session);
@@ -344,7 +344,7 @@ fn a_long_history_is_drawn_as_fast_as_a_short_one() {
 }
 
 #[test]
-fn whoever_points_near_a_mark_means_it() {
+fn pointing_near_a_mark_hits_it() {
     let mark = |server, at_us| Mark {
         at_us,
         server,
@@ -359,7 +359,7 @@ fn whoever_points_near_a_mark_means_it() {
 }
 
 #[test]
-fn a_long_window_shows_what_has_been_and_no_more_than_can_be_told_apart() {
+fn a_long_window_is_thinned_and_shows_the_past() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 100 });
     session.update(Action::TogglePanel(TimePanel::Diagram));
@@ -379,7 +379,7 @@ fn a_long_window_shows_what_has_been_and_no_more_than_can_be_told_apart() {
 }
 
 #[test]
-fn the_diagram_follows_the_cursor_however_seldom_the_rest_is_read() {
+fn diagram_follows_the_cursor_between_updates() {
     let mut session = with_diagram();
     for _ in 0..4 {
         session.update(Action::ZoomDiagram {
@@ -390,7 +390,7 @@ fn the_diagram_follows_the_cursor_however_seldom_the_rest_is_read() {
     session.update(Action::Play);
     let mut out_of_sight = 0;
     for picture in 0..200 {
-        // Whatever is read makes this machine stumble.
+        // Every panel update is slow on this machine.
         session.tick(if picture % 8 == 0 { 90_000 } else { 17_000 });
         let scene = session.scene_while_playing();
         let diagram = scene.diagram.as_ref().expect("it is open");

@@ -52,11 +52,11 @@ fn the_first_broken_guarantee_is_shown_first_with_what_led_to_it() {
     ];
     assert_eq!(steps, expected);
     assert_eq!(broken.rule.as_ref().map(|(_, example)| *example), Some("persist-vote"));
-    // So it is in the list of all guarantees. Election Safety was broken later.
+    // The list of guarantees has the same order. Election Safety was broken later.
     assert_eq!(scene.properties[0].name, broken.name);
     assert!(scene.properties[1].violation.is_some());
     assert!(!broken.is_consequence && about(&scene).broken[1].is_consequence);
-    // Time stands right after the last step.
+    // The viewer is paused right after the last step.
     assert_eq!(viewer.time_us()[0], broken.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
 
@@ -179,7 +179,7 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
 }
 
 #[test]
-fn what_is_no_trace_gets_a_clear_error() {
+fn a_non_trace_gets_a_clear_error() {
     let why = open("hello\n").err().expect("no trace");
     assert!(why.starts_with("my.jsonl has no events of Raft servers."), "{why}");
     let why = open("PK\x03\x04 and so on").err().expect("an archive");

@@ -1,4 +1,4 @@
-//! Why: causes of events, stages of a write, and what stops time.
+//! Causes of events, stages of a write, and what pauses playback.
 
 use playground_text::Lang;
 use playground_text::{Text, events, story, write};
@@ -8,7 +8,7 @@ use raft_playground::model::details::{Details, EventDetails, RootCause, Statemen
 use raft_playground::model::diagram::Fate;
 use raft_playground::model::network::Preset;
 use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{MessageKind, Role, Scene, Selection, StoryKind, TimePanel, VoteState, Who};
+use raft_playground::model::{MessageKind, Role, Scene, Selection, Story, StoryKind, TimePanel, VoteState, Who};
 use raft_playground::session::{Action, Command, Links, Session};
 use raft_sim::{ClientId, Event, EventKind, InFlight, Milestone, MilestoneKind, Packet};
 
@@ -20,16 +20,13 @@ fn text(text: &Text) -> String {
     text.text(Lang::En)
 }
 
-/// What the narration has no line about, in English: what happened, and then what led to it.
+/// An event and then its causes, in English.
 fn told(why: &EventDetails) -> Vec<String> {
-    let causes = why.causes.iter().map(|line| &line.what);
-    std::iter::once(&why.what)
-        .chain(causes)
-        .map(|said| said.text(Lang::En))
-        .collect()
+    let causes = why.causes.iter().map(|line| line.what.text(Lang::En));
+    std::iter::once(text(&why.what)).chain(causes).collect()
 }
 
-/// A session with a leader, at a second.
+/// A session with a leader, one second in.
 fn led(seed: u64) -> Session {
     let mut session = Session::new(seed);
     session.update(Action::SeekTo { us: SECOND_US });
@@ -64,7 +61,7 @@ fn stages_done(details: &WriteDetails) -> usize {
     done(details).iter().filter(|done| **done).count()
 }
 
-/// Goes on until a server hears of a higher term: the event.
+/// Steps until a server learns of a higher term, and returns that event.
 fn steps_down(session: &mut Session, server: NodeId) -> u64 {
     let until_us = session.now_us() + 3 * SECOND_US;
     let mut limit = Limit::default();
@@ -119,7 +116,7 @@ fn an_entry_leads_to_the_write_that_it_is() {
     session.update(Action::Select(entry(1)));
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Entry(details)) if details.write.is_none()));
     assert_eq!(followed, [(8, WriteOutcome::Safe); 2]);
-    // From where it cannot be seen that is said.
+    // If the request is not visible from the cursor, the details say so.
     session.update(Action::SeekTo { us: SECOND_US / 2 });
     session.update(Action::Select(Selection::Write { client: 1, serial: 2 }));
     let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
@@ -153,14 +150,14 @@ fn a_write_goes_through_all_stages_in_their_order() {
 }
 
 #[test]
-fn a_write_that_waits_says_so_and_one_that_is_asked_for_again_stops_time() {
+fn a_write_reports_waiting_and_pauses_at_a_retry() {
     let mut session = led(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     for _ in 0..2 {
         session.update(Action::NextStage);
     }
-    // Whom a follower's confirmation does not reach, that one waits, and the client with it.
+    // A leader that gets no acknowledgement waits, and so does the client.
     for from in (1..=5).map(NodeId).filter(|id| id.0 != leader) {
         let to = NodeId(leader);
         session.update(Action::Do(Command::Cut { from, to }));
@@ -223,7 +220,7 @@ fn a_write_to_a_new_leader_comes_to_its_end() {
 }
 
 #[test]
-fn what_took_the_place_of_a_write_is_not_counted_and_who_hears_of_it_is_told_of_the_heal() {
+fn an_overwrite_is_not_counted_and_cites_the_heal() {
     let mut session = led(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
@@ -253,7 +250,8 @@ fn what_took_the_place_of_a_write_is_not_counted_and_who_hears_of_it_is_told_of_
 
 #[test]
 fn a_retry_explains_the_timeout() {
-    // What is done to S2, which leads, before it is asked, what 5 and what 490 ms after, and what is told of it.
+    // What is done to the leader S2 before the request, 5 ms after it and 490 ms after it, and the expected
+    // explanation.
     type Deeds = fn(&mut Session);
     type Way = (Deeds, Deeds, Deeds, Option<&'static str>);
     let isolate: Deeds = |s| s.update(Action::Isolate { server: 2 });
@@ -328,7 +326,7 @@ fn a_retry_explains_the_timeout() {
         (nothing, crash, nothing, Some("S2 crashed · by hand")),
         (crash, restart, nothing, Some("S2 crashed · by hand")),
         (crash_345, nothing, nothing, Some("S5 crashed · by hand")),
-        // What comes on top is not why.
+        // An additional fault is not the cause.
         (isolate, nothing, crash_4, Some("S2 cannot reach S4 any more · by hand")),
         (crash_345, crash_1, nothing, Some("S5 crashed · by hand")),
         (crash_345, part, nothing, Some("S5 crashed · by hand")),
@@ -349,7 +347,7 @@ fn a_retry_explains_the_timeout() {
         (cut_one, lose, nothing, lost),
         (nothing, lose, isolate, lost),
         (part_others, crash_1, heal, Some("S1 crashed · by hand")),
-        // Nor is what is over: the second partition has S2 in its smaller part, the first had not.
+        // Nor is a fault that is over: S2 is in the minority of the second partition, but not of the first.
         (part_others, part_23, nothing, split),
         (cut_one, part_23, nothing, split),
         (heal_and_lose, nothing, nothing, lost),
@@ -401,7 +399,7 @@ fn a_retry_explains_the_timeout() {
         let others: Vec<&str> = by_hand.map(String::as_str).filter(|line| *line != asked).collect();
         assert_eq!(others, Vec::from_iter(told_of), "way {way}: {lines:?}");
         assert!(lines.iter().any(|line| line == asked), "way {way}: {lines:?}");
-        // What is done later changes nothing of it.
+        // Later commands do not change the explanation.
         let rule = Rule::Majority;
         session.update(Action::Do(Command::SetRule { rule, on: false }));
         session.update(Action::SeekTo {
@@ -412,7 +410,7 @@ fn a_retry_explains_the_timeout() {
 }
 
 #[test]
-fn an_answer_that_was_lost_is_why_whatever_happens_to_its_sender_then() {
+fn a_lost_answer_explains_the_timeout() {
     let mut session = led(7);
     session.update(Action::Do(Command::put(ClientId(1), "x", "1").to(NodeId(2))));
     let mut limit = Limit::default();
@@ -440,7 +438,7 @@ fn an_answer_that_was_lost_is_why_whatever_happens_to_its_sender_then() {
 }
 
 #[test]
-fn a_question_that_was_delayed_is_why_and_a_delay_of_long_ago_is_not() {
+fn only_a_recent_delay_explains_the_timeout() {
     for is_first in [true, false] {
         let mut session = led(7);
         let put = Command::put(ClientId(1), "x", "1").to(NodeId(2));
@@ -468,7 +466,7 @@ fn a_question_that_was_delayed_is_why_and_a_delay_of_long_ago_is_not() {
 }
 
 #[test]
-fn who_takes_over_a_term_or_finds_its_leader_is_said_to_do_so() {
+fn adopting_a_term_or_leader_is_explained() {
     let mut session = led(7);
     let decisions = |reason: fn(&Reason) -> bool, session: &Session| -> Vec<Event> {
         let events = session.timeline().events().iter();
@@ -487,7 +485,7 @@ fn who_takes_over_a_term_or_finds_its_leader_is_said_to_do_so() {
 }
 
 #[test]
-fn what_breaks_a_promise_leads_to_the_rule_that_is_off() {
+fn violation_causes_include_the_disabled_rule() {
     for (seed, servers) in [(7, 5), (7, 4), (8, 4)] {
         let mut session = Session::new(seed);
         session.update(Action::SetServers { servers });
@@ -518,7 +516,7 @@ fn what_breaks_a_promise_leads_to_the_rule_that_is_off() {
         let lines = told(&event_of(&mut session, broken));
         let [majority, _] = rule_texts(Rule::Majority);
         let of_rules: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
-        // Also what was off for a while: what it let happen may matter now.
+        // A rule that was only off for a while counts too: its effects may matter now.
         assert_eq!(of_rules.len(), 2, "seed {seed}: {lines:?}");
         assert_eq!(
             *of_rules[0],
@@ -540,7 +538,7 @@ fn what_breaks_a_promise_leads_to_the_rule_that_is_off() {
 }
 
 #[test]
-fn what_a_client_of_the_workload_asked_first_is_told() {
+fn causes_name_a_workload_clients_first_request() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 3 * SECOND_US / 2 });
@@ -561,7 +559,7 @@ fn what_a_client_of_the_workload_asked_first_is_told() {
 }
 
 #[test]
-fn whoever_starts_again_or_is_alone_does_not_confuse_the_stages() {
+fn write_stages_handle_restarts_and_one_server() {
     let mut session = led(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
@@ -583,7 +581,7 @@ fn whoever_starts_again_or_is_alone_does_not_confuse_the_stages() {
     let details = write_of(&mut session);
     assert_eq!(details.stages[7].notes[..], [write::others(4, 4)]);
     assert!(!details.can_progress);
-    // Who was removed has nothing to learn.
+    // A removed server has nothing to learn.
     let change = raft_core::Change::Remove(NodeId(server));
     session.update(Action::Do(Command::ChangeMembers { change }));
     session.update(Action::SeekTo { us: us + SECOND_US });
@@ -628,14 +626,14 @@ fn the_write_that_is_followed_stays_the_same_beside_busy_clients() {
         session.update(Action::NextStage);
         assert_eq!(followed(&mut session), first);
     }
-    // Until the reader writes: that one is told of then.
+    // Once the reader writes, that write is followed instead.
     session.update(Action::WriteNext);
     assert_ne!(followed(&mut session), first);
 }
 
 /// The lecture's stories of a leader that crashes, told by how many stages were done.
 #[test]
-fn what_becomes_of_a_write_when_the_leader_crashes() {
+fn write_outcomes_after_a_leader_crash() {
     let fates = |stages: usize| {
         let mut session = led(7);
         let leader = session.scene().leader.unwrap();
@@ -664,11 +662,11 @@ fn what_becomes_of_a_write_when_the_leader_crashes() {
         "{now:?}"
     );
     assert_eq!(later.outcome, WriteOutcome::Safe, "it asked again");
-    // After a part of the followers have it.
+    // After some of the followers have it.
     let (now, later) = fates(4);
     assert!(matches!(now.outcome, WriteOutcome::Uncommitted(1..)), "{now:?}");
     assert_eq!(later.outcome, WriteOutcome::Safe);
-    // Once a majority has it: it is safe, told or not.
+    // Once a majority has it, it is safe, whether or not the client knows.
     let (now, later) = fates(6);
     assert!(
         matches!(now.outcome, WriteOutcome::SafeUnanswered | WriteOutcome::Safe),
@@ -678,7 +676,7 @@ fn what_becomes_of_a_write_when_the_leader_crashes() {
 }
 
 #[test]
-fn a_confirmation_leads_back_to_the_election_and_not_through_every_heartbeat() {
+fn acknowledgement_causes_skip_heartbeats() {
     let mut session = led(7);
     session.update(Action::SeekTo { us: 3 * SECOND_US });
     session.update(Action::TogglePanel(TimePanel::Diagram));
@@ -724,8 +722,8 @@ fn a_confirmation_leads_back_to_the_election_and_not_through_every_heartbeat() {
 }
 
 #[test]
-fn an_election_leads_to_the_crash_before_it_and_a_crash_to_the_reader() {
-    // Also while what is heard last from it is still on its way.
+fn election_causes_end_at_the_users_crash() {
+    // Also while the leader's last message is still in flight.
     let ways = ["crashed", "was paused"].map(|happened| (0..10).map(move |step| (happened, step)));
     for (happened, step) in ways.into_iter().flatten() {
         let mut session = led(7);
@@ -760,7 +758,7 @@ fn an_election_leads_to_the_crash_before_it_and_a_crash_to_the_reader() {
 }
 
 #[test]
-fn a_crash_after_a_failed_write_leads_to_the_disk_that_was_made_to_fail() {
+fn crash_causes_include_the_disk_fault() {
     let mut session = led(7);
     let leader = session.scene().leader.unwrap();
     let server = NodeId(leader % 5 + 1);
@@ -779,7 +777,7 @@ fn a_crash_after_a_failed_write_leads_to_the_disk_that_was_made_to_fail() {
 }
 
 #[test]
-fn an_election_leads_to_the_clock_of_the_leader_that_was_set_back() {
+fn election_causes_include_a_clock_jump() {
     let mut session = led(7);
     let server = NodeId(session.scene().leader.unwrap());
     let by_us = -SECOND_US.cast_signed();
@@ -794,7 +792,7 @@ fn an_election_leads_to_the_clock_of_the_leader_that_was_set_back() {
 }
 
 #[test]
-fn a_commit_leads_to_the_write_and_not_to_a_heartbeat_that_overtook_it() {
+fn commit_causes_skip_an_overtaking_heartbeat() {
     // At any moment between two heartbeats.
     for (seed, wait_us) in (1..8).flat_map(|seed| (0..50_000).step_by(2_000).map(move |wait_us| (seed, wait_us))) {
         let mut session = led(seed);
@@ -813,7 +811,7 @@ fn a_commit_leads_to_the_write_and_not_to_a_heartbeat_that_overtook_it() {
 }
 
 #[test]
-fn an_election_leads_to_the_one_before_and_not_to_what_was_written_in_between() {
+fn election_causes_skip_writes() {
     let mut session = led(7);
     let server = session.scene().leader.expect("a leader");
     session.update(Action::WriteNext);
@@ -844,8 +842,8 @@ fn an_election_leads_to_the_one_before_and_not_to_what_was_written_in_between() 
 }
 
 #[test]
-fn an_election_leads_to_what_silenced_the_leader_and_to_nothing_else() {
-    // What is done after a second, with the leader and with who stands in the end; and whether it is why.
+fn election_causes_name_what_silenced_the_leader() {
+    // What is done after one second, given the leader and the eventual candidate, and whether that is the cause.
     type Deeds = fn(NodeId, NodeId, NodeId) -> Vec<Command>;
     let cut: Deeds = |leader, next, _| vec![Command::Cut { from: leader, to: next }];
     let cut_and_healed: Deeds = |leader, next, _| {
@@ -904,7 +902,7 @@ fn an_election_leads_to_what_silenced_the_leader_and_to_nothing_else() {
     }
 }
 
-/// From here on nothing gets anywhere.
+/// From here on, every message is lost.
 fn lossy_for_all() -> Command {
     Command::SetLoss {
         on: Links::All,
@@ -919,15 +917,15 @@ fn lossy(from: NodeId, to: NodeId) -> Command {
 }
 
 #[test]
-fn what_a_decision_rests_on_stands_among_its_causes() {
-    // Who refuses a vote has given it already; who commits has heard of the leader's commit.
+fn causes_include_earlier_decisions() {
+    // A server that denies a vote has already voted; a follower that commits has learned of the leader's commit.
     let mut seen = [0; 2];
     for seed in 0..60 {
         let mut session = Session::new(seed);
         session.update(Action::SeekTo { us: SECOND_US });
         session.update(Action::WriteNext);
         session.update(Action::SeekTo { us: SECOND_US + 20_000 });
-        // The next leader tells of what this one has committed, or commits what it has begun.
+        // The next leader announces this leader's commit, or commits its entry.
         if let Some(server) = session.scene().leader {
             session.update(Action::Crash { server });
         }
@@ -953,7 +951,7 @@ fn what_a_decision_rests_on_stands_among_its_causes() {
                     let why = event_of(&mut session, event.id.0);
                     let is_told = why.causes.iter().any(|line| line.event == commit.event.0);
                     assert!(is_told || commit.moment.step == event.step, "S{server}: {why:?}");
-                    // And to what was committed, not to what brought word of it.
+                    // The causes lead to the committed entry, not to the message that announced the commit.
                     let commit = event_of(&mut session, commit.event.0);
                     let (last, first) = (why.causes.last(), commit.causes.last());
                     assert_eq!(last, first, "S{server}: {why:?}");
@@ -967,7 +965,7 @@ fn what_a_decision_rests_on_stands_among_its_causes() {
 }
 
 #[test]
-fn who_steps_down_is_told_who_began_the_term() {
+fn step_down_causes_name_the_candidate() {
     let mut seen = 0;
     for seed in 0..20 {
         let mut session = led(seed);
@@ -978,7 +976,7 @@ fn who_steps_down_is_told_who_began_the_term() {
         session.update(Action::Do(Command::Cut { from: to, to: from }));
         let down = steps_down(&mut session, from);
         let lines = told(&event_of(&mut session, down));
-        // Nobody else stands meanwhile: its last candidacy is that of the term.
+        // No other server campaigns meanwhile, so its last candidacy began the term.
         let began = format!("S{} became a candidate in term ", to.0);
         let stood = lines.iter().find(|line| line.contains("became a candidate"));
         assert!(
@@ -992,7 +990,7 @@ fn who_steps_down_is_told_who_began_the_term() {
 }
 
 #[test]
-fn who_is_never_heard_did_not_begin_the_term_that_is_told_of() {
+fn term_causes_skip_an_unheard_candidate() {
     let mut seen = 0;
     for seed in 0..10 {
         let mut session = led(seed);
@@ -1017,7 +1015,7 @@ fn who_is_never_heard_did_not_begin_the_term_that_is_told_of() {
 }
 
 #[test]
-fn of_several_candidates_of_a_term_the_one_is_told_that_was_heard() {
+fn term_causes_name_the_candidate_that_was_heard() {
     let mut seen = 0;
     for seed in 0..40 {
         let mut session = led(seed);
@@ -1048,7 +1046,7 @@ fn of_several_candidates_of_a_term_the_one_is_told_that_was_heard() {
 }
 
 #[test]
-fn what_the_story_has_forgotten_leads_back_to_the_message_that_brought_it() {
+fn causes_reach_beyond_the_story() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 2 * SECOND_US });
@@ -1071,8 +1069,22 @@ fn what_the_story_has_forgotten_leads_back_to_the_message_that_brought_it() {
     assert_eq!(lines[1], format!("S{leader} sends S{follower} entries · arrived"));
 }
 
+/// The latest line of the story that is not a consequence of another one.
+fn latest_key_event(scene: &Scene) -> Option<&Story> {
+    let mut losers = Vec::new();
+    scene.story.iter().find(|story| match story.kind {
+        StoryKind::LostElection => {
+            losers.push(story.who);
+            false
+        }
+        StoryKind::StartedElection => !losers.contains(&story.who),
+        StoryKind::Consequence => false,
+        _ => true,
+    })
+}
+
 #[test]
-fn the_latest_key_event_names_the_leader_until_something_else_happens() {
+fn story_kinds_single_out_the_election() {
     for switch in [None, Some(Switch::PreVote), Some(Switch::TwoStage)] {
         for seed in 0..20 {
             let mut session = Session::new(seed);
@@ -1083,12 +1095,12 @@ fn the_latest_key_event_names_the_leader_until_something_else_happens() {
             session.update(Action::SeekTo { us: 3 * SECOND_US });
             let scene = session.scene();
             let server = scene.leader.expect("a leader");
-            let turn = scene.latest_key_event().map(|turn| (turn.kind, turn.who));
+            let turn = latest_key_event(&scene).map(|turn| (turn.kind, turn.who));
             let expected = (StoryKind::Elected, Who::Server(server));
             assert_eq!(turn, Some(expected), "{switch:?}, seed {seed}");
             session.update(Action::Crash { server });
             let scene = session.scene();
-            let turn = scene.latest_key_event().map(|turn| &turn.what);
+            let turn = latest_key_event(&scene).map(|turn| &turn.what);
             assert_eq!(turn, Some(&story::crashed(server)));
         }
     }
@@ -1104,7 +1116,6 @@ fn a_commit_leads_back_to_the_client() {
     let details = write_of(&mut session);
     let (committed, _) = details.stages[4].done.unwrap();
     let why = event_of(&mut session, committed);
-    assert!(matches!(why.what, Statement::Plain(_)), "{why:?}");
     assert!(why.causes.len() >= 3, "{why:?}");
     let times: Vec<u64> = why.causes.iter().map(|line| line.at_us).collect();
     assert!(times.iter().rev().is_sorted(), "latest first: {times:?}");
@@ -1117,7 +1128,7 @@ fn a_commit_leads_back_to_the_client() {
     session.update(Action::GoToEvent { event: first.event });
     assert_eq!(session.now_us(), first.at_us);
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(it)) if it.event == committed));
-    // What has not happened in the new future is let go.
+    // An event that does not exist in the new branch is deselected.
     session.update(Action::Crash { server: 1 });
     assert_eq!(session.scene().selection, Selection::LatestWrite);
 }
@@ -1138,7 +1149,7 @@ fn an_event_that_is_no_line_has_words_too() {
 #[test]
 fn time_stops_where_a_property_is_violated() {
     let split = |scene: &Scene| scene.properties.iter().any(|property| property.violation.is_some());
-    // Everybody votes for everybody, and all stand at once: somewhere two are elected in one term.
+    // Every server grants every vote, and all campaign at once, so some term has two leaders.
     for seed in 0..50 {
         let mut session = Session::new(seed);
         for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
@@ -1178,7 +1189,7 @@ fn time_stops_where_a_property_is_violated() {
     panic!("no seed of fifty shows two leaders of a term");
 }
 
-/// What every message on its way says of why.
+/// The reason that each message in flight gives for being sent.
 #[test]
 fn every_message_between_servers_knows_why_it_was_sent() {
     let mut session = led(7);
@@ -1210,7 +1221,7 @@ fn every_message_between_servers_knows_why_it_was_sent() {
 }
 
 #[test]
-fn each_vote_of_a_candidacy_can_be_asked() {
+fn each_vote_can_be_selected() {
     let mut session = Session::new(7);
     let mut seen = [0; 3];
     for us in (0..SECOND_US).step_by(500) {
@@ -1232,7 +1243,7 @@ fn each_vote_of_a_candidacy_can_be_asked() {
                         panic!("an event is selected");
                     };
                     let counted = events::counted_vote(candidate.id, mark.from);
-                    assert_eq!(event.what, Statement::Plain(counted));
+                    assert_eq!(event.what, counted);
                     assert!(event.why.is_some());
                     seen[0] += 1;
                 }
@@ -1266,9 +1277,9 @@ fn write_is_found_long_after_it() {
     assert_eq!(write_of(&mut session), soon);
 }
 
-/// Long ago it was taken in; but what committed it is known for ever, and leads there.
+/// The append is no longer recorded, but the commit is a milestone, so the link leads there.
 #[test]
-fn an_old_entry_can_be_asked() {
+fn an_old_entry_has_details() {
     let mut session = led(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 60 * SECOND_US });
@@ -1295,7 +1306,7 @@ fn an_old_entry_can_be_asked() {
     assert!(details.write.is_some(), "from there it can");
 }
 
-/// Also for whoever goes from event to event, or follows a write.
+/// Also when stepping from event to event, or following a write.
 #[test]
 fn every_way_forward_stops_where_a_property_is_violated() {
     let violated = |session: &Session| {
@@ -1331,7 +1342,7 @@ fn every_way_forward_stops_where_a_property_is_violated() {
 }
 
 #[test]
-fn an_answer_from_the_past_is_told_with_the_answer_it_contradicts_and_accuses_who_gave_it() {
+fn a_stale_read_shows_both_answers_and_the_server() {
     let play = raft_scenario::included::named("confirm-leadership-for-reads")
         .unwrap()
         .scenario()
@@ -1365,7 +1376,7 @@ fn an_answer_from_the_past_is_told_with_the_answer_it_contradicts_and_accuses_wh
 }
 
 #[test]
-fn the_answers_of_a_violation_stay_however_often_it_is_shown() {
+fn violation_answers_survive_redraws() {
     let mut told = 0;
     for included in raft_scenario::included::all() {
         let play = included.scenario().play();

@@ -31,9 +31,9 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
         }
         EventKind::Because(reason) => {
             carried_out(reason, add);
-            if let Some(lacking) = event.missing_rule.and_then(|rule| lacking(rule, reason)) {
-                acts.retain(|act| act.clause != lacking.clause);
-                acts.push(lacking);
+            if let Some(missing_act) = event.missing_rule.and_then(|rule| missing_act(rule, reason)) {
+                acts.retain(|act| act.clause != missing_act.clause);
+                acts.push(missing_act);
             }
         }
         _ => {}
@@ -94,8 +94,8 @@ fn carried_out(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Sour
     }
 }
 
-/// The clause that a decision lacks because a rule is off. None if the figure does not have that rule.
-fn lacking(rule: Rule, reason: &Reason) -> Option<Act> {
+/// The clause that a decision skipped because a rule is off. `None` if the rule is not in the figure.
+fn missing_act(rule: Rule, reason: &Reason) -> Option<Act> {
     use Clause::*;
     let counting = match reason {
         Reason::Elected { .. } => Some(Win),

@@ -22,13 +22,13 @@ pub struct Decision {
 }
 
 impl Decision {
-    #[must_use]
     pub fn of(NodeId(server): NodeId, reason: &Reason) -> Decision {
         let routine = |what, section| Decision {
             what,
             why: None,
             section,
         };
+        let counted = |granted, vote: fn(u64, u64) -> Text| if granted { vote } else { events::noted_denial };
         let (what, (why, section)) = match *reason {
             // The model checker has no clocks.
             Reason::ElectionTimedOut { term, waited_us: 0 } => {
@@ -86,11 +86,7 @@ impl Decision {
                 votes,
                 needed,
             } => {
-                let what = if granted {
-                    events::counted_vote
-                } else {
-                    events::noted_denial
-                };
+                let what = counted(granted, events::counted_vote);
                 (
                     what(server, from.0),
                     (reasons::votes_so_far(votes, needed), Paper("5.2")),
@@ -102,11 +98,7 @@ impl Decision {
                 votes,
                 needed,
             } => {
-                let what = if granted {
-                    events::counted_pre_vote
-                } else {
-                    events::noted_denial
-                };
+                let what = counted(granted, events::counted_pre_vote);
                 (
                     what(server, from.0),
                     (reasons::votes_so_far(votes, needed), Dissertation("9.6")),
@@ -259,8 +251,7 @@ impl Decision {
         Decision { what, why, section }
     }
 
-    /// The same decision, if a rule that is off has changed it.
-    #[must_use]
+    /// Adjusts the reason if a disabled rule changed the decision.
     pub fn without(mut self, rule: Option<Rule>) -> Decision {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));

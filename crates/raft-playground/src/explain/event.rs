@@ -13,17 +13,17 @@ pub(crate) use self::words::{durable, generic_text};
 use super::reason;
 use super::rule_off::rule_is_off;
 use super::story::Narrator;
-use crate::model::details::{EventDetails, Statement};
+use crate::model::details::EventDetails;
 
 impl EventDetails {
     /// The details of any event of the current branch, also after the cursor.
     pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, id: u64) -> Option<EventDetails> {
         let chain = chain(timeline, narrator, EventId(id));
         let (event, before) = chain.split_first()?;
-        let told = narrator.line(id).map(|line| &line.story);
+        let story_line = narrator.line(id).map(|line| &line.story);
         let server = event.server.unwrap_or_default().0;
         let is_decision = matches!(event.kind, EventKind::Sent { .. } | EventKind::Because(_));
-        let (why, section) = match told {
+        let (why, section) = match story_line {
             Some(story) => (story.why.clone(), story.section),
             None => match reason::why(timeline, id, server).filter(|_| is_decision) {
                 Some((why, section)) => (Some(why), Some(section)),
@@ -34,11 +34,11 @@ impl EventDetails {
         Some(EventDetails {
             event: id,
             at_us: event.at.0,
-            what: Statement::Plain(match told {
+            what: match story_line {
                 Some(story) => story.what.clone(),
                 None => words::event_text(timeline, event, before.first()),
-            }),
-            why: why.map(Statement::Plain),
+            },
+            why,
             section,
             causes: causes.into_iter().map(Cause::line).collect(),
             root,

@@ -1,4 +1,4 @@
-//! Why a server sent a message. Mostly that is the reason of its decision.
+//! Why a server sent a message. Usually this is the reason for its decision.
 
 use playground_text::{Text, reasons};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};

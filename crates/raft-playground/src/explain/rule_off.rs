@@ -1,9 +1,9 @@
-//! The reasons while a rule is off.
+//! Explanations for decisions that a disabled rule has changed.
 
 use playground_text::{Text, reasons, rule_off};
 use raft_core::Rule;
 
-/// The reason of a decision that a missing rule has changed. The usual one stays in front where it is still true.
+/// The reason for a decision that a disabled rule has changed. The usual reason comes first if it is still true.
 pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
     let only_adds = matches!(
         rule,
@@ -16,7 +16,6 @@ pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
 }
 
 /// "The rule … is off, so …"
-#[must_use]
 pub fn rule_is_off(rule: Rule) -> Text {
     match rule {
         Rule::OneVotePerTerm => rule_off::one_vote_per_term(),

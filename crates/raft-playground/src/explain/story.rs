@@ -34,7 +34,7 @@ const LINES_REMEMBERED: usize = 4_000;
 /// After a jump, at most this much cluster time is replayed to write the story.
 pub(crate) const STORY_US: u64 = 60_000_000;
 
-/// Writes and keeps the lines about a part of the history. The default one has not begun yet.
+/// Writes and keeps the lines about a part of the history.
 #[derive(Debug)]
 pub(crate) struct Narrator {
     /// All lines about the events `from..=to`, oldest first.
@@ -60,22 +60,18 @@ struct StateBefore {
 impl StateBefore {
     /// Runs after every step, so it reuses its memory and copies only new requests.
     fn update(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
+        let notable = |in_flight: &raft_sim::InFlight| Some((in_flight.id, notable_message(in_flight)?));
         self.notable_messages.clear();
-        let in_flight = timeline.world().in_flight();
-        self.notable_messages
-            .extend(in_flight.filter_map(|in_flight| Some((in_flight.id, notable_message(in_flight)?))));
+        self.notable_messages.extend(world.in_flight().filter_map(notable));
+        let servers = world.servers().iter();
         self.roles.clear();
-        self.roles.extend(
-            timeline
-                .world()
-                .servers()
-                .iter()
-                .map(|server| (server.id(), flight::role(server))),
-        );
+        self.roles
+            .extend(servers.map(|server| (server.id(), flight::role(server))));
         let known = self.calls.iter().map(|(client, serial, _)| (*client, *serial));
-        if !known.eq(timeline.world().calls().map(|(client, serial, _)| (client, serial))) {
+        if !known.eq(world.calls().map(|(client, serial, _)| (client, serial))) {
             self.calls.clear();
-            let calls = timeline.world().calls();
+            let calls = world.calls();
             self.calls
                 .extend(calls.map(|(client, serial, operation)| (client, serial, operation.clone())));
         }
@@ -87,18 +83,6 @@ impl StateBefore {
 pub(crate) struct Line {
     pub(crate) event: Event,
     pub(crate) story: Story,
-}
-
-impl Default for Narrator {
-    fn default() -> Narrator {
-        Narrator {
-            lines: Vec::new(),
-            from: 1,
-            to: 0,
-            time_range: Instant(0)..=Instant(0),
-            before: StateBefore::default(),
-        }
-    }
 }
 
 impl Narrator {
@@ -215,12 +199,12 @@ impl Narrator {
             let last = own.find(|line| asks_again(&line.event) || starts_election(&line.event));
             return last.is_some_and(|line| line.story.what == story.what);
         }
-        let is_swallowed = match (&event.kind, event.server) {
+        let is_on_cut_link = match (&event.kind, event.server) {
             (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,
         };
         let is_same = |line: &Line| (&line.story.what, &line.story.why) == (&story.what, &story.why);
-        // Every heartbeat can lack the same rule.
+        // The same disabled rule can affect every heartbeat.
         if story.missing_rule.is_some()
             && matches!(
                 event.kind,
@@ -229,7 +213,7 @@ impl Narrator {
         {
             return own.next().is_some_and(is_same);
         }
-        is_swallowed && own.take(LINES_SHOWN).any(is_same)
+        is_on_cut_link && own.take(LINES_SHOWN).any(is_same)
     }
 }
 

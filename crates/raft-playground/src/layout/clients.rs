@@ -7,7 +7,6 @@ const CLIENT_MARGIN: f64 = 24.0;
 
 /// The position of a client, by its number from 1. Clients fill the corners, where no server and no label is: odd numbers
 /// on the right, even numbers on the left.
-#[must_use]
 pub fn client_place(client: u64) -> Point {
     let pair = client.saturating_sub(1) / 2;
     let (inwards, y) = match pair {
@@ -32,7 +31,7 @@ mod tests {
     use crate::layout::{Ring, SERVERS_MAX};
 
     #[test]
-    fn clients_stand_clear_of_servers_their_words_and_each_other() {
+    fn clients_overlap_nothing() {
         let (clients, half) = (1..=16, 15.0);
         for servers in 1..=SERVERS_MAX {
             let ring = Ring::new(servers);

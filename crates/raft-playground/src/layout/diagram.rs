@@ -5,11 +5,10 @@ use crate::model::diagram::{Arrow, Diagram, Fate};
 impl Diagram {
     /// The event of the arrow nearest to a point, if it is within `reach`: arrows are too thin to hit exactly. `width`
     /// is that of the picture, `row` the height of a row; a server's line is in the middle of its row.
-    #[must_use]
     pub fn arrow_near(&self, (x, y): (f64, f64), width: f64, row: f64, reach: f64) -> Option<u64> {
         let line = |server: u64| {
-            let place = self.rows.iter().position(|line| line.server == server)?;
-            Some((place as f64 + 0.5) * row)
+            let index = self.rows.iter().position(|line| line.server == server)?;
+            Some((index as f64 + 0.5) * row)
         };
         let along = |us: u64| (us as f64 - self.from_us as f64) / self.window_us() as f64 * width;
         let distance = |arrow: &Arrow| {
@@ -38,7 +37,6 @@ impl Diagram {
     }
 
     /// The next or previous event of the diagram after `event`; without it, the first or the last one.
-    #[must_use]
     pub fn next_to(&self, event: Option<u64>, forward: bool) -> Option<u64> {
         let arrows = self.arrows.iter().map(|arrow| arrow.event);
         let all = arrows.chain(self.points.iter().map(|point| point.event));

@@ -1,24 +1,23 @@
-//! The frame of the page: what stands beside what, and how large the words of the ring are, so that they can be read on
-//! any screen.
+//! The page layout: how the panels are arranged, and how large the ring's labels must be to stay readable on any
+//! screen.
 
 use super::{RING_HEIGHT, RING_WIDTH, is_dense};
 
-/// How the parts of a playground stand in its area.
+/// How the parts of a playground are arranged in its area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// Whether the guide stands beside the ring; otherwise it stands below it.
+    /// Whether the guide is beside the ring rather than below it.
     pub is_wide: bool,
     /// Whether the logs have a place of their own; otherwise a tab shows them.
     pub has_logs: bool,
-    /// Whether the area is so low that the lanes have to be.
+    /// Whether the area is so short that the lanes must be compact.
     pub is_low: bool,
 }
 
 impl Frame {
     /// The frame for an area in pixels.
-    #[must_use]
     pub fn of(width: f64, height: f64, servers: usize) -> Frame {
-        // Below the ring of a phone on its side there would be no room for the guide.
+        // A phone in landscape has no room for the guide below the ring.
         let least = if height < 400.0 { 560.0 } else { 600.0 };
         let is_wide = width >= least && width > height;
         // The header, time, a guide that shows the first steps whole, and a row for each server.
@@ -31,8 +30,7 @@ impl Frame {
         }
     }
 
-    /// The frame for an audience, in an area whose parts are enlarged so many times. There is no header, and time is low.
-    #[must_use]
+    /// The frame for presenting, with everything enlarged by `zoom`. There is no header, and the timeline is compact.
     pub fn for_audience(width: f64, height: f64, servers: usize, zoom: f64) -> Frame {
         let frame = Frame::of(width, height, servers);
         let needed = 440.0 + 30.0 * servers as f64;
@@ -43,7 +41,6 @@ impl Frame {
     }
 
     /// Whether a tab shows the space-time diagram, because it would leave no room for the ring.
-    #[must_use]
     pub fn has_diagram_tab(self) -> bool {
         !self.is_wide || self.is_low
     }
@@ -56,7 +53,7 @@ pub enum RingRoom {
     Names,
     /// One line below each server.
     Lines,
-    /// All that is told of a server.
+    /// All of a server's labels.
     #[default]
     All,
 }
@@ -66,21 +63,20 @@ pub enum RingRoom {
 pub struct RingText {
     /// Names and roles of servers.
     pub name: f64,
-    /// What stands below them.
+    /// The lines below the names.
     pub line: f64,
     /// Terms, inside the servers.
     pub term: f64,
-    /// Names of clients, and what is small.
+    /// Client names and other small labels.
     pub small: f64,
-    /// How many times their usual size messages have.
+    /// The scale factor for messages.
     pub message: f64,
     /// What has room in the picture.
     pub room: RingRoom,
 }
 
 impl RingText {
-    /// The sizes for a picture of so many servers in an area in pixels.
-    #[must_use]
+    /// The sizes for a picture of `servers` servers in an area in pixels.
     pub fn of(width: f64, height: f64, servers: usize) -> RingText {
         let scale = f64::min(width / RING_WIDTH, height / RING_HEIGHT).max(0.1);
         let room = match scale {
@@ -92,7 +88,7 @@ impl RingText {
         let is_small = room < RingRoom::All;
         let size = |least_px: f64, usual: f64, most: f64| (least_px / scale).clamp(usual, most);
         RingText {
-            // Roles are a little smaller. In a dense ring they stand below the names, where there is little room.
+            // Roles are a little smaller. In a dense ring they are below the names, where there is little room.
             name: match room {
                 RingRoom::Names if is_dense(servers) => size(15.0, 17.0, 23.3),
                 RingRoom::All => size(16.0, 17.0, 27.0),
@@ -112,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn guide_stands_beside_the_ring_from_a_small_laptop_on() {
+    fn guide_is_beside_the_ring_on_laptops() {
         for (width, height) in [
             (1024.0, 640.0),
             (1280.0, 800.0),
@@ -128,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_have_a_place_where_there_is_room_for_all() {
+    fn logs_get_a_panel_if_all_rows_fit() {
         assert!(Frame::of(1280.0, 720.0, 5).has_logs);
         assert!(!Frame::of(1280.0, 700.0, 5).has_logs);
         assert!(!Frame::of(1280.0, 800.0, 9).has_logs);

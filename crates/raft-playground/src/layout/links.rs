@@ -4,7 +4,6 @@ use super::{Point, Ring};
 
 impl Ring {
     /// The ends of the link between two servers, just outside their timers.
-    #[must_use]
     pub fn link(&self, a: u64, b: u64) -> (Point, Point) {
         let (a, b) = (self.place(a), self.place(b));
         let (dx, dy) = (b.x - a.x, b.y - a.y);
@@ -24,7 +23,6 @@ impl Ring {
             .flat_map(|(i, &a)| self.places[..i].iter().map(move |&b| (b, a)))
     }
 
-    #[must_use]
     pub fn distance_to_link(&self, a: u64, b: u64, point: Point) -> f64 {
         let (from, to) = self.link(a, b);
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -34,7 +32,6 @@ impl Ring {
     }
 
     /// The link nearest to a point; `None` if there is only one server.
-    #[must_use]
     pub fn link_at(&self, point: Point) -> Option<(u64, u64)> {
         let servers = self.places.len() as u64;
         let links = (1..=servers).flat_map(|b| (1..b).map(move |a| (a, b)));
@@ -44,7 +41,6 @@ impl Ring {
 
     /// Where crosses mark a cut link: in the middle if both directions are cut, or near `b` or near `a` if only that
     /// server receives nothing. In this order.
-    #[must_use]
     pub fn crosses(&self, a: u64, b: u64) -> [Point; 3] {
         let (a, b) = (self.place(a), self.place(b));
         // Far enough from the server's shape and its timer.
@@ -57,7 +53,6 @@ impl Ring {
 
     /// Where a cross marks a link that is cut in both directions: in the middle, or beside it if the words of a server are
     /// there.
-    #[must_use]
     pub fn cross(&self, a: u64, b: u64) -> Point {
         let (from, to) = (self.place(a), self.place(b));
         let at = |along: f64| Point {
@@ -78,7 +73,6 @@ impl Ring {
 
     /// Where a link says what a click does: on its inner side, because names are on the outer one. The last number is how
     /// much lower it is, in em.
-    #[must_use]
     pub fn hint(&self, a: u64, b: u64) -> (Point, f64) {
         let [Point { x, y }, ..] = self.crosses(a, b);
         let count = self.places.len() as f64;
@@ -94,7 +88,6 @@ impl Ring {
     }
 
     /// For each server, on which side of the line through two points it is.
-    #[must_use]
     pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let side = |place: &Point| dx * (place.y - from.y) - dy * (place.x - from.x) > 0.0;
@@ -108,7 +101,7 @@ mod tests {
     use crate::layout::RING_WIDTH;
 
     #[test]
-    fn of_links_that_cross_and_meet_the_one_is_meant_that_a_point_is_on() {
+    fn link_at_picks_among_crossing_links() {
         for servers in 2..=9 {
             let ring = Ring::new(servers);
             for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {
@@ -129,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cross_of_a_cut_link_lies_beside_all_words_and_servers() {
+    fn cut_link_crosses_avoid_labels_and_servers() {
         for servers in 2..=6 {
             let ring = Ring::new(servers);
             for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {

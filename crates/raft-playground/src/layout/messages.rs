@@ -6,20 +6,20 @@ use crate::model::{Message, Who};
 /// Distance of messages from the line between two servers, so that the two directions do not collide.
 const LANE_OFFSET: f64 = 8.0;
 
-/// How close to a message the pointer must be to mean it.
+/// How close to a message the pointer must be to hit it.
 pub const MESSAGE_REACH: f64 = 24.0;
-/// A message may have moved on by so much since the user aimed at it.
+/// How far a message may have moved since the user aimed at it.
 const STRETCH_MAX: f64 = 36.0;
 /// Distance between the centre of a client and the ends of its messages' paths.
 const CLIENT_EDGE: f64 = 26.0;
 /// Dragging can make a message take at most this many times as long.
 const HELD_BACK_TIMES_MAX: f64 = 20.0;
 
-/// The shortest way of a message between a server and a client, if words take the rest.
-const CLIENT_WAY_MIN: f64 = 30.0;
+/// The minimum length of a message's path between a server and a client, when labels take up the rest.
+const CLIENT_PATH_MIN: f64 = 30.0;
 
-/// Words beside a server or a client, relative to its centre, with space for half a message around them.
-struct Words {
+/// The box around a server's or client's label, relative to its centre, padded by half a message.
+struct LabelBox {
     x: (f64, f64),
     y: (f64, f64),
 }
@@ -34,7 +34,6 @@ pub struct Placed {
 impl Ring {
     /// Where a message is at a time. It moves from edge to edge, on the right-hand side of the line between the
     /// servers.
-    #[must_use]
     pub fn message(&self, message: &Message, now_us: u64) -> Placed {
         self.message_along(message, share(now_us, message.sent_us, message.arrives_us))
     }
@@ -57,20 +56,19 @@ impl Ring {
     }
 
     /// The start and the end of a message's path.
-    #[must_use]
     pub fn path(&self, message: &Message) -> (Point, Point) {
         let (from, to) = message.ends();
-        let ((from, from_edge), (to, to_edge)) = (self.stand(from), self.stand(to));
+        let ((from, from_edge), (to, to_edge)) = (self.endpoint(from), self.endpoint(to));
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).sqrt().max(1.0);
         let (dx, dy) = (dx / length, dy / length);
         let (from_edge, to_edge) = match message.ends() {
             (Who::Client(client), Who::Server(server)) => {
-                self.clear_of_words((client, from_edge), (server, to_edge), (dx, dy), LANE_OFFSET, length)
+                self.clear_of_labels((client, from_edge), (server, to_edge), (dx, dy), LANE_OFFSET, length)
             }
             (Who::Server(server), Who::Client(client)) => {
                 let ends =
-                    self.clear_of_words((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
+                    self.clear_of_labels((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
                 (ends.1, ends.0)
             }
             _ => (from_edge, to_edge),
@@ -84,7 +82,7 @@ impl Ring {
 
     /// How far from a client and from a server their messages begin and end, so that they do not cover the words there:
     /// time stops when a request is sent, for the reader to look. `way` is the direction from the client to the server.
-    fn clear_of_words(
+    fn clear_of_labels(
         &self,
         (client, client_edge): (u64, f64),
         (server, server_edge): (u64, f64),
@@ -93,15 +91,18 @@ impl Ring {
         length: f64,
     ) -> (f64, f64) {
         let beside = (-way.1 * lane, way.0 * lane);
-        let client_edge = Words::below_client(client).map_or(client_edge, |it| it.beyond(beside, way, client_edge));
-        let words = Words::above_server(server, self);
-        let clear = words.map_or(server_edge, |it| it.beyond(beside, (-way.0, -way.1), server_edge));
-        let room = length - client_edge - CLIENT_WAY_MIN;
+        let client_edge =
+            LabelBox::below_client(client).map_or(client_edge, |it| it.exit_distance(beside, way, client_edge));
+        let words = LabelBox::above_server(server, self);
+        let clear = words.map_or(server_edge, |it| {
+            it.exit_distance(beside, (-way.0, -way.1), server_edge)
+        });
+        let room = length - client_edge - CLIENT_PATH_MIN;
         (client_edge, clear.min(room).max(server_edge))
     }
 
     /// The centre of a server or client, and the distance from it at which messages begin and end.
-    fn stand(&self, who: Who) -> (Point, f64) {
+    fn endpoint(&self, who: Who) -> (Point, f64) {
         match who {
             Who::Client(client) => (client_place(client), CLIENT_EDGE),
             Who::Server(server) => (self.place(server), self.radius + 14.0),
@@ -118,7 +119,7 @@ impl Ring {
         moved_us: u64,
         point: Point,
     ) -> Option<(&'a Message, f64)> {
-        let seen = messages.filter_map(|message| {
+        let visible = messages.filter_map(|message| {
             let now = self.message(message, now_us);
             let before = self.message(message, now_us.saturating_sub(moved_us)).at;
             let (dx, dy) = (before.x - now.at.x, before.y - now.at.y);
@@ -129,12 +130,11 @@ impl Ring {
             let (x, y) = (now.at.x + dx * along - point.x, now.at.y + dy * along - point.y);
             (now.opacity > 0.0).then(|| (message, (x * x + y * y).sqrt()))
         });
-        seen.min_by(|(_, one), (_, other)| one.total_cmp(other))
+        visible.min_by(|(_, one), (_, other)| one.total_cmp(other))
     }
 
     /// The delay with which the message would now be where it was dragged, back along its path. 0 if it was dragged
     /// forward.
-    #[must_use]
     pub fn held_back_us(&self, message: &Message, now_us: u64, point: Point) -> u64 {
         let (from, to) = self.path(message);
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -146,13 +146,11 @@ impl Ring {
     }
 
     /// The direction from one server to another in degrees, clockwise from the right.
-    #[must_use]
     pub fn heading(&self, from: u64, to: u64) -> f64 {
         180.0 * self.bearing(from, to) as f64 / self.places.len() as f64
     }
 
     /// The direction as a number below twice the number of servers. Equal numbers are equal directions.
-    #[must_use]
     pub fn bearing(&self, from: u64, to: u64) -> u64 {
         let servers = self.places.len() as u64;
         // A chord is perpendicular to the bisector of the directions of its ends.
@@ -162,28 +160,28 @@ impl Ring {
     }
 }
 
-impl Words {
+impl LabelBox {
     /// The pending request or the last answer. Only the first two clients have room for it.
-    fn below_client(client: u64) -> Option<Words> {
+    fn below_client(client: u64) -> Option<LabelBox> {
         let x = match client {
             1 => (-66.0, 33.0),
             2 => (-33.0, 66.0),
             _ => return None,
         };
-        Some(Words { x, y: (8.0, 54.0) })
+        Some(LabelBox { x, y: (8.0, 54.0) })
     }
 
-    fn above_server(server: u64, ring: &Ring) -> Option<Words> {
+    fn above_server(server: u64, ring: &Ring) -> Option<LabelBox> {
         let has_words = ring.places.len() <= SERVERS_MAX && ring.label_above(server);
         let (aside, height) = (ring.label_aside(server), if ring.is_dense() { 75.0 } else { 66.0 });
-        has_words.then_some(Words {
+        has_words.then_some(LabelBox {
             x: (aside - 75.0, aside + 75.0),
             y: (-ring.radius - height, -ring.radius - 2.0),
         })
     }
 
     /// The distance at which a line in some direction leaves the words, or `edge` if it does not meet them.
-    fn beyond(&self, beside: (f64, f64), way: (f64, f64), edge: f64) -> f64 {
+    fn exit_distance(&self, beside: (f64, f64), way: (f64, f64), edge: f64) -> f64 {
         let span = |(least, most): (f64, f64), from: f64, step: f64| {
             let step = if step.abs() < 1e-6 { 1e-6 } else { step };
             let (one, other) = ((least - from) / step, (most - from) / step);
@@ -268,14 +266,14 @@ mod tests {
         let ring = Ring::new(5);
         for server in 1..=5 {
             let Point { x, y } = ring.place(server);
-            let beyond = if ring.label_above(server) { -1.0 } else { 1.0 };
+            let exit_distance = if ring.label_above(server) { -1.0 } else { 1.0 };
             // Two lines of text, as wide as on a phone, and space for a message.
             let (half_width, near, far) = (60.0 + LANE_OFFSET, 52.0, 92.0);
             for (a, b) in ring.links() {
                 for step in 0..=200 {
                     let along = f64::from(step) / 200.0;
                     let (dx, dy) = (a.x + (b.x - a.x) * along - x, a.y + (b.y - a.y) * along - y);
-                    let inside = dx.abs() < half_width && (near..far).contains(&(dy * beyond));
+                    let inside = dx.abs() < half_width && (near..far).contains(&(dy * exit_distance));
                     assert!(!inside, "S{server}");
                 }
             }
@@ -295,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_drops_off_its_way() {
+    fn a_lost_message_falls_off_its_path() {
         let ring = Ring::new(3);
         let lost = Message {
             lost: true,
@@ -347,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_that_is_dragged_back_is_late_by_as_much_as_it_takes_to_be_there() {
+    fn drag_delay_matches_the_pointer() {
         let ring = Ring::new(5);
         let dragged = message(1, 3);
         let quarter = ring.message(&dragged, 1_250).at;

@@ -9,7 +9,6 @@ use std::fmt;
 pub struct Tenths(i64);
 
 /// Rounds to the nearest tenth.
-#[must_use]
 pub fn tenths(value: f64) -> Tenths {
     Tenths((value * 10.0).round() as i64)
 }
@@ -28,7 +27,6 @@ impl fmt::Display for Tenths {
 }
 
 /// A percentage, rounded to a hundredth: less than a pixel on any screen.
-#[must_use]
 pub fn percent(part: f64, whole: f64) -> String {
     let hundredths = (part / whole * 10_000.0).round() as i64;
     let sign = if hundredths < 0 { "-" } else { "" };

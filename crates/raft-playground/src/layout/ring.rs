@@ -19,7 +19,7 @@ pub struct Point {
     pub y: f64,
 }
 
-/// Where the name of a server stands if there are more than [`SERVERS_MAX`]: outside the ring, beside its circle.
+/// Where a server's name goes if there are more than [`SERVERS_MAX`]: outside the ring, beside its circle.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NamePlace {
     /// The middle of the edge that is next to the circle, relative to the centre of the server.
@@ -38,12 +38,11 @@ pub struct Ring {
 }
 
 impl Ring {
-    #[must_use]
     pub fn new(servers: usize) -> Ring {
         let middle = RING_WIDTH / 2.0;
         // Limited by the labels at the sides, and by those below.
         let lowest = -direction(servers / 2, servers).1;
-        let (top, round) = if servers > SERVERS_MAX {
+        let (top, orbit) = if servers > SERVERS_MAX {
             (RING_HEIGHT / 2.0 - 142.0, 142.0)
         } else {
             (112.0, f64::min(190.0, 346.0 / (1.0 + lowest)))
@@ -51,8 +50,8 @@ impl Ring {
         let place = |server: usize| {
             let (sin, cos) = direction(server, servers);
             Point {
-                x: middle + round * sin,
-                y: top + round - round * cos,
+                x: middle + orbit * sin,
+                y: top + orbit - orbit * cos,
             }
         };
         Ring {
@@ -70,7 +69,6 @@ impl Ring {
     ///
     /// # Panics
     /// If there is no such server.
-    #[must_use]
     pub fn place(&self, server: u64) -> Point {
         let index = server.checked_sub(1).and_then(|index| usize::try_from(index).ok());
         index
@@ -79,7 +77,6 @@ impl Ring {
     }
 
     /// How far from the centre of the picture anything reaches that is `around` a server: to the sides, and up or down.
-    #[must_use]
     pub fn extent(&self, around: f64) -> Point {
         let farthest = |offset: fn(&Point) -> f64| self.places.iter().map(offset).fold(0.0, f64::max);
         Point {
@@ -95,14 +92,12 @@ impl Ring {
     }
 
     /// See [`is_dense`].
-    #[must_use]
     pub fn is_dense(&self) -> bool {
         is_dense(self.places.len())
     }
 
     /// Whether the label of a server is above it, as in the upper part of the ring, where links would run through a
     /// label below.
-    #[must_use]
     pub fn label_above(&self, server: u64) -> bool {
         let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
         // In a dense ring labels are higher: below a server at the side they would reach the next server.
@@ -111,7 +106,6 @@ impl Ring {
 
     /// The horizontal offset of a server's label. Of four servers, those at the sides have their names beside the paths of
     /// messages. In a dense ring the labels at the sides and below move outward, past the next server and its label.
-    #[must_use]
     pub fn label_aside(&self, server: u64) -> f64 {
         let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
         let (right, up) = direction(server, self.places.len());
@@ -124,8 +118,8 @@ impl Ring {
         f64::copysign(outward, right)
     }
 
-    /// The place of a server's name in a ring of more than [`SERVERS_MAX`]. None: it would touch that of another server.
-    #[must_use]
+    /// The position of a server's name in a ring of more than [`SERVERS_MAX`]. `None` if it would overlap another
+    /// server's name.
     pub fn name_place(&self, server: u64) -> Option<NamePlace> {
         /// The room that a name needs.
         const HEIGHT: f64 = 21.0;
@@ -145,12 +139,12 @@ impl Ring {
             (left, centre.y + at.y)
         };
         let wanted = usize::try_from(server.checked_sub(1)?).ok()?;
-        let mut shown: Vec<(f64, f64)> = Vec::new();
+        let mut placed: Vec<(f64, f64)> = Vec::new();
         for server in 0..=wanted {
             let (left, middle) = left_and_middle(server);
             let touches = |other: &(f64, f64)| (other.0 - left).abs() < WIDTH && (other.1 - middle).abs() < HEIGHT;
-            if !shown.iter().any(touches) {
-                shown.push((left, middle));
+            if !placed.iter().any(touches) {
+                placed.push((left, middle));
             } else if server == wanted {
                 return None;
             }
@@ -159,27 +153,24 @@ impl Ring {
     }
 
     /// Where a candidate shows a vote, relative to its own centre: in the direction in which the voter is on the ring.
-    #[must_use]
     pub fn vote_mark(&self, voter: u64) -> Point {
         let voter = usize::try_from(voter.saturating_sub(1)).unwrap_or(0);
         let (sin, cos) = direction(voter, self.places.len());
-        let round = self.radius * 0.56;
+        let orbit = self.radius * 0.56;
         Point {
-            x: round * sin,
-            y: -round * cos,
+            x: orbit * sin,
+            y: -orbit * cos,
         }
     }
 }
 
 /// Whether there are so many servers that their labels must be narrow: one item per line.
-#[must_use]
 pub fn is_dense(servers: usize) -> bool {
     servers > 6
 }
 
 /// Converts a point of an area on the screen into a point of the ring's picture, which is centred in the area and as
 /// large as it fits.
-#[must_use]
 pub fn point_in_ring(x: f64, y: f64, width: f64, height: f64) -> Point {
     let scale = f64::min(width / RING_WIDTH, height / RING_HEIGHT).max(f64::MIN_POSITIVE);
     Point {
@@ -189,7 +180,6 @@ pub fn point_in_ring(x: f64, y: f64, width: f64, height: f64) -> Point {
 }
 
 /// The `points` attribute of a regular polygon around the origin with a corner at the top.
-#[must_use]
 pub fn polygon(corners: usize, radius: f64) -> String {
     let mut points = String::new();
     for corner in 0..corners {
@@ -202,13 +192,13 @@ pub fn polygon(corners: usize, radius: f64) -> String {
 
 /// The unit vector from the centre of the ring to a server (right, up). Servers are clockwise from the top, from 0.
 fn direction(server: usize, servers: usize) -> (f64, f64) {
-    let (right, up) = step(servers);
+    let (right, up) = neighbour_angle(servers);
     (0..server).fold((0.0, 1.0), |(x, y), _| (x * up + y * right, y * up - x * right))
 }
 
 /// The sine and cosine of the angle between two neighbours, as power series: the functions of the standard library would
 /// be larger than the rest of the layout.
-fn step(servers: usize) -> (f64, f64) {
+fn neighbour_angle(servers: usize) -> (f64, f64) {
     let angle = TAU / servers.max(1) as f64;
     let (mut sin, mut cos, mut term) = (0.0, 0.0, 1.0);
     for power in 0..40 {
@@ -245,22 +235,22 @@ mod tests {
     }
 
     #[test]
-    fn names_of_many_servers_stand_next_to_their_own() {
+    fn names_stay_next_to_their_servers() {
         for servers in SERVERS_MAX + 1..=60 {
             let ring = Ring::new(servers);
-            let mut shown = 0;
+            let mut placed = 0;
             for server in 1..=servers as u64 {
                 let Some(NamePlace { at, .. }) = ring.name_place(server) else {
                     continue;
                 };
-                shown += 1;
+                placed += 1;
                 let own = ring.place(server);
                 let distance = |to: &Point| (own.x + at.x - to.x).hypot(own.y + at.y - to.y);
                 let nearest = ring.places.iter().map(distance).fold(f64::MAX, f64::min);
                 assert!(distance(&own) <= nearest + 1e-9, "S{server} of {servers}");
             }
-            assert!(shown >= 9, "{shown} of {servers}");
-            assert!(servers > 12 || shown == servers, "{shown} of {servers}");
+            assert!(placed >= 9, "{placed} of {servers}");
+            assert!(servers > 12 || placed == servers, "{placed} of {servers}");
         }
     }
 
@@ -282,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_on_the_screen_is_a_point_of_the_picture() {
+    fn screen_points_map_to_the_picture() {
         let middle = Point {
             x: RING_WIDTH / 2.0,
             y: RING_HEIGHT / 2.0,

@@ -3,13 +3,11 @@
 use crate::model::{Mark, Timer};
 
 /// The share of a timer's duration that is left.
-#[must_use]
 pub fn timer_left(timer: &Timer, now_us: u64) -> f64 {
     1.0 - share(now_us, timer.started_us, timer.deadline_us)
 }
 
 /// Where `at` lies between `from` and `to`, from 0 to 1.
-#[must_use]
 pub fn share(at: u64, from: u64, to: u64) -> f64 {
     if to <= from {
         return 1.0;
@@ -19,7 +17,6 @@ pub fn share(at: u64, from: u64, to: u64) -> f64 {
 
 /// The mark at which the user points in a server's lane: the nearest one within `reach_us`, of this server or of the
 /// whole cluster.
-#[must_use]
 pub fn mark_at(marks: &[Mark], server: u64, us: u64, reach_us: u64) -> Option<&Mark> {
     let of_server = marks.iter().filter(|mark| mark.server == server || mark.server == 0);
     of_server
@@ -28,7 +25,6 @@ pub fn mark_at(marks: &[Mark], server: u64, us: u64, reach_us: u64) -> Option<&M
 }
 
 /// The time at a position of the slider, `along` from 0 to 1.
-#[must_use]
 pub fn time_at(along: f64, span_us: u64) -> u64 {
     (along.clamp(0.0, 1.0) * span_us as f64) as u64
 }
@@ -39,7 +35,7 @@ mod tests {
     use crate::model::{MarkKind, TimerKind};
 
     #[test]
-    fn a_mark_of_the_cluster_is_meant_from_every_lane() {
+    fn cluster_marks_are_hit_from_every_lane() {
         let mark = |server, at_us| Mark {
             at_us,
             server,
@@ -76,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_on_the_slider_is_a_time() {
+    fn slider_positions_map_to_times() {
         assert_eq!(time_at(0.5, 10_000_000), 5_000_000);
         assert_eq!(time_at(-1.0, 10_000_000), 0);
         assert_eq!(time_at(2.0, 10_000_000), 10_000_000);

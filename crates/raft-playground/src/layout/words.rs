@@ -3,13 +3,11 @@
 use std::borrow::Cow;
 
 /// An upper bound for the width of a text in em, in bold type of a common sans-serif font.
-#[must_use]
 pub fn ems(text: &str) -> f64 {
     text.chars().map(em).sum()
 }
 
 /// Truncates a text to a width in em, with an ellipsis.
-#[must_use]
 pub fn shortened(text: &str, ems_max: f64) -> Cow<'_, str> {
     if ems(text) <= ems_max {
         return text.into();

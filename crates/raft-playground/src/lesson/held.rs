@@ -1,4 +1,5 @@
-//! A lesson that is being held: its current moment, what is ticked off, and whether a question has led away from it.
+//! A lesson in progress: its current moment, which moments are ticked off, and whether the class has left it to explore
+//! a question.
 
 use std::rc::Rc;
 
@@ -13,7 +14,7 @@ pub struct Held {
     lesson: Rc<Lesson>,
     nth: usize,
     ticked: Vec<bool>,
-    state: State,
+    state: MomentState,
     /// The last caption or moment of the lesson that was shown.
     back_to: Place,
     /// The current moment, if it is a recording.
@@ -21,67 +22,59 @@ pub struct Held {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
-    /// The moment was asked for. If it cannot be opened, the keys still lead on.
+enum MomentState {
+    /// The moment has been requested. If it cannot be opened, the remote's keys still work.
     Opening,
     Shown,
     Left,
 }
 
 impl Held {
-    /// At its first moment; none if it has no moments.
-    #[must_use]
+    /// Starts at the first moment; `None` if the lesson is empty.
     pub fn new(lesson: Lesson) -> Option<Held> {
         let mut held = Held {
             back_to: lesson.moments.first()?.place.clone(),
             ticked: vec![false; lesson.moments.len()],
             lesson: Rc::new(lesson),
             nth: 0,
-            state: State::Opening,
+            state: MomentState::Opening,
             code: None,
         };
         held.go_to(0);
         Some(held)
     }
 
-    #[must_use]
     pub fn lesson(&self) -> &Lesson {
         &self.lesson
     }
 
     /// The index of the current moment.
-    #[must_use]
     pub fn nth(&self) -> usize {
         self.nth
     }
 
-    #[must_use]
     pub fn moment(&self) -> &Moment {
         &self.lesson.moments[self.nth]
     }
 
     /// For each moment, whether the class has gone on from it.
-    #[must_use]
     pub fn ticked(&self) -> &[bool] {
         &self.ticked
     }
 
     /// Whether the class has come to the end of the last moment.
-    #[must_use]
     pub fn is_over(&self) -> bool {
         self.ticked[self.nth..] == [true]
     }
 
     /// Whether another moment comes after what is shown.
-    #[must_use]
     pub fn goes_on(&self) -> bool {
         !self.has_left() && self.nth + 1 < self.lesson.moments.len()
     }
 
-    /// Whether the cluster is no longer that of the lesson.
-    #[must_use]
+    /// Whether the cluster is no longer the lesson's.
     pub fn has_left(&self) -> bool {
-        self.state == State::Left
+        self.state == MomentState::Left
     }
 
     /// Makes a moment the current one, and returns what the page has to open.
@@ -91,13 +84,13 @@ impl Held {
             Place::Recording(code) => Code::decode(code).ok().map(Rc::new),
             _ => None,
         };
-        (self.nth, self.state, self.back_to) = (nth, State::Opening, place.clone());
+        (self.nth, self.state, self.back_to) = (nth, MomentState::Opening, place.clone());
         Some(place)
     }
 
     /// Returns where the lesson was left, for the page to open.
     pub fn go_back(&mut self) -> Place {
-        self.state = State::Opening;
+        self.state = MomentState::Opening;
         self.back_to.clone()
     }
 
@@ -107,8 +100,7 @@ impl Held {
         self.go_to(self.nth + 1)
     }
 
-    /// The same after it has seen what a session shows; none if that changes nothing.
-    #[must_use]
+    /// The state updated for what a session shows; `None` if nothing changes.
     pub fn after_seeing(&self, session: &Session, open: Option<&OpenExample>) -> Option<Held> {
         let open = open.filter(|open| self.includes(open));
         let is_shown = match &self.code {
@@ -116,9 +108,9 @@ impl Held {
             None => open.is_some(),
         };
         let state = match self.state {
-            _ if is_shown => State::Shown,
-            State::Opening => State::Opening,
-            State::Shown | State::Left => State::Left,
+            _ if is_shown => MomentState::Shown,
+            MomentState::Opening => MomentState::Opening,
+            MomentState::Shown | MomentState::Left => MomentState::Left,
         };
         let caption = open.filter(|open| open.is_at_stop && !open.is_attempt());
         let caption = caption.map(|open| Place::step(&open.example.id, open.reached));
@@ -130,12 +122,12 @@ impl Held {
         })
     }
 
-    /// Whether an open example is that of the current moment, with its rule off or on.
+    /// Whether an open example is the current moment's, with its rule off or on.
     pub(super) fn includes(&self, open: &OpenExample) -> bool {
         let Some((id, _)) = self.moment().place.example() else {
             return false;
         };
-        // The name of somebody's own example is its text, and that of its version with the rule is not.
+        // A custom example's id is its source text, but the id of its variant with the rule on is not.
         let is_variant = open
             .example
             .id_without_rule()
@@ -145,12 +137,11 @@ impl Held {
 
     /// Whether time has moved away from the current moment, which is a recording.
     pub(super) fn has_moved(&self, session: &Session) -> bool {
-        let code = self.code.as_ref().filter(|_| self.state == State::Shown);
+        let code = self.code.as_ref().filter(|_| self.state == MomentState::Shown);
         code.is_some_and(|code| code.moment.at.0 != session.now_us())
     }
 
-    /// As one record.
-    #[must_use]
+    /// Serializes the state as one record.
     pub fn write(&self) -> String {
         let (mut text, ticked) = (String::new(), records::write_flags(&self.ticked));
         let (nth, back_to) = (self.nth.to_string(), self.back_to.to_string());
@@ -160,7 +151,6 @@ impl Held {
     }
 
     /// Reads what [`Held::write`] has written.
-    #[must_use]
     pub fn read(text: &str) -> Option<Held> {
         let record = records::read(text).next()?;
         let [lesson, nth, ticked, back_to, has_left] = record.first_chunk()?;
@@ -169,13 +159,13 @@ impl Held {
         held.ticked = Some(records::read_flags(ticked)).filter(|it| it.len() == held.ticked.len())?;
         held.back_to = Place::read(back_to)?;
         if records::read_flags(has_left) == [true] {
-            held.state = State::Left;
+            held.state = MomentState::Left;
         }
         Some(held)
     }
 }
 
-/// Without the moments of the commands: those of an older link change when it is opened.
+/// Ignores the commands' moments: they change when an older link is opened.
 fn is_same_history(one: &Recording, other: &Recording) -> bool {
     let [commands, others] = [one, other].map(|it| it.commands.iter().map(|(_, command)| command));
     one.seed == other.seed && one.config == other.config && commands.eq(others)

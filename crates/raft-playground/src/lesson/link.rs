@@ -1,7 +1,7 @@
-//! A lesson as a text, for links and for the browser's storage. Version 1 has to open for ever.
+//! A lesson as a text, for links and for the browser's storage. Version 1 must remain readable forever.
 //!
-//! A link is that of a moment with `&lesson=` and the lesson behind it: the page shows the moment like any other, and
-//! the lesson beside it. So the same lesson can travel with what a student has made of it.
+//! A lesson link is a moment's link followed by `&lesson=` and the lesson: the page shows the moment like any other,
+//! and the lesson beside it. So the same lesson can travel with what a student has made of it.
 //!
 //! The lesson is `l1.` and the base64url of a deflated text of [records]:
 //!
@@ -14,11 +14,11 @@
 use playground_text::{Text, lesson as words, problems};
 use raft_sim::{pack, unpack};
 
-use super::{Lesson, MOMENTS_MAX, Moment, NOTE_MAX, Place, TITLE_MAX, cut, records};
+use super::{Lesson, MOMENTS_MAX, Moment, NOTE_MAX, Place, TITLE_MAX, records, truncated};
 
 const VERSION: &str = "l1.";
 const FIELD: &str = "&lesson=";
-/// Enough for the most moments, each with the longest code and the longest note.
+/// Enough for the maximum number of moments, each with the longest code and the longest note.
 const BYTES_MAX: usize = 10 << 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,6 @@ pub enum LinkError {
 }
 
 impl LinkError {
-    #[must_use]
     pub fn problem(self) -> Text {
         problems::bad_link(match self {
             LinkError::Newer => words::of_newer_page(),
@@ -39,14 +38,12 @@ impl LinkError {
 }
 
 impl Lesson {
-    /// What stands behind the `#` of a link that opens it at its first moment, if it has one.
-    #[must_use]
+    /// The fragment of a link that opens the lesson at its first moment, if it has one.
     pub fn link(&self) -> Option<String> {
         Some(format!("{}{FIELD}{}", self.moments.first()?.place, self.encode()))
     }
 
     /// The lesson in a link, or in a text that has such a link.
-    #[must_use]
     pub fn in_link(text: &str) -> Option<Result<Lesson, LinkError>> {
         let (_, rest) = text.split_once(FIELD)?;
         let is_part = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
@@ -55,7 +52,6 @@ impl Lesson {
         Some(lesson.and_then(|it| (!it.moments.is_empty()).then_some(it).ok_or(LinkError::Damaged)))
     }
 
-    #[must_use]
     pub fn encode(&self) -> String {
         let mut text = String::new();
         records::write(&mut text, &[&self.title, &self.lang]);
@@ -65,9 +61,7 @@ impl Lesson {
         [VERSION, &pack(&format!("{}\n{text}", hash(&text)))].concat()
     }
 
-    /// # Errors
-    ///
-    /// If the text is not exactly what [`Lesson::encode`] has written.
+    /// Fails unless the text is exactly what [`Lesson::encode`] wrote.
     pub fn decode(code: &str) -> Result<Lesson, LinkError> {
         let Some(packed) = code.strip_prefix(VERSION) else {
             let version = code.strip_prefix('l').and_then(|rest| rest.split_once('.'));
@@ -80,13 +74,12 @@ impl Lesson {
         let checked = text
             .split_once('\n')
             .filter(|(sum, rest)| *sum == hash(rest).to_string());
-        // What has the right hash was written like this.
+        // The hash is right, so a text that cannot be read comes from a newer version.
         read(checked.ok_or(LinkError::Damaged)?.1).ok_or(LinkError::Newer)
     }
 }
 
-/// What every link to the cluster has at its end while a lesson is open: homework keeps its task.
-#[must_use]
+/// The suffix of every link to the cluster while homework is open, so that the link keeps the task.
 pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
     lesson.is_homework().then(|| [FIELD, &lesson.encode()].concat())
 }
@@ -98,15 +91,15 @@ fn read(text: &str) -> Option<Lesson> {
         let [place, title, note] = record.first_chunk()?;
         Some(Moment {
             place: Place::read(place)?,
-            title: cut(title, TITLE_MAX),
-            note: cut(note, NOTE_MAX),
+            title: truncated(title, TITLE_MAX),
+            note: truncated(note, NOTE_MAX),
         })
     };
     let [title, lang] = head.first_chunk()?;
     let moments: Vec<Moment> = records.take(MOMENTS_MAX + 1).map(moment).collect::<Option<_>>()?;
     (moments.len() <= MOMENTS_MAX).then(|| Lesson {
-        title: cut(title, TITLE_MAX),
-        lang: cut(lang, TITLE_MAX),
+        title: truncated(title, TITLE_MAX),
+        lang: truncated(lang, TITLE_MAX),
         moments,
     })
 }

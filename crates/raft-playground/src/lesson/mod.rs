@@ -40,7 +40,7 @@ pub struct Lesson {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     pub place: Place,
-    /// Without one, that of its example is shown, in the reader's language.
+    /// If empty, the example's title is shown, in the reader's language.
     pub title: Rc<str>,
     /// What the class reads beside the cluster; in homework, the task.
     pub note: Rc<str>,
@@ -60,7 +60,6 @@ pub enum Edit {
 }
 
 impl Moment {
-    #[must_use]
     pub fn at(place: Place) -> Moment {
         Moment {
             place,
@@ -70,7 +69,6 @@ impl Moment {
     }
 
     /// What it is called if its author has given it no title. `nth` is its index.
-    #[must_use]
     pub fn default_title(&self, nth: usize, library: Option<&Library>, lang: Lang) -> String {
         let example = self.place.example().and_then(|(id, _)| library?.find(id));
         example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
@@ -78,8 +76,7 @@ impl Moment {
 }
 
 impl Lesson {
-    /// A ready lesson. It has no words of its own, so it follows the reader's language.
-    #[must_use]
+    /// A built-in lesson. It has no text of its own, so it follows the reader's language.
     pub fn of_course(course: &Chapter) -> Lesson {
         let places = course.examples.iter().map(|example| Place::step(&example.id, 1));
         Lesson {
@@ -89,7 +86,6 @@ impl Lesson {
     }
 
     /// One of its moments alone.
-    #[must_use]
     pub fn homework(&self, nth: usize) -> Option<Lesson> {
         Some(Lesson {
             title: Rc::default(),
@@ -98,13 +94,11 @@ impl Lesson {
         })
     }
 
-    #[must_use]
     pub fn is_homework(&self) -> bool {
         self.moments.len() == 1
     }
 
-    /// Its title, or what stands in for it.
-    #[must_use]
+    /// The lesson's title, or a fallback.
     pub fn name(&self, library: Option<&Library>, lang: Lang) -> String {
         let mut courses = library.into_iter().flat_map(Library::courses);
         match &self.moments[..] {
@@ -124,9 +118,9 @@ impl Lesson {
         }
         match edit {
             Edit::Add(moments) if count + moments.len() <= MOMENTS_MAX => self.moments.extend(moments),
-            Edit::Name(title) => self.title = cut(&title, TITLE_MAX),
-            Edit::Title(nth, title) if nth < count => self.moments[nth].title = cut(&title, TITLE_MAX),
-            Edit::Note(nth, note) if nth < count => self.moments[nth].note = cut(&note, NOTE_MAX),
+            Edit::Name(title) => self.title = truncated(&title, TITLE_MAX),
+            Edit::Title(nth, title) if nth < count => self.moments[nth].title = truncated(&title, TITLE_MAX),
+            Edit::Note(nth, note) if nth < count => self.moments[nth].note = truncated(&note, NOTE_MAX),
             Edit::Swap(one, other) if one.max(other) < count => self.moments.swap(one, other),
             Edit::Remove(nth) if nth < count => drop(self.moments.remove(nth)),
             Edit::Clear => *self = Lesson::default(),
@@ -136,7 +130,7 @@ impl Lesson {
     }
 }
 
-fn cut(text: &str, characters: usize) -> Rc<str> {
+fn truncated(text: &str, characters: usize) -> Rc<str> {
     text.chars().take(characters).collect::<String>().into()
 }
 

@@ -14,7 +14,7 @@ pub enum Place {
     Recording(Rc<str>),
     Example {
         id: Rc<str>,
-        /// From 1 on.
+        /// Counted from 1.
         step: usize,
         /// A time after that step, in microseconds.
         us: Option<u64>,
@@ -28,7 +28,6 @@ pub enum Place {
 
 impl Place {
     /// What a session shows. An example keeps its captions, unless the user has changed its cluster.
-    #[must_use]
     pub fn of(session: &Session, open: Option<&OpenExample>) -> Place {
         match open.filter(|open| !open.example.id.is_empty()) {
             Some(open) if open.is_attempt() => Place::Puzzle {
@@ -53,7 +52,6 @@ impl Place {
     }
 
     /// The name of its example or puzzle, and the step.
-    #[must_use]
     pub fn example(&self) -> Option<(&Rc<str>, usize)> {
         match self {
             Place::Recording(_) => None,
@@ -103,7 +101,7 @@ impl Place {
     }
 }
 
-/// As behind the `#` of a link.
+/// Formats the place as a link's fragment.
 impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -38,7 +38,7 @@ fn unescaped(field: &str) -> String {
     std::iter::from_fn(next).collect()
 }
 
-/// One digit for each.
+/// One digit per flag.
 pub(super) fn write_flags(flags: &[bool]) -> String {
     flags.iter().map(|&is_set| if is_set { '1' } else { '0' }).collect()
 }

@@ -1,5 +1,5 @@
-//! The two keys of a presenter's remote. They lead through the captions of an example, through the same with its rule on,
-//! and to the next moment of the lesson, or else to the next example.
+//! The two keys of a presenter's remote. They step through an example's captions, then through its variant with the
+//! rule on, and on to the next moment of the lesson, or else to the next example.
 //!
 //! A moment in an example lasts until that example ends, or until it comes to the next moment.
 
@@ -10,7 +10,7 @@ use crate::model::Action;
 use crate::model::example::{Example, Kind, Library, OpenExample, TOUR};
 use crate::session::Session;
 
-/// What a key is pressed in.
+/// The context of a key press.
 pub struct Remote<'a> {
     pub session: &'a Session,
     pub open: Option<&'a OpenExample>,
@@ -28,8 +28,7 @@ pub enum Navigation {
 }
 
 impl Navigation {
-    /// The way to a place. An example that is open keeps its branches.
-    #[must_use]
+    /// Navigates to a place. An example that is already open keeps its branches.
     pub fn to(place: Place, open: Option<&OpenExample>) -> Navigation {
         let stop = open.and_then(|open| place.stop_in(open));
         stop.map_or(Navigation::Open(place), |stop| Navigation::Act(Action::GoToStop(stop)))

@@ -12,7 +12,7 @@ thread_local! {
     static LIBRARY: Rc<Library> = Rc::new(library(Lang::En));
 }
 
-/// Does with steps what the page does.
+/// Applies each navigation as the page does.
 struct Class {
     session: Session,
     library: Rc<Library>,
@@ -198,7 +198,7 @@ fn edits_order_and_limit_the_moments() {
 }
 
 #[test]
-fn two_keys_lead_through_every_caption_of_the_ready_lesson_and_back() {
+fn remote_visits_every_caption_both_ways() {
     let library = LIBRARY.with(Rc::clone);
     let course = library.courses().next().unwrap();
     let ready = Lesson::of_course(course);
@@ -261,7 +261,7 @@ fn one_key_leads_back_from_a_question() {
             assert!(!class.held.as_ref().unwrap().has_left());
         }
     }
-    // A key too many loses nothing.
+    // An extra key press loses nothing.
     class.act(Action::Toggle { server: 4 });
     let experiment = class.session.code();
     class.press(true);
@@ -277,7 +277,7 @@ fn one_key_leads_back_from_a_question() {
 }
 
 #[test]
-fn the_keys_pass_the_tour_a_puzzle_and_an_example_that_is_gone() {
+fn remote_passes_tours_puzzles_and_missing_examples() {
     let puzzle = Place::Puzzle {
         id: "a-tie".into(),
         proof: None,
@@ -290,7 +290,7 @@ fn the_keys_pass_the_tour_a_puzzle_and_an_example_that_is_gone() {
 }
 
 #[test]
-fn without_a_lesson_the_keys_lead_to_the_rule_on_and_to_the_next_example() {
+fn remote_without_a_lesson_goes_through_examples() {
     let (rule, mut class) = (rule(), Class::new(&[]));
     class.has_audience = false;
     class.take(Some(Navigation::Open(step(&rule.id, rule.stops.len()))));

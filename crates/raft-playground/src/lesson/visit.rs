@@ -6,7 +6,7 @@ use super::{Held, Place, records};
 use crate::model::Scene;
 use crate::session::Session;
 
-/// A visit that another version has written is not read: it lasts only as long as its tab.
+/// A visit saved by another version is ignored: it only lasts as long as its tab.
 const HEAD: &str = "visit 1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +30,6 @@ pub struct Visit {
 
 impl Visit {
     /// What a session shows. The page adds the rest.
-    #[must_use]
     pub fn of(session: &Session, scene: &Scene) -> Visit {
         let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
         let (place, experiment) = match open {
@@ -56,7 +55,6 @@ impl Visit {
         }
     }
 
-    #[must_use]
     pub fn write(&self) -> String {
         let mut text = String::new();
         let fields: [&str; 7] = [
@@ -79,7 +77,6 @@ impl Visit {
         text
     }
 
-    #[must_use]
     pub fn read(text: &str) -> Option<Visit> {
         let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
         let [_, place, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;

@@ -32,7 +32,6 @@ impl Answer {
         }
     }
 
-    #[must_use]
     pub fn text(&self) -> Text {
         match self {
             Answer::Written(label) => story::written(label),

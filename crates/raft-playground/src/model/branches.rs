@@ -21,7 +21,7 @@ pub struct Branches {
 /// A branch other than the current one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// Its place: the number that [`Action::SwitchBranch`](crate::model::Action::SwitchBranch) takes.
+    /// The index that [`Action::SwitchBranch`](crate::model::Action::SwitchBranch) takes.
     pub place: usize,
     /// The number that users see; it never changes.
     pub number: u64,

@@ -30,7 +30,6 @@ impl Switch {
         Switch::AnnounceCommit,
     ];
 
-    #[must_use]
     pub fn name(self) -> Text {
         match self {
             Switch::TwoStage => cluster::two_stage_election(),
@@ -42,7 +41,6 @@ impl Switch {
     }
 
     /// Its name and its effect.
-    #[must_use]
     pub fn about(self) -> Text {
         let does = match self {
             Switch::TwoStage => cluster::two_stage_election_does(),
@@ -55,7 +53,6 @@ impl Switch {
     }
 
     /// What can go wrong without it.
-    #[must_use]
     pub fn without(self) -> Option<Text> {
         match self {
             Switch::PreVote => Some(cluster::without_pre_vote()),
@@ -93,7 +90,6 @@ impl Default for Cluster {
 
 impl Cluster {
     /// A warning while any rule is off.
-    #[must_use]
     pub fn warning(&self) -> Option<Text> {
         let off = self.off.len() as u64;
         (off > 0).then(|| rules::not_raft(off))

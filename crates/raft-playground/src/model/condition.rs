@@ -32,7 +32,6 @@ pub enum DiskState {
 impl Server {
     /// Everything unusual about it, the most important first. Its membership is missing here because [`Server::title`]
     /// shows it.
-    #[must_use]
     pub fn conditions(&self) -> Vec<Text> {
         let conditions = [
             self.paused.then(ring::paused),
@@ -49,7 +48,6 @@ impl Server {
     }
 
     /// By how much its clock runs fast or slow, if it does.
-    #[must_use]
     pub fn clock(&self) -> Option<Text> {
         let percent = self.drift_ppm.unsigned_abs().div_ceil(10_000);
         match self.drift_ppm {
@@ -60,7 +58,6 @@ impl Server {
     }
 
     /// The name that replaces its role if it is a learner or not a member.
-    #[must_use]
     pub fn membership_title(&self) -> Option<Text> {
         match (self.membership, self.role) {
             (_, Role::Crashed | Role::Leader) | (Membership::Voter, _) => None,
@@ -71,14 +68,12 @@ impl Server {
     }
 
     /// Its role, or its membership if it is not a voter.
-    #[must_use]
     pub fn title(&self) -> Text {
         self.membership_title().unwrap_or_else(|| self.role.word())
     }
 
     /// The candidate for which a follower voted in this term; the follower itself if it was a candidate and lost.
     /// Candidates show their own vote in [`Server::votes`].
-    #[must_use]
     pub fn follower_vote(&self) -> Option<u64> {
         self.voted_for.filter(|_| self.role == Role::Follower)
     }

@@ -98,13 +98,11 @@ pub enum PointKind {
 }
 
 impl Diagram {
-    #[must_use]
     pub fn window_us(&self) -> u64 {
         self.to_us - self.from_us
     }
 
     /// The event id and the text of everything in the diagram, in order of time.
-    #[must_use]
     pub fn items(&self, lang: Lang) -> Vec<(u64, String)> {
         let mut items: Vec<(u64, String)> = Vec::with_capacity(self.arrows.len() + self.points.len());
         items.extend(self.arrows.iter().map(|arrow| (arrow.event, arrow.text().text(lang))));
@@ -115,7 +113,6 @@ impl Diagram {
 }
 
 impl Arrow {
-    #[must_use]
     pub fn text(&self) -> Text {
         let fate = match self.fate {
             Fate::InFlight => time::in_flight(),
@@ -128,7 +125,6 @@ impl Arrow {
 }
 
 impl Point {
-    #[must_use]
     pub fn text(&self) -> Text {
         time::turn(self.at_us, self.words.clone())
     }

@@ -1,11 +1,12 @@
-//! Examples: recorded histories with captions. The build makes them of the scenarios in `raft-sim`, one JSON file per language.
+//! Examples: recorded histories with captions. The build generates them from the scenarios in `raft-scenario`, one JSON
+//! file per language.
 
 use std::rc::Rc;
 
 use raft_sim::{Instant, Moment};
 use serde::{Deserialize, Serialize};
 
-use super::example_search::Index;
+use super::example_search::SearchIndex;
 use super::practice::{Exercise, Hint, Puzzle, Subject};
 
 /// The tour through Raft that comes with the page.
@@ -24,7 +25,7 @@ pub struct Library {
     /// Words that mean the same, for the search: a line for each meaning.
     pub synonyms: Rc<str>,
     #[serde(skip)]
-    pub(super) index: Index,
+    pub(super) index: SearchIndex,
 }
 
 /// Examples about one topic.
@@ -49,17 +50,16 @@ pub struct Example {
     pub stops: Vec<Stop>,
     /// The questions that it answers, each with its answer.
     pub questions: Vec<(Rc<str>, Rc<str>)>,
-    /// What the search knows it by, too, in lines: title and questions in the other language, and keywords.
+    /// Extra search terms, one per line: the title and questions in the other language, and keywords.
     pub also: Rc<str>,
-    /// For the example of a rule: the same with the rule on.
+    /// For a rule's example: its variant with the rule on.
     pub with_rule: Option<Rc<Example>>,
     /// How it ends without and with the rule: a name, and both texts.
     pub outcomes: Vec<[Rc<str>; 3]>,
 }
 
 impl Example {
-    /// What it has as a puzzle, if it is one.
-    #[must_use]
+    /// The puzzle's data, if this example is a puzzle.
     pub fn puzzle(&self) -> Option<&Puzzle> {
         match self.stops.first()?.exercise.as_ref()? {
             Exercise::Goals { puzzle, .. } => puzzle.as_ref(),
@@ -67,26 +67,22 @@ impl Example {
         }
     }
 
-    /// Whether the reader is to bring something about: it is a puzzle, or a tour.
-    #[must_use]
+    /// Whether the reader has goals to reach, as in a puzzle or a tour.
     pub fn has_goals(&self) -> bool {
         self.stops.iter().any(|stop| !stop.goals().is_empty())
     }
 
     /// The name of its version with the rule on.
-    #[must_use]
     pub fn id_with_rule(&self) -> Rc<str> {
         [WITH, &self.id].concat().into()
     }
 
     /// If it shows what a rule prevents: the name of its version with the rule off.
-    #[must_use]
     pub fn id_without_rule(&self) -> Option<&str> {
         self.id.strip_prefix(WITH)
     }
 
     /// Whether it shows what a rule prevents.
-    #[must_use]
     pub fn has_rule_on(&self) -> bool {
         self.id.starts_with(WITH)
     }
@@ -109,7 +105,6 @@ pub struct Stop {
 }
 
 impl Stop {
-    #[must_use]
     pub fn moment(&self) -> Moment {
         Moment {
             step: self.step,
@@ -118,7 +113,6 @@ impl Stop {
     }
 
     /// The words of its goals.
-    #[must_use]
     pub fn goals(&self) -> &[Rc<str>] {
         match self.exercise.as_ref() {
             Some(Exercise::Goals { words, .. }) => words,
@@ -126,8 +120,7 @@ impl Stop {
         }
     }
 
-    /// The possible answers to its question, and the place of the right one.
-    #[must_use]
+    /// The possible answers to its question, and the index of the right one.
     pub fn choices(&self) -> Option<(&[Rc<str>], usize)> {
         match self.exercise.as_ref()? {
             Exercise::Choices { words, right } => Some((words, *right)),
@@ -137,16 +130,14 @@ impl Stop {
 }
 
 impl Library {
-    #[must_use]
     pub fn new(chapters: Vec<Chapter>, synonyms: &str) -> Library {
         Library {
             chapters,
             synonyms: synonyms.into(),
-            index: Index::default(),
+            index: SearchIndex::default(),
         }
     }
 
-    #[must_use]
     pub fn find(&self, id: &str) -> Option<Rc<Example>> {
         let named = |id: &str| self.examples().find(|example| &*example.id == id);
         let variant = || named(id.strip_prefix(WITH)?)?.with_rule.clone();
@@ -154,33 +145,28 @@ impl Library {
     }
 
     /// The example that is best seen after this one.
-    #[must_use]
     pub fn after(&self, id: &str) -> Option<Rc<Example>> {
         let id = id.strip_prefix(WITH).unwrap_or(id);
         self.examples().skip_while(|example| &*example.id != id).nth(1).cloned()
     }
 
     /// The example that this one is best seen after.
-    #[must_use]
     pub fn before(&self, id: &str) -> Option<Rc<Example>> {
         let mut pairs = self.examples().zip(self.examples().skip(1));
         pairs.find(|(_, next)| &*next.id == id).map(|(it, _)| it.clone())
     }
 
     /// For an example with its rule on: the one without it.
-    #[must_use]
     pub fn without_rule(&self, example: &Example) -> Option<Rc<Example>> {
         self.find(example.id_without_rule()?)
     }
 
     /// The first example that shows what breaks without a rule.
-    #[must_use]
     pub fn first_with_rule(&self) -> Option<Rc<Example>> {
         self.examples().find(|example| example.with_rule.is_some()).cloned()
     }
 
     /// The course whose last example this is.
-    #[must_use]
     pub fn course_that_ends_with(&self, id: &str) -> Option<&Chapter> {
         self.courses()
             .find(|course| course.examples.last().is_some_and(|last| &*last.id == id))
@@ -226,32 +212,28 @@ pub struct OpenExample {
     /// Whether what is shown is exactly the moment of the last stop.
     pub is_at_stop: bool,
     pub kind: Kind,
-    /// What the user is to do next.
+    /// What the user should do next.
     pub hint: Option<Hint>,
     pub subject: Option<Subject>,
 }
 
 impl OpenExample {
     /// Whether the user has to do something at each stop.
-    #[must_use]
     pub fn is_tour(&self) -> bool {
         self.kind == Kind::Tour
     }
 
     /// Whether the user works on a puzzle, and does not watch its solution.
-    #[must_use]
     pub fn is_attempt(&self) -> bool {
         self.kind == Kind::Puzzle && !self.address.contains("&step=")
     }
 
     /// How many steps there are. The last caption of the tour only looks back.
-    #[must_use]
     pub fn steps(&self) -> usize {
         self.example.stops.len() - usize::from(self.is_tour())
     }
 
     /// The stop whose caption is shown.
-    #[must_use]
     pub fn stop(&self) -> Option<&Stop> {
         self.example.stops.get(self.reached.checked_sub(1)?)
     }

@@ -6,60 +6,61 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use self::lexicon::{ELSEWHERE, Lexicon};
+use self::lexicon::{Lexicon, OFF_TOPIC};
 use super::example::{Example, Library};
 
-/// A found example, and the question of it that fits best, with the answer. No question, if the title has all words that
-/// were typed: then the title says best what was found.
+/// A search result, with the example's best-matching question and its answer. There is no question if the title
+/// contains every word of the query: then the title describes the result best.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
     pub example: Rc<Example>,
     pub question: Option<(Rc<str>, Rc<str>)>,
 }
 
-/// The best example has to contain this share of what was asked. Otherwise nothing fits.
+/// The best example must contain this share of the query; otherwise there are no results.
 const KNOWN_MIN: f32 = 0.3;
-/// What fits less than this share of the best result is left out.
+/// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
-/// How much the likeness of a single text counts, beside what the whole example contains.
-const LIKENESS: f32 = 1.5;
-/// An unknown word is taken for one that so many examples have.
-const UNKNOWN_SPREAD: f32 = 12.0;
-const ELSEWHERE_WEIGHT: f32 = 8.0;
+/// The weight of the most similar single text, relative to the matches in the whole example.
+const SIMILARITY_WEIGHT: f32 = 1.5;
+/// An unknown word is weighted as if this many examples contained it.
+const UNKNOWN_FREQUENCY: f32 = 12.0;
+const OFF_TOPIC_WEIGHT: f32 = 8.0;
 const RESULTS_MAX: usize = 12;
 
 impl Library {
     /// The examples that fit a query, the best first. None if the query is about something else.
-    #[must_use]
     pub fn search(&self, query: &str) -> Vec<Found> {
         let index = self.index.0.get_or_init(|| Contents::new(self));
         // A single Chinese character that no example has says nothing.
-        let is_telling = |term: &Rc<str>| term.chars().count() > 1 || index.spread.contains_key(term);
-        let asked = index.lexicon.terms_of_query(query).into_iter().filter(is_telling);
+        let is_informative = |term: &Rc<str>| term.chars().count() > 1 || index.frequency.contains_key(term);
+        let asked = index.lexicon.terms_of_query(query).into_iter().filter(is_informative);
         let asked = set_of(asked);
         let total: f32 = asked.iter().map(|term| index.weight(term)).sum();
-        let mut found: Vec<(f32, &Entry, Option<usize>)> = Vec::new();
+        let mut found: Vec<(f32, &IndexedExample, Option<usize>)> = Vec::new();
         let mut known = 0.0;
         for entry in &index.entries {
             let (mut score, mut share) = (0.0, 0.0);
             for term in &asked {
-                let place = entry.phrases.iter().filter(|phrase| phrase.terms.contains(term));
-                let best = place.map(|phrase| phrase.worth).fold(0.0, f32::max);
+                let matching = entry.phrases.iter().filter(|phrase| phrase.terms.contains(term));
+                let best = matching.map(|phrase| phrase.worth).fold(0.0, f32::max);
                 score += best * index.weight(term);
                 share += if best > 0.0 { index.weight(term) } else { 0.0 };
             }
-            let likeness = |phrase: &Phrase| (index.likeness(&phrase.terms, &asked) * phrase.worth, phrase.question);
-            let likest = entry
+            let similarity =
+                |phrase: &Phrase| (index.similarity(&phrase.terms, &asked) * phrase.worth, phrase.question);
+            let most_similar = entry
                 .phrases
                 .iter()
-                .map(likeness)
+                .map(similarity)
                 .max_by(|one, other| one.0.total_cmp(&other.0));
-            let (likeness, question) = likest.unwrap_or_default();
+            let (similarity, question) = most_similar.unwrap_or_default();
             known = f32::max(known, share / total);
-            found.push((score / total + LIKENESS * likeness, entry, question));
+            found.push((score / total + SIMILARITY_WEIGHT * similarity, entry, question));
         }
         let typed = index.lexicon.words_of_query(query);
-        let is_named = |entry: &Entry| !typed.is_empty() && typed.iter().all(|word| entry.title.contains(word));
+        let is_named =
+            |entry: &IndexedExample| !typed.is_empty() && typed.iter().all(|word| entry.title.contains(word));
         if !found.iter().any(|(_, entry, _)| is_named(entry)) && (asked.is_empty() || known < KNOWN_MIN) {
             return Vec::new();
         }
@@ -86,28 +87,28 @@ impl Library {
     }
 }
 
-/// What the examples contain. It is made for the first search.
+/// The search index, built on the first search.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Index(OnceCell<Contents>);
+pub(super) struct SearchIndex(OnceCell<Contents>);
 
-impl PartialEq for Index {
-    fn eq(&self, _: &Index) -> bool {
+impl PartialEq for SearchIndex {
+    fn eq(&self, _: &SearchIndex) -> bool {
         true
     }
 }
 
-impl Eq for Index {}
+impl Eq for SearchIndex {}
 
 #[derive(Clone, Debug)]
 struct Contents {
     lexicon: Lexicon,
-    entries: Vec<Entry>,
-    /// In how many examples a term occurs: what is in all of them tells nothing.
-    spread: BTreeMap<Rc<str>, f32>,
+    entries: Vec<IndexedExample>,
+    /// The number of examples that contain each term. A term that is in all of them is uninformative.
+    frequency: BTreeMap<Rc<str>, f32>,
 }
 
 #[derive(Clone, Debug)]
-struct Entry {
+struct IndexedExample {
     example: Rc<Example>,
     /// The words of its title.
     title: Vec<Rc<str>>,
@@ -128,40 +129,42 @@ impl Contents {
         let mut lexicon = Lexicon::new(&library.synonyms);
         let chapters = library.chapters.iter().filter(|chapter| !chapter.is_course);
         let examples = chapters.flat_map(|chapter| &chapter.examples);
-        let entries: Vec<Entry> = examples.map(|example| Entry::new(example, &mut lexicon)).collect();
-        let mut spread = BTreeMap::new();
+        let entries: Vec<IndexedExample> = examples
+            .map(|example| IndexedExample::new(example, &mut lexicon))
+            .collect();
+        let mut frequency = BTreeMap::new();
         for entry in &entries {
             let terms = set_of(entry.phrases.iter().flat_map(|phrase| phrase.terms.iter().cloned()));
             for term in terms {
-                *spread.entry(term.clone()).or_insert(0.0) += 1.0;
+                *frequency.entry(term.clone()).or_insert(0.0) += 1.0;
             }
         }
         Contents {
             lexicon,
             entries,
-            spread,
+            frequency,
         }
     }
 
-    /// How much a term tells.
+    /// The term's inverse document frequency.
     fn weight(&self, term: &str) -> f32 {
-        if term == ELSEWHERE {
-            return ELSEWHERE_WEIGHT;
+        if term == OFF_TOPIC {
+            return OFF_TOPIC_WEIGHT;
         }
         let all = self.entries.len() as f32;
-        (1.0 + all / (1.0 + self.spread.get(term).copied().unwrap_or(UNKNOWN_SPREAD))).ln()
+        (1.0 + all / (1.0 + self.frequency.get(term).copied().unwrap_or(UNKNOWN_FREQUENCY))).ln()
     }
 
     /// From 0 for nothing in common to 1 for the same.
-    fn likeness(&self, one: &BTreeSet<Rc<str>>, other: &BTreeSet<Rc<str>>) -> f32 {
+    fn similarity(&self, one: &BTreeSet<Rc<str>>, other: &BTreeSet<Rc<str>>) -> f32 {
         let weight = |terms: &BTreeSet<Rc<str>>| terms.iter().map(|term| self.weight(term)).sum::<f32>();
         let common: f32 = one.intersection(other).map(|term| self.weight(term)).sum();
         2.0 * common / (weight(one) + weight(other)).max(1.0)
     }
 }
 
-impl Entry {
-    fn new(example: &Rc<Example>, lexicon: &mut Lexicon) -> Entry {
+impl IndexedExample {
+    fn new(example: &Rc<Example>, lexicon: &mut Lexicon) -> IndexedExample {
         let mut phrases = Vec::new();
         // A puzzle answers no question, so an example about the same comes first.
         let share = if example.puzzle().is_some() { 0.6 } else { 1.0 };
@@ -180,7 +183,7 @@ impl Entry {
         example.also.lines().for_each(|line| add(line, 0.9, None));
         add(&example.text, 0.6, None);
         example.stops.iter().for_each(|stop| add(&stop.text, 0.3, None));
-        Entry {
+        IndexedExample {
             example: example.clone(),
             title: lexicon::words(&example.title),
             phrases,
@@ -212,11 +215,11 @@ mod tests {
             let is_chinese = question.contains(|letter| letter >= '\u{3400}');
             let found = if is_chinese { &zh } else { &en }.search(question);
             let fits = |found: &Found| examples.split(' ').any(|id| id == &*found.example.id);
-            let place = match examples {
+            let matching = match examples {
                 "-" => found.is_empty().then_some(0),
                 _ => found.iter().position(fits),
             };
-            let is_right = [true, place == Some(0), place.is_some_and(|place| place < 3)];
+            let is_right = [true, matching == Some(0), matching.is_some_and(|matching| matching < 3)];
             for (count, is_right) in counts.iter_mut().zip(is_right) {
                 *count += usize::from(is_right);
             }

@@ -53,7 +53,6 @@ pub const FIGURE: [(Heading, &[Clause]); 7] = {
 };
 
 impl Clause {
-    #[must_use]
     pub fn text(self) -> Text {
         match self {
             Clause::AdoptTerm => words::adopt_term(),
@@ -81,7 +80,6 @@ impl Clause {
     }
 
     /// Where the paper has it.
-    #[must_use]
     pub fn section(self) -> Text {
         use Clause::*;
         let section = match self {
@@ -96,7 +94,6 @@ impl Clause {
     }
 
     /// The rule that its switch turns off. Elections and commits share what a majority is.
-    #[must_use]
     pub fn rule(self) -> Option<Rule> {
         use Clause::*;
         Some(match self {
@@ -118,7 +115,6 @@ impl Clause {
     }
 
     /// The lines that usually carry it out.
-    #[must_use]
     pub fn source(self) -> &'static Source {
         match self {
             Clause::AdoptTerm => source::ADOPT_TERM,
@@ -175,7 +171,6 @@ pub struct Lights {
 }
 
 impl Lights {
-    #[must_use]
     pub fn of(&self, clause: Clause) -> Option<&Light> {
         self.lit.iter().find(|light| light.act.clause == clause)
     }

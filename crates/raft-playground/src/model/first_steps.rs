@@ -2,7 +2,6 @@
 
 use super::practice::Hint;
 
-/// One of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FirstStep {
     /// Whether the user has done it, in any cluster of this session.
@@ -13,7 +12,6 @@ pub struct FirstStep {
 
 impl FirstStep {
     /// The button that it needs next, if the reader may not find it. `leader` is the newest one.
-    #[must_use]
     pub fn hint(&self, leader: Option<u64>) -> Option<Hint> {
         match self.stage {
             Stage::Heal | Stage::NoMajority(Change::Heal) => Some(Hint::Heal),
@@ -32,17 +30,17 @@ pub enum Stage {
     /// The step begins.
     #[default]
     Begin,
-    /// The user has asked for it while nobody led: it begins as soon as somebody leads.
+    /// The user requested the step while there was no leader. It begins as soon as there is one.
     AwaitLeader,
     /// This leader has crashed, and nobody has replaced it.
     AwaitElection(u64),
     /// A leader is cut off, and the other side has none.
     AwaitSecondLeader(CutOff),
-    /// To the leader of the majority, and to the one that is cut off.
+    /// Write to the majority's leader, and to the leader that is cut off.
     WriteToBoth([u64; 2]),
-    /// To the other of the two.
+    /// Write to the leader that has no write yet.
     WriteTo(u64),
-    /// Both have got a write.
+    /// Both leaders have a write.
     AwaitCommit,
     Heal,
     /// The network is healed, and the entry that this leader could not commit is in no log any more.
@@ -51,18 +49,18 @@ pub enum Stage {
     WrittenAgain(u64),
     /// The cursor is in the past: now something else has to happen, for example this.
     ChangePast(Change),
-    /// No running servers that can talk to each other are a majority, until this happens.
+    /// No majority is running and connected until this change is made.
     NoMajority(Change),
 }
 
-/// What changes the cluster so that one sees it.
+/// A change to the cluster with a visible effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Of this server.
+    /// Crash this server.
     Crash(u64),
-    /// Of the whole network.
+    /// Heal the whole network.
     Heal,
-    /// Of all servers that are down.
+    /// Restart all crashed servers.
     Restart,
 }
 

@@ -14,7 +14,6 @@ pub struct Link {
 
 impl Link {
     /// In either direction.
-    #[must_use]
     pub fn is_cut(&self) -> bool {
         self.cut_a_to_b || self.cut_b_to_a
     }

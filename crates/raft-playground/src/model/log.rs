@@ -38,13 +38,11 @@ pub struct LogRow {
 
 impl LogRow {
     /// The index of the last entry, in the log or else in the snapshot.
-    #[must_use]
     pub fn last_index(&self) -> u64 {
         self.first_index + self.entries.len() as u64 - 1
     }
 
-    /// What the leader knows of this follower, as long as that is not that it has everything.
-    #[must_use]
+    /// The leader's progress for this follower, unless the follower is fully caught up.
     pub fn lag(&self) -> Option<Progress> {
         let last = self.last_index();
         self.progress
@@ -52,7 +50,6 @@ impl LogRow {
     }
 
     /// Whether the leader has a different entry at this index.
-    #[must_use]
     pub fn differs(&self, index: u64) -> bool {
         self.differing.binary_search(&index).is_ok()
     }
@@ -80,7 +77,7 @@ pub trait RecordedLog: std::fmt::Debug {
     fn count(&self) -> usize;
 
     /// The entry at a position, counted from 0.
-    fn get(&self, place: usize) -> Option<LogEntry>;
+    fn get(&self, offset: usize) -> Option<LogEntry>;
 
     /// The whole content of the entry at an index.
     fn name(&self, index: u64) -> Option<Arg>;
@@ -106,7 +103,6 @@ impl PartialEq for LogEntries {
 impl Eq for LogEntries {}
 
 impl LogEntries {
-    #[must_use]
     pub fn len(&self) -> usize {
         match self {
             LogEntries::Simulated(log) => log.len(),
@@ -114,22 +110,19 @@ impl LogEntries {
         }
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// The entry at a position, counted from 0 at the first entry that is not compacted.
-    #[must_use]
-    pub fn get(&self, place: usize) -> Option<LogEntry> {
+    pub fn get(&self, offset: usize) -> Option<LogEntry> {
         match self {
-            LogEntries::Simulated(log) => log.get(place),
-            LogEntries::Recorded(log) => log.get(place),
+            LogEntries::Simulated(log) => log.get(offset),
+            LogEntries::Recorded(log) => log.get(offset),
         }
     }
 
     /// The name of the entry at an index, for use in a sentence. Also says whether it is a copy.
-    #[must_use]
     pub fn name(&self, index: u64) -> Option<Arg> {
         match self {
             LogEntries::Simulated(log) => log.name(index),
@@ -137,7 +130,6 @@ impl LogEntries {
         }
     }
 
-    #[must_use]
     pub fn last(&self) -> Option<LogEntry> {
         self.get(self.len().checked_sub(1)?)
     }
@@ -150,7 +142,7 @@ impl LogEntries {
     /// The last `count` entries, oldest first.
     pub fn latest(&self, count: usize) -> impl Iterator<Item = LogEntry> {
         let from = self.len().saturating_sub(count);
-        (from..self.len()).filter_map(|place| self.get(place))
+        (from..self.len()).filter_map(|offset| self.get(offset))
     }
 
     /// # Panics
@@ -179,8 +171,8 @@ impl SimulatedLog {
         (self.log.last_index().0 - before.0) as usize
     }
 
-    fn get(&self, place: usize) -> Option<LogEntry> {
-        let index = Index(self.log.first_index().0 + place as u64);
+    fn get(&self, offset: usize) -> Option<LogEntry> {
+        let index = Index(self.log.first_index().0 + offset as u64);
         let entry = self.log.get(index)?;
         Some(LogEntry {
             term: entry.term.0,

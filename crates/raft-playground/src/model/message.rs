@@ -26,7 +26,6 @@ pub struct Message {
 
 impl Message {
     /// The sender and the receiver.
-    #[must_use]
     pub fn ends(&self) -> (Who, Who) {
         let (from, to) = (self.from, self.to);
         match self.kind {
@@ -37,7 +36,6 @@ impl Message {
     }
 
     /// When it arrives, or is halfway if it will be lost.
-    #[must_use]
     pub fn ends_us(&self) -> u64 {
         if self.lost {
             self.sent_us + (self.arrives_us - self.sent_us) / 2

@@ -41,6 +41,7 @@ pub use link::Link;
 pub use log::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, Progress, RecordedLog, SimulatedLog};
 pub use message::{Message, MessageKind};
 pub use property::{Property, Seen, Violation};
+pub(crate) use scene::are_equal;
 pub use scene::{Scene, Selection, TimePanel};
 pub use server::{Role, Server, Timer, TimerKind, VoteMark, VoteState};
 pub use signs::Sign;

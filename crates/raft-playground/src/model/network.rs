@@ -48,12 +48,11 @@ impl Preset {
     ];
 
     /// Applies it to a cluster; `None` if there are too few servers. Without a leader, S1 takes its part.
-    #[must_use]
     pub fn plan(self, servers: u64, leader: Option<u64>) -> Option<Plan> {
         let first = leader.unwrap_or(1);
-        let by_leader = |leads: fn(u64) -> Text, else_: fn(u64) -> Text| match leader {
+        let by_leader = |leads: fn(u64) -> Text, otherwise: fn(u64) -> Text| match leader {
             Some(leader) => leads(leader),
-            None => else_(first),
+            None => otherwise(first),
         };
         let ids: Vec<u64> = (1..=servers).collect();
         // The leader first, then round the ring from it.
@@ -143,7 +142,6 @@ fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
 }
 
 /// The partition of the servers by the side of a line on which each is. `None` if one side is empty.
-#[must_use]
 pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
     let side = |side: bool| -> Vec<NodeId> {
         let here = (1..).zip(sides).filter(|&(_, &it)| it == side);
@@ -283,27 +281,23 @@ impl Dial {
     }
 
     /// The index of the last position.
-    #[must_use]
     pub fn last_stop(self) -> usize {
         self.stops().0.len() - 1
     }
 
     /// The value at a position of the slider.
-    #[must_use]
     pub fn value(self, stop: usize) -> u64 {
         let (stops, unit) = self.stops();
         stops[stop.min(stops.len() - 1)] * unit
     }
 
     /// The position nearest to a value.
-    #[must_use]
     pub fn stop(self, value: u64) -> usize {
         let stops = 0..=self.last_stop();
         stops.min_by_key(|&stop| self.value(stop).abs_diff(value)).unwrap_or(0)
     }
 
     /// A value with its unit.
-    #[must_use]
     pub fn amount(self, value: u64) -> Text {
         if self.is_time() {
             controls::milliseconds(value)
@@ -312,7 +306,6 @@ impl Dial {
         }
     }
 
-    #[must_use]
     pub fn name(self) -> Text {
         match self {
             Dial::LatencyMin => cluster::latency_min(),

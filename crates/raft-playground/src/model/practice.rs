@@ -13,7 +13,7 @@ pub enum Exercise {
     /// To predict what the next caption says.
     Choices {
         words: Vec<Rc<str>>,
-        /// The place of the one that comes true.
+        /// The index of the correct choice.
         right: usize,
     },
     /// To bring something about: a step of the tour, or a puzzle.
@@ -28,7 +28,7 @@ pub enum Exercise {
 /// What a puzzle has besides its goals. The captions after its first one show a solution, and the last says why it works.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Puzzle {
-    /// The fewest that are known.
+    /// The fewest moves known to solve it.
     pub moves: u64,
     pub hint: Rc<str>,
 }
@@ -38,7 +38,7 @@ pub struct Puzzle {
 pub enum Reply {
     /// Chooses an answer to the question of the open example, and runs on.
     Choose(usize),
-    /// The same for the question about the running cluster.
+    /// Chooses an answer to the question about the running cluster.
     Predict(usize),
     /// Closes that question.
     Dismiss,
@@ -59,19 +59,18 @@ pub struct Practice {
     /// Whether the page asks about the running cluster.
     pub asks_questions: bool,
     pub prediction: Option<Prediction>,
-    /// Those of the offered actions that the puzzle does not allow now, each with the reason.
+    /// The offered actions that the puzzle forbids right now, each with the reason.
     pub forbidden: Vec<(Action, Text)>,
-    /// The same for each [`RowButton`].
+    /// Why the puzzle forbids each [`RowButton`], if it does.
     pub buttons: [Option<Text>; 4],
-    /// The same for the sliders of the network.
+    /// Why the puzzle forbids the network sliders, if it does.
     pub no_dials: Option<Text>,
-    /// The same for all rules and options.
+    /// Why the puzzle forbids switching rules and options, if it does.
     pub no_switches: Option<Text>,
 }
 
 impl Practice {
     /// Why the puzzle does not allow an action that the page offers.
-    #[must_use]
     pub fn why_not(&self, action: &Action) -> Option<&Text> {
         self.forbidden
             .iter()
@@ -79,7 +78,7 @@ impl Practice {
     }
 }
 
-/// The buttons below the ring that a puzzle can forbid, as places in [`Practice::buttons`].
+/// The buttons below the ring that a puzzle can forbid, as indexes into [`Practice::buttons`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowButton {
     Write,
@@ -101,7 +100,7 @@ pub struct Attempt {
     pub refusal: Option<Text>,
 }
 
-/// What an attempt has come to.
+/// The result of an attempt so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Open {
@@ -120,29 +119,29 @@ pub struct Prediction {
     pub question: Text,
     pub choices: Vec<Text>,
     pub guess: Option<usize>,
-    /// Once it has happened: the place of the right choice, and why.
+    /// Once it has happened: the index of the right choice, and why.
     pub answer: Option<(usize, Text)>,
 }
 
-/// What the reader is to do next, in the tour, the first steps or a puzzle: no more than one click.
+/// What the reader should do next, in the tour, the first steps or a puzzle: no more than one click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hint {
     Play,
-    /// The reader wanted to write while nobody led.
+    /// The reader wanted to write while there was no leader.
     PlayBeforeWriting,
     /// Time runs, and nothing is to be done.
     Watch,
     Write,
-    /// To a leader that has been replaced and does not know it yet.
+    /// Write to a deposed leader that has not stepped down yet.
     WriteTo(u64),
-    /// To that one, and to the new leader.
+    /// Write to the deposed leader and to the new one.
     WriteToBoth,
     CrashLeader(u64),
     CrashAnother,
     Restart(u64),
     CutLeaderOff,
     Heal,
-    /// The moves in a puzzle have had their time, and have not solved it.
+    /// Enough time has passed since the last move, and the puzzle is still unsolved.
     TryMore,
 }
 

@@ -70,8 +70,7 @@ pub const RULES: [(Heading, &[Rule]); 7] = [
     ),
 ];
 
-/// The rule, and what can happen without it. Its texts stand in the order of [`Rule::ALL`].
-#[must_use]
+/// The rule, and what can happen without it. Its texts are in the order of [`Rule::ALL`].
 pub fn rule_texts(rule: Rule) -> [Text; 2] {
     rules::one_vote_per_term().row(rule as usize)
 }

@@ -14,9 +14,8 @@ use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{Practice, Prediction};
 use super::trace::TraceHandle;
-use super::{Client, Lane, Link, LogRow, Mark, Message, Property, Seen, Server, Story, StoryKind};
+use super::{Client, Lane, Link, LogRow, Mark, Message, Property, Seen, Server, Story};
 
-/// Everything that the page shows at one moment.
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
     /// By ascending number.
@@ -56,13 +55,13 @@ pub struct Scene {
     pub selection: Selection,
     /// Whether something was selected before the selection, see [`Action::Back`](super::Action::Back).
     pub can_go_back: bool,
-    /// The server that keys are for.
+    /// The server that keyboard shortcuts act on.
     pub marked: Option<u64>,
     /// The menu of the marked server.
     pub menu: Option<Rc<ServerMenu>>,
     /// The details of the selection, if it still exists.
     pub details: Option<Rc<Details>>,
-    /// What [`Action::Undo`](super::Action::Undo) would take back, as in "crash of S3".
+    /// What [`Action::Undo`](super::Action::Undo) would revert, as in "crash of S3".
     pub undo: Option<Text>,
     /// Write a value that is committed; crash a leader; cut a leader off from the majority and write to both sides; go
     /// back in time and do something there.
@@ -90,11 +89,7 @@ pub struct Scene {
 
 impl PartialEq for Scene {
     fn eq(&self, other: &Scene) -> bool {
-        /// Most parts are shared with the last scene. The standard library would still compare all of a slice with itself.
-        fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
-            Rc::ptr_eq(some, others) || some == others
-        }
-        /// What is open is shared for as long as it is equal, and the first transfer needs no code that compares it.
+        /// The builder reuses these parts while they are equal, so comparing pointers is enough.
         fn is_same<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
             one.as_ref().map(Rc::as_ptr) == other.as_ref().map(Rc::as_ptr)
         }
@@ -175,35 +170,16 @@ impl PartialEq for Scene {
 
 impl Scene {
     /// The open question about the running cluster.
-    #[must_use]
     pub fn prediction(&self) -> Option<&Prediction> {
         self.practice.as_ref()?.prediction.as_ref()
     }
 
     /// The selected server.
-    #[must_use]
     pub fn selected(&self) -> Option<u64> {
         match self.selection {
             Selection::Server(server) => Some(server),
             _ => None,
         }
-    }
-
-    /// The latest line of the story that is news in itself. After an election this stays "S1 is the leader" while S1
-    /// appends its no-op and the losing candidates become followers.
-    #[must_use]
-    pub fn latest_key_event(&self) -> Option<&Story> {
-        let mut losers = Vec::new();
-        let turn = self.story.iter().find(|story| match story.kind {
-            StoryKind::LostElection => {
-                losers.push(story.who);
-                false
-            }
-            StoryKind::StartedElection => !losers.contains(&story.who),
-            StoryKind::Consequence => false,
-            _ => true,
-        });
-        turn.or(self.story.first())
     }
 
     /// All messages in flight: first those between servers, then those from and to clients.
@@ -212,7 +188,6 @@ impl Scene {
     }
 
     /// The selected message, if it is still in flight.
-    #[must_use]
     pub fn selected_message(&self) -> Option<&Message> {
         let Selection::Message(id) = self.selection else {
             return None;
@@ -221,7 +196,6 @@ impl Scene {
     }
 
     /// Whether two scenes differ only in what is animated: messages in flight, timers and disk activity.
-    #[must_use]
     pub fn differs_in_motion_only(&self, other: &Scene) -> bool {
         let servers = self.servers.iter().zip(other.servers.iter());
         self.servers.len() == other.servers.len()
@@ -272,4 +246,9 @@ pub enum TimePanel {
     Nothing,
     Branches,
     Diagram,
+}
+
+/// Compares pointers first: most parts are shared with the last scene, and `==` would still compare every element.
+pub(crate) fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
+    Rc::ptr_eq(some, others) || some == others
 }

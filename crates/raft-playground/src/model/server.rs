@@ -6,7 +6,6 @@ use playground_text::{Text, ring};
 
 use super::{DiskState, Membership};
 
-/// A server as the ring shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Server {
     /// Counts from 1.
@@ -45,13 +44,12 @@ pub struct Server {
     pub transferring_to: Option<u64>,
     /// Whether it violated a property, or sent an answer that violates one.
     pub violates_property: bool,
-    /// Only in a trace: what stands below the server.
+    /// Only in a trace: the text below the server.
     pub status: Option<Text>,
 }
 
 impl Server {
     /// Whether two servers differ only in the time of their timer and in disk activity.
-    #[must_use]
     pub fn differs_in_motion_only(&self, other: &Server) -> bool {
         self.timer.map(|timer| timer.kind) == other.timer.map(|timer| timer.kind)
             && *other
@@ -75,7 +73,6 @@ pub enum Role {
 }
 
 impl Role {
-    #[must_use]
     pub fn word(self) -> Text {
         match self {
             Role::Follower => ring::follower(),
@@ -87,7 +84,6 @@ impl Role {
     }
 
     /// Like [`Role::word`]; in Chinese it also translates the English name.
-    #[must_use]
     pub fn name_in_full(self) -> Text {
         match self {
             Role::Follower => ring::follower_in_full(),
@@ -126,7 +122,6 @@ pub struct VoteMark {
 }
 
 impl VoteMark {
-    #[must_use]
     pub fn words(&self) -> Text {
         match self.state {
             VoteState::Granted => ring::vote_granted(self.from),

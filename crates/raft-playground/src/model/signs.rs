@@ -58,7 +58,6 @@ pub enum Sign {
 
 impl Sign {
     /// What it means, in a few words.
-    #[must_use]
     pub fn text(self) -> Text {
         match self {
             Sign::Role(role) => role.name_in_full(),
@@ -121,9 +120,8 @@ fn message(kind: MessageKind) -> Text {
 
 impl Scene {
     /// All signs on the screen, each once. `latest` are messages that are named, too.
-    #[must_use]
     pub fn signs(&self, latest: &[MessageKind]) -> Vec<Sign> {
-        once(self.ring_signs(latest).into_iter().chain(self.log_signs()))
+        deduplicated(self.ring_signs(latest).into_iter().chain(self.log_signs()))
     }
 
     /// The signs of the ring: roles, messages, votes, and what is unusual.
@@ -138,7 +136,7 @@ impl Scene {
         ];
         let has_role = |role: &Role| self.servers.iter().any(|server| server.role == *role);
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
-        let any = |is_so: fn(&Server) -> bool, sign| self.servers.iter().any(is_so).then_some(sign);
+        let any = |has_sign: fn(&Server) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
         signs.extend(any(|server| server.role != Role::Crashed, Sign::Term));
         signs.extend(any(|server| server.follower_vote().is_some(), Sign::VotedFor));
         signs.extend(any(|server| server.timer.is_some(), Sign::Timer));
@@ -153,21 +151,21 @@ impl Scene {
         let votes = self.servers.iter().flat_map(|server| server.votes.iter());
         signs.extend(votes.map(|vote| Sign::Vote(vote.state)));
         signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
-        let any = |is_so: fn(&Link) -> bool, sign| self.links.iter().any(is_so).then_some(sign);
+        let any = |has_sign: fn(&Link) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
         signs.extend(any(Link::is_cut, Sign::LinkCut));
         signs.extend(any(|link| link.has_own_settings && !link.is_cut(), Sign::LinkSetAlone));
         signs.extend(self.servers.iter().flat_map(unusual));
-        once(signs)
+        deduplicated(signs)
     }
 
     /// The signs in the visible part of the logs.
     fn log_signs(&self) -> Vec<Sign> {
-        once(self.logs.iter().flat_map(in_log))
+        deduplicated(self.logs.iter().flat_map(in_log))
     }
 }
 
 /// Keeps the first of equal signs.
-fn once(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
+fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
     let mut kept: Vec<Sign> = Vec::new();
     for sign in signs {
         if !kept.contains(&sign) {
@@ -198,9 +196,9 @@ fn unusual(server: &Server) -> impl Iterator<Item = Sign> {
 fn in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
     let first = row.last_index() + 1 - row.entries.len().min(ENTRIES) as u64;
     let entries: Vec<_> = row.entries.latest(ENTRIES).collect();
-    let any = |is_so: &dyn Fn(u64, &super::LogEntry) -> bool, sign| {
+    let any = |has_sign: &dyn Fn(u64, &super::LogEntry) -> bool, sign| {
         let mut entries = (first..).zip(&entries);
-        entries.any(|(index, entry)| is_so(index, entry)).then_some(sign)
+        entries.any(|(index, entry)| has_sign(index, entry)).then_some(sign)
     };
     let signs = [
         any(&|_, entry| entry.committed && entry.durable, Sign::Committed),

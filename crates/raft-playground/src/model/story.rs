@@ -49,7 +49,6 @@ pub enum Who {
 
 impl Who {
     /// `None` for the cluster, which is not named.
-    #[must_use]
     pub fn name(self) -> Option<Text> {
         match self {
             Who::Server(server) => Some(story::server(server)),
@@ -58,7 +57,6 @@ impl Who {
         }
     }
 
-    #[must_use]
     pub fn server(self) -> Option<u64> {
         match self {
             Who::Server(server) => Some(server),
@@ -78,7 +76,6 @@ pub enum Section {
 
 impl Section {
     /// As in `§5.4.1`.
-    #[must_use]
     pub fn name(self) -> Text {
         match self {
             Section::Paper(section) => reasons::paper(section),

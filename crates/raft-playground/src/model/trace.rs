@@ -1,23 +1,20 @@
 //! A trace of another program, as the page describes it.
 
-use std::any::Any;
-use std::fmt;
 use std::rc::Rc;
 
 use playground_text::Text;
 
-/// The open trace in a scene. Only the part of the page that shows traces knows what is in it.
-#[derive(Clone)]
-pub struct TraceHandle(Rc<dyn Any>);
+/// The open trace in a scene. Handles are compared by pointer.
+#[derive(Clone, Debug)]
+pub struct TraceHandle(Rc<OpenTrace>);
 
 impl TraceHandle {
     pub(crate) fn new(trace: OpenTrace) -> TraceHandle {
         TraceHandle(Rc::new(trace))
     }
 
-    #[must_use]
     pub fn open(&self) -> Option<&OpenTrace> {
-        self.0.downcast_ref()
+        Some(&self.0)
     }
 }
 
@@ -28,12 +25,6 @@ impl PartialEq for TraceHandle {
 }
 
 impl Eq for TraceHandle {}
-
-impl fmt::Debug for TraceHandle {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a trace")
-    }
-}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenTrace {
@@ -72,9 +63,9 @@ pub struct Broken {
     pub meaning: Text,
     /// What led to it, oldest first. The last one broke the guarantee.
     pub steps: Rc<[Cause]>,
-    /// What usually is wrong then.
+    /// The usual cause of such a violation.
     pub usually: Option<Text>,
-    /// The rule that protects from it, and its example.
+    /// The rule that prevents it, and the id of the rule's example.
     pub rule: Option<(Text, &'static str)>,
 }
 
@@ -84,6 +75,6 @@ pub struct Cause {
     pub at_us: u64,
     /// Begins with the name of a server.
     pub what: Text,
-    /// Where it stands in the file.
+    /// Its line in the file.
     pub line: Text,
 }

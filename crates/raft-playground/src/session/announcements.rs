@@ -1,4 +1,4 @@
-//! What a screen reader says besides the notices: what the user has just done, and what has come of a request.
+//! Screen reader announcements other than notices: the user's last action, and the results of requests.
 
 use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline};
@@ -6,17 +6,17 @@ use raft_sim::{EventKind, Timeline};
 use super::Session;
 use crate::explain::story::{Line, Narrator};
 use crate::model::StoryKind;
-use crate::model::details::{EventDetails, Statement};
+use crate::model::details::EventDetails;
 
 /// The story of the history, and how much of it has been announced.
 #[derive(Debug)]
 pub(super) struct Narration {
     pub(super) narrator: Narrator,
-    /// Whether the narrator may not know what led to the cursor: a seek does not wait for it.
-    pub(super) is_behind: bool,
+    /// Whether the story may be incomplete at the cursor. A seek does not wait for it.
+    pub(super) is_outdated: bool,
     /// The last event for which [`Session::notices`] was called.
     pub(super) last_announced: u64,
-    /// Until it is announced.
+    /// Cleared once it has been announced.
     pub(super) last_action: Option<LastAction>,
 }
 
@@ -24,7 +24,7 @@ impl Narration {
     pub(super) fn new(timeline: &Timeline) -> Narration {
         Narration {
             narrator: Narrator::new(timeline),
-            is_behind: false,
+            is_outdated: false,
             last_announced: timeline.world().events(),
             last_action: None,
         }
@@ -34,7 +34,7 @@ impl Narration {
 #[derive(Debug)]
 pub(super) enum LastAction {
     Stepped,
-    /// One command, which was this step.
+    /// A single command, with its step number.
     Command(u64),
     /// Several commands. A line for each would be too much.
     Commands,
@@ -44,18 +44,18 @@ pub(super) enum LastAction {
 impl Session {
     /// See [`Player::announcements`](super::Player::announcements).
     pub(super) fn take_announcements(&mut self) -> Vec<Text> {
+        if self.narration.is_outdated {
+            return Vec::new();
+        }
         let done = self.narration.last_action.take().and_then(|done| self.describe(done));
         // Automatic clients commit all the time.
         let is_quiet = self.timeline.recording().config.workload.is_none();
         let is_result = |line: &&Line| {
             matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
         };
-        let lines = self
-            .narration
-            .narrator
-            .lines_between(self.narration.last_announced, self.world().events());
+        let lines = self.unannounced_lines();
         let results = lines.iter().filter(is_result).map(|line| line.story.what.clone());
-        // Where the absence of a rule has decided, the reason is the news.
+        // When a disabled rule changed a decision, announce the reason too.
         let decided = lines
             .iter()
             .map(|line| &line.story)
@@ -64,10 +64,17 @@ impl Session {
         done.into_iter().chain(reasons).chain(results).collect()
     }
 
+    pub(super) fn unannounced_lines(&self) -> &[Line] {
+        let narration = &self.narration;
+        narration
+            .narrator
+            .lines_between(narration.last_announced, self.world().events())
+    }
+
     fn describe(&self, done: LastAction) -> Option<Text> {
         let line = |step| Some(self.narration.narrator.line_of_step(step, None)?.story.what.clone());
         let change = || self.last_change_name().map(controls::done);
-        // A notice says these, in the order in which they happened.
+        // Notices already report these, in chronological order.
         let is_notice = |line: &Line| matches!(line.story.kind, StoryKind::Crashed | StoryKind::Restarted);
         match done {
             LastAction::Stepped => line(self.world().steps()).or_else(|| self.first_event_of_step()),
@@ -83,10 +90,7 @@ impl Session {
     fn first_event_of_step(&self) -> Option<Text> {
         let step = self.world().steps();
         let event = self.timeline.events().iter().find(|event| event.step == step)?;
-        match EventDetails::of(&self.timeline, &self.narration.narrator, event.id.0)?.what {
-            Statement::Plain(what) => Some(what),
-            _ => None,
-        }
+        Some(EventDetails::of(&self.timeline, &self.narration.narrator, event.id.0)?.what)
     }
 }
 

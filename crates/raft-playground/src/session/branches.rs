@@ -5,6 +5,7 @@ use std::rc::Rc;
 use raft_sim::Timeline;
 
 use super::Session;
+use crate::explain::story::Narrator;
 use crate::model::branches::Comparison;
 use crate::model::{Selection, TimePanel};
 use crate::view::DiagramView;
@@ -36,25 +37,24 @@ impl TimeView {
 
 impl Session {
     /// Goes to the end of a branch. The current branch becomes the last one of the list.
-    pub(super) fn switch_to_branch(&mut self, place: usize) {
-        if self.switch_history(|timeline| timeline.switch_branch(place)) {
+    pub(super) fn switch_to_branch(&mut self, index: usize) {
+        if self.switch_history(|timeline| timeline.switch_branch(index)) {
             self.select(Selection::Nothing);
         }
     }
 
-    /// Lets the timeline switch to another history and its end, and completes the story there. Returns whether it did.
+    /// Runs `switch`, which may change the timeline's history, and completes the story at the new end. Returns whether
+    /// the history changed.
     pub(super) fn switch_history(&mut self, switch: impl FnOnce(&mut Timeline) -> bool) -> bool {
         let left = self.timeline.recording().clone();
         if !switch(&mut self.timeline) {
             return false;
         }
-        self.time_view.compared = None;
-        self.time_view.diagram.invalidate();
-        self.builder.mark_history_changed();
+        self.history_changed();
         let end = self.timeline.end();
         // The story remains valid up to where the branches diverge.
-        if let Some(parting) = self.timeline.recording().diverges_at(&left) {
-            self.timeline.seek(parting);
+        if let Some(divergence) = self.timeline.recording().diverges_at(&left) {
+            self.timeline.seek(divergence);
             self.narration.narrator.forget_future(&self.timeline);
             self.forget_future_events();
             if self.narration.narrator.covers_cursor(&self.timeline) {
@@ -66,17 +66,31 @@ impl Session {
         true
     }
 
+    /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
+    pub(super) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
+        self.narration.narrator = Narrator::new(&timeline);
+        self.history_changed();
+        std::mem::replace(&mut self.timeline, timeline)
+    }
+
+    /// Drops everything that refers to branches, events or messages by number: the numbers may now mean something else.
+    pub(super) fn history_changed(&mut self) {
+        self.time_view.compared = None;
+        self.time_view.diagram.invalidate();
+        self.builder.mark_history_changed();
+    }
+
     /// Updates the comparison, but not while the session plays: it replays both branches.
     pub(super) fn update_comparison(&mut self) {
-        let place = self
+        let index = self
             .time_view
             .compared
             .filter(|_| self.time_view.panel == TimePanel::Branches);
         let now = self.now_us();
-        let is_of_now =
-            |it: &Rc<Comparison>| Some(it.place) == place && (self.playback.is_playing() || it.at_us == now);
-        if !self.time_view.comparison.as_ref().is_some_and(is_of_now) {
-            let comparison = place.and_then(|place| Comparison::of(&self.timeline, place));
+        let is_current =
+            |it: &Rc<Comparison>| Some(it.place) == index && (self.playback.is_playing() || it.at_us == now);
+        if !self.time_view.comparison.as_ref().is_some_and(is_current) {
+            let comparison = index.and_then(|index| Comparison::of(&self.timeline, index));
             self.time_view.comparison = comparison.map(Rc::new);
         }
     }

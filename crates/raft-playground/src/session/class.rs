@@ -1,4 +1,4 @@
-//! Checks the links to solutions that a class has handed in, one by one, so that a page can answer in between.
+//! Checks the solution links that a class has submitted, one at a time so that the page stays responsive.
 
 use std::collections::{HashMap, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -10,14 +10,14 @@ use super::check_solution;
 use crate::model::example::{Example, Library};
 use crate::model::practice::Outcome;
 use crate::view::Script;
-use crate::view::link_list::{Handed, read_links};
+use crate::view::link_list::{Submission, read_links};
 
-/// A pasted list, and what has been found out about it so far.
+/// A pasted list of links, and the results so far.
 #[derive(Debug, Default)]
 pub struct ClassList {
     pub rows: Vec<CheckedLink>,
-    waiting: VecDeque<Handed>,
-    /// The puzzles whose texts are in the links, by their names. A class has the same one many times.
+    waiting: VecDeque<Submission>,
+    /// Puzzles whose source is embedded in the links, by id. A class submits the same puzzle many times.
     custom: HashMap<String, Option<Rc<Example>>>,
 }
 
@@ -33,7 +33,6 @@ pub struct CheckedLink {
 }
 
 impl ClassList {
-    #[must_use]
     pub fn new(list: &str) -> ClassList {
         ClassList {
             waiting: read_links(list).into(),
@@ -42,14 +41,12 @@ impl ClassList {
     }
 
     /// How many rows are still to be checked.
-    #[must_use]
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
 
-    /// Checks the next link, if there is one.
     pub fn check_next(&mut self, library: &Library, lang: Lang) {
-        let Some(Handed { line, name, link }) = self.waiting.pop_front() else {
+        let Some(Submission { line, name, link }) = self.waiting.pop_front() else {
             return;
         };
         let puzzle = link
@@ -76,7 +73,8 @@ impl ClassList {
         });
     }
 
-    /// Its title gets a mark, because an easier puzzle can have the same one.
+    /// Builds a puzzle from its embedded source. A hash is added to the title, because an easier puzzle could have the
+    /// same title.
     fn custom(&mut self, id: &str, lang: Lang) -> Option<Rc<Example>> {
         let play = || {
             let text = raft_sim::example_text(id)?;

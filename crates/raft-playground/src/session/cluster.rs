@@ -1,23 +1,24 @@
-//! Settings that start a new cluster. It keeps all other current settings, but not those of an example that was closed.
+//! Settings that start a new cluster. The new cluster inherits all other settings, except those of a closed example.
 
-use raft_core::{Rule, Rules, Settings};
+use raft_core::{Rules, Settings};
 use raft_sim::{Config, Timeline, Workload};
 
 use super::Session;
-use super::examples::{ExampleState, Open};
+use super::examples::{ActiveExample, ExampleState};
 use crate::view::links::slowest_disk;
+use crate::view::queries::disabled_rules;
 
 /// The maximum for the automatic workload, per second of cluster time. The cluster may answer fewer.
 pub const WRITES_PER_SECOND_MAX: u64 = 1_000;
 /// The maximum per client: a client waits for an answer before it writes again.
-const WRITES_PER_SECOND_OF_ONE: u64 = 10;
+const WRITES_PER_SECOND_PER_CLIENT: u64 = 10;
 
 /// After an example was closed: what a new cluster gets instead of the settings of the example.
 #[derive(Debug)]
 pub(super) struct ClosedExample {
     /// The configuration that a new cluster had before the example.
     before: Config,
-    /// What the example left behind. What differs from it now was chosen by the user.
+    /// The configuration that the example left behind. Any difference from it is the user's choice.
     left: Config,
 }
 
@@ -40,21 +41,25 @@ impl Session {
         };
         let (mut changed, before) = (now.clone(), before.clone());
         // A rule that was switched off does not keep the election of the example.
-        let rules = newer(now.raft.rules, &left.raft.rules, before.raft.rules);
+        let rules = chosen_or_earlier(now.raft.rules, &left.raft.rules, before.raft.rules);
         changed.raft.rules = left.raft.rules;
         let config = Config {
-            servers: newer(now.servers, &left.servers, before.servers),
+            servers: chosen_or_earlier(now.servers, &left.servers, before.servers),
             raft: Settings {
                 rules,
-                ..newer(changed.raft, &left.raft, before.raft)
+                ..chosen_or_earlier(changed.raft, &left.raft, before.raft)
             },
-            network: newer(changed.network, &left.network, before.network),
-            disk: newer(changed.disk, &left.disk, before.disk),
-            client_timeout_us: newer(now.client_timeout_us, &left.client_timeout_us, before.client_timeout_us),
-            workload: newer(changed.workload, &left.workload, before.workload),
-            snapshot_every: newer(now.snapshot_every, &left.snapshot_every, before.snapshot_every),
+            network: chosen_or_earlier(changed.network, &left.network, before.network),
+            disk: chosen_or_earlier(changed.disk, &left.disk, before.disk),
+            client_timeout_us: chosen_or_earlier(
+                now.client_timeout_us,
+                &left.client_timeout_us,
+                before.client_timeout_us,
+            ),
+            workload: chosen_or_earlier(changed.workload, &left.workload, before.workload),
+            snapshot_every: chosen_or_earlier(now.snapshot_every, &left.snapshot_every, before.snapshot_every),
         };
-        // Old and new settings may exclude each other.
+        // Old and new settings may be incompatible.
         if config.check().is_ok() { config } else { now }
     }
 
@@ -63,13 +68,13 @@ impl Session {
         matches!(self.example, ExampleState::Closed(_)).then(|| Timeline::new(self.config(), self.seed()))
     }
 
-    /// Closes the example. Its cluster goes on.
+    /// Closes the example. Its cluster keeps running.
     pub(super) fn close_example(&mut self) {
-        let Some((before, config)) = self.example.open().map(Open::configs) else {
+        let Some((before, config)) = self.example.open().map(ActiveExample::configs) else {
             return;
         };
         let left = Config {
-            // Only a new cluster changes these, so the user has chosen them if they are not those of the example.
+            // Only a new cluster changes these, so if they differ from the example's, the user chose them.
             servers: config.servers,
             workload: config.workload,
             snapshot_every: config.snapshot_every,
@@ -80,10 +85,9 @@ impl Session {
 
     /// The configuration with which the cluster started, but with its current settings, rules, network and disks.
     fn current_config(&self) -> Config {
-        let rules = Rule::ALL.iter().filter(|&&rule| !self.world().rules().has(rule));
         Config {
             raft: Settings {
-                rules: rules.fold(Rules::ALL, |rules, &rule| rules.without(rule)),
+                rules: disabled_rules(self.world().rules()).fold(Rules::ALL, Rules::without),
                 ..self.world().settings().clone()
             },
             network: self.world().network().all().clone(),
@@ -96,22 +100,28 @@ impl Session {
         if config.check().is_err() {
             return;
         }
-        let old = std::mem::replace(self, Session::with_config(config, seed));
-        self.playback = old.playback.clone();
+        let old = self.start_cluster(config, seed);
+        self.playback = old.playback;
         self.playback.drop_remainder();
-        self.time_view.panel = old.time_view.panel;
         self.selected.server = old.selected.server.filter(|&server| self.exists(server));
-        self.first_steps = old.first_steps.in_another_cluster();
-        self.questions = old.questions.in_another_cluster();
         self.example = old.example.if_open();
-        self.awaited = old.awaited;
-        self.changes = old.changes;
-        self.changes.replace_cluster(old.timeline);
+        self.undo_stack.replace_cluster(old.timeline);
+    }
+
+    /// Starts a new cluster, and carries over the state that outlives a cluster. Returns the rest of the old session.
+    pub(super) fn start_cluster(&mut self, config: Config, seed: u64) -> Session {
+        let mut old = std::mem::replace(self, Session::with_config(config, seed));
+        self.time_view.panel = old.time_view.panel;
+        self.first_steps = old.first_steps.carried_over();
+        self.questions = old.questions.carried_over();
+        std::mem::swap(&mut self.stop_condition, &mut old.stop_condition);
+        std::mem::swap(&mut self.undo_stack, &mut old.undo_stack);
+        old
     }
 }
 
-/// What is set now, unless it is still what an example left behind.
-fn newer<T: PartialEq>(now: T, left: &T, before: T) -> T {
+/// The current value, or the earlier one if the current value is just what an example left behind.
+fn chosen_or_earlier<T: PartialEq>(now: T, left: &T, before: T) -> T {
     if now == *left { before } else { now }
 }
 
@@ -121,7 +131,7 @@ pub(super) fn workload(writes_per_second: u64) -> Option<Workload> {
         return None;
     }
     let clients = writes_per_second
-        .div_ceil(WRITES_PER_SECOND_OF_ONE)
+        .div_ceil(WRITES_PER_SECOND_PER_CLIENT)
         .clamp(1, Config::CLIENTS_MAX - 1);
     Some(Workload {
         clients,
@@ -131,6 +141,8 @@ pub(super) fn workload(writes_per_second: u64) -> Option<Workload> {
 
 #[cfg(test)]
 mod tests {
+    use raft_core::Rule;
+
     use playground_text::Lang;
     use raft_core::ElectionStyle;
     use raft_sim::Command;
@@ -172,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_chosen_after_an_example_is_kept() {
+    fn settings_chosen_after_an_example_are_kept() {
         let mut session = Session::new(1);
         open(&mut session, "roles");
         session.update(Action::CloseExample);

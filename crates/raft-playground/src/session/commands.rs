@@ -1,18 +1,19 @@
 //! Actions that change the cluster: each becomes a command of the simulator, recorded at the cursor.
 
-use raft_core::{NodeId, ReadMode, Rule};
+use raft_core::{NodeId, ReadMode};
 use raft_sim::{ClientId, Command, Config, Operation, Server, kv};
 
 use super::Session;
 use crate::model::Selection;
 use crate::model::network::Preset;
+use crate::view::queries::{disabled_rules, workload_clients};
 
 /// The write button uses these keys in turn.
 const KEYS: [&str; 3] = ["x", "y", "z"];
 /// How many clients send the requests of the user.
-const OWN_CLIENTS_MAX: u64 = 3;
+const USER_CLIENTS_MAX: u64 = 3;
 /// The first key that the automatic workload writes.
-const KEY_OF_WORKLOAD: &str = "a";
+const WORKLOAD_KEY: &str = "a";
 
 impl Session {
     pub(super) fn toggle(&mut self, server: u64) {
@@ -33,7 +34,7 @@ impl Session {
         self.write(Some(NodeId(server)), &key, &value);
     }
 
-    /// If the details follow a write, they follow this one from now on.
+    /// If the details panel is following a write, it switches to this one.
     pub(super) fn write(&mut self, to: Option<NodeId>, key: &str, value: &str) {
         if to.is_some_and(|server| !self.exists(server.0)) {
             return;
@@ -41,7 +42,7 @@ impl Session {
         if matches!(self.selected.current, Selection::Write { .. }) {
             self.selected.current = Selection::LatestWrite;
         }
-        let write = Command::put(self.own_client(), key, value);
+        let write = Command::put(self.user_client(), key, value);
         self.record(match to {
             Some(server) => write.to(server),
             None => write,
@@ -55,7 +56,7 @@ impl Session {
         } else {
             ReadMode::ReadIndex
         };
-        let read = Command::read(self.own_client(), self.next_read(), mode);
+        let read = Command::read(self.user_client(), self.next_read(), mode);
         self.record(match self.world().leader() {
             Some(leader) => read.to(leader),
             None => read,
@@ -63,11 +64,11 @@ impl Session {
     }
 
     pub(super) fn read_from(&mut self, server: u64, mode: ReadMode) {
-        let read = Command::read(self.own_client(), self.next_read_from(NodeId(server)), mode);
+        let read = Command::read(self.user_client(), self.next_read_from(NodeId(server)), mode);
         self.command(read.to(NodeId(server)));
     }
 
-    /// The key to read from a server: of those that have a value there, the one that the user wrote last.
+    /// The key to read from a server: the most recently written key that has a value there.
     fn next_read_from(&self, server: NodeId) -> String {
         let state = self.world().server(server).and_then(Server::state);
         let has_value = |key: &&str| state.is_some_and(|state| state.get(key).is_some());
@@ -85,9 +86,8 @@ impl Session {
     }
 
     pub(super) fn switch_all_rules_on(&mut self) {
-        let rules = self.world().rules();
-        let off = Rule::ALL.iter().filter(|&&rule| !rules.has(rule));
-        self.commands(off.map(|&rule| Command::SetRule { rule, on: true }).collect());
+        let off = disabled_rules(self.world().rules());
+        self.commands(off.map(|rule| Command::SetRule { rule, on: true }).collect());
     }
 
     pub(super) fn commands(&mut self, commands: Vec<Command>) {
@@ -100,7 +100,7 @@ impl Session {
     /// Records a command unless it is impossible, for example because it names a server or a message that does not
     /// exist.
     pub(super) fn command(&mut self, command: Command) {
-        let makes_sense = match &command {
+        let is_possible = match &command {
             Command::Crash { server } | Command::Pause { server } | Command::TimeOut { server } => self.is_up(*server),
             Command::Restart { server } => self.exists(server.0) && !self.is_up(*server),
             Command::HealAll => self.world().network().cuts().next().is_some(),
@@ -110,10 +110,10 @@ impl Session {
             }
             other => other.server().is_none_or(|server| self.exists(server.0)),
         };
-        if makes_sense {
+        if is_possible {
             let is_timeout = matches!(command, Command::TimeOut { .. });
-            // The timer is due at this very moment. Who looks at it while time stands wants to see what follows, and so
-            // does who is to be asked about it.
+            // The timer is due right now. Fire it if the session is paused, so that the user sees the result, or if a
+            // question about the result may follow.
             let shows_result = is_timeout && (!self.playback.is_playing() || self.questions.are_on());
             if self.record(command) && shows_result && self.timeline.next_step_at() == Some(self.world().now()) {
                 self.step_and_check();
@@ -127,10 +127,7 @@ impl Session {
         if !self.permits(std::slice::from_ref(&command)) {
             return false;
         }
-        // The list of branches may change.
-        self.time_view.compared = None;
-        self.time_view.diagram.invalidate();
-        self.builder.mark_history_changed();
+        self.history_changed();
         self.narration.narrator.forget_future(&self.timeline);
         self.forget_future_events();
         self.before_command(&command);
@@ -139,13 +136,12 @@ impl Session {
         true
     }
 
-    /// The user's client for the next request: the first one that does not wait for an answer. The user can so write to
-    /// both sides of a partition. If all wait, the request waits, too.
-    pub(super) fn own_client(&self) -> ClientId {
-        let workload = &self.timeline.recording().config.workload;
-        let busy = workload.as_ref().map_or(0, |workload| workload.clients);
-        let first = (busy + 1).min(Config::CLIENTS_MAX);
-        let last = (busy + OWN_CLIENTS_MAX).min(Config::CLIENTS_MAX);
+    /// The user's client for the next request: the first one that does not wait for an answer. This lets the user write
+    /// to both sides of a partition. If all wait, the request waits, too.
+    pub(super) fn user_client(&self) -> ClientId {
+        let workload = workload_clients(self.world());
+        let first = (workload + 1).min(Config::CLIENTS_MAX);
+        let last = (workload + USER_CLIENTS_MAX).min(Config::CLIENTS_MAX);
         let waiting = |id: &u64| {
             let client = self.world().clients().iter().find(|client| client.id().0 == *id);
             client.map_or(0, |client| client.queued() + usize::from(client.call().is_some()))
@@ -161,9 +157,9 @@ impl Session {
 
     /// The key that the read button reads next: the one that the user wrote last, or else one that the workload writes.
     pub(super) fn next_read(&self) -> String {
-        let has_workload = self.timeline.recording().config.workload.is_some();
+        let has_workload = self.world().config().workload.is_some();
         let last = self.commands_before_cursor().filter_map(written_key).last();
-        last.unwrap_or(if has_workload { KEY_OF_WORKLOAD } else { KEYS[0] })
+        last.unwrap_or(if has_workload { WORKLOAD_KEY } else { KEYS[0] })
             .to_owned()
     }
 
@@ -208,7 +204,7 @@ mod tests {
     use crate::session::{Action, Session};
 
     #[test]
-    fn a_server_that_is_made_to_time_out_stands_for_election_at_once() {
+    fn a_forced_timeout_starts_an_election_at_once() {
         let mut session = Session::new(7);
         for server in [1, 3] {
             let server = NodeId(server);

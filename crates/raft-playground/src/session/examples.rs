@@ -11,10 +11,9 @@ use raft_sim::{Code, Config, Moment, Recording, Timeline};
 use super::cluster::ClosedExample;
 use super::goals::GoalAttempt;
 use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
-use crate::explain::story::Narrator;
 use crate::model::example::{Example, Kind, OpenExample, Stop};
 
-/// So much cluster time is shown before the first stop.
+/// How much cluster time is shown before the first stop.
 const LEAD_IN_US: u64 = 150_000;
 /// How long it takes to run to the next stop, in real time.
 const RUN_US_MIN: u64 = 1_200_000;
@@ -25,23 +24,23 @@ const RUN_US_MAX: u64 = 2_500_000;
 pub(super) enum ExampleState {
     #[default]
     None,
-    Open(Open),
-    /// Its cluster goes on, but the next cluster does not inherit its settings.
+    Open(ActiveExample),
+    /// The example's cluster keeps running, but the next cluster does not inherit its settings.
     Closed(ClosedExample),
 }
 
 impl ExampleState {
-    pub(super) fn open(&self) -> Option<&Open> {
+    pub(super) fn open(&self) -> Option<&ActiveExample> {
         let ExampleState::Open(open) = self else { return None };
         Some(open)
     }
 
-    pub(super) fn open_mut(&mut self) -> Option<&mut Open> {
+    pub(super) fn open_mut(&mut self) -> Option<&mut ActiveExample> {
         let ExampleState::Open(open) = self else { return None };
         Some(open)
     }
 
-    /// What remains for another cluster.
+    /// Only an open example carries over to another cluster.
     pub(super) fn if_open(self) -> ExampleState {
         if self.open().is_some() {
             self
@@ -53,7 +52,7 @@ impl ExampleState {
 
 /// Whether time runs to the next stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Run {
+enum RunToStop {
     Stopped,
     /// After Play.
     AtUsersSpeed,
@@ -65,17 +64,17 @@ enum Run {
 
 /// Who decides the speed while the example is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Speed {
-    /// Nobody has asked for one.
+enum SpeedSource {
+    /// Neither the user nor the example has set a speed.
     Default,
-    /// The one that suits the step of the tour, or the puzzle.
+    /// The speed that suits the tour step or the puzzle.
     Suggested { slowdown_milli: u64 },
-    /// The user has set one, so the example suggests none.
+    /// The user has set a speed, which overrides the example's suggestion.
     Chosen,
 }
 
 #[derive(Debug)]
-pub(super) struct Open {
+pub(super) struct ActiveExample {
     pub(super) example: Rc<Example>,
     pub(super) recording: Recording,
     /// The configuration of a new cluster if the example had not been opened.
@@ -84,36 +83,38 @@ pub(super) struct Open {
     reached: usize,
     kind: Kind,
     /// While the user works on the goals of a caption.
-    pub(super) goal_attempt: Option<Box<GoalAttempt>>,
+    pub(super) goal_attempt: Option<GoalAttempt>,
     /// The last question that the user has answered: how many stops were reached there, and the choice.
     guess: Option<(usize, usize)>,
-    run: Run,
-    /// Whether the user goes on without the captions.
-    is_free: bool,
-    speed: Speed,
+    run: RunToStop,
+    /// Whether the user has chosen to continue without the captions.
+    is_unguided: bool,
+    speed: SpeedSource,
 }
 
-impl Open {
-    /// The configuration from before the example, and that of the example.
+impl ActiveExample {
+    /// The configuration from before the example, and the example's own.
     pub(super) fn configs(&self) -> (Config, Config) {
         (self.config_before.clone(), self.recording.config.clone())
     }
 
     pub(super) fn suggest_slowdown(&mut self, milli: Option<u64>) {
-        if self.speed != Speed::Chosen {
-            self.speed = milli.map_or(Speed::Default, |slowdown_milli| Speed::Suggested { slowdown_milli });
+        if self.speed != SpeedSource::Chosen {
+            self.speed = milli.map_or(SpeedSource::Default, |slowdown_milli| SpeedSource::Suggested {
+                slowdown_milli,
+            });
         }
     }
 
     fn suggested_slowdown(&self) -> Option<u64> {
-        let Speed::Suggested { slowdown_milli } = self.speed else {
-            return None;
-        };
-        Some(slowdown_milli)
+        match self.speed {
+            SpeedSource::Suggested { slowdown_milli } => Some(slowdown_milli),
+            _ => None,
+        }
     }
 
     fn is_running(&self) -> bool {
-        self.run != Run::Stopped
+        self.run != RunToStop::Stopped
     }
 
     /// The stop whose caption is shown.
@@ -121,15 +122,14 @@ impl Open {
         self.example.stops.get(self.reached.checked_sub(1)?)
     }
 
-    /// The user begins an attempt at the puzzle.
-    pub(super) fn begin_attempt(&mut self, attempt: Box<GoalAttempt>) {
+    pub(super) fn begin_attempt(&mut self, attempt: GoalAttempt) {
         self.reach(1);
-        (self.goal_attempt, self.is_free) = (Some(attempt), false);
+        (self.goal_attempt, self.is_unguided) = (Some(attempt), false);
     }
 
-    /// Time stands, and so many stops are behind.
+    /// Ends the run, with `reached` stops passed.
     fn reach(&mut self, reached: usize) {
-        (self.reached, self.run, self.goal_attempt) = (reached, Run::Stopped, None);
+        (self.reached, self.run, self.goal_attempt) = (reached, RunToStop::Stopped, None);
         if self.kind == Kind::Tour {
             self.suggest_slowdown(tour::slowdown_milli(&self.example, reached));
         }
@@ -141,7 +141,7 @@ impl Open {
 }
 
 impl Session {
-    /// Takes the history of an example that will be opened next, so that this need not replay it.
+    /// Stores the history of the example that will be opened next, so that opening it needs no replay.
     pub fn take_history(&mut self, timeline: Option<Box<Timeline>>) {
         self.prepared_history = timeline;
     }
@@ -156,22 +156,16 @@ impl Session {
         let replayed = replayed.filter(|timeline| *timeline.recording() == recording);
         self.close_example();
         let config_before = self.config();
-        let old = std::mem::replace(self, Session::with_config(recording.config.clone(), recording.seed));
-        self.timeline = replayed.map_or_else(|| Timeline::replay(recording.clone()), |timeline| *timeline);
-        self.narration.narrator = Narrator::new(&self.timeline);
-        self.builder.mark_history_changed();
+        let old = self.start_cluster(recording.config.clone(), recording.seed);
+        self.replace_timeline(replayed.map_or_else(|| Timeline::replay(recording.clone()), |timeline| *timeline));
         self.playback.set_slowdown(old.playback.slowdown_milli());
-        self.time_view.panel = old.time_view.panel;
-        self.questions = old.questions.in_another_cluster();
-        self.awaited = old.awaited;
-        self.first_steps = old.first_steps.in_another_cluster();
-        self.changes = old.changes;
-        // Nobody misses a cluster in which nothing has happened, such as the one that the link of an example replaces.
+        // A cluster in which nothing has happened is not worth an undo entry. A link to an example replaces such a
+        // cluster.
         if old.timeline.end().step > 0 {
-            self.changes.replace_cluster(old.timeline);
+            self.undo_stack.replace_cluster(old.timeline);
         }
         let first = example.stops.first().map_or(0, |stop| stop.us);
-        self.example = ExampleState::Open(Open {
+        self.example = ExampleState::Open(ActiveExample {
             kind: match example.puzzle() {
                 Some(_) => Kind::Puzzle,
                 None if example.has_goals() => Kind::Tour,
@@ -183,11 +177,11 @@ impl Session {
             recording,
             config_before,
             reached: 0,
-            run: Run::Stopped,
-            is_free: false,
+            run: RunToStop::Stopped,
+            is_unguided: false,
             speed: match self.playback.slowdown_milli() {
-                SLOWDOWN_MILLI_DEFAULT => Speed::Default,
-                _ => Speed::Chosen,
+                SLOWDOWN_MILLI_DEFAULT => SpeedSource::Default,
+                _ => SpeedSource::Chosen,
             },
         });
         // A link may name a step that the example does not have.
@@ -223,9 +217,9 @@ impl Session {
         let us = next.at.0.saturating_sub(now).max(1);
         let real_us = (us * self.playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
         open.goal_attempt = None;
-        let of_tour = open.suggested_slowdown().filter(|_| open.kind == Kind::Tour);
-        let slowdown_milli = of_tour.unwrap_or((real_us * 1_000 / us).max(1));
-        open.run = Run::At { slowdown_milli };
+        let tour_slowdown = open.suggested_slowdown().filter(|_| open.kind == Kind::Tour);
+        let slowdown_milli = tour_slowdown.unwrap_or((real_us * 1_000 / us).max(1));
+        open.run = RunToStop::At { slowdown_milli };
         self.playback.drop_remainder();
         self.playback.play();
     }
@@ -234,13 +228,13 @@ impl Session {
     pub(super) fn play(&mut self) {
         self.playback.play();
         if self.tour_step().is_some() {
-            // What the user is to do must not happen by itself.
+            // The user's task must not be done by recorded commands.
             self.timeline.forget_commands_to_come();
         }
         let has_left = self.has_left_example();
-        let stops = |open: &&mut Open| !has_left && open.kind != Kind::Tour && open.next().is_some();
+        let stops = |open: &&mut ActiveExample| !has_left && open.kind != Kind::Tour && open.next().is_some();
         if let Some(open) = self.example.open_mut().filter(stops) {
-            open.run = Run::AtUsersSpeed;
+            open.run = RunToStop::AtUsersSpeed;
         }
     }
 
@@ -263,7 +257,7 @@ impl Session {
         self.example.open().is_some_and(|open| open.kind == Kind::Puzzle)
     }
 
-    /// Notes the user's answer to the question of the current caption, and runs on.
+    /// Records the user's answer to the current caption's question, and runs to the next stop.
     pub(super) fn choose(&mut self, choice: usize) {
         let has_left = self.has_left_example();
         let Some(open) = self.example.open_mut().filter(|open| !has_left && !open.is_running()) else {
@@ -279,7 +273,7 @@ impl Session {
         }
     }
 
-    /// What the user chose at the question that time runs from, or that the current caption answers.
+    /// The user's answer to the question that playback has just left, or that the current caption answers.
     pub(super) fn guess(&self) -> Option<usize> {
         let open = self.example.open()?;
         let (asked, choice) = open.guess?;
@@ -287,7 +281,7 @@ impl Session {
     }
 
     fn show_stop(&mut self, stop: usize) {
-        if self.is_another_history() {
+        if self.has_diverged() {
             self.return_to_example();
         }
         let Some(open) = self.example.open_mut() else { return };
@@ -297,13 +291,12 @@ impl Session {
         let target = target.moment();
         open.reach(stop + 1);
         open.guess.take_if(|(asked, _)| *asked > stop);
-        open.is_free = false;
+        open.is_unguided = false;
         self.playback.pause();
         self.jump_to(target);
     }
 
-    /// Whether the cluster is that of an example, and not the user's own.
-    #[must_use]
+    /// Whether the cluster is an example's rather than the user's own.
     pub fn shows_example(&self) -> bool {
         let open = self.example.open();
         open.is_some_and(|open| open.kind != Kind::Tour && (open.goal_attempt.is_some() || !self.has_left_example()))
@@ -312,16 +305,12 @@ impl Session {
     fn return_to_example(&mut self) {
         let Some(open) = self.example.open() else { return };
         let recording = open.recording.clone();
-        let branches = self.timeline.branches().iter();
-        let place = branches.rev().position(|branch| branch.recording == recording);
-        match place {
-            Some(place) => self.switch_to_branch(self.timeline.branches().len() - 1 - place),
+        let mut branches = self.timeline.branches().iter();
+        match branches.rposition(|branch| branch.recording == recording) {
+            Some(index) => self.switch_to_branch(index),
             None => {
-                let left = std::mem::replace(&mut self.timeline, Timeline::replay(recording));
-                self.changes.replace_cluster(left);
-                self.narration.narrator = Narrator::new(&self.timeline);
-                self.builder.mark_history_changed();
-                self.time_view.diagram.invalidate();
+                let old = self.replace_timeline(Timeline::replay(recording));
+                self.undo_stack.replace_cluster(old);
             }
         }
     }
@@ -337,16 +326,16 @@ impl Session {
         self.finish_jump();
     }
 
-    /// Goes on from here without the captions.
+    /// Continues from here without the captions.
     pub(super) fn leave_example(&mut self) {
         if let Some(open) = self.example.open_mut().filter(|open| open.goal_attempt.is_none()) {
-            open.is_free = true;
-            open.run = Run::Stopped;
+            open.is_unguided = true;
+            open.run = RunToStop::Stopped;
             self.playback.play();
         }
     }
 
-    /// Shows the history of a code, as if the user had made it of the open example. Nothing happens if it is no code.
+    /// Shows the history in a code as if the user had branched off the open example. An invalid code is ignored.
     pub fn leave_example_for(&mut self, code: &str) {
         let Ok((mut session, _)) = Session::with_code(code) else {
             return;
@@ -366,12 +355,8 @@ impl Session {
     }
 
     pub(super) fn backward(&mut self) {
-        let reached = self
-            .example
-            .open()
-            .filter(|_| !self.has_left_example())
-            .map(|open| open.reached);
-        match reached {
+        let open = self.example.open().filter(|_| !self.has_left_example());
+        match open.map(|open| open.reached) {
             Some(reached @ 2..) => self.go_to_stop(reached - 2),
             _ => self.step_back(),
         }
@@ -380,23 +365,24 @@ impl Session {
     fn has_left_example(&self) -> bool {
         self.example
             .open()
-            .is_some_and(|open| open.is_free || open.kind == Kind::Puzzle && open.goal_attempt.is_some())
-            || self.is_another_history()
+            .is_some_and(|open| open.is_unguided || open.kind == Kind::Puzzle && open.goal_attempt.is_some())
+            || self.has_diverged()
     }
 
-    /// Whether the cluster is no longer that of the open example.
-    fn is_another_history(&self) -> bool {
+    /// Whether the history differs from the open example's.
+    fn has_diverged(&self) -> bool {
         let open = self.example.open();
         open.is_some_and(|open| open.recording != *self.timeline.recording())
     }
 
-    /// After something else than time has moved the cursor: which captions lie behind it, and no more running.
-    pub(super) fn find_caption(&mut self) {
+    /// After an action has moved the cursor: recounts the captions that it has passed, and ends the run unless it is
+    /// still playing.
+    pub(super) fn sync_caption(&mut self) {
         if self.has_left_example() || self.tour_step().is_some() {
-            // The next stop is not in another history.
-            let has_no_stop = !self.playback.is_playing() || self.is_another_history();
+            // A diverged history does not contain the next stop.
+            let has_no_stop = !self.playback.is_playing() || self.has_diverged();
             if let Some(open) = self.example.open_mut().filter(|_| has_no_stop) {
-                open.run = Run::Stopped;
+                open.run = RunToStop::Stopped;
             }
             return;
         }
@@ -404,8 +390,8 @@ impl Session {
         let Some(open) = self.example.open_mut() else { return };
         let is_running = open.is_running() && self.playback.is_playing();
         let is_shown = open.stop().map(Stop::moment);
-        let is_behind = |stop: &&Stop| stop.moment() <= now;
-        let behind = open.example.stops.iter().take_while(is_behind).count();
+        let is_passed = |stop: &&Stop| stop.moment() <= now;
+        let behind = open.example.stops.iter().take_while(is_passed).count();
         // Several stops can be at the same moment: then the one that was shown remains.
         let is_same = is_shown
             .is_some_and(|shown| behind.checked_sub(1).map(|last| open.example.stops[last].moment()) == Some(shown));
@@ -413,50 +399,49 @@ impl Session {
             open.reached = behind;
         }
         if !is_running {
-            open.run = Run::Stopped;
+            open.run = RunToStop::Stopped;
         }
     }
 
     /// The speed while time runs to a stop, in thousandths of real time.
-    pub(super) fn slowdown_of_run(&self) -> Option<u64> {
-        let Run::At { slowdown_milli } = self.example.open()?.run else {
+    pub(super) fn run_slowdown(&self) -> Option<u64> {
+        let RunToStop::At { slowdown_milli } = self.example.open()?.run else {
             return None;
         };
         Some(slowdown_milli)
     }
 
-    /// The speed of the user, or that of the example.
+    /// The example's suggested speed, or else the user's.
     pub(super) fn current_slowdown(&self) -> u64 {
-        let of_example = self.example.open().and_then(Open::suggested_slowdown);
-        of_example.unwrap_or(self.playback.slowdown_milli())
+        let suggested = self.example.open().and_then(ActiveExample::suggested_slowdown);
+        suggested.unwrap_or(self.playback.slowdown_milli())
     }
 
-    /// The speed of the user, whatever an example suggests.
-    #[must_use]
+    /// The user's speed, regardless of what an example suggests.
     pub fn chosen_slowdown_milli(&self) -> u64 {
         self.playback.slowdown_milli()
     }
 
     pub(super) fn note_chosen_speed(&mut self) {
         if let Some(open) = self.example.open_mut() {
-            open.speed = Speed::Chosen;
+            open.speed = SpeedSource::Chosen;
         }
     }
 
     /// Where time will stop.
-    pub(super) fn end_of_run(&self) -> Option<Moment> {
+    pub(super) fn run_target(&self) -> Option<Moment> {
         let open = self.example.open()?;
         open.next().filter(|_| open.is_running())
     }
 
-    /// Time has come to the next stop, or the user has done a step of the tour.
+    /// Called when playback reaches the next stop, or the user completes a tour step.
     pub(super) fn arrive_at_stop(&mut self) {
         if let Some(open) = self.example.open_mut() {
             open.reach(open.reached + 1);
         }
     }
 
-    /// The step of the tour that the user is to do, from 1 on.
+    /// The current tour step, counted from 1.
     pub(super) fn tour_step(&self) -> Option<usize> {
         let open = self
             .example
@@ -465,8 +450,8 @@ impl Session {
         Some(open.reached)
     }
 
-    /// In the tour, the goals of a step count from the cursor on: when the step begins, and again if the user goes back
-    /// before that, or to another cluster.
+    /// In the tour, a step's goals count from the cursor at which the step began. They restart if the user rewinds past
+    /// that point or switches clusters.
     pub(super) fn begin_tour_step(&mut self) {
         let (recording, now) = (self.timeline.recording(), self.timeline.moment());
         let (Some(step), Some(open)) = (self.tour_step(), self.example.open_mut()) else {
@@ -475,23 +460,23 @@ impl Session {
         let is_valid = |attempt: &mut GoalAttempt| {
             attempt.begin <= now && attempt.judge.verdict(recording, now) != Verdict::OtherStart
         };
-        if !open.goal_attempt.as_deref_mut().is_some_and(is_valid) {
+        if !open.goal_attempt.as_mut().is_some_and(is_valid) {
             let exercise = step
                 .checked_sub(1)
-                .and_then(|place| open.example.stops[place].exercise.as_ref());
+                .and_then(|index| open.example.stops[index].exercise.as_ref());
             let exercise = exercise.filter(|_| open.next().is_some());
             open.goal_attempt = exercise.and_then(|exercise| GoalAttempt::begin(exercise, recording, now));
         }
     }
 
-    /// The same example in another language.
+    /// Replaces the open example with its translation.
     pub(super) fn translate_example(&mut self, example: Rc<Example>) {
         if let Some(open) = self.example.open_mut().filter(|open| open.example.code == example.code) {
             open.example = example;
         }
     }
 
-    pub(super) fn shown_example(&self) -> Option<OpenExample> {
+    pub(super) fn example_view(&self) -> Option<OpenExample> {
         let open = self.example.open()?;
         Some(OpenExample {
             example: open.example.clone(),
@@ -504,7 +489,7 @@ impl Session {
             is_running: open.is_running(),
             has_left: open.kind != Kind::Tour && open.goal_attempt.is_none() && self.has_left_example(),
             kind: open.kind,
-            is_at_stop: open.stop().map(Stop::moment) == Some(self.timeline.moment()) && !self.is_another_history()
+            is_at_stop: open.stop().map(Stop::moment) == Some(self.timeline.moment()) && !self.has_diverged()
                 || self.attempt().is_some(),
             hint: self.hint(),
             subject: self.tour_subject(),
@@ -571,16 +556,16 @@ mod tests {
         for example in library.chapters.iter().flat_map(|chapter| &chapter.examples) {
             let id = &*example.id;
             let mut session = open(&library, id, 0);
-            for (place, stop) in example.stops.iter().enumerate() {
+            for (index, stop) in example.stops.iter().enumerate() {
                 if session.is_playing() {
                     let took = run(&mut session);
-                    let is_slow = tour::slowdown_milli(example, place).is_some();
+                    let is_slow = tour::slowdown_milli(example, index).is_some();
                     let most_us = if is_slow { 15_000_000 } else { RUN_US_MAX };
-                    assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {place}");
+                    assert!(took <= most_us + 2 * FRAME_US, "{id}: {took} us to stop {index}");
                 }
-                assert_eq!(session.timeline.moment(), stop.moment(), "{id}, stop {place}");
+                assert_eq!(session.timeline.moment(), stop.moment(), "{id}, stop {index}");
                 let open = shown(&mut session);
-                assert_eq!((open.reached, open.has_left), (place + 1, false), "{id}, stop {place}");
+                assert_eq!((open.reached, open.has_left), (index + 1, false), "{id}, stop {index}");
                 session.update(Action::NextStop);
             }
             // The same moment by a link.

@@ -1,6 +1,7 @@
-//! What a new user should do once. Each step leads through its parts, and stays done, also in another cluster.
+//! The first steps: what a new user should try once. Each step has several stages, and stays done even in another
+//! cluster.
 //!
-//! What comes next follows from the cluster, so that it does not matter how the user does it.
+//! The next stage is derived from the cluster's state, so it does not matter how the user got there.
 
 use std::sync::Arc;
 
@@ -12,33 +13,34 @@ use super::{Session, links};
 use crate::model::Action;
 use crate::model::first_steps::{Change, CutOff, FirstStep, Stage};
 use crate::model::network::partition_of_sides;
+use crate::view::queries::{leader_node, running_nodes, workload_clients};
 
 const WRITE: usize = 0;
 const CRASH_LEADER: usize = 1;
 const CUT_LEADER_OFF: usize = 2;
 const GO_BACK: usize = 3;
 
-/// So many of the user's writes count for the goals.
+/// How many of the user's latest writes count towards the goals.
 const WRITES_MAX: usize = 16;
 
 /// Which of the first steps the user has done, and what is needed to notice the next one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FirstSteps {
     done: [bool; 4],
-    /// The latest ones of the user.
-    writes: Vec<Write>,
+    /// The user's latest writes, newest first.
+    writes: Vec<UserWrite>,
     /// The leader that the user crashed last, and its term.
     crashed: Option<(NodeId, Term)>,
-    /// The step that the user has asked for while nobody led.
-    awaited: Option<usize>,
+    /// The step that the user requested while there was no leader.
+    deferred: Option<usize>,
     /// Whether a step has just restarted servers.
     has_restarted: bool,
     /// What the leader that was cut off could not commit before the user healed the network.
-    uncommitted: Option<Uncommitted>,
+    uncommitted: Option<UncommittedWrite>,
 }
 
 #[derive(Clone, Debug)]
-struct Write {
+struct UserWrite {
     client: ClientId,
     key: Arc<str>,
     value: Arc<str>,
@@ -46,7 +48,7 @@ struct Write {
 
 /// A write in the log of a leader without a majority.
 #[derive(Clone, Copy, Debug)]
-struct Uncommitted {
+struct UncommittedWrite {
     healed_at: Moment,
     leader: NodeId,
     index: Index,
@@ -56,8 +58,8 @@ struct Uncommitted {
 }
 
 impl FirstSteps {
-    /// What remains of them when another cluster is shown.
-    pub(super) fn in_another_cluster(self) -> FirstSteps {
+    /// Only the completed steps carry over to another cluster.
+    pub(super) fn carried_over(&self) -> FirstSteps {
         FirstSteps {
             done: self.done,
             ..FirstSteps::default()
@@ -66,7 +68,6 @@ impl FirstSteps {
 }
 
 impl Session {
-    #[must_use]
     pub fn first_steps_done(&self) -> [bool; 4] {
         self.first_steps.done
     }
@@ -77,12 +78,12 @@ impl Session {
         self.scene_cache.invalidate_all();
     }
 
-    /// Notices what a command is about to do.
+    /// Tracks what a command is about to do.
     pub(super) fn before_command(&mut self, command: &Command) {
         let is_in_past = self.timeline.moment() < self.timeline.end();
         let world = self.timeline.world();
         let steps = &mut self.first_steps;
-        steps.awaited = None;
+        steps.deferred = None;
         steps.has_restarted = false;
         steps.done[GO_BACK] |= is_in_past;
         match command {
@@ -98,7 +99,7 @@ impl Session {
                 ..
             } => {
                 let (client, key, value) = (*client, key.clone(), value.clone());
-                steps.writes.insert(0, Write { client, key, value });
+                steps.writes.insert(0, UserWrite { client, key, value });
                 steps.writes.truncate(WRITES_MAX);
             }
             Command::Ask { .. } => {}
@@ -110,28 +111,30 @@ impl Session {
         }
     }
 
-    /// The steps as they are at the cursor. Those that the cluster shows now are done from now on.
-    pub(super) fn show_first_steps(&mut self) -> [FirstStep; 4] {
-        let stages = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(|place| self.stage(place));
-        for place in [WRITE, CRASH_LEADER, CUT_LEADER_OFF] {
+    /// The steps at the cursor. A step whose goal holds now is marked done for good.
+    pub(super) fn first_steps_view(&mut self) -> [FirstStep; 4] {
+        let stages = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(|step_index| self.stage(step_index));
+        for step_index in [WRITE, CRASH_LEADER, CUT_LEADER_OFF] {
             let is_met = |goal: Condition| goal.holds_in(self.world());
-            self.first_steps.done[place] = self.first_steps.done[place] || self.goal(place).is_some_and(is_met);
+            self.first_steps.done[step_index] =
+                self.first_steps.done[step_index] || self.goal(step_index).is_some_and(is_met);
         }
         let steps = &self.first_steps;
-        let step = |place| FirstStep {
-            is_done: steps.done[place],
-            stage: stages[place],
+        let step = |step_index| FirstStep {
+            is_done: steps.done[step_index],
+            stage: stages[step_index],
         };
         [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(step)
     }
 
-    /// The goal of a step as a condition of scenarios, like those of the tour and the puzzles. None: the user has not begun it.
-    fn goal(&self, place: usize) -> Option<Condition> {
+    /// A step's goal as a scenario condition, as in the tour and the puzzles. `None` if the user has not begun the
+    /// step.
+    fn goal(&self, step_index: usize) -> Option<Condition> {
         let writes = self.first_steps.writes.iter();
-        let has = |who, write: &Write| {
+        let has = |who, write: &UserWrite| {
             Condition::Server(who, ServerState::Value(write.key.clone(), Some(write.value.clone())))
         };
-        Some(match place {
+        Some(match step_index {
             // somebody has x=1
             WRITE => Condition::Either(writes.map(|write| vec![has(Who::Anybody, write)]).collect()),
             // the leader is past term 1
@@ -149,8 +152,8 @@ impl Session {
     }
 
     /// Does what comes next in a step.
-    pub(super) fn take_first_step(&mut self, place: usize) {
-        let stage = self.stage(place);
+    pub(super) fn take_first_step(&mut self, step_index: usize) {
+        let stage = self.stage(step_index);
         let was_playing = self.playback.is_playing();
         self.play();
         match stage {
@@ -158,7 +161,7 @@ impl Session {
             | Stage::AwaitLeader
             | Stage::Overwritten(_)
             | Stage::WrittenAgain(_)
-            | Stage::NoMajority(_) => self.begin_first_step(place, was_playing),
+            | Stage::NoMajority(_) => self.begin_first_step(step_index, was_playing),
             Stage::AwaitElection(_) | Stage::AwaitSecondLeader(_) | Stage::AwaitCommit => {}
             Stage::WriteToBoth(leaders) => leaders.into_iter().for_each(|leader| self.write_next_to(leader)),
             Stage::WriteTo(leader) => self.write_next_to(leader),
@@ -170,33 +173,35 @@ impl Session {
         }
     }
 
-    /// Notices how far the user is while time runs.
-    pub(super) fn check_steps(&mut self) {
+    /// Tracks the user's progress during playback.
+    pub(super) fn check_progress(&mut self) {
         self.check_goals();
-        self.begin_awaited_step();
+        self.begin_deferred_step();
     }
 
-    /// Begins the step that the user has asked for, as soon as somebody leads and the others know it.
-    fn begin_awaited_step(&mut self) {
-        let Some(place) = self.first_steps.awaited else { return };
+    /// Begins the deferred step as soon as a leader has committed an entry in its term.
+    fn begin_deferred_step(&mut self) {
+        let Some(step_index) = self.first_steps.deferred else {
+            return;
+        };
         let is_known = |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
         if leader_of_majority(self.world()).is_some_and(is_known) {
-            self.first_steps.awaited = None;
-            self.update(Action::TakeFirstStep(place));
+            self.first_steps.deferred = None;
+            self.update(Action::TakeFirstStep(step_index));
         }
     }
 
-    fn begin_first_step(&mut self, place: usize, was_playing: bool) {
-        if place == GO_BACK && self.elections().next().is_some() {
+    fn begin_first_step(&mut self, step_index: usize, was_playing: bool) {
+        if step_index == GO_BACK && self.elections().next().is_some() {
             self.playback.pause();
             return self.seek_to(self.end_us() / 2);
         }
         let Some(leader) = leader_of_majority(self.world()).map(Node::id) else {
-            self.let_a_majority_meet();
-            self.first_steps.awaited = Some(place);
+            self.restore_majority();
+            self.first_steps.deferred = Some(step_index);
             return;
         };
-        match place {
+        match step_index {
             WRITE => {
                 match was_playing {
                     true => self.playback.play(),
@@ -217,9 +222,9 @@ impl Session {
         }
     }
 
-    /// Nobody can be elected without one.
-    fn let_a_majority_meet(&mut self) {
-        if to_majority(self.world()).is_some() {
+    /// Restarts servers and heals the network if no majority can communicate: an election needs one.
+    fn restore_majority(&mut self) {
+        if majority_repair(self.world()).is_some() {
             self.restart_all();
             self.command(Command::HealAll);
         }
@@ -236,20 +241,20 @@ impl Session {
     }
 
     /// What comes next in a step.
-    fn stage(&self, place: usize) -> Stage {
+    fn stage(&self, step_index: usize) -> Stage {
         let world = self.world();
-        if self.first_steps.awaited == Some(place) {
+        if self.first_steps.deferred == Some(step_index) {
             return Stage::AwaitLeader;
         }
-        match (place, world.leader(), self.first_steps.crashed) {
+        match (step_index, world.leader(), self.first_steps.crashed) {
             (CRASH_LEADER, None, Some((crashed, _))) if is_down(world, crashed) => Stage::AwaitElection(crashed.0),
-            (CUT_LEADER_OFF, newest, _) => match (to_majority(world), leader_in_minority(world)) {
+            (CUT_LEADER_OFF, newest, _) => match (majority_repair(world), leader_in_minority(world)) {
                 (Some(change), _) => Stage::NoMajority(change),
                 (None, Some(old)) => self.stage_of_split(old, newest),
                 (None, None) => self.stage_after_split(newest),
             },
             (GO_BACK, ..) if self.timeline.moment() < self.timeline.end() => {
-                self.to_change_here().map_or(Stage::Begin, Stage::ChangePast)
+                self.suggested_change().map_or(Stage::Begin, Stage::ChangePast)
             }
             _ => Stage::Begin,
         }
@@ -267,18 +272,18 @@ impl Session {
                 has_restarted: self.first_steps.has_restarted,
             });
         };
-        let has_old = uncommitted_writes(world, old).next().is_some() || is_asked(world, old.id());
-        let has_new = own_writes(world, new).next().is_some() || is_asked(world, new.id());
+        let has_old = uncommitted_writes(world, old).next().is_some() || has_pending_request(world, old.id());
+        let has_new = user_writes(world, new).next().is_some() || has_pending_request(world, new.id());
         match (has_new, has_old) {
             (false, false) => Stage::WriteToBoth([new.id().0, old.id().0]),
             (true, false) => Stage::WriteTo(old.id().0),
             (false, true) => Stage::WriteTo(new.id().0),
-            (true, true) if own_writes(world, new).any(|(index, _)| index <= new.commit_index()) => Stage::Heal,
+            (true, true) if user_writes(world, new).any(|(index, _)| index <= new.commit_index()) => Stage::Heal,
             (true, true) => Stage::AwaitCommit,
         }
     }
 
-    /// What has become of the write that a leader could not commit, once the network is healed.
+    /// What happened to the write that a leader could not commit, once the network is healed.
     fn stage_after_split(&self, newest: Option<NodeId>) -> Stage {
         let world = self.world();
         let lost = self.first_steps.uncommitted;
@@ -299,18 +304,18 @@ impl Session {
         }
     }
 
-    /// What changes most: the crash of the leader, or else of the next one. If the others could not elect another,
-    /// nothing would come of it, and it is better to repair something.
-    fn to_change_here(&self) -> Option<Change> {
+    /// The change with the most visible effect: crashing the current leader, or else the next one. If the others could
+    /// not elect a replacement, nothing would happen, so a repair is suggested instead.
+    fn suggested_change(&self) -> Option<Change> {
         let (world, now) = (self.world(), self.timeline.moment());
-        if let Some(change) = to_majority(world) {
+        if let Some(change) = majority_repair(world) {
             return Some(change);
         }
-        let to_come = self.elections().filter(|election| election.moment > now);
+        let upcoming = self.elections().filter(|election| election.moment > now);
         let leaders = world
             .leader()
             .into_iter()
-            .chain(to_come.filter_map(|election| election.server));
+            .chain(upcoming.filter_map(|election| election.server));
         let mut servers = leaders.chain(world.servers().iter().map(Server::id));
         let server = servers.find(|&server| !is_down(world, server))?;
         let is_cut = world.network().cuts().next().is_some();
@@ -328,10 +333,10 @@ impl Session {
 }
 
 /// The last write that the leader without a majority could not commit.
-fn uncommitted(world: &World, healed_at: Moment) -> Option<Uncommitted> {
+fn uncommitted(world: &World, healed_at: Moment) -> Option<UncommittedWrite> {
     let leader = leader_in_minority(world)?;
     let (index, command) = uncommitted_writes(world, leader).last()?;
-    Some(Uncommitted {
+    Some(UncommittedWrite {
         healed_at,
         leader: leader.id(),
         index,
@@ -341,23 +346,23 @@ fn uncommitted(world: &World, healed_at: Moment) -> Option<Uncommitted> {
     })
 }
 
-/// Whether the user waits for an answer of this server.
-fn is_asked(world: &World, server: NodeId) -> bool {
-    let busy = clients_of_workload(world);
-    let mut own = world.clients().iter().filter(|client| client.id().0 > busy);
+/// Whether one of the user's clients is waiting for this server's answer.
+fn has_pending_request(world: &World, server: NodeId) -> bool {
+    let workload = workload_clients(world);
+    let mut own = world.clients().iter().filter(|client| client.id().0 > workload);
     own.any(|client| client.call().is_some_and(|call| call.asked == server))
 }
 
-/// The user's writes in the term of a leader.
-fn own_writes<'a>(
+/// The user's writes in a leader's current term.
+fn user_writes<'a>(
     world: &World,
     leader: &'a Node<kv::Command>,
 ) -> impl Iterator<Item = (Index, &'a kv::Command)> + use<'a> {
     let term = leader.current_term();
     let entries = leader.log().iter_from(leader.log().first_index());
-    let busy = clients_of_workload(world);
+    let workload = workload_clients(world);
     entries.filter_map(move |(index, entry)| match &entry.payload {
-        Payload::Command(command) if entry.term == term && command.client.0 > busy => Some((index, command)),
+        Payload::Command(command) if entry.term == term && command.client.0 > workload => Some((index, command)),
         _ => None,
     })
 }
@@ -367,24 +372,19 @@ fn uncommitted_writes<'a>(
     leader: &'a Node<kv::Command>,
 ) -> impl Iterator<Item = (Index, &'a kv::Command)> + use<'a> {
     let committed = leader.commit_index();
-    own_writes(world, leader).filter(move |&(index, _)| index > committed)
-}
-
-/// Clients with higher numbers are the user's.
-fn clients_of_workload(world: &World) -> u64 {
-    world.config().workload.as_ref().map_or(0, |workload| workload.clients)
+    user_writes(world, leader).filter(move |&(index, _)| index > committed)
 }
 
 pub(super) fn has_leader_in_minority(world: &World) -> bool {
     leader_in_minority(world).is_some()
 }
 
-/// What lets a majority meet again, if none can.
-fn to_majority(world: &World) -> Option<Change> {
+/// The repair that lets a majority communicate again; `None` if one already can.
+fn majority_repair(world: &World) -> Option<Change> {
     if has_majority(world, None) {
         return None;
     }
-    let mut running = world.servers().iter().filter_map(Server::node);
+    let mut running = running_nodes(world);
     let ids: Vec<NodeId> = running.clone().map(Node::id).collect();
     Some(match running.any(|node| !is_minority(node, &ids)) {
         true => Change::Heal,
@@ -392,11 +392,10 @@ fn to_majority(world: &World) -> Option<Change> {
     })
 }
 
-/// Whether running servers that can talk to each other are a majority, also without one of them.
+/// Whether a majority of servers is running and connected, not counting `without`.
 fn has_majority(world: &World, without: Option<NodeId>) -> bool {
     let is_up = |server: NodeId| !is_down(world, server) && Some(server) != without;
-    let mut nodes = world.servers().iter().filter_map(Server::node);
-    nodes.any(|node| {
+    running_nodes(world).any(|node| {
         let mut side = side_of(world, node.id());
         side.retain(|&server| is_up(server));
         !is_minority(node, &side)
@@ -405,13 +404,12 @@ fn has_majority(world: &World, without: Option<NodeId>) -> bool {
 
 /// The newest leader, unless it is cut off.
 fn leader_of_majority(world: &World) -> Option<&Node<kv::Command>> {
-    let leader = world.server(world.leader()?)?.node()?;
+    let leader = leader_node(world)?;
     Some(leader).filter(|leader| !is_minority(leader, &side_of(world, leader.id())))
 }
 
 fn leader_in_minority(world: &World) -> Option<&Node<kv::Command>> {
-    let nodes = world.servers().iter().filter_map(Server::node);
-    let mut leaders = nodes.filter(|node| node.leader_state().is_some());
+    let mut leaders = running_nodes(world).filter(|node| node.leader_state().is_some());
     leaders.find(|leader| is_minority(leader, &side_of(world, leader.id())))
 }
 
@@ -450,19 +448,19 @@ mod tests {
         session.scene().first_steps.map(|step| step.is_done)
     }
 
-    fn stage(session: &mut Session, place: usize) -> Stage {
-        session.scene().first_steps[place].stage
+    fn stage(session: &mut Session, step_index: usize) -> Stage {
+        session.scene().first_steps[step_index].stage
     }
 
     /// Plays until a step is at another stage, and returns that.
-    fn play_on(session: &mut Session, place: usize) -> Stage {
-        let before = stage(session, place);
+    fn play_on(session: &mut Session, step_index: usize) -> Stage {
+        let before = stage(session, step_index);
         session.update(Action::Play);
         for _ in 0..2_000 {
             session.tick(FRAME_US);
             session.scene_cache.invalidate_all();
-            if stage(session, place) != before {
-                return stage(session, place);
+            if stage(session, step_index) != before {
+                return stage(session, step_index);
             }
         }
         panic!("it stays at {before:?}");
@@ -523,16 +521,16 @@ mod tests {
     }
 
     #[test]
-    fn a_step_that_is_asked_for_too_early_begins_once_somebody_leads() {
+    fn a_deferred_step_waits_for_a_leader() {
         for seed in 0..20 {
-            for place in 0..4 {
+            for step_index in 0..4 {
                 let mut session = Session::new(seed);
-                session.update(Action::TakeFirstStep(place));
-                assert_eq!(stage(&mut session, place), Stage::AwaitLeader);
+                session.update(Action::TakeFirstStep(step_index));
+                assert_eq!(stage(&mut session, step_index), Stage::AwaitLeader);
                 assert!(session.is_playing());
-                let stage = play_on(&mut session, place);
+                let stage = play_on(&mut session, step_index);
                 let leader = session.scene().first_steps;
-                match place {
+                match step_index {
                     0 => assert!(!session.is_playing(), "the write is followed"),
                     1 => assert!(matches!(stage, Stage::AwaitElection(_)), "{leader:?}"),
                     2 => assert!(matches!(stage, Stage::AwaitSecondLeader(_)), "{leader:?}"),
@@ -543,7 +541,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_else_the_user_does_takes_the_place_of_a_step_that_waits() {
+    fn a_command_cancels_a_deferred_step() {
         let mut session = Session::new(7);
         session.update(Action::TakeFirstStep(1));
         session.update(Action::Crash { server: 1 });
@@ -611,7 +609,7 @@ mod tests {
     }
 
     #[test]
-    fn the_past_is_changed_so_that_one_sees_it() {
+    fn changing_the_past_has_a_visible_effect() {
         for seed in 0..20 {
             let mut session = Session::new(seed);
             after(&mut session, 1_000_000);

@@ -10,11 +10,11 @@ use raft_scenario::{Judge, Task, Verdict};
 use raft_sim::{Moment, Recording};
 
 use super::Session;
-use super::phrases::{Awaited, Wait};
+use super::phrases::{StopCondition, Wait};
 use crate::model::Selection;
 use crate::model::practice::{Exercise, Hint, Practice, Reply};
 
-/// Another way to a goal may take two elections longer than the known one.
+/// Another solution may take two elections longer than the known one.
 const PATIENCE_US: u64 = 600_000;
 
 /// The reader's attempt at the goals of a caption.
@@ -22,32 +22,32 @@ const PATIENCE_US: u64 = 600_000;
 pub(super) struct GoalAttempt {
     pub(super) judge: Judge,
     pub(super) begin: Moment,
-    /// At the cursor.
+    /// The verdict at the cursor.
     pub(super) verdict: Verdict,
     /// See [`Attempt`](crate::model::practice::Attempt).
     pub(super) shows_hint: bool,
     pub(super) refusal: Option<Text>,
     /// The code of the link that the moves came with, until the reader adds one.
     pub(super) link: Option<Rc<str>>,
-    /// The last solution that the page has been told of.
-    pub(super) told: Option<Verdict>,
+    /// The last solution that was reported to the page.
+    pub(super) reported: Option<Verdict>,
 }
 
 impl GoalAttempt {
-    /// None: the caption has no goals.
-    pub(super) fn begin(exercise: &Exercise, recording: &Recording, begin: Moment) -> Option<Box<GoalAttempt>> {
+    /// `None` if the caption has no goals.
+    pub(super) fn begin(exercise: &Exercise, recording: &Recording, begin: Moment) -> Option<GoalAttempt> {
         let Exercise::Goals { task, .. } = exercise else {
             return None;
         };
-        Some(Box::new(GoalAttempt {
+        Some(GoalAttempt {
             judge: Judge::new(&Task::parse(task).ok()?, recording, begin),
             begin,
             verdict: Verdict::Open { moves: 0 },
             shows_hint: false,
             link: None,
             refusal: None,
-            told: None,
-        }))
+            reported: None,
+        })
     }
 
     pub(super) fn is_solved(&self) -> bool {
@@ -57,18 +57,18 @@ impl GoalAttempt {
 
 impl Session {
     pub(super) fn goal_attempt(&self) -> Option<&GoalAttempt> {
-        self.example.open()?.goal_attempt.as_deref()
+        self.example.open()?.goal_attempt.as_ref()
     }
 
     pub(super) fn goal_attempt_mut(&mut self) -> Option<&mut GoalAttempt> {
-        self.example.open_mut()?.goal_attempt.as_deref_mut()
+        self.example.open_mut()?.goal_attempt.as_mut()
     }
 
-    /// While time runs: goes to the first moment up to a time at which there is something to read, and stops there. Returns
-    /// whether there is one.
+    /// During playback: pauses at the first moment up to `us` at which there is something to read. Returns whether
+    /// there was one.
     pub(super) fn stop_before(&mut self, us: u64) -> bool {
-        let (caption, awaited) = (self.end_of_run(), self.awaited_before(us));
-        let stops = [caption, awaited, self.goals_met_before(us), self.end_of_prediction()];
+        let (caption, awaited) = (self.run_target(), self.stop_condition_met_before(us));
+        let stops = [caption, awaited, self.goals_met_before(us), self.prediction_target()];
         let Some(stop) = stops.into_iter().flatten().filter(|stop| stop.at.0 <= us).min() else {
             return false;
         };
@@ -80,24 +80,16 @@ impl Session {
             self.arrive_at_stop();
         }
         if awaited == Some(stop) {
-            self.awaited = Awaited::Over(Wait::Reached);
+            self.stop_condition = StopCondition::Over(Wait::Reached);
         }
         self.scene_cache.invalidate_all();
         true
     }
 
     fn goals_met_before(&mut self, us: u64) -> Option<Moment> {
-        let attempt = self
-            .example
-            .open_mut()?
-            .goal_attempt
-            .as_mut()
-            .filter(|attempt| !attempt.is_solved())?;
-        let (step, at) = (u64::MAX, Instant(us));
-        match attempt.judge.verdict(self.timeline.recording(), Moment { step, at }) {
-            Verdict::Solved { at, .. } => Some(at),
-            _ => None,
-        }
+        let attempt = self.example.open_mut()?.goal_attempt.as_mut();
+        let attempt = attempt.filter(|attempt| !attempt.is_solved())?;
+        solved_before(&mut attempt.judge, self.timeline.recording(), us)
     }
 
     /// Judges the goals at the cursor. If they have just been met, time stops, and the tour goes on to its next step.
@@ -129,14 +121,15 @@ impl Session {
             Reply::Predict(choice) => self.predict(choice),
             Reply::Dismiss => self.questions.close(),
             Reply::ToggleQuestions => self.questions.toggle(),
-            Reply::ShowHint => self
-                .goal_attempt_mut()
-                .into_iter()
-                .for_each(|attempt| attempt.shows_hint = true),
+            Reply::ShowHint => {
+                if let Some(attempt) = self.goal_attempt_mut() {
+                    attempt.shows_hint = true;
+                }
+            }
         }
     }
 
-    /// What the reader is to do next in the open example.
+    /// What the reader should do next in the open example.
     pub(super) fn hint(&self) -> Option<Hint> {
         match self.attempt() {
             Some(attempt) if !matches!(attempt.verdict, Verdict::Open { moves: 1.. }) => None,
@@ -155,19 +148,28 @@ impl Session {
         self.now_us() - last_us > solution_us + PATIENCE_US
     }
 
-    /// None: nothing is asked of the reader.
-    pub(super) fn shown_practice(&self) -> Option<Rc<Practice>> {
+    /// `None` if nothing is asked of the reader.
+    pub(super) fn practice_view(&self) -> Option<Rc<Practice>> {
         let now = self.timeline.moment();
         let practice = Practice {
             goals: self
                 .goal_attempt()
                 .map_or_else(Vec::new, |attempt| attempt.judge.percents(now)),
-            attempt: self.shown_attempt(),
+            attempt: self.attempt_view(),
             guess: self.guess(),
             asks_questions: self.questions.are_on(),
-            prediction: self.shown_prediction(),
+            prediction: self.prediction_view(),
             ..self.limits()
         };
         (practice != Practice::default()).then(|| Rc::new(practice))
+    }
+}
+
+/// The first moment, up to time `us`, at which the judge's goals are met.
+pub(super) fn solved_before(judge: &mut Judge, recording: &Recording, us: u64) -> Option<Moment> {
+    let (step, at) = (u64::MAX, Instant(us));
+    match judge.verdict(recording, Moment { step, at }) {
+        Verdict::Solved { at, .. } => Some(at),
+        _ => None,
     }
 }

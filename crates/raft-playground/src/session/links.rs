@@ -14,8 +14,8 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
     let side = |NodeId(id): NodeId| sides.get(usize::try_from(id).ok()?.checked_sub(1)?);
     let is_across = |a, b| side(a) != side(b);
     let reaches = |from, to| !is_across(from, to) && !network.is_cut(from, to);
-    let is_news = ids().any(|a| ids().any(|b| is_across(a, b) && !network.is_cut(a, b)));
-    if !is_news {
+    let cuts_anything = ids().any(|a| ids().any(|b| is_across(a, b) && !network.is_cut(a, b)));
+    if !cuts_anything {
         return Vec::new();
     }
     // A server belongs to a group if it is connected to any member, in at least one direction.

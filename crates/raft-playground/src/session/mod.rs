@@ -55,28 +55,27 @@ pub use crate::model::Action;
 use crate::explain::event::select_vote;
 use crate::model::MessageKind;
 use crate::model::figure::Lights;
-use crate::view::{Builder, latest_kinds, lights, menu};
+use crate::view::{SceneBuilder, latest_kinds, lights, menu};
 use announcements::Narration;
 use branches::TimeView;
 use examples::ExampleState;
 use first_steps::FirstSteps;
-use phrases::Awaited;
+use phrases::StopCondition;
 use playback::Playback;
 use predictions::Questions;
 use scene_cache::SceneCache;
 use selecting::Selected;
-use undo::Changes;
+use undo::UndoStack;
 
 /// A session starts this long before the first election timeout.
 const OPENING_US: u64 = 20_000;
 
-/// See the [module](self).
 #[derive(Debug)]
 pub struct Session {
     timeline: Timeline,
     playback: Playback,
     /// What the user did to the cluster, for undo.
-    changes: Changes,
+    undo_stack: UndoStack,
     selected: Selected,
     time_view: TimeView,
     feedback: Feedback,
@@ -84,12 +83,12 @@ pub struct Session {
 
     first_steps: FirstSteps,
     example: ExampleState,
-    /// The history of the next example, if it has been played already.
+    /// The next example's history, if it has been simulated already.
     prepared_history: Option<Box<Timeline>>,
-    awaited: Awaited,
+    stop_condition: StopCondition,
     questions: Questions,
 
-    builder: Builder,
+    builder: SceneBuilder,
     scene_cache: SceneCache,
 }
 
@@ -104,13 +103,12 @@ enum Feedback {
     },
     /// The followed write will make no progress soon.
     WriteIsStuck,
-    /// In the tour, the user tried to write while nobody led.
+    /// In the tour, the user tried to write while there was no leader.
     WroteTooEarly,
 }
 
 impl Session {
     /// A paused session with five servers, just before their first election.
-    #[must_use]
     pub fn new(seed: u64) -> Session {
         Session::with_config(Config::default(), seed)
     }
@@ -120,12 +118,11 @@ impl Session {
     /// # Panics
     ///
     /// If `config` does not pass [`Config::check`].
-    #[must_use]
     pub fn with_config(config: Config, seed: u64) -> Session {
         let timeline = Timeline::new(config, seed);
         let mut session = Session {
             playback: Playback::new(SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN),
-            changes: Changes::default(),
+            undo_stack: UndoStack::default(),
             selected: Selected::default(),
             time_view: TimeView::new(),
             feedback: Feedback::None,
@@ -133,9 +130,9 @@ impl Session {
             first_steps: FirstSteps::default(),
             example: ExampleState::None,
             prepared_history: None,
-            awaited: Awaited::Nothing,
+            stop_condition: StopCondition::Nothing,
             questions: Questions::Off,
-            builder: Builder::default(),
+            builder: SceneBuilder::default(),
             scene_cache: SceneCache::default(),
             timeline,
         };
@@ -148,16 +145,16 @@ impl Session {
     pub fn update(&mut self, action: Action) {
         self.begin_action(&action);
         let leader = self.world().leader();
-        self.carry_out(action);
+        self.dispatch(action);
         self.follow_cursor();
         self.ask_about_commands(leader);
         self.scene_cache.invalidate_all();
     }
 
-    /// Ends what lasts only until the next action of this kind.
+    /// Clears the state that this action ends.
     fn begin_action(&mut self, action: &Action) {
         self.feedback = Feedback::None;
-        self.changes.begin();
+        self.undo_stack.begin();
         if !matches!(action, Action::SeekTo { .. }) {
             self.complete_story();
         }
@@ -170,20 +167,20 @@ impl Session {
         {
             attempt.refusal = None;
         }
-        if self.awaited.is_goal() && (action.changes_cluster() || action.begins_anew()) {
-            self.awaited = Awaited::Over(Wait::Interrupted);
+        if self.stop_condition.is_goal() && (action.changes_cluster() || action.begins_anew()) {
+            self.stop_condition = StopCondition::Over(Wait::Interrupted);
         }
     }
 
     /// Works out what follows from the recording and the cursor: the caption that has been reached, the goals that are met,
     /// and whether the open question is still about this history.
     fn follow_cursor(&mut self) {
-        self.find_caption();
+        self.sync_caption();
         self.check_goals();
         self.close_outdated_question();
     }
 
-    fn carry_out(&mut self, action: Action) {
+    fn dispatch(&mut self, action: Action) {
         match action {
             _ if self.is_too_early(&action) => self.feedback = Feedback::WroteTooEarly,
             Action::Play => self.play(),
@@ -239,7 +236,7 @@ impl Session {
             Action::ToggleSwitch(switch) => self.commands(switch.toggle(self.world()).into_iter().collect()),
             Action::SwitchAllRulesOn => self.switch_all_rules_on(),
             Action::Undo => self.undo(),
-            Action::TakeFirstStep(place) => self.take_first_step(place),
+            Action::TakeFirstStep(index) => self.take_first_step(index),
             Action::OpenExample { example, stop } => self.open_example(example, stop),
             Action::NextStop => self.next_stop(),
             Action::GoToStop(stop) => self.go_to_stop(stop),
@@ -261,7 +258,7 @@ impl Session {
             }
 
             Action::TogglePanel(panel) => self.time_view.toggle(panel),
-            Action::MoveDiagram(from_us) => self.time_view.diagram.window.look(from_us),
+            Action::MoveDiagram(from_us) => self.time_view.diagram.window.move_to(from_us),
             Action::ZoomDiagram { closer, about_us } => {
                 self.time_view
                     .diagram
@@ -269,12 +266,12 @@ impl Session {
                     .zoom(closer, about_us, self.world().now().0);
             }
             Action::CycleBranches => self.switch_to_branch(0),
-            Action::SwitchBranch(place) => self.switch_to_branch(place),
-            Action::Compare(place) => {
-                if place.is_some() {
+            Action::SwitchBranch(index) => self.switch_to_branch(index),
+            Action::Compare(index) => {
+                if index.is_some() {
                     self.playback.pause();
                 }
-                self.time_view.compared = place;
+                self.time_view.compared = index;
             }
         }
     }
@@ -285,57 +282,47 @@ impl Session {
     }
 
     /// The time at the cursor, in microseconds of cluster time.
-    #[must_use]
     pub fn now_us(&self) -> u64 {
         self.world().now().0
     }
 
     /// The end of the history so far, in microseconds of cluster time.
-    #[must_use]
     pub fn end_us(&self) -> u64 {
         self.timeline.end().at.0
     }
 
-    #[must_use]
     pub fn is_playing(&self) -> bool {
         self.playback.is_playing()
     }
 
-    #[must_use]
     pub fn seed(&self) -> u64 {
         self.timeline.recording().seed
     }
 
     /// The hash over all events up to the cursor.
-    #[must_use]
     pub fn trace_hash(&self) -> u64 {
         self.world().trace_hash().0
     }
 
     /// The recording, and the moment at the cursor.
-    #[must_use]
     pub fn recorded(&self) -> (Recording, Moment) {
         (self.timeline.recording().clone(), self.timeline.moment())
     }
 
     /// The kinds of the latest messages, also of those that have arrived.
-    #[must_use]
     pub fn latest_messages(&self) -> Vec<MessageKind> {
         latest_kinds(&self.timeline)
     }
 
-    /// What is lit in the figure of the rules.
-    #[must_use]
+    /// The highlighted clauses in the figure of the rules.
     pub fn lights(&self) -> Lights {
         lights(&self.timeline)
     }
 
-    #[must_use]
     pub fn world(&self) -> &World {
         self.timeline.world()
     }
 
-    #[must_use]
     pub fn timeline(&self) -> &Timeline {
         &self.timeline
     }

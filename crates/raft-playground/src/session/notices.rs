@@ -18,17 +18,12 @@ pub struct Notice {
 impl Session {
     /// What has happened since the last call, oldest first. Events that the cursor jumped over are not included.
     pub fn notices(&mut self) -> Vec<Notice> {
-        if self.narration.is_behind {
+        if self.narration.is_outdated {
             return Vec::new();
         }
-        let until = self.world().events();
-        let lines = self
-            .narration
-            .narrator
-            .lines_between(self.narration.last_announced, until)
-            .iter();
+        let lines = self.unannounced_lines().iter();
         let notices = lines.filter_map(|line| notice(&line.story)).collect();
-        self.narration.last_announced = until;
+        self.narration.last_announced = self.world().events();
         notices
     }
 }

@@ -61,7 +61,6 @@ fn dial_name(dial: Dial) -> &'static str {
 impl Session {
     /// The current options of the cluster, in the order of [`OPTIONS`]. [`read_options`] reads them. A default is an
     /// empty value. After an example was closed, they are those of the next cluster.
-    #[must_use]
     pub fn options(&self) -> Vec<(&'static str, String)> {
         let next = self.next_cluster();
         let world = next.as_ref().map_or(self.world(), Timeline::world);
@@ -94,9 +93,7 @@ impl Session {
     }
 }
 
-/// The configuration with these options, each a name and a value. What cannot be read keeps its default, and is
-/// explained.
-#[must_use]
+/// Builds a configuration from name-value pairs. An invalid option keeps its default and is reported.
 pub fn read_options<'a>(options: impl IntoIterator<Item = (&'a str, &'a str)>) -> (Config, Vec<Text>) {
     let mut config = Config::default();
     let mut problems = Vec::new();
@@ -162,30 +159,21 @@ fn set(config: &mut Config, name: &str, value: &str) -> Result<(), Text> {
 }
 
 /// Reads a number of servers.
-///
-/// # Errors
-///
-/// What is wrong, for the user.
+/// The error is a message for the user.
 pub fn parse_nodes(text: &str) -> Result<u64, Text> {
     let nodes = parse_whole(text).filter(|nodes| (1..=Config::SERVERS_MAX).contains(nodes));
     nodes.ok_or_else(|| problems::bad_nodes(text, Config::SERVERS_MAX))
 }
 
 /// Reads the number of automatic writes in one second of the cluster.
-///
-/// # Errors
-///
-/// What is wrong, for the user.
+/// The error is a message for the user.
 pub fn parse_writes(text: &str) -> Result<u64, Text> {
     let writes = parse_whole(text).filter(|&writes| writes <= WRITES_PER_SECOND_MAX);
     writes.ok_or_else(|| problems::bad_writes(text, WRITES_PER_SECOND_MAX))
 }
 
 /// Reads a seed: a decimal number of 64 bits.
-///
-/// # Errors
-///
-/// What is wrong, for the user.
+/// The error is a message for the user.
 pub fn parse_seed(text: &str) -> Result<u64, Text> {
     parse_whole(text).ok_or_else(|| problems::bad_seed(text))
 }

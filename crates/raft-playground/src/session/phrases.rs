@@ -1,44 +1,41 @@
-//! What the text around a playground asks of it in the language of scenarios: do this, is that so, play until.
+//! Requests from the embedding page, in the scenario language: run an instruction, test a condition, play until a goal.
 
 use playground_text::{Lang, Text, problems};
-use raft_core::Instant;
-use raft_scenario::{Judge, Phrase, PhraseError, Verdict};
+use raft_scenario::{Judge, Phrase, PhraseError};
 use raft_sim::Moment;
 
+use super::goals::solved_before;
 use super::{Action, Session};
 use crate::view::in_language;
 
-/// What time is to stop for.
+/// The goal at which playback should stop.
 #[derive(Debug, Default)]
-pub(super) enum Awaited {
+pub(super) enum StopCondition {
     #[default]
     Nothing,
     Goal(Box<Judge>),
-    /// The page has not been told yet.
+    /// The wait has ended, but the page has not been notified yet.
     Over(Wait),
 }
 
 /// How the wait for a goal has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// Time has stopped there.
+    /// Playback has paused at the goal.
     Reached,
     /// Somebody has changed the cluster, so the goal may never come, or mean something else.
     Interrupted,
 }
 
-impl Awaited {
+impl StopCondition {
     pub(super) fn is_goal(&self) -> bool {
-        matches!(self, Awaited::Goal(_))
+        matches!(self, StopCondition::Goal(_))
     }
 }
 
 impl Session {
     /// Carries out an instruction, such as `time out S3`.
-    ///
-    /// # Errors
-    ///
-    /// Why nothing was done.
+    /// The error says why nothing was done.
     pub fn perform(&mut self, instruction: &str, lang: Lang) -> Result<(), Text> {
         let commands = Phrase(instruction).commands(&self.timeline);
         let commands = commands.map_err(|error| problem(instruction, &error, lang))?;
@@ -47,47 +44,39 @@ impl Session {
     }
 
     /// Whether a condition is true at the cursor.
-    ///
-    /// # Errors
-    ///
-    /// Why it is no condition.
+    /// Fails if the text is not a valid condition.
     pub fn holds(&self, condition: &str, lang: Lang) -> Result<bool, Text> {
         let holds = Phrase(condition).holds(&self.timeline);
         holds.map_err(|error| problem(condition, &error, lang))
     }
 
     /// Makes time stop at the first moment from now on at which a goal is met, and not at a violation before that.
-    ///
-    /// # Errors
-    ///
-    /// Why it is no goal.
+    /// Fails if the text is not a valid goal.
     pub fn stop_when(&mut self, goal: &str, lang: Lang) -> Result<(), Text> {
         let judge = Phrase(goal).judge(&self.timeline);
-        self.awaited = Awaited::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
+        self.stop_condition = StopCondition::Goal(Box::new(judge.map_err(|error| problem(goal, &error, lang))?));
         Ok(())
     }
 
-    /// Takes back [`Session::stop_when`].
+    /// Cancels [`Session::stop_when`].
     pub fn forget_stop(&mut self) {
-        self.awaited = Awaited::Nothing;
+        self.stop_condition = StopCondition::Nothing;
     }
 
-    /// How that wait has ended, if it has since the last call.
+    /// How the wait for a goal ended, if it has ended since the last call.
     pub fn take_wait(&mut self) -> Option<Wait> {
-        let Awaited::Over(wait) = self.awaited else { return None };
+        let StopCondition::Over(wait) = self.stop_condition else {
+            return None;
+        };
         self.forget_stop();
         Some(wait)
     }
 
-    pub(super) fn awaited_before(&mut self, us: u64) -> Option<Moment> {
-        let Awaited::Goal(judge) = &mut self.awaited else {
+    pub(super) fn stop_condition_met_before(&mut self, us: u64) -> Option<Moment> {
+        let StopCondition::Goal(judge) = &mut self.stop_condition else {
             return None;
         };
-        let (step, at) = (u64::MAX, Instant(us));
-        match judge.verdict(self.timeline.recording(), Moment { step, at }) {
-            Verdict::Solved { at, .. } => Some(at),
-            _ => None,
-        }
+        solved_before(judge, self.timeline.recording(), us)
     }
 }
 

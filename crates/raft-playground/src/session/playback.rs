@@ -8,7 +8,7 @@ const CATCH_UP_US_MAX: u64 = 250_000;
 /// Converts the real time between frames into time of the history.
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
-    state: State,
+    state: PlayState,
     slowdown_milli: u64,
     slowdown_milli_min: u64,
     /// The real time that has not filled a whole microsecond of the history yet, in thousandths of a microsecond.
@@ -16,10 +16,10 @@ pub(crate) struct Playback {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
+enum PlayState {
     Playing,
     Paused,
-    /// Only while the user follows a write. Time resumes when its details are closed.
+    /// Paused while the user follows a write. Playback resumes when the write's details are closed.
     PausedForWrite,
 }
 
@@ -27,7 +27,7 @@ impl Playback {
     /// Paused. `slowdown_milli_min` is the fastest speed that can be set.
     pub(crate) fn new(slowdown_milli: u64, slowdown_milli_min: u64) -> Playback {
         Playback {
-            state: State::Paused,
+            state: PlayState::Paused,
             slowdown_milli,
             slowdown_milli_min,
             remainder_milli: 0,
@@ -35,33 +35,33 @@ impl Playback {
     }
 
     pub(crate) fn is_playing(&self) -> bool {
-        self.state == State::Playing
+        self.state == PlayState::Playing
     }
 
     pub(crate) fn play(&mut self) {
-        self.state = State::Playing;
+        self.state = PlayState::Playing;
     }
 
     pub(crate) fn pause(&mut self) {
         if self.is_playing() {
-            self.state = State::Paused;
+            self.state = PlayState::Paused;
         }
     }
 
     pub(crate) fn pause_for_write(&mut self) {
         if self.is_playing() {
-            self.state = State::PausedForWrite;
+            self.state = PlayState::PausedForWrite;
         }
     }
 
     pub(crate) fn is_paused_for_write(&self) -> bool {
-        self.state == State::PausedForWrite
+        self.state == PlayState::PausedForWrite
     }
 
-    /// Time will not resume by itself any more.
+    /// Cancels the automatic resume after a followed write.
     pub(crate) fn forget_write(&mut self) {
         if self.is_paused_for_write() {
-            self.state = State::Paused;
+            self.state = PlayState::Paused;
         }
     }
 

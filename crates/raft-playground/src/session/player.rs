@@ -18,13 +18,13 @@ pub trait Player {
     /// Everything at the cursor. Returns the same `Rc` until something changes.
     fn scene(&mut self) -> Rc<Scene>;
 
-    /// The same for a frame while it plays: all parts but the ring may be a little old.
+    /// The scene for a frame during playback: everything but the ring may be slightly out of date.
     fn scene_while_playing(&mut self) -> Rc<Scene>;
 
-    /// A scene in which perhaps only the ring is up to date.
+    /// A scene in which only the ring is guaranteed to be up to date.
     fn ring_scene(&mut self) -> Rc<Scene>;
 
-    /// What the user has done, and what has come of requests, since the last call of [`Player::notices`].
+    /// The user's last action and the results of requests since the last call of [`Player::notices`].
     fn announcements(&mut self) -> Vec<Text> {
         Vec::new()
     }
@@ -58,11 +58,7 @@ impl Player for Session {
     }
 
     fn announcements(&mut self) -> Vec<Text> {
-        if self.narration.is_behind {
-            Vec::new()
-        } else {
-            self.take_announcements()
-        }
+        self.take_announcements()
     }
 
     fn notices(&mut self) -> Vec<Notice> {

@@ -17,15 +17,15 @@ impl Session {
             return;
         }
         self.complete_story();
-        let of_run = self.slowdown_of_run().or(self.slowdown_of_prediction());
-        let slowdown_milli = of_run.unwrap_or(self.current_slowdown());
+        let run_slowdown = self.run_slowdown().or(self.prediction_slowdown());
+        let slowdown_milli = run_slowdown.unwrap_or(self.current_slowdown());
         let us = self.playback.advance_us(elapsed_us, slowdown_milli);
         let before = (self.world().steps(), self.span_us());
         let to = self.now_us() + us;
         if !self.stop_before(to) {
             self.play_to(to);
         }
-        self.check_steps();
+        self.check_progress();
         self.scene_cache.frame_took(elapsed_us);
         // The diagram moves on even if nothing happens.
         if before != (self.world().steps(), self.span_us()) || self.has_left_diagram() {
@@ -53,9 +53,9 @@ impl Session {
     /// Simulates one step. If it violates a property, selects the guarantees and returns true.
     pub(super) fn step_and_check(&mut self) -> bool {
         self.step();
-        // An example says itself what has been violated, and so does a text that waits for a goal.
-        let is_told = self.end_of_run().is_some() || self.awaited.is_goal();
-        let violated = self.violated_just_now().filter(|_| !is_told);
+        // An example explains the violation itself, and so does a page that is waiting for a goal.
+        let is_expected = self.run_target().is_some() || self.stop_condition.is_goal();
+        let violated = self.violated_just_now().filter(|_| !is_expected);
         if violated.is_some() {
             self.select(Selection::Guarantees);
         }

@@ -1,5 +1,5 @@
-//! Predictions in the running cluster: right after the reader has done something, time stops for a question. A guess
-//! runs on to the moment that answers it.
+//! Predictions in the running cluster: right after the reader acts, playback pauses for a question. After a guess it
+//! runs to the moment that answers the question.
 
 use raft_core::NodeId;
 use raft_sim::{Command, Moment};
@@ -18,14 +18,14 @@ pub(super) enum Questions {
     Off,
     /// The user's next command may raise a question.
     On,
-    Open(Box<Asked>),
+    Open(Box<OpenQuestion>),
 }
 
 #[derive(Debug)]
-pub(super) struct Asked {
+pub(super) struct OpenQuestion {
     question: Question,
     guess: Option<usize>,
-    /// The commands of the history that it is about.
+    /// The commands of the history that the question is about.
     commands: Vec<(Moment, Command)>,
 }
 
@@ -39,14 +39,14 @@ impl Questions {
     }
 
     pub(super) fn close(&mut self) {
-        *self = self.in_another_cluster();
+        *self = self.carried_over();
     }
 
-    pub(super) fn in_another_cluster(&self) -> Questions {
+    pub(super) fn carried_over(&self) -> Questions {
         if self.are_on() { Questions::On } else { Questions::Off }
     }
 
-    fn open(&self) -> Option<&Asked> {
+    fn open(&self) -> Option<&OpenQuestion> {
         let Questions::Open(asked) = self else { return None };
         Some(asked)
     }
@@ -56,21 +56,21 @@ impl Session {
     /// Closes a question about another history or a later moment, and an answered one when time goes on.
     pub(super) fn close_outdated_question(&mut self) {
         let (recorded, now) = (&self.timeline.recording().commands, self.timeline.moment());
-        let is_elsewhere = |asked: &Asked| asked.commands != *recorded || now < asked.question.asked_at;
+        let is_elsewhere = |asked: &OpenQuestion| asked.commands != *recorded || now < asked.question.asked_at;
         if self.questions.open().is_some_and(is_elsewhere) || self.unanswered().is_none() && self.playback.is_playing()
         {
             self.questions.close();
         }
     }
 
-    /// Asks about the commands that the current action has recorded. Before the action, `leader` led.
+    /// Asks about the commands that the current action has recorded. `leader` was the leader before the action.
     pub(super) fn ask_about_commands(&mut self, leader: Option<NodeId>) {
         // The tour and the puzzles have questions of their own.
         let asks = self.questions.are_on() && self.goal_attempt().is_none();
-        let commands = self.changes.just_recorded().filter(|_| asks);
+        let commands = self.undo_stack.just_recorded().filter(|_| asks);
         if let Some(question) = commands.and_then(|commands| questions::after(&self.timeline, commands, leader)) {
             let (guess, commands) = (None, self.timeline.recording().commands.clone());
-            self.questions = Questions::Open(Box::new(Asked {
+            self.questions = Questions::Open(Box::new(OpenQuestion {
                 question,
                 guess,
                 commands,
@@ -81,7 +81,7 @@ impl Session {
     }
 
     pub(super) fn predict(&mut self, choice: usize) {
-        let is_open = |asked: &Asked| asked.guess.is_none() && choice < asked.question.choices.len();
+        let is_open = |asked: &OpenQuestion| asked.guess.is_none() && choice < asked.question.choices.len();
         if self.unanswered().is_some_and(is_open)
             && let Questions::Open(asked) = &mut self.questions
         {
@@ -91,12 +91,12 @@ impl Session {
     }
 
     /// Where time will stop for the answer.
-    pub(super) fn end_of_prediction(&self) -> Option<Moment> {
+    pub(super) fn prediction_target(&self) -> Option<Moment> {
         Some(self.unanswered()?.question.decided_at)
     }
 
-    /// The speed while time runs to the answer, if that of the reader would take too long.
-    pub(super) fn slowdown_of_prediction(&self) -> Option<u64> {
+    /// The speed while playback runs to the answer: the reader's speed, or faster if that would take too long.
+    pub(super) fn prediction_slowdown(&self) -> Option<u64> {
         let Question {
             asked_at, decided_at, ..
         } = self.unanswered().filter(|it| it.guess.is_some())?.question;
@@ -104,8 +104,8 @@ impl Session {
         Some(milli.clamp(1, self.current_slowdown()))
     }
 
-    pub(super) fn shown_prediction(&self) -> Option<Prediction> {
-        let Asked { question, guess, .. } = self.questions.open()?;
+    pub(super) fn prediction_view(&self) -> Option<Prediction> {
+        let OpenQuestion { question, guess, .. } = self.questions.open()?;
         Some(Prediction {
             question: question.words.clone(),
             choices: question.choices.clone(),
@@ -114,7 +114,7 @@ impl Session {
         })
     }
 
-    fn unanswered(&self) -> Option<&Asked> {
+    fn unanswered(&self) -> Option<&OpenQuestion> {
         let asked = self.questions.open();
         asked.filter(|asked| self.timeline.moment() < asked.question.decided_at)
     }

@@ -8,9 +8,8 @@ use raft_scenario::Verdict;
 use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
 
 use super::goals::GoalAttempt;
-use super::undo::Changes;
+use super::undo::UndoStack;
 use super::{Session, sharing, speed};
-use crate::explain::story::Narrator;
 use crate::model::example::Example;
 use crate::model::menu::ServerMenu;
 use crate::model::network::Preset;
@@ -18,7 +17,8 @@ use crate::model::practice::{Attempt, Outcome, Practice, RowButton};
 use crate::model::{Action, Selection};
 use crate::view::{menu, objections};
 
-/// A puzzle runs so fast that its solution takes at most this much real time, unless the reader has chosen a speed.
+/// A puzzle runs fast enough for its solution to take at most this much real time, unless the reader has chosen a
+/// speed.
 const SOLUTION_US_MAX: u64 = 15_000_000;
 /// The latest moment that a link is checked up to: ten minutes of a quiet cluster. More would block the page.
 const PROOF_END: Moment = Moment {
@@ -29,7 +29,7 @@ const PROOF_END: Moment = Moment {
 /// A puzzle that the reader has solved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solution {
-    /// Its name in links.
+    /// The puzzle's id in links.
     pub puzzle: Rc<str>,
     pub moves: u64,
     /// The code that proves it.
@@ -37,7 +37,6 @@ pub struct Solution {
 }
 
 /// Checks the code in a link to a solution.
-#[must_use]
 pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
     let Some(mut attempt) = Code::decode(&puzzle.code)
         .ok()
@@ -51,7 +50,7 @@ pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
     }
 }
 
-fn begin(puzzle: &Example, recording: &Recording) -> Option<Box<GoalAttempt>> {
+fn begin(puzzle: &Example, recording: &Recording) -> Option<GoalAttempt> {
     let task = puzzle.stops.first().filter(|_| puzzle.puzzle().is_some())?;
     GoalAttempt::begin(task.exercise.as_ref()?, recording, task.moment())
 }
@@ -104,7 +103,7 @@ impl Session {
         let end = match attempt.judge.verdict(&recording, until) {
             Verdict::Solved { at, .. } => at,
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
-            // Nothing says that such a history can be shown.
+            // Such a history may not be safe to replay.
             verdict @ (Verdict::OtherStart | Verdict::Forged) => {
                 if let Outcome::Void(why) = objections::outcome(verdict) {
                     attempt.refusal = Some(words::link_does_not_count(why));
@@ -116,30 +115,25 @@ impl Session {
         self.show_history(recording, end);
     }
 
-    /// The moves that came with a link are the reader's own, from before a reload.
+    /// Treats the moves that came with a link as the reader's own, from before a reload.
     pub fn adopt_attempt(&mut self) {
-        self.goal_attempt_mut()
-            .into_iter()
-            .for_each(|attempt| attempt.link = None);
+        if let Some(attempt) = self.goal_attempt_mut() {
+            attempt.link = None;
+        }
         self.scene_cache.invalidate_all();
     }
 
-    /// Nothing before it can be undone, so that one undo too many does not leave the puzzle.
+    /// Replaces the history and clears the undo stack, so that one undo too many does not leave the puzzle.
     fn show_history(&mut self, recording: Recording, moment: Moment) {
-        self.timeline = Timeline::replay(recording);
-        self.narration.narrator = Narrator::new(&self.timeline);
-        self.changes = Changes::default();
+        self.replace_timeline(Timeline::replay(recording));
+        self.undo_stack = UndoStack::default();
         self.playback.pause();
-        self.time_view.compared = None;
-        self.builder.mark_history_changed();
-        self.time_view.diagram.invalidate();
         self.timeline.seek(moment);
         self.select(Selection::Nothing);
         self.finish_jump();
     }
 
     /// The code of the reader's attempt: up to where it solves the puzzle, or else up to the cursor. None without any move.
-    #[must_use]
     pub fn proof(&self) -> Option<String> {
         let end = match self.attempt()?.verdict {
             Verdict::Solved { at, .. } => at,
@@ -157,11 +151,11 @@ impl Session {
     pub fn take_solution(&mut self) -> Option<Solution> {
         let attempt = self
             .attempt()
-            .filter(|attempt| attempt.link.is_none() && attempt.told != Some(attempt.verdict))?;
+            .filter(|attempt| attempt.link.is_none() && attempt.reported != Some(attempt.verdict))?;
         let verdict @ Verdict::Solved { moves, .. } = attempt.verdict else {
             return None;
         };
-        self.goal_attempt_mut()?.told = Some(verdict);
+        self.goal_attempt_mut()?.reported = Some(verdict);
         Some(Solution {
             puzzle: self.example.open()?.example.id.clone(),
             moves,
@@ -200,7 +194,7 @@ impl Session {
         Some(objections::why_not(objection))
     }
 
-    pub(super) fn shown_attempt(&self) -> Option<Attempt> {
+    pub(super) fn attempt_view(&self) -> Option<Attempt> {
         let attempt = self.attempt()?;
         Some(Attempt {
             outcome: objections::outcome(attempt.verdict),
@@ -211,7 +205,7 @@ impl Session {
         })
     }
 
-    /// What the puzzle forbids of the buttons, of the menu and the details that are open, and of the settings.
+    /// Which buttons, settings, menu items and actions in the open details the puzzle forbids.
     pub(super) fn limits(&self) -> Practice {
         if self.attempt().is_none() {
             return Practice::default();
@@ -248,7 +242,7 @@ impl Session {
 
     /// Commands like those that an action of a button or a menu would record.
     fn commands_of(&self, action: &Action) -> Vec<Command> {
-        let (world, client) = (self.world(), self.own_client());
+        let (world, client) = (self.world(), self.user_client());
         let to_leader = |ask: Command| world.leader().into_iter().fold(ask, Command::to);
         match *action {
             Action::Do(ref command) => vec![command.clone()],

@@ -1,4 +1,4 @@
-//! Caches scenes, and decides how often the parts are updated that people read.
+//! Caches scenes, and decides how often the text panels are updated.
 //!
 //! While the session plays, the ring and its messages are updated with every event. The logs, the story and the lanes
 //! are updated at most four times a second, because nobody reads faster, and less often on slow machines, where the
@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::{Feedback, Session};
 use crate::model::branches::Branches;
 use crate::model::{Scene, TimePanel};
-use crate::view::View;
+use crate::view::SessionView;
 
 /// The shortest time between two updates of these parts, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
@@ -20,7 +20,7 @@ const INTERVAL_US_MAX: u64 = 3_000_000;
 /// Between these limits, the updates take at most one tenth of the time.
 const TIME_SHARE: u64 = 10;
 /// An update is drawn over this many frames, see [`DrawScheduler`](crate::view::DrawScheduler).
-const FRAMES_AFTERWARDS: u32 = 6;
+const DRAW_FRAMES: u32 = 6;
 /// The assumed minimum for the time between frames.
 const FRAME_US_MIN: u64 = 8_000;
 
@@ -28,7 +28,7 @@ const FRAME_US_MIN: u64 = 8_000;
 #[derive(Debug)]
 pub(super) struct SceneCache {
     /// The complete scene; `None` after a change.
-    whole: Option<Rc<Scene>>,
+    complete: Option<Rc<Scene>>,
     /// A scene in which only the ring is up to date; `None` after a change.
     ring_only: Option<Rc<Scene>>,
     /// The time since the last complete scene.
@@ -36,33 +36,33 @@ pub(super) struct SceneCache {
     /// The time after which the next complete scene is due.
     interval_us: u64,
     /// How many of the next frames may still be slow because of the last update.
-    frames_afterwards: u32,
+    draw_frames_left: u32,
     /// The total time of those frames so far.
-    took_us: u64,
+    draw_us: u64,
     /// The average time of all other frames.
-    usual_us: u64,
+    baseline_us: u64,
     /// Whether there was such a frame since the last update.
-    is_usual_known: bool,
+    has_baseline: bool,
 }
 
 impl Default for SceneCache {
     fn default() -> SceneCache {
         SceneCache {
-            whole: None,
+            complete: None,
             ring_only: None,
             age_us: 0,
             interval_us: INTERVAL_US_MIN,
-            frames_afterwards: 0,
-            took_us: 0,
-            usual_us: FRAME_US_MIN,
-            is_usual_known: false,
+            draw_frames_left: 0,
+            draw_us: 0,
+            baseline_us: FRAME_US_MIN,
+            has_baseline: false,
         }
     }
 }
 
 impl SceneCache {
     pub(super) fn invalidate(&mut self) {
-        self.whole = None;
+        self.complete = None;
         self.ring_only = None;
     }
 
@@ -75,18 +75,18 @@ impl SceneCache {
     /// Adapts the update interval to the time that the last frame took.
     pub(super) fn frame_took(&mut self, elapsed_us: u64) {
         self.age_us += elapsed_us;
-        if self.frames_afterwards == 0 {
+        if self.draw_frames_left == 0 {
             // Limits the influence of a single slow frame.
-            let usual_us = elapsed_us.min(2 * self.usual_us.max(FRAME_US_MIN));
-            self.usual_us = (3 * self.usual_us + usual_us) / 4;
-            self.is_usual_known = true;
+            let baseline_us = elapsed_us.min(2 * self.baseline_us.max(FRAME_US_MIN));
+            self.baseline_us = (3 * self.baseline_us + baseline_us) / 4;
+            self.has_baseline = true;
             return;
         }
-        self.frames_afterwards -= 1;
-        self.took_us += elapsed_us;
-        if self.frames_afterwards == 0 {
-            let usual_us = u64::from(FRAMES_AFTERWARDS) * self.usual_us;
-            let interval_us = self.took_us.saturating_sub(usual_us).saturating_mul(TIME_SHARE);
+        self.draw_frames_left -= 1;
+        self.draw_us += elapsed_us;
+        if self.draw_frames_left == 0 {
+            let baseline_us = u64::from(DRAW_FRAMES) * self.baseline_us;
+            let interval_us = self.draw_us.saturating_sub(baseline_us).saturating_mul(TIME_SHARE);
             self.interval_us = interval_us.clamp(INTERVAL_US_MIN, INTERVAL_US_MAX);
         }
     }
@@ -95,19 +95,19 @@ impl SceneCache {
 impl Session {
     /// The complete scene. Returns the same `Rc` until something changes.
     pub fn scene(&mut self) -> Rc<Scene> {
-        if let Some(scene) = &self.scene_cache.whole {
+        if let Some(scene) = &self.scene_cache.complete {
             return scene.clone();
         }
         self.complete_story();
         self.update_comparison();
         let scene = self.build_scene(false);
         self.scene_cache = SceneCache {
-            whole: Some(scene.clone()),
+            complete: Some(scene.clone()),
             ring_only: self.scene_cache.ring_only.take(),
             age_us: 0,
-            frames_afterwards: FRAMES_AFTERWARDS,
-            took_us: 0,
-            is_usual_known: false,
+            draw_frames_left: DRAW_FRAMES,
+            draw_us: 0,
+            has_baseline: false,
             ..self.scene_cache
         };
         scene
@@ -119,17 +119,22 @@ impl Session {
             age_us, interval_us, ..
         } = self.scene_cache;
         // Between two updates there must be a normal frame to compare with.
-        let is_due = self.scene_cache.is_usual_known && age_us >= interval_us;
+        let is_due = self.scene_cache.has_baseline && age_us >= interval_us;
         if !self.playback.is_playing() || is_due || age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram() {
             return self.scene();
         }
         self.ring_scene()
     }
 
-    /// A scene in which perhaps only the ring and its messages are up to date, so that they can follow a pointer that drags
-    /// the time.
+    /// A scene in which only the ring and its messages are guaranteed to be up to date, so that they can keep up while
+    /// the user drags the timeline.
     pub fn ring_scene(&mut self) -> Rc<Scene> {
-        if let Some(scene) = self.scene_cache.whole.as_ref().or(self.scene_cache.ring_only.as_ref()) {
+        if let Some(scene) = self
+            .scene_cache
+            .complete
+            .as_ref()
+            .or(self.scene_cache.ring_only.as_ref())
+        {
             return scene.clone();
         }
         let scene = self.build_scene(true);
@@ -144,20 +149,16 @@ impl Session {
 
     fn build_scene(&mut self, ring_only: bool) -> Rc<Scene> {
         let shows_branches = self.time_view.panel == TimePanel::Branches && !ring_only;
-        let mut view = View {
+        let mut view = SessionView {
             ring_only,
             branch_list: shows_branches.then(|| Branches::of(&self.timeline, self.time_view.comparison.clone())),
-            held: match self.feedback {
+            dragged: match self.feedback {
                 Feedback::DraggedMessage { message, by_us } => Some((message, by_us)),
                 _ => None,
             },
             is_stuck: self.feedback == Feedback::WriteIsStuck,
-            next_write: if ring_only {
-                Default::default()
-            } else {
-                self.next_write()
-            },
-            next_read: if ring_only { String::new() } else { self.next_read() },
+            next_write: Default::default(),
+            next_read: String::new(),
             selection: self.selected.current,
             can_go_back: self.can_go_back(),
             marked: self.selected.server,
@@ -171,9 +172,11 @@ impl Session {
             branches: self.timeline.branches().len() as u64,
         };
         if !ring_only {
-            view.first_steps = self.show_first_steps();
-            view.example = self.shown_example();
-            view.practice = self.shown_practice();
+            view.next_write = self.next_write();
+            view.next_read = self.next_read();
+            view.first_steps = self.first_steps_view();
+            view.example = self.example_view();
+            view.practice = self.practice_view();
         }
         let diagram = (self.time_view.panel == TimePanel::Diagram && !ring_only).then_some(&mut self.time_view.diagram);
         self.builder

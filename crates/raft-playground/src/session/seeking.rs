@@ -11,7 +11,7 @@ use crate::explain::story::{Narrator, STORY_US};
 const SEEK_AHEAD_US_MAX: u64 = 60_000_000;
 /// The minimum length of the time slider, in cluster time.
 const SPAN_US_MIN: u64 = 1_000_000;
-/// Another branch gets at most so many times the room of the current one.
+/// Another branch can stretch the slider to at most this multiple of the current branch's length.
 const BRANCH_ROOM_MAX: u64 = 20;
 
 impl Session {
@@ -36,7 +36,7 @@ impl Session {
             self.timeline.seek_to(at);
             self.playback.drop_remainder();
             self.narration.last_announced = self.world().events();
-            self.narration.is_behind = true;
+            self.narration.is_outdated = true;
         } else {
             self.go_to(end);
             self.advance_to(us.min(self.span_us().max(end.at.0 + SEEK_AHEAD_US_MAX)));
@@ -44,10 +44,10 @@ impl Session {
         }
     }
 
-    /// Completes the story after a seek. A pointer that drags the time does not wait for it: it takes longer than the
+    /// Completes the story after a seek. Dragging the timeline does not wait for this, because it takes longer than the
     /// seek.
     pub(super) fn complete_story(&mut self) {
-        if std::mem::take(&mut self.narration.is_behind) {
+        if std::mem::take(&mut self.narration.is_outdated) {
             // The last lines may not have been announced yet.
             let announced = self.narration.last_announced;
             self.go_to(self.timeline.moment());

@@ -1,6 +1,6 @@
 //! Selecting things, and moving to the next message, event or stage of a write.
 
-use raft_core::{Index, Node, Term};
+use raft_core::{Index, Term};
 use raft_sim::{Server, World};
 
 use super::{Feedback, Session};
@@ -17,7 +17,7 @@ pub(super) struct Selected {
     pub(super) current: Selection,
     /// What was selected before, the latest last.
     trail: Vec<Selection>,
-    /// The server that keys act on.
+    /// The server that keyboard shortcuts act on.
     pub(super) server: Option<u64>,
 }
 
@@ -44,7 +44,7 @@ impl Session {
                 self.selected.trail.push(before);
             }
         }
-        // They would cover it.
+        // The branch list would cover the details.
         if self.selected.current != Selection::Nothing && self.time_view.panel == TimePanel::Branches {
             self.time_view.panel = TimePanel::Nothing;
         }
@@ -54,7 +54,7 @@ impl Session {
         }
     }
 
-    /// Selects what was selected before, as far as it still exists, or nothing.
+    /// Returns to the latest earlier selection that still exists, or selects nothing.
     pub(super) fn go_back(&mut self) {
         self.selected.current = loop {
             match self.selected.trail.pop() {
@@ -80,12 +80,12 @@ impl Session {
         }
     }
 
-    /// Deselects what happens after the cursor, because the history changes there: others would take its place.
+    /// Deselects anything after the cursor: the history changes there, so its ids would be reused.
     pub(super) fn forget_future_events(&mut self) {
         let world = self.timeline.world();
         let has_future = world.steps() < self.timeline.end().step;
         let is_in_log = |server: &Server, at: Index, term| {
-            let log = server.node().map_or(&server.disk().stable().log, Node::log);
+            let log = server.log();
             at <= log.base().index || log.term_at(at) == Some(Term(term))
         };
         let is_future = |selection: &Selection| match *selection {
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_of_another_future_is_not_taken_for_the_selected_one() {
+    fn message_selection_does_not_cross_branches() {
         let mut session = led();
         let past = session.now_us();
         session.update(Action::SeekTo { us: past + 200_000 });

@@ -5,7 +5,6 @@ use raft_core::Instant;
 use raft_sim::{Code, CodeError, Conversion, Moment, Place, Problem, Timeline, TraceHash};
 
 use super::Session;
-use crate::explain::story::Narrator;
 
 /// The latest moment that a link can open, in cluster time. Replaying an hour takes seconds.
 const MOMENT_US_MAX: u64 = 3_600_000_000;
@@ -24,7 +23,6 @@ pub enum Replay {
 
 impl Replay {
     /// The message for the user, if there is a problem.
-    #[must_use]
     pub fn problem(self) -> Option<Text> {
         match self {
             Replay::Exact => None,
@@ -34,22 +32,20 @@ impl Replay {
     }
 }
 
-/// A link that is being opened, piece by piece: a long history takes many seconds.
+/// A link that is being opened incrementally: replaying a long history takes many seconds.
 #[derive(Debug)]
 pub struct Replaying {
     conversion: Conversion,
-    /// Once the code is converted.
+    /// Set once the code is converted.
     replay: Option<(Code, Session)>,
     until_us: u64,
 }
 
 impl Replaying {
-    /// So many steps are one piece.
+    /// The number of steps per call of [`Replaying::advance`].
     pub const STEPS: u64 = 200;
 
-    /// # Errors
-    ///
-    /// If the text is not a valid code.
+    /// Fails if the text is not a valid code.
     pub fn new(code: &str) -> Result<Replaying, CodeError> {
         let code = Code::decode(code)?;
         let (step, at) = (STEPS_MAX, Instant(MOMENT_US_MAX));
@@ -65,8 +61,7 @@ impl Replaying {
         let Some((code, session)) = &mut self.replay else {
             let code = self.conversion.advance(Replaying::STEPS)?;
             let mut session = Session::with_config(code.recording.config.clone(), code.recording.seed);
-            session.timeline = Timeline::replay(code.recording.clone());
-            session.narration.narrator = Narrator::new(&session.timeline);
+            session.replace_timeline(Timeline::replay(code.recording.clone()));
             self.replay = Some((code, session));
             return None;
         };
@@ -97,7 +92,6 @@ impl Replaying {
         Some((self.replay.take()?.1, replay))
     }
 
-    #[must_use]
     pub fn progress(&self) -> Text {
         let now_us = self.replay.as_ref().map_or(0, |(_, session)| session.now_us());
         controls::replaying(now_us / 1_000_000, self.until_us / 1_000_000)
@@ -106,10 +100,7 @@ impl Replaying {
 
 impl Session {
     /// Opens the history of a code at its moment, paused.
-    ///
-    /// # Errors
-    ///
-    /// If the text is not a valid code.
+    /// Fails if the text is not a valid code.
     pub fn with_code(code: &str) -> Result<(Session, Replay), CodeError> {
         let mut link = Replaying::new(code)?;
         loop {
@@ -120,17 +111,13 @@ impl Session {
     }
 
     /// The code with which another user sees exactly the same history and moment.
-    #[must_use]
     pub fn code(&self) -> String {
         let recording = self.timeline.recording().clone();
         Code::new(recording, self.timeline.moment(), self.world().trace_hash()).encode()
     }
 
     /// Opens the history of a code, but keeps the speed.
-    ///
-    /// # Errors
-    ///
-    /// If the text is not a valid code. The session is unchanged then.
+    /// Fails, and leaves the session unchanged, if the text is not a valid code.
     pub fn open_code(&mut self, code: &str) -> Result<Replay, CodeError> {
         let (session, replay) = Session::with_code(code)?;
         self.replace_with(session);
@@ -141,15 +128,14 @@ impl Session {
     pub fn replace_with(&mut self, mut session: Session) {
         session.playback.set_slowdown(self.playback.slowdown_milli());
         *self = Session {
-            questions: self.questions.in_another_cluster(),
-            first_steps: std::mem::take(&mut self.first_steps).in_another_cluster(),
+            questions: self.questions.carried_over(),
+            first_steps: self.first_steps.carried_over(),
             ..session
         };
     }
 }
 
 /// Explains to the user why a link cannot be opened.
-#[must_use]
 pub fn link_problem(error: &CodeError) -> Text {
     problems::bad_link(match *error {
         CodeError::NoVersion => problems::link_without_version(),
@@ -228,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_code_changes_nothing() {
+    fn an_invalid_code_changes_nothing() {
         let mut session = busy();
         let before = session.code();
         for text in ["", "v1", "v1.", "v1.!", "v9.AAAA", &before[..before.len() - 3]] {

@@ -36,10 +36,10 @@ const STOPS_MILLI: [u64; 19] = [
 
 /// The number of slider steps from the slowest to the fastest speed: 100 for each factor of 10.
 pub const SPEED_STEPS: u64 = 400;
-/// The same for a trace, which can last for hours: up to 1000 times faster than real time.
+/// The number of slider steps for a trace, which can last for hours: up to 1000 times faster than real time.
 pub const TRACE_SPEED_STEPS: u64 = 600;
 /// The factor between two steps of the slider: the hundredth root of 10.
-const STEP: f64 = 1.023_292_992_280_754;
+const STEP_FACTOR: f64 = 1.023_292_992_280_754;
 
 pub(crate) fn slower(milli: u64) -> u64 {
     let mut stops = STOPS_MILLI.into_iter();
@@ -52,17 +52,15 @@ pub(crate) fn faster(milli: u64) -> u64 {
 }
 
 /// The step of the slider for a slowdown. Higher steps are faster.
-#[must_use]
 pub fn speed_step(slowdown_milli: u64) -> u64 {
     // Rounds on the logarithmic scale.
-    let half = STEP.sqrt();
+    let half = STEP_FACTOR.sqrt();
     (0..TRACE_SPEED_STEPS)
         .find(|&step| slowdown_milli as f64 * half > exact_slowdown_milli(step))
         .unwrap_or(TRACE_SPEED_STEPS)
 }
 
 /// The slowdown for a step of the slider, rounded to two digits for readability.
-#[must_use]
 pub fn slowdown_milli(speed_step: u64) -> u64 {
     let exact = exact_slowdown_milli(speed_step.min(TRACE_SPEED_STEPS));
     let unit = 10u64.pow((exact as u64).max(1).ilog10().saturating_sub(1));
@@ -70,17 +68,15 @@ pub fn slowdown_milli(speed_step: u64) -> u64 {
 }
 
 fn exact_slowdown_milli(speed_step: u64) -> f64 {
-    (0..speed_step).fold(SLOWDOWN_MILLI_MAX as f64, |milli, _| milli / STEP)
+    (0..speed_step).fold(SLOWDOWN_MILLI_MAX as f64, |milli, _| milli / STEP_FACTOR)
 }
 
 /// As in "25× slower than real time".
-#[must_use]
 pub fn speed_text(slowdown_milli: u64) -> Text {
     describe(slowdown_milli, controls::slower, controls::faster)
 }
 
 /// As in "25× slower".
-#[must_use]
 pub fn speed_in_short(slowdown_milli: u64) -> Text {
     describe(slowdown_milli, controls::slower_in_short, controls::faster_in_short)
 }
@@ -115,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn a_speed_is_told_beside_real_time() {
+    fn speeds_are_described_relative_to_real_time() {
         for (milli, en, zh) in [
             (1_000_000, "1000× slower than real time", "1/1000 倍速"),
             (25_000, "25× slower than real time", "1/25 倍速"),

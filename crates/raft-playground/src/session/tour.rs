@@ -1,8 +1,8 @@
-//! What the tour tells a user to do next. Its captions and goals are in `tour.raft`, and a step is done when the cluster
-//! meets them, by whichever way. A user who does something else is told at each moment what is missing.
+//! What the tour tells a user to do next. Its captions and goals are in `tour.raft`, and a step is done when the
+//! cluster meets them, in whatever way. A user who does something else gets a hint about what is missing.
 
-use raft_core::{Index, NodeId, Payload};
-use raft_sim::{Command, Server, ServerSummary, World};
+use raft_core::{Index, Log, NodeId, Payload, Term};
+use raft_sim::{Command, Server, ServerSummary, World, kv};
 
 use super::first_steps::has_leader_in_minority;
 use super::{Feedback, Session};
@@ -15,11 +15,11 @@ const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
 struct TourStep {
     /// What the user has to do before time runs on, if anything.
-    hint: fn(&Situation) -> Option<Hint>,
+    hint: fn(&TourState) -> Option<Hint>,
     subject: Option<Subject>,
 }
 
-/// The last caption is no step: it only looks back.
+/// The last caption is a summary, not a step.
 pub const TOUR_STEPS: usize = STEPS.len();
 
 const STEPS: &[TourStep] = &[
@@ -72,13 +72,13 @@ pub(super) fn slowdown_milli(example: &Example, step: usize) -> Option<u64> {
 
 impl Session {
     pub(super) fn tour_subject(&self) -> Option<Subject> {
-        self.step_to_do()?.subject
+        self.current_tour_step()?.subject
     }
 
-    /// What the user is to do next.
+    /// What the user should do next.
     pub(super) fn tour_hint(&self) -> Option<Hint> {
-        let step = self.step_to_do()?;
-        Some(match (step.hint)(&self.situation()) {
+        let step = self.current_tour_step()?;
+        Some(match (step.hint)(&self.tour_state()) {
             Some(hint) => hint,
             None if self.playback.is_playing() => Hint::Watch,
             None if self.feedback == Feedback::WroteTooEarly => Hint::PlayBeforeWriting,
@@ -88,20 +88,23 @@ impl Session {
 
     /// Whether an action would spoil the tour: a client that finds no leader asks again only much later.
     pub(super) fn is_too_early(&self, action: &Action) -> bool {
-        let asks = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
-        asks && self.step_to_do().is_some() && self.world().leader().is_none() && self.situation().has_majority()
+        let is_request = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
+        is_request
+            && self.current_tour_step().is_some()
+            && self.world().leader().is_none()
+            && self.tour_state().has_majority()
     }
 
-    fn step_to_do(&self) -> Option<&'static TourStep> {
+    fn current_tour_step(&self) -> Option<&'static TourStep> {
         self.example.open().filter(|open| &*open.example.id == TOUR)?;
         STEPS.get(self.tour_step()?.checked_sub(1)?)
     }
 
-    fn situation(&self) -> Situation<'_> {
+    fn tour_state(&self) -> TourState<'_> {
         let world = self.world();
         let down = world.servers().iter().filter(|server| server.node().is_none());
         let last = self.timeline.recording().commands.last();
-        Situation {
+        TourState {
             world,
             servers: world.servers(),
             leader: world.leader(),
@@ -112,20 +115,20 @@ impl Session {
     }
 }
 
-/// The cluster, as far as the tour is about it.
-struct Situation<'a> {
+/// The cluster state that the tour's hints depend on.
+struct TourState<'a> {
     world: &'a World,
     servers: &'a [Server],
-    /// Without those that have been replaced and do not know it yet.
+    /// The newest leader, ignoring deposed leaders that have not stepped down yet.
     leader: Option<NodeId>,
     down: Vec<NodeId>,
     /// Whether the last thing that the user did was to crash a server.
     has_just_crashed: bool,
-    /// How long ago that was.
+    /// The time since the last command.
     quiet_us: u64,
 }
 
-impl Situation<'_> {
+impl TourState<'_> {
     /// Brings back a majority, and then the network.
     fn repair(&self) -> Option<Hint> {
         let restart = self.restart().filter(|_| !self.has_majority());
@@ -137,7 +140,7 @@ impl Situation<'_> {
     }
 
     fn write_once(&self) -> Option<Hint> {
-        (!self.asks(self.leader?) && !self.has_write(self.leader?)).then_some(Hint::Write)
+        (!self.has_pending_request(self.leader?) && !self.has_write(self.leader?)).then_some(Hint::Write)
     }
 
     fn crash_leader(&self) -> Option<Hint> {
@@ -146,15 +149,17 @@ impl Situation<'_> {
 
     fn write_to_minority(&self) -> Option<Hint> {
         match (self.old_leader(), self.leader) {
-            (Some(old), _) => (!self.asks(old)).then_some(Hint::WriteTo(old.0)),
+            (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
             (None, Some(_)) if !has_leader_in_minority(self.world) => Some(Hint::CutLeaderOff),
-            (None, Some(leader)) => (!self.asks(leader) && !self.has_pending_write(leader)).then_some(Hint::Write),
+            (None, Some(leader)) => {
+                (!self.has_pending_request(leader) && !self.has_pending_write(leader)).then_some(Hint::Write)
+            }
             (None, None) => None,
         }
     }
 
     fn write_and_heal(&self) -> Option<Hint> {
-        let has_write = |leader| self.asks(leader) || self.has_write_of_its_term(leader);
+        let has_write = |leader| self.has_pending_request(leader) || self.has_write_in_its_term(leader);
         let wrote = self.leader.is_none_or(has_write);
         self.is_cut().then_some(if wrote { Hint::Heal } else { Hint::Write })
     }
@@ -163,7 +168,7 @@ impl Situation<'_> {
         match self.leader {
             _ if !self.has_majority() => (!self.is_waiting()).then_some(Hint::Write),
             _ if self.is_cut() => Some(Hint::Heal),
-            leader if self.asks(leader?) => None,
+            leader if self.has_pending_request(leader?) => None,
             _ if self.has_just_crashed => Some(Hint::Write),
             _ => Some(Hint::CrashAnother),
         }
@@ -181,13 +186,13 @@ impl Situation<'_> {
         self.world.clients().iter().any(|client| client.call().is_some())
     }
 
-    /// Whether a client waits for an answer of this server, and may get it soon.
-    fn asks(&self, server: NodeId) -> bool {
+    /// Whether a client is waiting for this server's answer, and may get it soon.
+    fn has_pending_request(&self, server: NodeId) -> bool {
         let mut calls = self.world.clients().iter().filter_map(|client| client.call());
         self.quiet_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
     }
 
-    /// Whether somebody leads in a later term than that of a server that is down.
+    /// Whether the leader's term is higher than a crashed server's.
     fn has_replaced_leader(&self) -> bool {
         let term = |server: &NodeId| self.world.server(*server).map(|server| ServerSummary::of(server).term);
         let leads_in = self.leader.as_ref().and_then(term);
@@ -202,27 +207,25 @@ impl Situation<'_> {
     }
 
     fn has_write(&self, server: NodeId) -> bool {
-        self.world.server(server).is_some_and(|server| {
-            let mut entries = server.log().iter_from(Index(1));
-            entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
-        })
+        let server = self.world.server(server);
+        server.is_some_and(|server| write_terms(server.log(), Index(1)).next().is_some())
     }
 
     fn has_pending_write(&self, leader: NodeId) -> bool {
         let node = self.world.server(leader).and_then(Server::node);
-        node.is_some_and(|node| {
-            let mut pending = node.log().iter_from(node.commit_index().next());
-            pending.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
-        })
+        node.is_some_and(|node| write_terms(node.log(), node.commit_index().next()).next().is_some())
     }
 
-    fn has_write_of_its_term(&self, leader: NodeId) -> bool {
+    fn has_write_in_its_term(&self, leader: NodeId) -> bool {
         let node = self.world.server(leader).and_then(Server::node);
-        node.is_some_and(|node| {
-            let mut entries = node.log().iter_from(Index(1));
-            entries.any(|(_, entry)| entry.term == node.current_term() && matches!(entry.payload, Payload::Command(_)))
-        })
+        node.is_some_and(|node| write_terms(node.log(), Index(1)).any(|term| term == node.current_term()))
     }
+}
+
+/// The term of each client write in a log, from an index on.
+fn write_terms(log: &Log<kv::Command>, from: Index) -> impl Iterator<Item = Term> {
+    let entries = log.iter_from(from);
+    entries.filter_map(|(_, entry)| matches!(entry.payload, Payload::Command(_)).then_some(entry.term))
 }
 
 #[cfg(test)]
@@ -250,7 +253,7 @@ mod tests {
         session
     }
 
-    /// Does what the guide says until a step is reached.
+    /// Follows the guide until a step is reached.
     fn obey(session: &mut Session, until: usize) {
         for _ in 0..FRAMES_MAX {
             let open = session.scene().example.clone().unwrap();

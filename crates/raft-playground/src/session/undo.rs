@@ -1,6 +1,6 @@
-//! Taking back what the user did to the cluster.
+//! Undoing the user's changes to the cluster.
 //!
-//! Each change remembers the history before it. A change can be taken back while it is part of the current history, so
+//! Each change remembers the history before it. A change can be undone while it is part of the current history, so
 //! switching between branches needs no care here.
 
 use playground_text::{Text, undo as words};
@@ -9,31 +9,30 @@ use raft_sim::{Command, Links, Moment, Operation, Recording, Timeline};
 
 use super::Session;
 use super::announcements::LastAction;
-use crate::explain::story::Narrator;
 use crate::model::{Selection, label};
 
-/// How many changes can be taken back.
-const CHANGES_MAX: usize = 100;
+/// How many changes can be undone.
+const UNDO_ENTRIES_MAX: usize = 100;
 /// How many former clusters are kept: each has its whole history in memory.
 const CLUSTERS_MAX: usize = 10;
 
 /// What the user did to the cluster, the latest last.
 #[derive(Debug, Default)]
-pub(super) struct Changes {
-    all: Vec<Change>,
+pub(super) struct UndoStack {
+    all: Vec<UndoEntry>,
     /// Whether the next command belongs to the last change: one action can need several commands.
     continues: bool,
 }
 
 #[derive(Debug)]
-enum Change {
+enum UndoEntry {
     Commands {
         commands: Vec<Command>,
         /// The moment of the first command, and its position in the recording.
         first: (Moment, usize),
         /// The later commands that it replaced, if the cursor was in the past.
         replaced: Vec<(Moment, Command)>,
-        /// How far the history had been reached.
+        /// The end of the history before the change.
         end: Moment,
         /// Where the cursor was.
         at: Moment,
@@ -42,26 +41,26 @@ enum Change {
     Cluster(Box<Timeline>),
 }
 
-impl Change {
+impl UndoEntry {
     fn is_part_of(&self, recording: &Recording) -> bool {
         match self {
-            Change::Commands { commands, first, .. } => {
+            UndoEntry::Commands { commands, first, .. } => {
                 let recorded = recording.commands.get(first.1);
                 recorded.is_some_and(|(moment, command)| *moment == first.0 && *command == commands[0])
             }
-            Change::Cluster(_) => true,
+            UndoEntry::Cluster(_) => true,
         }
     }
 
     fn name(&self) -> Text {
         match self {
-            Change::Commands { commands, .. } => name(commands),
-            Change::Cluster(_) => words::new_cluster(),
+            UndoEntry::Commands { commands, .. } => name(commands),
+            UndoEntry::Cluster(_) => words::new_cluster(),
         }
     }
 }
 
-impl Changes {
+impl UndoStack {
     /// The next command begins a new change.
     pub(super) fn begin(&mut self) {
         self.continues = false;
@@ -70,22 +69,22 @@ impl Changes {
     /// The commands of the current action, if it has any.
     pub(super) fn just_recorded(&self) -> Option<&[Command]> {
         match self.all.last()? {
-            Change::Commands { commands, .. } if self.continues => Some(commands),
+            UndoEntry::Commands { commands, .. } if self.continues => Some(commands),
             _ => None,
         }
     }
 
     /// Remembers a cluster that a new one replaces.
     pub(super) fn replace_cluster(&mut self, timeline: Timeline) {
-        self.all.push(Change::Cluster(Box::new(timeline)));
-        let is_cluster = |change: &Change| matches!(change, Change::Cluster(_));
-        let mut clusters = (0..self.all.len()).rev().filter(|&pos| is_cluster(&self.all[pos]));
+        self.all.push(UndoEntry::Cluster(Box::new(timeline)));
+        let is_cluster = |change: &UndoEntry| matches!(change, UndoEntry::Cluster(_));
+        let mut clusters = (0..self.all.len()).rev().filter(|&index| is_cluster(&self.all[index]));
         if let Some(oldest) = clusters.nth(CLUSTERS_MAX) {
             self.all.drain(..=oldest);
         }
     }
 
-    /// The position of the change to take back.
+    /// The index of the entry to undo.
     fn last(&self, recording: &Recording) -> Option<usize> {
         // What was done to an earlier cluster comes before that cluster in the list.
         self.all.iter().rposition(|change| change.is_part_of(recording))
@@ -94,28 +93,28 @@ impl Changes {
 
 /// A cluster that is about to be replaced, with what was done to it.
 #[derive(Debug)]
-pub struct SetAside(Timeline, Changes);
+pub struct SetAside(Timeline, UndoStack);
 
 impl Session {
-    /// Call it before a code is opened, and [`Session::keep_for_undo`] afterwards.
+    /// Call this before opening a code, and [`Session::keep_for_undo`] afterwards.
     pub fn set_aside(&mut self) -> SetAside {
-        SetAside(self.timeline.clone(), std::mem::take(&mut self.changes))
+        SetAside(self.timeline.clone(), std::mem::take(&mut self.undo_stack))
     }
 
     /// Lets undo bring a cluster back, if anything has happened in it.
-    pub fn keep_for_undo(&mut self, SetAside(timeline, changes): SetAside) {
-        self.changes = changes;
+    pub fn keep_for_undo(&mut self, SetAside(timeline, undo_stack): SetAside) {
+        self.undo_stack = undo_stack;
         if timeline.end().step > 0 {
-            self.changes.replace_cluster(timeline);
+            self.undo_stack.replace_cluster(timeline);
         }
         self.scene_cache.invalidate_all();
     }
 
-    /// Records a command at the cursor so that it can be taken back.
+    /// Records a command at the cursor so that it can be undone.
     pub(super) fn record_change(&mut self, command: Command) {
         let timeline = &mut self.timeline;
-        if self.changes.continues
-            && let Some(Change::Commands { commands, .. }) = self.changes.all.last_mut()
+        if self.undo_stack.continues
+            && let Some(UndoEntry::Commands { commands, .. }) = self.undo_stack.all.last_mut()
         {
             commands.push(command.clone());
             timeline.record(command);
@@ -124,39 +123,39 @@ impl Session {
         }
         let (end, at) = (timeline.end(), timeline.moment());
         let recorded = &timeline.recording().commands;
-        let pos = recorded.partition_point(|(moment, _)| moment.step < at.step);
-        let replaced = recorded[pos..].to_vec();
+        let index = recorded.partition_point(|(moment, _)| moment.step < at.step);
+        let replaced = recorded[index..].to_vec();
         timeline.record(command.clone());
-        self.changes.all.push(Change::Commands {
+        self.undo_stack.all.push(UndoEntry::Commands {
             commands: vec![command],
-            first: (timeline.recording().commands[pos].0, pos),
+            first: (timeline.recording().commands[index].0, index),
             replaced,
             end,
             at,
         });
-        self.changes.continues = true;
+        self.undo_stack.continues = true;
         self.narration.last_action = Some(LastAction::Command(timeline.world().steps()));
-        if self.changes.all.len() > CHANGES_MAX {
-            self.changes.all.remove(0);
+        if self.undo_stack.all.len() > UNDO_ENTRIES_MAX {
+            self.undo_stack.all.remove(0);
         }
     }
 
-    /// What [`Session::undo`] would take back.
+    /// What [`Session::undo`] would revert.
     pub(super) fn last_change_name(&self) -> Option<Text> {
-        let last = self.changes.last(self.timeline.recording())?;
-        Some(self.changes.all[last].name())
+        let last = self.undo_stack.last(self.timeline.recording())?;
+        Some(self.undo_stack.all[last].name())
     }
 
-    /// Takes back the last change, and goes to where it was made. What followed from it is kept as a branch.
+    /// Undoes the last change, and goes to where it was made. What followed from it is kept as a branch.
     pub(super) fn undo(&mut self) {
-        let Some(last) = self.changes.last(self.timeline.recording()) else {
+        let Some(last) = self.undo_stack.last(self.timeline.recording()) else {
             return;
         };
-        self.narration.last_action = Some(LastAction::Undone(self.changes.all[last].name()));
-        match &self.changes.all[last] {
+        self.narration.last_action = Some(LastAction::Undone(self.undo_stack.all[last].name()));
+        match &self.undo_stack.all[last] {
             // It stays in the list: the user can return to its branch.
-            Change::Commands {
-                first: (_, pos),
+            UndoEntry::Commands {
+                first: (_, index),
                 replaced,
                 end,
                 at,
@@ -164,7 +163,7 @@ impl Session {
             } => {
                 let (end, at) = (*end, *at);
                 let mut before = self.timeline.recording().clone();
-                before.commands.truncate(*pos);
+                before.commands.truncate(*index);
                 before.commands.extend_from_slice(replaced);
                 self.switch_history(|timeline| {
                     timeline.restore(before, end);
@@ -173,9 +172,9 @@ impl Session {
                 self.go_to(at);
                 self.forget_future_events();
             }
-            Change::Cluster(_) => {
-                let cluster = self.changes.all.drain(last..).next();
-                if let Some(Change::Cluster(timeline)) = cluster {
+            UndoEntry::Cluster(_) => {
+                let cluster = self.undo_stack.all.drain(last..).next();
+                if let Some(UndoEntry::Cluster(timeline)) = cluster {
                     self.return_to_cluster(*timeline);
                 }
             }
@@ -183,18 +182,14 @@ impl Session {
     }
 
     fn return_to_cluster(&mut self, timeline: Timeline) {
-        self.timeline = timeline;
-        self.narration.narrator = Narrator::new(&self.timeline);
+        self.replace_timeline(timeline);
         self.select(Selection::Nothing);
         self.selected.server = self.selected.server.filter(|&server| self.exists(server));
-        self.time_view.compared = None;
-        self.time_view.diagram.invalidate();
-        self.builder.mark_history_changed();
         self.finish_jump();
     }
 }
 
-/// What an action of the user did, by its commands.
+/// Names a user action after its commands.
 fn name(commands: &[Command]) -> Text {
     let link = |command: &Command| match *command {
         Command::Cut { from, to } | Command::Heal { from, to } => Some((from.min(to), from.max(to))),
@@ -203,8 +198,8 @@ fn name(commands: &[Command]) -> Text {
     let links: Option<Vec<(NodeId, NodeId)>> = commands.iter().map(link).collect();
     if let Some(links) = links {
         let (a, b) = links[0];
-        let is_at_all = |server: &NodeId| links.iter().all(|&(a, b)| a == *server || b == *server);
-        return match [a, b].into_iter().find(is_at_all) {
+        let is_on_every_link = |server: &NodeId| links.iter().all(|&(a, b)| a == *server || b == *server);
+        return match [a, b].into_iter().find(is_on_every_link) {
             _ if links.iter().all(|&link| link == (a, b)) => words::link(a.0, b.0),
             Some(server) => words::links_of(server.0),
             None => words::partition(),

@@ -1,4 +1,4 @@
-//! A broken guarantee as the page shows it: what broke, what led to it, and what usually is to blame.
+//! A broken guarantee as the page shows it: what broke, what led to it, and the usual cause.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use playground_text::trace as words;
 use raft_trace::describe::{blame, grouped, guarantee, headline, sentence};
 use raft_trace::{History, Violation};
 
-use super::id_of;
+use super::event_id;
 use crate::model::rules::rule_texts;
 use crate::model::trace::{Broken, Cause};
 
@@ -15,7 +15,7 @@ pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation
     let step = |step: &raft_trace::Step| {
         let event = &history.events()[step.event as usize];
         Cause {
-            event: id_of(step.event),
+            event: event_id(step.event),
             at_us: event.at_us,
             what: sentence(history, names, step),
             line: words::line(&grouped(event.line.into())),

@@ -3,20 +3,20 @@
 use raft_trace::{Flight, MessageId};
 
 use super::messages::{is_lost, kind, text};
-use super::overview::{Note, What};
-use super::{Run, id_of};
+use super::overview::{Note, NoteKind};
+use super::{Run, event_id};
 use crate::model::diagram::{Arrow, Diagram, Fate, Point, PointKind};
 use crate::view::diagram::{Window, row, thin_out, thin_out_points};
 
-/// The first window has about so many messages or events.
-const ITEMS_AT_FIRST: u64 = 60;
-/// Of more messages, only some are looked at.
+/// The initial window shows about this many messages or events.
+const INITIAL_ITEMS: u64 = 60;
+/// If there are more messages than this, they are sampled.
 const MESSAGES_MAX: usize = 4_000;
 
 /// The window in which the diagram begins.
 pub(super) fn window(run: &Run) -> Window {
     let items = (run.history.messages().len() + run.overview.notes.len()) as u64;
-    Window::up_to(run.end_us(), run.end_us() * ITEMS_AT_FIRST / items.max(ITEMS_AT_FIRST))
+    Window::up_to(run.end_us(), run.end_us() * INITIAL_ITEMS / items.max(INITIAL_ITEMS))
 }
 
 pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<u64>) -> Diagram {
@@ -27,12 +27,12 @@ pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<
     let flights = run.history.messages();
     // Those that were sent a little earlier can still be on their way.
     let since_us = from_us.saturating_sub((to_us - from_us) / 2);
-    let place = |us: u64| flights.partition_point(|flight| at_us(flight.sent.unwrap_or(flight.ended)) < us);
-    let sent = place(since_us)..place(to_us);
+    let index = |us: u64| flights.partition_point(|flight| at_us(flight.sent.unwrap_or(flight.ended)) < us);
+    let sent = index(since_us)..index(to_us);
     let every = sent.len().div_ceil(MESSAGES_MAX).max(1);
     let all = sent.len();
-    let arrows = sent.step_by(every).filter_map(|place| {
-        let arrow = arrow(run, MessageId(place as u32), &flights[place])?;
+    let arrows = sent.step_by(every).filter_map(|index| {
+        let arrow = arrow(run, MessageId(index as u32), &flights[index])?;
         (arrow.end_us >= from_us).then_some(arrow)
     });
     let mut arrows: Vec<Arrow> = arrows.collect();
@@ -41,8 +41,8 @@ pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<
     hidden -= arrows.len();
 
     let notes = &run.overview.notes;
-    let place = |us: u64| notes.partition_point(|note| at_us(note.event) < us);
-    let points = notes[place(from_us)..place(to_us)]
+    let index = |us: u64| notes.partition_point(|note| at_us(note.event) < us);
+    let points = notes[index(from_us)..index(to_us)]
         .iter()
         .filter_map(|note| point(run, note));
     let violated = run.violations.iter().map(|violation| Point {
@@ -80,8 +80,8 @@ fn arrow(run: &Run, id: MessageId, flight: &Flight) -> Option<Arrow> {
     let sent = flight.sent?;
     let at_us = |event: u32| run.history.events().get(event as usize).map(|event| event.at_us);
     Some(Arrow {
-        event: id_of(sent),
-        ended_by: flight.arrived.then(|| id_of(flight.ended)),
+        event: event_id(sent),
+        ended_by: flight.arrived.then(|| event_id(flight.ended)),
         kind: kind(flight),
         words: text(run, flight),
         term: flight.message.term.unwrap_or(0),
@@ -100,11 +100,11 @@ fn arrow(run: &Run, id: MessageId, flight: &Flight) -> Option<Arrow> {
 
 fn point(run: &Run, note: &Note) -> Option<Point> {
     let kind = match note.what {
-        What::Elected(_) => PointKind::Elected,
-        What::BecameCandidate(_) => PointKind::BecameCandidate,
-        What::Started | What::Restarted(_) => PointKind::Started,
-        What::Stopped => PointKind::Crashed,
-        What::Committed(_) => PointKind::Committed,
+        NoteKind::Elected(_) => PointKind::Elected,
+        NoteKind::BecameCandidate(_) => PointKind::BecameCandidate,
+        NoteKind::Started | NoteKind::Restarted(_) => PointKind::Started,
+        NoteKind::Stopped => PointKind::Crashed,
+        NoteKind::Committed(_) => PointKind::Committed,
         _ => return None,
     };
     let point = point_at(run, note.event);
@@ -116,11 +116,11 @@ fn point(run: &Run, note: &Note) -> Option<Point> {
     })
 }
 
-/// A point without its meaning.
+/// A point at an event, with a placeholder kind and text.
 fn point_at(run: &Run, event: u32) -> Point {
     let happened = &run.history.events()[event as usize];
     Point {
-        event: id_of(event),
+        event: event_id(event),
         at_us: happened.at_us,
         server: u64::from(happened.server.0) + 1,
         kind: PointKind::Violated,

@@ -12,7 +12,7 @@ use crate::model::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, RecordedLog};
 
 /// A longer content is shortened. The tooltip has all of it.
 const LABEL_EMS_MAX: f64 = 8.0;
-/// So many entries at the end of each log are compared with the leader's.
+/// How many entries at the end of each log are compared with the leader's.
 const COMPARED: u64 = 2_000;
 
 /// The logs at the cursor. One that has not changed keeps its `Rc`, by which the page knows it.
@@ -34,10 +34,10 @@ impl Logs {
 
     fn row(&mut self, run: &Run, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
         let commit = server.commit.unwrap_or(0);
-        let place = id as usize - 1;
+        let offset = id as usize - 1;
         let last = self
             .0
-            .get(place)
+            .get(offset)
             .filter(|last| last.commit == commit && last.log == server.log);
         let entries = last.cloned().unwrap_or_else(|| {
             Rc::new(Entries {
@@ -46,8 +46,7 @@ impl Logs {
                 commit,
             })
         });
-        self.0.truncate(self.0.len().max(place));
-        match self.0.get_mut(place) {
+        match self.0.get_mut(offset) {
             Some(last) => *last = entries.clone(),
             None => self.0.push(entries.clone()),
         }
@@ -87,8 +86,8 @@ impl RecordedLog for Entries {
         (self.log.last_index() - self.log.base()) as usize
     }
 
-    fn get(&self, place: usize) -> Option<LogEntry> {
-        let index = self.log.base() + 1 + place as u64;
+    fn get(&self, offset: usize) -> Option<LogEntry> {
+        let index = self.log.base() + 1 + offset as u64;
         let entry = self.history.entry(self.log.get(index)?);
         Some(LogEntry {
             term: entry.term.unwrap_or(0),

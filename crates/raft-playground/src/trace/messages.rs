@@ -36,7 +36,7 @@ pub(super) fn message(run: &Run, id: MessageId, flight: &Flight) -> Option<Messa
     })
 }
 
-/// Whether the trace says so.
+/// Whether the trace reports the message as lost.
 pub(super) fn is_lost(run: &Run, id: MessageId, flight: &Flight) -> bool {
     !flight.arrived && run.history.changes(flight.ended as usize).contains(&Change::Lost(id))
 }

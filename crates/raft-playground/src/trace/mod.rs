@@ -1,5 +1,5 @@
-//! Traces of other programs: what a [`Session`](crate::session::Session) does for a simulated cluster, this does for one
-//! that somebody has recorded. It can be looked at, but not changed.
+//! Traces of other programs. A [`Viewer`] is to a recorded cluster what a [`Session`](crate::session::Session) is to a
+//! simulated one, but read-only.
 
 mod broken;
 mod diagram;
@@ -23,7 +23,7 @@ use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, spee
 use crate::view::diagram::Window;
 use crate::view::shared::{shared, shared_rc};
 use logs::Logs;
-use overview::{Note, Overview, What};
+use overview::{Note, NoteKind, Overview};
 
 pub use opening::{EVENTS_MAX, MB_MAX, Opening};
 
@@ -31,7 +31,7 @@ pub use opening::{EVENTS_MAX, MB_MAX, Opening};
 const PLAYING_TIME_US: u64 = 100_000_000;
 /// The parts beside the ring are updated this often while it plays.
 const INTERVAL_US: u64 = 250_000;
-/// So many of the latest lines are in the story.
+/// The maximum number of lines in the story.
 const STORY_LINES: usize = 100;
 
 /// A trace with a cursor in it.
@@ -78,9 +78,9 @@ impl Run {
     }
 
     /// The number of events after which there is something to see: a server has done more than start.
-    fn first_sight(&self) -> usize {
+    fn first_activity(&self) -> usize {
         let mut notes = self.overview.notes.iter();
-        let first = notes.find(|note| !matches!(note.what, What::Started | What::Members(_)));
+        let first = notes.find(|note| !matches!(note.what, NoteKind::Started | NoteKind::Members(_)));
         first.map_or(self.history.events().len(), |note| note.event as usize + 1)
     }
 
@@ -90,8 +90,8 @@ impl Run {
     }
 }
 
-/// The number by which the page knows an event: how many have happened after it.
-fn id_of(event: u32) -> u64 {
+/// An event's id on the page: its position in the trace, counted from 1.
+fn event_id(event: u32) -> u64 {
     u64::from(event) + 1
 }
 
@@ -138,7 +138,7 @@ impl Viewer {
         let Some(opened) = self.runs.get(run) else { return };
         let slowdown_milli = (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(1, SLOWDOWN_MILLI_MAX);
         self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
-        let position = opened.first_broken().unwrap_or_else(|| opened.first_sight());
+        let position = opened.first_broken().unwrap_or_else(|| opened.first_activity());
         self.run = run;
         self.playback.pause();
         (self.marked, self.selected) = (None, None);
@@ -147,13 +147,13 @@ impl Viewer {
         self.go_to(position);
     }
 
-    fn shown(&self) -> &Run {
+    fn current_run(&self) -> &Run {
         &self.runs[self.run]
     }
 
-    /// Goes to the moment after so many events.
+    /// Goes to the moment after the first `position` events.
     fn go_to(&mut self, position: usize) {
-        let history = Rc::clone(&self.shown().history);
+        let history = Rc::clone(&self.current_run().history);
         self.state = history.state(position);
         let last = position.checked_sub(1).and_then(|event| history.events().get(event));
         self.now_us = last.map_or(0, |event| event.at_us);
@@ -161,14 +161,14 @@ impl Viewer {
     }
 
     fn seek_to(&mut self, us: u64) {
-        let us = us.min(self.shown().end_us());
-        let position = self.shown().history.position_at(us);
+        let us = us.min(self.current_run().end_us());
+        let position = self.current_run().history.position_at(us);
         self.go_to(position);
         self.now_us = us;
     }
 
     fn play(&mut self) {
-        if self.now_us >= self.shown().end_us() {
+        if self.now_us >= self.current_run().end_us() {
             self.go_to(0);
         }
         self.playback.play();
@@ -176,7 +176,7 @@ impl Viewer {
 
     /// Advances to a time, or to the next broken guarantee.
     fn play_to(&mut self, us: u64) {
-        let history = Rc::clone(&self.shown().history);
+        let history = Rc::clone(&self.current_run().history);
         while history
             .events()
             .get(self.state.position())
@@ -186,14 +186,14 @@ impl Viewer {
             self.dirty = Dirty::ALL;
             let position = self.state.position();
             let is_broken = |violation: &Violation| violation.event as usize + 1 == position;
-            if self.shown().violations.iter().any(is_broken) {
+            if self.current_run().violations.iter().any(is_broken) {
                 self.now_us = history.events()[position - 1].at_us;
                 self.playback.pause();
                 return;
             }
         }
-        self.now_us = us.min(self.shown().end_us());
-        if self.now_us == self.shown().end_us() {
+        self.now_us = us.min(self.current_run().end_us());
+        if self.now_us == self.current_run().end_us() {
             self.playback.pause();
             self.dirty = Dirty::ALL;
         }
@@ -249,7 +249,7 @@ impl Viewer {
     }
 
     fn about(&self) -> TraceHandle {
-        let run = self.shown();
+        let run = self.current_run();
         let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
         let count = self.skipped.iter().map(|skipped| skipped.count).sum();
         let about = OpenTrace {
@@ -272,7 +272,7 @@ impl Viewer {
     }
 }
 
-/// The role as the page shows it. Who says nothing follows.
+/// An unknown role is drawn as a follower.
 fn role(role: raft_trace::Role) -> Role {
     match role {
         raft_trace::Role::Unknown | raft_trace::Role::Follower => Role::Follower,
@@ -293,7 +293,7 @@ fn story(run: &Run, position: usize) -> (Vec<Story>, u64) {
         let name = &run.names[usize::from(event.server.0)];
         Story {
             missing_rule: None,
-            event: id_of(note.event),
+            event: event_id(note.event),
             at_us: event.at_us,
             who: Who::Server(u64::from(event.server.0) + 1),
             kind: note.what.kind(),
@@ -307,23 +307,19 @@ fn story(run: &Run, position: usize) -> (Vec<Story>, u64) {
 
 impl Player for Viewer {
     fn update(&mut self, action: Action) {
-        let position = self.state.position();
+        let (position, slowdown_milli) = (self.state.position(), self.playback.slowdown_milli());
         match action {
             Action::Play => self.play(),
             Action::Pause => self.playback.pause(),
             Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => self.play(),
-            Action::Slower => self
-                .playback
-                .set_slowdown(speed::slower(self.playback.slowdown_milli())),
-            Action::Faster => self
-                .playback
-                .set_slowdown(speed::faster(self.playback.slowdown_milli())),
+            Action::Slower => self.playback.set_slowdown(speed::slower(slowdown_milli)),
+            Action::Faster => self.playback.set_slowdown(speed::faster(slowdown_milli)),
             Action::SetSlowdown { milli } => self.playback.set_slowdown(milli),
             Action::StepForward | Action::Forward => {
                 self.playback.pause();
                 self.has_stepped = true;
-                self.go_to((position + 1).min(self.shown().history.events().len()));
+                self.go_to((position + 1).min(self.current_run().history.events().len()));
             }
             Action::StepBack | Action::Backward => {
                 self.playback.pause();
@@ -341,7 +337,7 @@ impl Player for Viewer {
             Action::Select(Selection::Event(event)) => self.selected = Some(event),
             Action::Select(Selection::Nothing) | Action::Back => (self.marked, self.selected) = (None, None),
             Action::TogglePanel(TimePanel::Diagram) => self.shows_diagram = !self.shows_diagram,
-            Action::MoveDiagram(from_us) => self.window.look(from_us),
+            Action::MoveDiagram(from_us) => self.window.move_to(from_us),
             Action::ZoomDiagram { closer, about_us } => self.window.zoom(closer, about_us, self.now_us),
             Action::SelectNextEvent { forward } => {
                 let from = self.selected.unwrap_or(position as u64);
@@ -392,12 +388,11 @@ impl Player for Viewer {
     }
 
     fn time_us(&self) -> [u64; 2] {
-        [self.now_us, self.shown().end_us()]
+        [self.now_us, self.current_run().end_us()]
     }
 }
 
 /// The trace of a simulation up to a moment.
-#[must_use]
 pub fn write(recording: &Recording, end: Moment) -> String {
     let mut text = String::new();
     recording.write_trace(end, |_, lines| text += lines);

@@ -32,7 +32,7 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     });
     let numbered = (1..)
         .zip(&own)
-        .map(|(place, name)| [&start_of(name), "~", &place.to_string()].concat());
+        .map(|(index, name)| [&start_of(name), "~", &index.to_string()].concat());
     let short = different.unwrap_or_else(|| numbered.collect());
     short.into_iter().map(Rc::from).collect()
 }

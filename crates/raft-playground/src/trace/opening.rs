@@ -1,4 +1,4 @@
-//! Opening a trace: reads it in pieces, and works out everything else in steps, so that a page can answer in between.
+//! Opening a trace: reads it in pieces, and works out everything else in steps, so that the page stays responsive.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use playground_text::{Text, trace as words};
 use raft_trace::describe::{self, grouped};
 use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
 
-use super::overview::Surveyor;
+use super::overview::OverviewBuilder;
 use super::{Run, Viewer, broken, names, with_violations};
 use crate::model::property::{Property, Violation};
 
@@ -24,34 +24,31 @@ pub struct Opening {
     /// The length of the file; none if it is not known.
     bytes: Option<u64>,
     read_bytes: u64,
-    stage: Stage,
+    phase: OpeningPhase,
     runs: Vec<Run>,
     skipped: Vec<Skipped>,
 }
 
-enum Stage {
+enum OpeningPhase {
     Reading(Box<Reader>),
     Loading(Box<Loading>),
     /// The runs that are left, the last one first, and how many there are.
-    Checking(Vec<TracedRun>, usize, Option<Box<Check>>),
+    Checking(Vec<TracedRun>, usize, Option<Box<RunCheck>>),
     Done,
 }
 
 /// A run whose history is complete.
-struct Check {
+struct RunCheck {
     run: TracedRun,
     history: Rc<History>,
     checker: Checker,
-    surveyor: Surveyor,
+    overview_builder: OverviewBuilder,
     has_checked: bool,
 }
 
 impl Opening {
     /// `bytes` is the length of the file, if that is known.
-    ///
-    /// # Errors
-    ///
-    /// If the file is too large.
+    /// Fails if the file is too large.
     pub fn new(name: &str, bytes: Option<u64>) -> Result<Opening, Text> {
         let mb = bytes.unwrap_or(0).div_ceil(1_000_000);
         if mb > MB_MAX {
@@ -61,19 +58,16 @@ impl Opening {
             name: describe::plain(name).into(),
             bytes,
             read_bytes: 0,
-            stage: Stage::Reading(Box::default()),
+            phase: OpeningPhase::Reading(Box::default()),
             runs: Vec::new(),
             skipped: Vec::new(),
         })
     }
 
     /// Reads the next bytes of the file.
-    ///
-    /// # Errors
-    ///
-    /// If there are too many events.
+    /// Fails if there are too many events.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), Text> {
-        let Stage::Reading(reader) = &mut self.stage else {
+        let OpeningPhase::Reading(reader) = &mut self.phase else {
             return Ok(());
         };
         reader.push(bytes);
@@ -84,36 +78,34 @@ impl Opening {
         Ok(())
     }
 
-    /// How far it is.
-    #[must_use]
     pub fn progress(&self) -> Text {
         let percent = |(done, all): (usize, usize)| (done * 100 / all.max(1)) as u64;
-        match (&self.stage, self.bytes) {
-            (Stage::Reading(_), Some(bytes)) => words::reading(&self.name, self.read_bytes * 60 / bytes.max(1)),
-            (Stage::Reading(reader), None) => words::reading_lines(&self.name, &grouped(reader.events() as u64)),
-            (Stage::Loading(loading), _) => words::reading(&self.name, 60 + percent(loading.progress()) * 2 / 5),
-            (Stage::Checking(left, all, _), _) => words::checking(&self.name, percent((all - left.len(), *all))),
-            (Stage::Done, _) => words::checking(&self.name, 100),
+        match (&self.phase, self.bytes) {
+            (OpeningPhase::Reading(_), Some(bytes)) => words::reading(&self.name, self.read_bytes * 60 / bytes.max(1)),
+            (OpeningPhase::Reading(reader), None) => words::reading_lines(&self.name, &grouped(reader.events() as u64)),
+            (OpeningPhase::Loading(loading), _) => words::reading(&self.name, 60 + percent(loading.progress()) * 2 / 5),
+            (OpeningPhase::Checking(left, all, _), _) => words::checking(&self.name, percent((all - left.len(), *all))),
+            (OpeningPhase::Done, _) => words::checking(&self.name, 100),
         }
     }
 
     /// After the last bytes: works out the next part. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
-        self.stage = match std::mem::replace(&mut self.stage, Stage::Done) {
-            Stage::Reading(reader) => Stage::Loading(Box::new(reader.load())),
-            Stage::Loading(mut loading) => {
+        self.phase = match std::mem::replace(&mut self.phase, OpeningPhase::Done) {
+            OpeningPhase::Reading(reader) => OpeningPhase::Loading(Box::new(reader.load())),
+            OpeningPhase::Loading(mut loading) => {
                 if loading.advance(EVENTS_PER_STEP) {
-                    Stage::Loading(loading)
+                    OpeningPhase::Loading(loading)
                 } else {
                     let trace = loading.finish();
                     self.skipped = trace.skipped;
                     let mut runs = trace.runs;
                     runs.reverse();
                     let all = runs.len();
-                    Stage::Checking(runs, all, None)
+                    OpeningPhase::Checking(runs, all, None)
                 }
             }
-            Stage::Checking(mut left, all, check) => match check.or_else(|| left.pop().map(Check::new)) {
+            OpeningPhase::Checking(mut left, all, check) => match check.or_else(|| left.pop().map(RunCheck::new)) {
                 None => return false,
                 Some(mut check) => {
                     let check = if check.advance() {
@@ -122,19 +114,16 @@ impl Opening {
                         self.runs.push(check.finish(self.runs.len() as u64 + 1));
                         None
                     };
-                    Stage::Checking(left, all, check)
+                    OpeningPhase::Checking(left, all, check)
                 }
             },
-            Stage::Done => return false,
+            OpeningPhase::Done => return false,
         };
         true
     }
 
     /// The trace, after everything has been done.
-    ///
-    /// # Errors
-    ///
-    /// If it has no events.
+    /// Fails if the trace has no events.
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
         if self.runs.is_empty() {
@@ -155,12 +144,12 @@ impl Opening {
     }
 }
 
-impl Check {
-    fn new(mut run: TracedRun) -> Box<Check> {
+impl RunCheck {
+    fn new(mut run: TracedRun) -> Box<RunCheck> {
         let history = Rc::new(std::mem::take(&mut run.history));
-        Box::new(Check {
+        Box::new(RunCheck {
             checker: Checker::new(&history),
-            surveyor: Surveyor::new(&history),
+            overview_builder: OverviewBuilder::new(&history),
             has_checked: false,
             history,
             run,
@@ -172,33 +161,33 @@ impl Check {
             self.has_checked = !self.checker.advance(&self.history, EVENTS_PER_STEP);
             return true;
         }
-        self.surveyor.advance(&self.history, EVENTS_PER_STEP)
+        self.overview_builder.advance(&self.history, EVENTS_PER_STEP)
     }
 
     fn finish(self, number: u64) -> Run {
-        let Check {
+        let RunCheck {
             run,
             history,
             checker,
-            surveyor,
+            overview_builder,
             ..
         } = self;
         let names = names::short(history.servers());
         let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect();
         let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
-        let overview = surveyor.finish(&names, end_us);
+        let overview = overview_builder.finish(&names, end_us);
         // What was broken first comes first.
         let mut guarantees = Guarantee::ALL.to_vec();
-        let place = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
-        guarantees.sort_by_cached_key(|guarantee| place(guarantee).unwrap_or(violations.len()));
+        let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
+        guarantees.sort_by_cached_key(|guarantee| index(guarantee).unwrap_or(violations.len()));
         let properties = guarantees.into_iter().map(|guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);
             Property {
                 violation: found.map(|found| Violation {
                     at_us: history.events()[found.event as usize].at_us,
-                    event: super::id_of(found.event),
+                    event: super::event_id(found.event),
                     facts: meaning.clone(),
                     answers: Rc::default(),
                     without: Rc::default(),

@@ -13,8 +13,8 @@ use crate::view::lanes::thinned;
 /// More marks of one kind than this cannot be told apart in a lane.
 const MARKS_MAX: u64 = 150;
 
-/// Works it out, piece by piece.
-pub(super) struct Surveyor {
+/// Builds an [`Overview`] incrementally.
+pub(super) struct OverviewBuilder {
     state: State,
     has_run: Vec<bool>,
     stretches: Vec<Vec<Stretch>>,
@@ -38,11 +38,11 @@ pub(super) struct Overview {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Note {
     pub(super) event: u32,
-    pub(super) what: What,
+    pub(super) what: NoteKind,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum What {
+pub(super) enum NoteKind {
     Elected(Option<u64>),
     BecameCandidate(u64),
     BeganPreVote,
@@ -60,11 +60,11 @@ pub(super) enum What {
     Noted(u32),
 }
 
-impl Surveyor {
-    pub(super) fn new(history: &History) -> Surveyor {
+impl OverviewBuilder {
+    pub(super) fn new(history: &History) -> OverviewBuilder {
         let servers = history.servers().len();
         let end_us = history.events().last().map_or(0, |event| event.at_us);
-        Surveyor {
+        OverviewBuilder {
             state: history.state(0),
             has_run: vec![false; servers],
             stretches: vec![Vec::new(); servers],
@@ -75,7 +75,7 @@ impl Surveyor {
         }
     }
 
-    /// Goes on for at most so many events. Returns whether there are more.
+    /// Processes at most `events` events. Returns whether there are more.
     pub(super) fn advance(&mut self, history: &History, events: usize) -> bool {
         (0..events).all(|_| self.step(history))
     }
@@ -85,48 +85,48 @@ impl Surveyor {
         let Some(&Event { at_us, server: id, .. }) = history.events().get(event) else {
             return false;
         };
-        let place = usize::from(id.0);
+        let server_index = usize::from(id.0);
         let server = self.state.server(id);
         let (before, term, commit, last) = (server.role, server.term, server.commit, server.log.last_index());
         self.state.advance(history);
         let now = self.state.server(id);
         let mut notes = Vec::new();
-        let has_run = std::mem::replace(&mut self.has_run[place], true);
+        let has_run = std::mem::replace(&mut self.has_run[server_index], true);
         let mut has_started = false;
         for change in history.changes(event) {
             notes.extend(match *change {
                 Change::Started => {
                     has_started = true;
                     Some(if has_run {
-                        What::Restarted(now.term)
+                        NoteKind::Restarted(now.term)
                     } else {
-                        What::Started
+                        NoteKind::Started
                     })
                 }
                 Change::Log(change) => {
                     let first = history.log_change(change).0.removes_from;
-                    first.map(|first| What::Removed(first, last))
+                    first.map(|first| NoteKind::Removed(first, last))
                 }
-                Change::Snapshot(index) => Some(What::Snapshot(index)),
-                Change::Members(members) => Some(What::Members(members)),
-                Change::Noted(note) => Some(What::Noted(note)),
+                Change::Snapshot(index) => Some(NoteKind::Snapshot(index)),
+                Change::Members(members) => Some(NoteKind::Members(members)),
+                Change::Noted(note) => Some(NoteKind::Noted(note)),
                 _ => None,
             });
         }
         let is_new = (before, term) != (now.role, now.term);
         notes.extend(match now.role {
-            TracedRole::Leader if is_new => Some(What::Elected(now.term)),
-            TracedRole::Candidate if is_new => now.term.map(What::BecameCandidate),
-            TracedRole::PreCandidate if before != now.role => Some(What::BeganPreVote),
-            TracedRole::Down if before != now.role => Some(What::Stopped),
-            TracedRole::Follower if before == TracedRole::Leader && !has_started => Some(What::SteppedDown),
-            TracedRole::Follower if before == TracedRole::Candidate && !has_started => Some(What::GaveUp),
+            TracedRole::Leader if is_new => Some(NoteKind::Elected(now.term)),
+            TracedRole::Candidate if is_new => now.term.map(NoteKind::BecameCandidate),
+            TracedRole::PreCandidate if before != now.role => Some(NoteKind::BeganPreVote),
+            TracedRole::Down if before != now.role => Some(NoteKind::Stopped),
+            TracedRole::Follower if before == TracedRole::Leader && !has_started => Some(NoteKind::SteppedDown),
+            TracedRole::Follower if before == TracedRole::Candidate && !has_started => Some(NoteKind::GaveUp),
             _ => None,
         });
         if let Some(index) = now.commit.filter(|&index| index > commit.unwrap_or(0))
             && now.role == TracedRole::Leader
         {
-            notes.push(What::Committed(index));
+            notes.push(NoteKind::Committed(index));
         }
         if is_new || has_started || !has_run {
             let stretch = Stretch {
@@ -134,26 +134,26 @@ impl Surveyor {
                 role: role(now.role),
                 term: now.term.unwrap_or(0),
             };
-            let lane = &mut self.stretches[place];
+            let lane = &mut self.stretches[server_index];
             let is_same = |last: &Stretch| (last.role, last.term) == (stretch.role, stretch.term);
             if !lane.last().is_some_and(is_same) {
                 lane.push(stretch);
             }
         }
         for what in notes {
-            self.mark(at_us, place as u64 + 1, what);
+            self.mark(at_us, server_index as u64 + 1, what);
             let event = event as u32;
             self.notes.push(Note { event, what });
         }
         true
     }
 
-    fn mark(&mut self, at_us: u64, server: u64, what: What) {
+    fn mark(&mut self, at_us: u64, server: u64, what: NoteKind) {
         let kind = match what {
-            What::Elected(_) => MarkKind::Elected,
-            What::Stopped => MarkKind::Crashed,
-            What::Restarted(_) => MarkKind::Restarted,
-            What::Committed(_) => MarkKind::Committed,
+            NoteKind::Elected(_) => MarkKind::Elected,
+            NoteKind::Stopped => MarkKind::Crashed,
+            NoteKind::Restarted(_) => MarkKind::Restarted,
+            NoteKind::Committed(_) => MarkKind::Committed,
             _ => return,
         };
         let taken_until = self.taken_until.entry((server, kind)).or_default();
@@ -180,39 +180,39 @@ impl Surveyor {
     }
 }
 
-impl What {
+impl NoteKind {
     pub(super) fn text(self, server: &str, history: &History, names: &[Rc<str>]) -> Text {
         match self {
-            What::Elected(Some(term)) => words::elected(server, term),
-            What::Elected(None) => words::leads(server),
-            What::BecameCandidate(term) => words::became_candidate(server, term),
-            What::BeganPreVote => words::began_pre_vote(server),
-            What::SteppedDown => words::stepped_down(server),
-            What::GaveUp => words::gave_up(server),
-            What::Started => words::started(server),
-            What::Restarted(Some(term)) => words::restarted_in(server, term),
-            What::Restarted(None) => words::restarted(server),
-            What::Stopped => words::stopped(server),
-            What::Committed(index) => words::committed_up_to(server, index),
-            What::Removed(first, last) => describe::removed(server, first, last),
-            What::Snapshot(index) => words::took_snapshot(server, index),
-            What::Members(members) => {
+            NoteKind::Elected(Some(term)) => words::elected(server, term),
+            NoteKind::Elected(None) => words::leads(server),
+            NoteKind::BecameCandidate(term) => words::became_candidate(server, term),
+            NoteKind::BeganPreVote => words::began_pre_vote(server),
+            NoteKind::SteppedDown => words::stepped_down(server),
+            NoteKind::GaveUp => words::gave_up(server),
+            NoteKind::Started => words::started(server),
+            NoteKind::Restarted(Some(term)) => words::restarted_in(server, term),
+            NoteKind::Restarted(None) => words::restarted(server),
+            NoteKind::Stopped => words::stopped(server),
+            NoteKind::Committed(index) => words::committed_up_to(server, index),
+            NoteKind::Removed(first, last) => describe::removed(server, first, last),
+            NoteKind::Snapshot(index) => words::took_snapshot(server, index),
+            NoteKind::Members(members) => {
                 let voters = &history.members()[members as usize].voters;
                 let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect();
                 words::switched_members(server, &voters.join(", "))
             }
-            What::Noted(note) => words::noted(server, &describe::plain(history.note(note))),
+            NoteKind::Noted(note) => words::noted(server, &describe::plain(history.note(note))),
         }
     }
 
     pub(super) fn kind(self) -> StoryKind {
         match self {
-            What::Elected(_) => StoryKind::Elected,
-            What::BecameCandidate(_) => StoryKind::StartedElection,
-            What::GaveUp => StoryKind::LostElection,
-            What::Stopped => StoryKind::Crashed,
-            What::Started | What::Restarted(_) => StoryKind::Restarted,
-            What::Committed(_) => StoryKind::Committed,
+            NoteKind::Elected(_) => StoryKind::Elected,
+            NoteKind::BecameCandidate(_) => StoryKind::StartedElection,
+            NoteKind::GaveUp => StoryKind::LostElection,
+            NoteKind::Stopped => StoryKind::Crashed,
+            NoteKind::Started | NoteKind::Restarted(_) => StoryKind::Restarted,
+            NoteKind::Committed(_) => StoryKind::Committed,
             _ => StoryKind::Other,
         }
     }

@@ -38,7 +38,7 @@ pub(super) fn links(run: &Run, state: &State) -> Vec<Link> {
 
 fn is_cut(run: &Run, state: &State, from: usize, to: usize) -> bool {
     let cut = state.servers()[from].cut;
-    cut.is_some_and(|place| run.history.cut(place).contains(&ServerId(to as u16)))
+    cut.is_some_and(|index| run.history.cut(index).contains(&ServerId(to as u16)))
 }
 
 pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
@@ -46,18 +46,18 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
     let members = |server: &TracedServer| {
         server
             .members
-            .map(|place| &run.history.members()[place as usize].voters)
+            .map(|index| &run.history.members()[index as usize].voters)
     };
     let voters = leader.and_then(members);
-    // Those that took part in what is broken by now.
+    // The servers involved in the violations so far.
     let broken = run
         .violations
         .iter()
         .filter(|it| (it.event as usize) < state.position());
     let steps = broken.flat_map(|violation| &violation.contradiction);
-    let guilty: Vec<ServerId> = steps.map(|step| step.server).collect();
-    let server = |(place, server): (usize, &TracedServer)| {
-        let id = ServerId(place as u16);
+    let violators: Vec<ServerId> = steps.map(|step| step.server).collect();
+    let server = |(index, server): (usize, &TracedServer)| {
+        let id = ServerId(index as u16);
         let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
         let voters = voters.or_else(|| members(server));
         let membership = match voters {
@@ -72,12 +72,12 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
             Vec::new()
         };
         let majority = voters.map_or(state.servers().len(), Vec::len) as u64 / 2 + 1;
-        let mut others = (0..state.servers().len()).filter(|&other| other != place);
+        let mut others = (0..state.servers().len()).filter(|&other| other != index);
         let is_isolated = state.servers().len() > 1
-            && others.all(|other| is_cut(run, state, place, other) && is_cut(run, state, other, place));
+            && others.all(|other| is_cut(run, state, index, other) && is_cut(run, state, other, index));
         Server {
             id: u64::from(id.0) + 1,
-            name: words::name(&run.names[place]),
+            name: words::name(&run.names[index]),
             role,
             term: server.term.unwrap_or(0),
             leader: None,
@@ -98,13 +98,13 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
             disk: DiskState::Normal,
             writing: false,
             transferring_to: None,
-            violates_property: guilty.contains(&id),
+            violates_property: violators.contains(&id),
         }
     };
     state.servers().iter().enumerate().map(server).collect()
 }
 
-/// The votes that the trace tells of, its own one too.
+/// The votes that the trace reports, including the candidate's own.
 fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteMark> {
     let has_voted = |(_, voter): &(u64, &TracedServer)| voter.vote == Vote::For(candidate) && voter.term == server.term;
     let voters = (1..).zip(state.servers()).filter(has_voted);
@@ -115,7 +115,7 @@ fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteM
     voters.map(mark).collect()
 }
 
-/// What stands below a server.
+/// The text below a server.
 fn status(run: &Run, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
     let server = state.server(id);
     match (server.role, server.vote) {

@@ -12,13 +12,14 @@ use raft_sim::{
 use crate::explain::event::generic_text;
 use crate::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
 use crate::model::label;
+use crate::view::queries::leader_node;
 
 impl Branches {
     pub(crate) fn of(timeline: &Timeline, comparison: Option<Rc<Comparison>>) -> Branches {
         let world = timeline.world();
-        let leader = world.leader().and_then(|id| world.server(id)?.node());
+        let leader = leader_node(world);
         let mut others: Vec<Branch> = (0..timeline.branches().len())
-            .map(|place| branch(timeline, place))
+            .map(|index| branch(timeline, index))
             .collect();
         others.reverse();
         Branches {
@@ -31,31 +32,31 @@ impl Branches {
     }
 }
 
-fn branch(timeline: &Timeline, place: usize) -> Branch {
-    let shown = timeline.recording();
-    let branch = &timeline.branches()[place];
-    let parted = shown
+fn branch(timeline: &Timeline, index: usize) -> Branch {
+    let current = timeline.recording();
+    let branch = &timeline.branches()[index];
+    let divergence = current
         .diverges_at(&branch.recording)
         .unwrap_or(branch.end.min(timeline.end()));
-    let pairs = shown.commands.iter().zip(&branch.recording.commands);
+    let pairs = current.commands.iter().zip(&branch.recording.commands);
     let common = pairs.take_while(|(one, other)| one == other).count();
     let next = |commands: &[(raft_sim::Moment, Command)]| {
         let next = commands.get(common);
-        next.map(|(moment, command)| (moment.at.0, action(command)))
+        next.map(|(moment, command)| (moment.at.0, describe_command(command)))
     };
     Branch {
-        place,
+        place: index,
         number: branch.number,
-        diverges_us: parted.at.0,
+        diverges_us: divergence.at.0,
         done: next(&branch.recording.commands),
-        instead: next(&shown.commands),
+        instead: next(&current.commands),
         end_us: branch.end.at.0,
         leader: branch.leader.map(|(server, term)| (server.0, term.0)),
     }
 }
 
 /// A short description of a command.
-fn action(command: &Command) -> Text {
+fn describe_command(command: &Command) -> Text {
     match command {
         Command::Ask { client, operation, .. } => time::client_request(client.0, &label::operation(operation)),
         Command::Crash { server } | Command::CrashWhileWriting { server } => story::crashed(server.0),
@@ -80,34 +81,34 @@ fn action(command: &Command) -> Text {
     }
 }
 
-fn happening(event: &Event) -> Text {
+fn describe_event(event: &Event) -> Text {
     match &event.kind {
-        EventKind::Commanded(command) => action(command),
+        EventKind::Commanded(command) => describe_command(command),
         _ => generic_text(event),
     }
 }
 
 impl Comparison {
     /// Compares the current branch with another one at the time of the cursor. `None` if there is no such branch.
-    pub(crate) fn of(timeline: &Timeline, place: usize) -> Option<Comparison> {
+    pub(crate) fn of(timeline: &Timeline, index: usize) -> Option<Comparison> {
         let Difference {
             first,
             at,
             servers,
             clients,
-        } = timeline.difference(place)?;
-        let other = &timeline.branches()[place];
+        } = timeline.difference(index)?;
+        let other = &timeline.branches()[index];
         let left = other.end.at;
         let client = |it: &ClientDifference| {
             let waits_for = it.waits_for.each_ref().map(|call| call.as_ref().map(label::operation));
             (it.client.0, waits_for)
         };
         Some(Comparison {
-            place,
+            place: index,
             numbers: [timeline.branch_number(), other.number],
             at_us: at.0,
             left_us: Some(left.0).filter(|&left| left < at.0),
-            first: first.map(|event| event.map(|event| (event.at.0, happening(&event)))),
+            first: first.map(|event| event.map(|event| (event.at.0, describe_event(&event)))),
             servers: servers.iter().map(server).collect(),
             clients: clients.iter().map(client).collect(),
         })
@@ -118,19 +119,21 @@ fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
     let row = |name, of: fn(&ServerSummary) -> Text| {
         let values = difference
             .look
-            .map(|look| look.as_ref().map_or_else(time::not_started, of));
+            .map(|summary| summary.as_ref().map_or_else(time::not_started, of));
         (name, values)
     };
     ServerRows {
         server: difference.server.0,
         rows: [
-            row(time::role(), |look| condition(look.condition)),
-            row(time::term(), |look| server_text::number(look.term.0)),
-            row(time::voted_for(), |look| named(look.voted_for)),
-            row(server_text::leader(), |look| named(look.leader)),
-            row(time::commit_index(), |look| server_text::number(look.commit_index.0)),
-            row(time::last_entry(), |look| {
-                server_text::entry_of_term(look.last.index.0, look.last.term.0)
+            row(time::role(), |summary| condition(summary.condition)),
+            row(time::term(), |summary| server_text::number(summary.term.0)),
+            row(time::voted_for(), |summary| named(summary.voted_for)),
+            row(server_text::leader(), |summary| named(summary.leader)),
+            row(time::commit_index(), |summary| {
+                server_text::number(summary.commit_index.0)
+            }),
+            row(time::last_entry(), |summary| {
+                server_text::entry_of_term(summary.last.index.0, summary.last.term.0)
             }),
         ]
         .into(),

@@ -30,11 +30,11 @@ use crate::model::{Scene, Selection};
 
 /// What the session adds to a scene.
 #[derive(Clone, Debug)]
-pub(crate) struct View {
+pub(crate) struct SessionView {
     /// Whether to update only the ring and the messages, and keep all other parts.
     pub(crate) ring_only: bool,
     /// The message that the user drags, and its delay in microseconds if the user lets go now.
-    pub(crate) held: Option<(u64, u64)>,
+    pub(crate) dragged: Option<(u64, u64)>,
     /// Whether the followed write will make no progress soon.
     pub(crate) is_stuck: bool,
     pub(crate) next_write: (String, String),
@@ -55,7 +55,7 @@ pub(crate) struct View {
 
 /// Builds scenes, and keeps the last one.
 #[derive(Debug, Default)]
-pub(crate) struct Builder {
+pub(crate) struct SceneBuilder {
     last: Rc<Scene>,
     logs: Logs,
     answers: Answers,
@@ -64,7 +64,7 @@ pub(crate) struct Builder {
     history_changed: bool,
 }
 
-impl Builder {
+impl SceneBuilder {
     /// Must be called when a command is recorded, or after switching to another branch.
     pub(crate) fn mark_history_changed(&mut self) {
         self.history_changed = true;
@@ -79,7 +79,7 @@ impl Builder {
         &mut self,
         timeline: &Timeline,
         narrator: &Narrator,
-        view: &View,
+        view: &SessionView,
         diagram: Option<&mut DiagramView>,
     ) -> Rc<Scene> {
         let last = self.last.clone();
@@ -95,11 +95,11 @@ impl Builder {
     }
 
     /// The parts that change with every message: the ring and the messages in flight.
-    fn animated_parts(&mut self, timeline: &Timeline, view: &View) -> Scene {
+    fn animated_parts(&mut self, timeline: &Timeline, view: &SessionView) -> Scene {
         let world = timeline.world();
         let last = &self.last;
         let known = Some(&**last).filter(|_| !self.history_changed);
-        let (messages, requests) = in_flight(timeline, view.held, known);
+        let (messages, requests) = in_flight(timeline, view.dragged, known);
         let mut servers = servers(world, &last.servers);
         if view.ring_only {
             keep_entry_counts(&mut servers, &last.servers);
@@ -122,7 +122,7 @@ impl Builder {
         animated_parts: Scene,
         timeline: &Timeline,
         narrator: &Narrator,
-        view: &View,
+        view: &SessionView,
         diagram: Option<&mut DiagramView>,
     ) -> Scene {
         let world = timeline.world();
@@ -184,8 +184,8 @@ fn leaders(world: &World) -> Vec<u64> {
     let nodes = world.servers().iter().filter_map(raft_sim::Server::node);
     let mut leaders: Vec<(Term, u64)> = Vec::new();
     for node in nodes.filter(|node| node.leader_state().is_some()) {
-        let place = leaders.partition_point(|&(term, _)| term >= node.current_term());
-        leaders.insert(place, (node.current_term(), node.id().0));
+        let index = leaders.partition_point(|&(term, _)| term >= node.current_term());
+        leaders.insert(index, (node.current_term(), node.id().0));
     }
     leaders.iter().map(|&(_, id)| id).collect()
 }
@@ -202,7 +202,7 @@ fn cluster(world: &World, last: &Rc<Cluster>) -> Rc<Cluster> {
 fn details(
     timeline: &Timeline,
     narrator: &Narrator,
-    view: &View,
+    view: &SessionView,
     last: Option<&Rc<Details>>,
     same_history: bool,
 ) -> Option<Rc<Details>> {
@@ -212,12 +212,8 @@ fn details(
     {
         return Some(last.clone());
     }
-    let mut details = Details::of(
-        timeline,
-        narrator,
-        view,
-        same_history.then_some(last).flatten().map(|last| &**last),
-    )?;
+    let reusable = last.filter(|_| same_history).map(|last| &**last);
+    let mut details = Details::of(timeline, narrator, view, reusable)?;
     // An entry keeps its name when the last log has lost it.
     if let (Details::Entry(entry), Some(Details::Entry(last))) = (&mut details, last.map(|last| &**last))
         && entry.label.is_empty()
@@ -225,8 +221,5 @@ fn details(
     {
         entry.label = last.label.clone();
     }
-    match last.filter(|last| ***last == details) {
-        Some(last) => Some(last.clone()),
-        None => Some(Rc::new(details)),
-    }
+    shared_rc(last, Some(details))
 }

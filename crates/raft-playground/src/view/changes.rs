@@ -1,10 +1,11 @@
-//! What has changed from one scene to the next, for the page around an element. Its words about the cluster stay true only if
-//! it hears of every change, whatever has caused it.
+//! The changes between two scenes, for the page that embeds the element. That page's text about the cluster only stays
+//! true if it is notified of every change, whatever the cause.
 
 use std::rc::Rc;
 
 use playground_text::{Text, changes as words, controls};
 
+use crate::model::are_equal;
 use crate::model::{Link, Role, Scene, Server};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,14 +21,12 @@ impl Change {
     /// The kind of a change that has no name of its own.
     pub const OTHER: &str = "changed";
 
-    /// Time has stopped for what the page around waits for.
-    #[must_use]
+    /// Playback has paused at the goal that the embedding page was waiting for.
     pub fn reached() -> Change {
         Change::of_cluster("reached", words::reached())
     }
 
-    /// It will not stop there.
-    #[must_use]
+    /// The wait for that goal was interrupted.
     pub fn interrupted() -> Change {
         Change::of_cluster("interrupted", words::changed())
     }
@@ -41,8 +40,7 @@ impl Change {
     }
 }
 
-/// `jumped_to_us` is the new time, if it has not run there: then what differs has not happened, and is not named.
-#[must_use]
+/// `jumped_to_us` is the new time after a seek. Differences caused by a seek are not events, so they are not listed.
 pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<Change> {
     let mut changes = Vec::new();
     if let Some(us) = jumped_to_us {
@@ -89,9 +87,6 @@ fn has_new_cut(before: &[Link], after: &[Link]) -> bool {
 
 /// Whether they differ in something that `snapshot()` tells, other than the time and the messages.
 fn differ(before: &Scene, after: &Scene) -> bool {
-    fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
-        Rc::ptr_eq(some, others) || some == others
-    }
     let step = |scene: &Scene| {
         scene
             .example

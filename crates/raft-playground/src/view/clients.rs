@@ -3,6 +3,7 @@
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
 
 use crate::model::{Answer, Call, Client, label};
+use crate::view::queries::workload_clients;
 
 pub(super) fn clients(timeline: &Timeline) -> Vec<Client> {
     let mut answers = Answers::default();
@@ -12,11 +13,10 @@ pub(super) fn clients(timeline: &Timeline) -> Vec<Client> {
 
 pub(super) fn clients_with_answers(timeline: &Timeline, answers: &Answers) -> Vec<Client> {
     let world = timeline.world();
-    let workload = timeline.recording().config.workload.as_ref();
-    let busy = workload.map_or(0, |workload| workload.clients);
+    let workload = workload_clients(world);
     let client = |client: &raft_sim::Client| Client {
         id: client.id().0,
-        is_own: client.id().0 > busy,
+        is_own: client.id().0 > workload,
         answer: answers.of(client.id()),
         call: client.call().map(|call| Call {
             label: label::operation(&call.operation),
@@ -50,8 +50,8 @@ impl Answers {
         }
         let events = timeline.events();
         let known = self.seen.as_ref().and_then(|seen| {
-            let place = events.binary_search_by_key(&seen.id, |event| event.id).ok()?;
-            (events[place] == *seen).then_some(place + 1)
+            let index = events.binary_search_by_key(&seen.id, |event| event.id).ok()?;
+            (events[index] == *seen).then_some(index + 1)
         });
         let from = known.unwrap_or_else(|| {
             self.latest.clear();

@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use playground_text::{Text, cluster};
-use raft_core::{ElectionStyle, Rule, Settings, SettingsError};
+use raft_core::{ElectionStyle, Settings, SettingsError};
 use raft_sim::{Command, Config, World};
 
 use crate::model::cluster::{Cluster, Switch};
+use crate::view::queries::disabled_rules;
 
 /// The clock drift that leases allow for, in millionths.
 const LEASE_DRIFT_PPM_MAX: u64 = 100_000;
@@ -75,11 +76,7 @@ impl Cluster {
                 let refused = switch.toggle(world).err().map(refusal);
                 (switch, switch.is_on(world.settings()), refused)
             }),
-            off: Rule::ALL
-                .iter()
-                .copied()
-                .filter(|&rule| !world.rules().has(rule))
-                .collect(),
+            off: disabled_rules(world.rules()).collect(),
         }
     }
 }

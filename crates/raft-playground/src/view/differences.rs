@@ -8,6 +8,7 @@ use std::rc::Rc;
 use raft_core::{Index, Log};
 use raft_sim::kv;
 
+use super::shared::shared_or_new;
 use crate::model::LogRow;
 
 /// Sets in each row what differs from the leader's row. `last` are the rows of the last scene, if they were compared
@@ -29,13 +30,11 @@ pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[
                 .min(unchanged_until),
             None => Index(0),
         };
-        row.differing = shared(
-            before.map(|row| &row.differing),
-            differing(log, leader_log, agreed_until),
-        );
+        let indexes = differing(log, leader_log, agreed_until);
+        row.differing = shared_or_new(before.map(|row| &row.differing), indexes);
         let is_other = |pair: &&(Rc<str>, Rc<str>)| of_leader.state.binary_search(pair).is_err();
         let keys = row.state.iter().filter(is_other).map(|(key, _)| key.clone()).collect();
-        row.differing_keys = shared(before.map(|row| &row.differing_keys), keys);
+        row.differing_keys = shared_or_new(before.map(|row| &row.differing_keys), keys);
     }
 }
 
@@ -52,13 +51,6 @@ fn differing(log: &Log<kv::Command>, leader: &Log<kv::Command>, agreed_until: In
     let both = log.iter_from(from).zip(leader.iter_from(from));
     let differing = both.filter(|((_, mine), (_, theirs))| mine != theirs);
     differing.map(|((index, _), _)| index.0).collect()
-}
-
-fn shared<T: PartialEq>(last: Option<&Rc<[T]>>, new: Vec<T>) -> Rc<[T]> {
-    match last.filter(|last| ***last == *new) {
-        Some(last) => last.clone(),
-        None => new.into(),
-    }
 }
 
 #[cfg(test)]

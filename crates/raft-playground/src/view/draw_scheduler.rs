@@ -19,7 +19,7 @@ pub enum Turn {
 
 /// The parts beside the ring. Each takes about the same time to draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
+enum ScenePart {
     Logs,
     /// The lanes, and the panels above them.
     Time,
@@ -28,8 +28,8 @@ enum Part {
     Rest,
 }
 
-impl Part {
-    const ALL: [Part; 4] = [Part::Logs, Part::Time, Part::Story, Part::Rest];
+impl ScenePart {
+    const ALL: [ScenePart; 4] = [ScenePart::Logs, ScenePart::Time, ScenePart::Story, ScenePart::Rest];
 }
 
 /// Decides which part is drawn next.
@@ -43,71 +43,71 @@ pub struct DrawScheduler {
 
 impl DrawScheduler {
     /// The scene to draw in the next frame. Returns `latest` itself when all parts are up to date.
-    pub fn next_scene(&mut self, turn: Turn, shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+    pub fn next_scene(&mut self, turn: Turn, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
         match turn {
-            Turn::Playing => self.next_while_playing(shown, latest),
-            Turn::Seeking => ring_first(shown, latest),
-            Turn::CatchingUp => self.next_part(shown, latest),
+            Turn::Playing => self.next_while_playing(drawn, latest),
+            Turn::Seeking => ring_first(drawn, latest),
+            Turn::CatchingUp => self.next_part(drawn, latest),
         }
     }
 
-    fn next_while_playing(&mut self, shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+    fn next_while_playing(&mut self, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
         // When time stops, everything is drawn at once.
-        if !latest.playing || Rc::ptr_eq(shown, latest) {
+        if !latest.playing || Rc::ptr_eq(drawn, latest) {
             return latest.clone();
         }
-        let is_ring_changed = !ring_of(latest, shown).differs_in_motion_only(shown);
+        let is_ring_changed = !ring_of(latest, drawn).differs_in_motion_only(drawn);
         self.was_ring_only = !self.was_ring_only && is_ring_changed;
         if self.was_ring_only {
-            ring_first(shown, latest)
+            ring_first(drawn, latest)
         } else {
-            self.next_part(shown, latest)
+            self.next_part(drawn, latest)
         }
     }
 
-    fn next_part(&mut self, shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-        let Some(ring) = outdated(shown, latest) else {
+    fn next_part(&mut self, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+        let Some(ring) = outdated(drawn, latest) else {
             return latest.clone();
         };
-        let is_due = |&place: &usize| with(&ring, latest, Part::ALL[place]) != ring;
-        let places = (0..Part::ALL.len()).map(|place| (self.next + place) % Part::ALL.len());
+        let is_due = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
+        let places = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
         let due: Vec<usize> = places.filter(is_due).collect();
         let [first, _, ..] = due[..] else {
             return latest.clone();
         };
-        self.next = (first + 1) % Part::ALL.len();
-        Rc::new(with(&ring, latest, Part::ALL[first]))
+        self.next = (first + 1) % ScenePart::ALL.len();
+        Rc::new(with_part(&ring, latest, ScenePart::ALL[first]))
     }
 }
 
-fn ring_first(shown: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-    match outdated(shown, latest) {
+fn ring_first(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+    match outdated(drawn, latest) {
         Some(ring) if ring != **latest => Rc::new(ring),
         _ => latest.clone(),
     }
 }
 
 /// The latest ring with everything else as shown. `None` if everything is drawn at once, because the selection changes.
-fn outdated(shown: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
-    let is_steady = !Rc::ptr_eq(shown, latest) && latest.selection == shown.selection;
-    is_steady.then(|| ring_of(latest, shown))
+fn outdated(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
+    let is_steady = !Rc::ptr_eq(drawn, latest) && latest.selection == drawn.selection;
+    is_steady.then(|| ring_of(latest, drawn))
 }
 
 /// The latest ring and messages, with all other parts as shown.
-fn ring_of(latest: &Scene, shown: &Scene) -> Scene {
-    let parts = Part::ALL.into_iter();
-    parts.fold(latest.clone(), |scene, part| with(&scene, shown, part))
+fn ring_of(latest: &Scene, drawn: &Scene) -> Scene {
+    let parts = ScenePart::ALL.into_iter();
+    parts.fold(latest.clone(), |scene, part| with_part(&scene, drawn, part))
 }
 
 /// `scene` with one part of `other`.
-fn with(scene: &Scene, other: &Scene, part: Part) -> Scene {
+fn with_part(scene: &Scene, other: &Scene, part: ScenePart) -> Scene {
     let (scene, other) = (scene.clone(), other.clone());
     match part {
-        Part::Logs => Scene {
+        ScenePart::Logs => Scene {
             logs: other.logs,
             ..scene
         },
-        Part::Time => Scene {
+        ScenePart::Time => Scene {
             lanes: other.lanes,
             marks: other.marks,
             span_us: other.span_us,
@@ -117,12 +117,12 @@ fn with(scene: &Scene, other: &Scene, part: Part) -> Scene {
             diagram: other.diagram,
             ..scene
         },
-        Part::Story => Scene {
+        ScenePart::Story => Scene {
             story: other.story,
             story_before: other.story_before,
             ..scene
         },
-        Part::Rest => Scene {
+        ScenePart::Rest => Scene {
             settings: other.settings,
             cluster: other.cluster,
             clients: other.clients,

@@ -16,9 +16,7 @@ pub enum File {
 }
 
 impl File {
-    /// # Errors
-    ///
-    /// Why a scenario or a document cannot be decoded.
+    /// Fails if a scenario or a document cannot be decoded.
     pub fn identify(bytes: &[u8], decoder: Decoder<'_>, lang: Lang) -> Result<File, Text> {
         let decoded = decode(bytes, decoder);
         let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");

@@ -11,32 +11,34 @@ use crate::explain::flight::{between_servers, message, message_in_flight};
 use crate::model::{Message, MessageKind, Scene, label};
 
 /// The messages between servers, and those between clients and servers, each by ascending id. The message that the user
-/// drags (`held`) is shown with its delay. Unchanged messages are copied from `known`.
+/// drags (`dragged`) is shown with its delay. Unchanged messages are copied from `known`.
 pub(crate) fn in_flight(
     timeline: &Timeline,
-    held: Option<(u64, u64)>,
+    dragged: Option<(u64, u64)>,
     known: Option<&Scene>,
 ) -> (Vec<Message>, Vec<Message>) {
     let (mut messages, mut requests) = (Vec::new(), Vec::new());
     let (known_messages, known_requests) = known.map_or((&[][..], &[][..]), |last| (&last.messages, &last.requests));
     for packet in timeline.world().in_flight() {
-        let (list, shown) = match between_servers(packet) {
+        let (list, previous) = match between_servers(packet) {
             Some(_) => (&mut messages, known_messages),
             None => (&mut requests, known_requests),
         };
-        let late_us = held.filter(|(id, _)| *id == packet.id.0).map_or(0, |(_, by_us)| by_us);
+        let late_us = dragged
+            .filter(|(id, _)| *id == packet.id.0)
+            .map_or(0, |(_, by_us)| by_us);
         let arrives_us = packet.arrives_at.0 + late_us;
         // Messages of the last scene already have their text.
-        let before = shown.binary_search_by_key(&packet.id.0, |message| message.id).ok();
-        let before = before.map(|place| &shown[place]).filter(|message| {
+        let before = previous.binary_search_by_key(&packet.id.0, |message| message.id).ok();
+        let before = before.map(|index| &previous[index]).filter(|message| {
             (message.sent_us, message.arrives_us, message.lost) == (packet.sent_at.0, arrives_us, packet.lost)
         });
         let message = before.cloned().unwrap_or_else(|| Message {
             arrives_us,
-            ..in_words(timeline, packet)
+            ..to_message(timeline, packet)
         });
-        let place = list.partition_point(|other: &Message| other.id < message.id);
-        list.insert(place, message);
+        let index = list.partition_point(|other: &Message| other.id < message.id);
+        list.insert(index, message);
     }
     (messages, requests)
 }
@@ -50,14 +52,14 @@ pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     timeline.advance_cursor(&mut timeline.cursor_before(from), until, |world, event| {
         if event.at >= from {
             for packet in world.in_flight().filter(|packet| seen.insert(packet.id.0)) {
-                kinds.push(in_words(timeline, packet).kind);
+                kinds.push(to_message(timeline, packet).kind);
             }
         }
     });
     kinds
 }
 
-fn in_words(timeline: &Timeline, in_flight: &InFlight) -> Message {
+fn to_message(timeline: &Timeline, in_flight: &InFlight) -> Message {
     match between_servers(in_flight) {
         Some(found) => message(found),
         None => request(timeline, in_flight),

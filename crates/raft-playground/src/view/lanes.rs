@@ -3,7 +3,7 @@
 use playground_text::story;
 use raft_sim::{Milestone, MilestoneKind, Timeline};
 
-use super::shared::shared;
+use super::shared::shared_or_new;
 use crate::model::{Lane, Role, Stretch};
 
 /// More stretches than this cannot be told apart in a lane.
@@ -17,13 +17,13 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
         term: 0,
     };
     // A server that joined later has no past before that.
-    let at_first = |server: &raft_sim::Server| server.id().0 <= timeline.world().config().servers;
-    let begin = |server| Vec::from_iter(at_first(server).then_some(first));
+    let is_initial = |server: &raft_sim::Server| server.id().0 <= timeline.world().config().servers;
+    let begin = |server| Vec::from_iter(is_initial(server).then_some(first));
     let mut stretches: Vec<Vec<Stretch>> = servers.iter().map(begin).collect();
     for milestone in timeline.milestones() {
-        let place = |id| servers.binary_search_by_key(&id, raft_sim::Server::id).ok();
-        if let Some(place) = milestone.server.and_then(place) {
-            let lane = &mut stretches[place];
+        let index = |id| servers.binary_search_by_key(&id, raft_sim::Server::id).ok();
+        if let Some(index) = milestone.server.and_then(index) {
+            let lane = &mut stretches[index];
             lane.extend(stretch(milestone, lane.last()));
         }
     }
@@ -40,28 +40,25 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
 /// Leaves out stretches that are too short to be seen, so that the cost of drawing does not grow with the history.
 pub(crate) fn thinned(mut lanes: Vec<Lane>, last: &[Lane], span_us: u64) -> Vec<Lane> {
     let least_us = span_us / STRETCHES_MAX;
-    for (place, lane) in lanes.iter_mut().enumerate() {
+    for (index, lane) in lanes.iter_mut().enumerate() {
         // A few short stretches may stay.
         let least_us = if lane.stretches.len() as u64 > STRETCHES_MAX {
             least_us
         } else {
             0
         };
-        let mut seen: Vec<Stretch> = Vec::new();
-        for (place, stretch) in lane.stretches.iter().enumerate() {
-            let next = lane.stretches.get(place + 1);
-            let is_seen = next.is_none_or(|next| next.from_us - stretch.from_us >= least_us);
-            let is_other = seen
+        let mut visible: Vec<Stretch> = Vec::new();
+        for (index, stretch) in lane.stretches.iter().enumerate() {
+            let next = lane.stretches.get(index + 1);
+            let is_visible = next.is_none_or(|next| next.from_us - stretch.from_us >= least_us);
+            let is_other = visible
                 .last()
                 .is_none_or(|last| (last.role, last.term) != (stretch.role, stretch.term));
-            if is_seen && (is_other || least_us == 0) {
-                seen.push(*stretch);
+            if is_visible && (is_other || least_us == 0) {
+                visible.push(*stretch);
             }
         }
-        lane.stretches = match last.get(place) {
-            Some(last) => shared(&last.stretches, seen),
-            None => seen.into(),
-        };
+        lane.stretches = shared_or_new(last.get(index).map(|last| &last.stretches), visible);
     }
     lanes
 }

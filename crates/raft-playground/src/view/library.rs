@@ -1,4 +1,4 @@
-//! Makes examples of played scenarios, and the library of those that come with the simulation.
+//! Turns played scenarios into examples, and builds the library of the built-in scenarios.
 
 use std::rc::Rc;
 
@@ -26,14 +26,13 @@ mod included {
     use super::*;
     use crate::model::example::{Chapter, Library};
     use crate::model::rules::rule_texts;
-    use crate::view::outcomes::{End, outcomes};
+    use crate::view::outcomes::{HistoryEnd, outcomes};
 
     /// All examples in a language.
     ///
     /// # Panics
     ///
     /// If a scenario does not do what it says, or cannot be recorded.
-    #[must_use]
     pub fn library(lang: Lang) -> Library {
         // As JSON, because a library cannot be shared between threads.
         static FILES: OnceLock<[String; Lang::ALL.len()]> = OnceLock::new();
@@ -100,7 +99,7 @@ mod included {
 
     fn examples(included: &Included) -> [Example; Lang::ALL.len()] {
         let scenario = included.scenario();
-        let history = History::of(&scenario);
+        let history = PlayedScenario::of(&scenario);
         if let Some(failure) = history.play.failures.first() {
             panic!("{}: {failure}", included.name);
         }
@@ -109,7 +108,7 @@ mod included {
         let with_rule = rule.filter(|_| scenario.puzzle.is_none());
         let with_rule = with_rule.map(|rule| WithRule::of(*rule, &scenario, &history));
         Lang::ALL.map(|lang| {
-            let mut example = history.told(&scenario, lang);
+            let mut example = history.to_example(&scenario, lang);
             example.id = included.name.into();
             if let Some(with_rule) = &with_rule {
                 with_rule.add_to(&mut example, lang);
@@ -119,24 +118,24 @@ mod included {
     }
 
     /// A played scenario.
-    struct History {
+    struct PlayedScenario {
         play: Play,
         /// Its recording at the first stop.
         code: Rc<str>,
     }
 
-    impl History {
-        fn of(scenario: &Scenario) -> History {
+    impl PlayedScenario {
+        fn of(scenario: &Scenario) -> PlayedScenario {
             let play = scenario.play();
             let first = play.stops.first().map_or(play.end, |stop| stop.moment);
-            History {
+            PlayedScenario {
                 code: code(&play, first),
                 play,
             }
         }
 
-        fn told(&self, scenario: &Scenario, lang: Lang) -> Example {
-            told(scenario, &self.play.stops, self.play.end, self.code.clone(), lang)
+        fn to_example(&self, scenario: &Scenario, lang: Lang) -> Example {
+            to_example(scenario, &self.play.stops, self.play.end, self.code.clone(), lang)
         }
     }
 
@@ -154,11 +153,11 @@ mod included {
         stop: Stop,
         code: Rc<str>,
         /// Both histories at their ends: without and with the rule.
-        ends: [End; 2],
+        ends: [HistoryEnd; 2],
     }
 
     impl WithRule {
-        fn of(rule: Rule, scenario: &Scenario, history: &History) -> WithRule {
+        fn of(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> WithRule {
             let end = history
                 .play
                 .stops
@@ -166,7 +165,7 @@ mod included {
                 .map_or(history.play.end, |stop| stop.moment)
                 .at;
             let play = scenario.clone().with_all_rules().play();
-            let [without, with] = [&history.play, &play].map(|play| End::of(&play.recording, end));
+            let [without, with] = [&history.play, &play].map(|play| HistoryEnd::of(&play.recording, end));
             let stop = at(with.moment());
             WithRule {
                 rule,
@@ -197,7 +196,7 @@ mod included {
 }
 
 /// The example that a played scenario makes. `code` is its recording at the first stop.
-pub(super) fn told(
+pub(super) fn to_example(
     scenario: &Scenario,
     stops: &[raft_scenario::Stop],
     end: Moment,

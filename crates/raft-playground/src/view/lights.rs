@@ -10,43 +10,42 @@ use crate::model::figure::{Act, Clause, Light, Lights};
 
 /// How long a clause stays lit: a second at the default speed, and dark between two heartbeats.
 const LIT_US: u64 = 40_000;
-/// The same for a clause that was missing. The harm comes a few messages later.
+/// How long a skipped clause stays lit. The harm comes a few messages later.
 const MISSING_US: u64 = 120_000;
 /// How long its lines stay, if nothing else acts.
 const QUOTED_US: u64 = 500_000;
-/// In a busy cluster, only so many steps count.
+/// In a busy cluster, only this many recent steps count.
 const STEPS_MAX: u64 = 1_000;
 
-#[must_use]
 pub fn lights(timeline: &Timeline) -> Lights {
     let (world, events) = (timeline.world(), timeline.events());
     let is_two_stage = world.settings().election_style != ElectionStyle::Standard;
-    // Without the rules that have been switched since the event at hand: what they did before is over.
-    let mut unswitched = Rules::ALL;
+    // Excludes the rules that were switched after the current event: their earlier effects are no longer shown.
+    let mut unchanged_rules = Rules::ALL;
     // Each with the step of its latest act.
     let mut lit: Vec<(Light, u64)> = Vec::new();
-    let mut gone_out = None;
-    for (place, event) in events.iter().enumerate().rev() {
+    let mut last_lit = None;
+    for (index, event) in events.iter().enumerate().rev() {
         let age_us = world.now().since_us(event.at);
-        let has_any = !lit.is_empty() || gone_out.is_some();
+        let has_any = !lit.is_empty() || last_lit.is_some();
         if age_us >= if has_any { MISSING_US } else { QUOTED_US } || event.step + STEPS_MAX < world.steps() {
             break;
         }
         if let EventKind::Commanded(Command::SetRule { rule, .. }) = event.kind {
-            unswitched = unswitched.without(rule);
+            unchanged_rules = unchanged_rules.without(rule);
         }
         let Some(server) = event.server else { continue };
-        for act in acts(event, events[..place].last(), is_two_stage) {
+        for act in acts(event, events[..index].last(), is_two_stage) {
             let counts = match (act.missing, act.clause.rule()) {
-                (Some(missing), _) => unswitched.has(missing),
-                (None, rule) => rule.is_none_or(|rule| unswitched.has(rule) && world.rules().has(rule)),
+                (Some(missing), _) => unchanged_rules.has(missing),
+                (None, rule) => rule.is_none_or(|rule| unchanged_rules.has(rule) && world.rules().has(rule)),
             };
             let servers = vec![server.0];
             match counts {
                 true if age_us < LIT_US || act.missing.is_some() && age_us < MISSING_US => {
                     add_earlier(&mut lit, Light { act, servers }, event.step);
                 }
-                true => _ = gone_out.get_or_insert(Light { act, servers }),
+                true => _ = last_lit.get_or_insert(Light { act, servers }),
                 false => {}
             }
         }
@@ -54,7 +53,7 @@ pub fn lights(timeline: &Timeline) -> Lights {
     lit.sort_by_cached_key(|(light, _)| light.act.clause as usize);
     let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
     Lights {
-        quoted: most_telling.map(|(light, _)| light.clone()).or(gone_out),
+        quoted: most_telling.map(|(light, _)| light.clone()).or(last_lit),
         lit: lit.into_iter().map(|(light, _)| light).collect(),
     }
 }
@@ -65,8 +64,8 @@ fn add_earlier(lit: &mut Vec<(Light, u64)>, earlier: Light, step: u64) {
     match lit.iter_mut().find(|(light, _)| light.act.clause == earlier.act.clause) {
         None => lit.push((earlier, step)),
         Some((light, _)) if light.act == earlier.act => {
-            if let Err(place) = light.servers.binary_search(&earlier.servers[0]) {
-                light.servers.insert(place, earlier.servers[0]);
+            if let Err(index) = light.servers.binary_search(&earlier.servers[0]) {
+                light.servers.insert(index, earlier.servers[0]);
             }
         }
         Some(later) if later.0.act.missing.is_none() && earlier.act.missing.is_some() => *later = (earlier, step),

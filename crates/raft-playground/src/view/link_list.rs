@@ -2,20 +2,20 @@
 
 /// A link in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Handed {
+pub(crate) struct Submission {
     /// The number of its line, from 1.
     pub(crate) line: u64,
-    /// What stands beside the link, or on the line above it.
+    /// The text beside the link, or on the line above it.
     pub(crate) name: String,
     /// The name of the puzzle and the code of the solution, which may be empty; none: the line has no such link.
     pub(crate) link: Option<(String, String)>,
 }
 
-const MARK: &str = "#puzzle=";
+const PUZZLE_PREFIX: &str = "#puzzle=";
 
 /// One row for each link, and one for each other line that is not the name of the links below it.
-pub(crate) fn read_links(list: &str) -> Vec<Handed> {
-    let mut rows: Vec<Handed> = Vec::new();
+pub(crate) fn read_links(list: &str) -> Vec<Submission> {
+    let mut rows: Vec<Submission> = Vec::new();
     for (line, text) in (1..).zip(list.lines()) {
         let (name, links) = read_line(text);
         let name = match rows.last() {
@@ -27,9 +27,9 @@ pub(crate) fn read_links(list: &str) -> Vec<Handed> {
             _ => name,
         };
         if links.is_empty() && !name.is_empty() {
-            rows.push(Handed { line, name, link: None });
+            rows.push(Submission { line, name, link: None });
         } else {
-            rows.extend(links.into_iter().map(|link| Handed {
+            rows.extend(links.into_iter().map(|link| Submission {
                 line,
                 name: name.clone(),
                 link: Some(link),
@@ -39,14 +39,14 @@ pub(crate) fn read_links(list: &str) -> Vec<Handed> {
     rows
 }
 
-/// What stands beside the links of a line, and the links.
+/// The text beside the links of a line, and the links.
 fn read_line(line: &str) -> (String, Vec<(String, String)>) {
     let line = restored(line);
     let is_of_code = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
     let is_of_address = |letter: char| is_of_code(letter) || ":/?=&%~+".contains(letter);
     let take = |text: &str| -> String { text.chars().take_while(|&letter| is_of_code(letter)).collect() };
     let (mut beside, mut links, mut rest) = (String::new(), Vec::new(), &*line);
-    while let Some((before, link)) = rest.split_once(MARK) {
+    while let Some((before, link)) = rest.split_once(PUZZLE_PREFIX) {
         let address = before.trim_end_matches(is_of_address).len();
         let scheme = ["http", "file:"]
             .iter()
@@ -74,7 +74,7 @@ fn restored(line: &str) -> String {
         ("%3d", "="),
         ("&amp;amp;", "&"),
         ("&amp;", "&"),
-        (MARK, MARK),
+        (PUZZLE_PREFIX, PUZZLE_PREFIX),
     ];
     changes.iter().fold(line.to_owned(), |mut line, (from, to)| {
         // From the end, so that the other positions stay valid.

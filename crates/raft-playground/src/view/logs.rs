@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use raft_core::{Index, Node, NodeId, Role as CoreRole, Rule, Snapshot};
+use raft_core::{Index, Node, NodeId, Rule, Snapshot};
 use raft_sim::{World, kv};
 
 use super::differences;
 use crate::model::{LogEntries, LogRow, Progress, SimulatedLog};
+use crate::view::queries::leader_node;
 
 /// Builds the rows, and remembers the leader with which they were compared.
 #[derive(Debug, Default)]
@@ -16,7 +17,7 @@ pub(super) struct Logs {
 
 impl Logs {
     pub(super) fn rows(&mut self, world: &World, last: &[LogRow]) -> Vec<LogRow> {
-        let leader = world.leader().and_then(|leader| world.server(leader)?.node());
+        let leader = leader_node(world);
         let before = last.iter().map(Some).chain(std::iter::repeat(None));
         let rows = world.servers().iter().zip(before);
         let mut rows: Vec<LogRow> = rows.map(|(server, last)| log_row(server, leader, last)).collect();
@@ -57,10 +58,7 @@ fn log_row(server: &raft_sim::Server, leader: Option<&Node<kv::Command>>, last: 
 }
 
 fn progress(leader: &Node<kv::Command>, follower: NodeId) -> Option<Progress> {
-    let CoreRole::Leader(leader) = leader.role() else {
-        return None;
-    };
-    leader.progress.get(follower).map(|progress| Progress {
+    leader.leader_state()?.progress.get(follower).map(|progress| Progress {
         next_index: progress.next_index.0,
         match_index: progress.match_index.0,
     })

@@ -7,6 +7,7 @@ use raft_sim::{Command, Config, DiskConfig, World};
 use crate::model::Action;
 use crate::model::menu::{Item, Row, ServerMenu};
 use crate::model::practice::Practice;
+use crate::view::queries::{is_isolated, leader_node, other_servers};
 
 /// The drift of a slow clock: half speed.
 const SLOW_PPM: i64 = -500_000;
@@ -15,8 +16,8 @@ const FAST_PPM: i64 = 1_000_000;
 /// How long a slow disk takes for a write: longer than the leader waits for a majority otherwise.
 const SLOW_DISK_US: u64 = 50_000;
 
-/// Why an action is not possible, and whether that is so.
-type Reason = (bool, fn() -> Text);
+/// Whether an obstacle applies, and the text that explains it.
+type Obstacle = (bool, fn() -> Text);
 
 impl Item {
     fn new(name: Text, action: Action) -> Item {
@@ -35,7 +36,7 @@ impl Item {
     }
 
     /// Keeps the first reason that applies.
-    fn unless<const N: usize>(mut self, reasons: [Reason; N]) -> Item {
+    fn unless<const N: usize>(mut self, reasons: [Obstacle; N]) -> Item {
         self.why_not = reasons.into_iter().find_map(|(holds, why)| holds.then(why));
         self
     }
@@ -61,15 +62,15 @@ fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
     let is_down = server.node().is_none();
     let is_paused = server.is_paused();
     let leader = world.leader();
-    let leader_node = leader.and_then(|leader| world.server(leader)?.node());
+    let leader_node = leader_node(world);
     let own = server.configuration();
     let members = leader_node.map_or(&own, |leader| leader.configuration());
     let (is_voter, is_learner) = (members.is_voter(id), members.learners().contains(&id));
     let is_only_voter = is_voter && members.voters().len() == 1;
-    let no_leader: Reason = (leader.is_none(), words::no_leader);
-    let change_in_progress: Reason = (!members.outgoing().is_empty(), words::change_in_progress);
-    let down: Reason = (is_down, words::is_down);
-    let paused: Reason = (is_paused, words::is_paused);
+    let no_leader: Obstacle = (leader.is_none(), words::no_leader);
+    let change_in_progress: Obstacle = (!members.outgoing().is_empty(), words::change_in_progress);
+    let down: Obstacle = (is_down, words::is_down);
+    let paused: Obstacle = (is_paused, words::is_paused);
     let row = |begins_group, item| Row {
         name: None,
         begins_group,
@@ -90,7 +91,7 @@ fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
     let isolate = if is_isolated(world, id) {
         Item::new(words::reconnect(), Action::Isolate { server: id.0 })
     } else {
-        let is_alone: Reason = (world.servers().len() < 2, words::no_other_server);
+        let is_alone: Obstacle = (world.servers().len() < 2, words::no_other_server);
         Item::new(words::isolate(), Action::Isolate { server: id.0 }).unless([is_alone])
     };
     let transfer = Item::of(words::transfer(), Command::TransferLeadership { to: id }).unless([
@@ -163,7 +164,7 @@ fn reads(world: &World, id: NodeId) -> Row {
         hint: Some(hint),
         ..Item::new(name, Action::ReadFrom { server: id.0, mode })
     };
-    let no_leases: Reason = (world.settings().lease_drift_ppm_max.is_none(), words::no_leases);
+    let no_leases: Obstacle = (world.settings().lease_drift_ppm_max.is_none(), words::no_leases);
     Row {
         name: Some(words::read_here()),
         begins_group: false,
@@ -221,35 +222,16 @@ fn disks(world: &World, server: NodeId) -> Row {
     }
 }
 
-fn is_isolated(world: &World, id: NodeId) -> bool {
-    let mut others = world
-        .servers()
-        .iter()
-        .map(raft_sim::Server::id)
-        .filter(|&other| other != id);
-    let is_cut = |other| world.network().is_cut(id, other) && world.network().is_cut(other, id);
-    world.servers().len() > 1 && others.all(is_cut)
-}
-
 /// Cuts all links of a server; if they are cut already, heals them.
 pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
     let heals = is_isolated(world, id);
-    let others = world
-        .servers()
-        .iter()
-        .map(raft_sim::Server::id)
-        .filter(|&other| other != id);
-    let directions = others.flat_map(|other| [(id, other), (other, id)]);
+    let directions = other_servers(world, id).flat_map(|other| [(id, other), (other, id)]);
     let directions = directions.filter(|&(from, to)| heals || !world.network().is_cut(from, to));
-    directions
-        .map(|(from, to)| {
-            if heals {
-                Command::Heal { from, to }
-            } else {
-                Command::Cut { from, to }
-            }
-        })
-        .collect()
+    let command = |(from, to)| match heals {
+        true => Command::Heal { from, to },
+        false => Command::Cut { from, to },
+    };
+    directions.map(command).collect()
 }
 
 /// Sets the speed of a disk, and resumes it if it is stalled. Without a speed, stalls it.

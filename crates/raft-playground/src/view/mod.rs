@@ -23,6 +23,7 @@ pub(crate) mod objections;
 #[cfg(not(target_family = "wasm"))]
 mod outcomes;
 mod properties;
+pub(crate) mod queries;
 pub(crate) mod questions;
 pub mod report;
 mod script;
@@ -30,7 +31,7 @@ mod servers;
 pub(crate) mod shared;
 mod votes;
 
-pub(crate) use builder::{Builder, View};
+pub(crate) use builder::{SceneBuilder, SessionView};
 pub use changes::{Change, changes};
 pub(crate) use cluster::refusal as switch_refusal;
 pub(crate) use details::followed;

@@ -21,8 +21,8 @@ use crate::view::branches::condition;
 type Row = [Rc<str>; 3];
 
 /// Compares two histories. Also gives the clients that were told different things.
-pub(super) fn outcomes(ends: &[End; 2], lang: Lang) -> (Vec<Row>, Vec<u64>) {
-    let row = |name: Text, text: &dyn Fn(&End) -> String| -> Row {
+pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<Row>, Vec<u64>) {
+    let row = |name: Text, text: &dyn Fn(&HistoryEnd) -> String| -> Row {
         let [off, on] = ends.each_ref().map(|end| text(end).into());
         [name.text(lang).into(), off, on]
     };
@@ -30,10 +30,10 @@ pub(super) fn outcomes(ends: &[End; 2], lang: Lang) -> (Vec<Row>, Vec<u64>) {
     let mut clients: Vec<ClientId> = ends.iter().flat_map(|end| &end.calls).map(|call| call.client).collect();
     clients.sort_unstable();
     clients.dedup();
-    clients.retain(|&client| ends[0].told(client, lang) != ends[1].told(client, lang));
+    clients.retain(|&client| ends[0].answers(client, lang) != ends[1].answers(client, lang));
     let answers = clients
         .iter()
-        .map(|client| row(words::told(client.0), &|end| end.told(*client, lang)));
+        .map(|client| row(words::told(client.0), &|end| end.answers(*client, lang)));
     let mut rows: Vec<Row> = std::iter::once(guarantees).chain(answers).collect();
     for detail in [Detail::Writes, Detail::Log, Detail::CommitIndex] {
         // The finer details only if nothing else differs.
@@ -58,7 +58,7 @@ fn merge(rows: Vec<Row>) -> Vec<Row> {
 }
 
 /// A history at its end.
-pub(super) struct End {
+pub(super) struct HistoryEnd {
     timeline: Timeline,
     calls: Vec<Call>,
 }
@@ -68,13 +68,13 @@ struct Call {
     serial: Serial,
     operation: Operation,
     answer: Option<Answer>,
-    /// Whether no order of the calls explains the answer.
+    /// Whether the answer is not linearizable.
     is_wrong: bool,
 }
 
-impl End {
-    pub(super) fn of(recording: &Recording, at: Instant) -> End {
-        let mut end = End {
+impl HistoryEnd {
+    pub(super) fn of(recording: &Recording, at: Instant) -> HistoryEnd {
+        let mut end = HistoryEnd {
             timeline: Timeline::replay(recording.clone()),
             calls: Vec::new(),
         };
@@ -102,21 +102,17 @@ impl End {
     }
 
     /// All that a client was told.
-    fn told(&self, client: ClientId, lang: Lang) -> String {
+    fn answers(&self, client: ClientId, lang: Lang) -> String {
         let calls = self.calls.iter().filter(|call| call.client == client);
-        let told: Vec<String> = calls.map(|call| self.answer(call).text(lang)).collect();
-        told.join("\n")
+        let answers: Vec<String> = calls.map(|call| self.answer(call).text(lang)).collect();
+        answers.join("\n")
     }
 
     fn answer(&self, call: &Call) -> Text {
-        let label = label::operation(&call.operation);
-        let answer = match &call.answer {
-            None => return words::no_answer_yet(&label),
-            Some(Answer::Written) => story::written(&label),
-            Some(Answer::NotAsExpected) => story::not_written(&label),
-            Some(Answer::Value(Some(value))) => story::value(&label, value),
-            Some(Answer::Value(None)) => story::no_value(&label),
+        let Some(answer) = &call.answer else {
+            return words::no_answer_yet(&label::operation(&call.operation));
         };
+        let answer = crate::model::Answer::of(&call.operation, answer).text();
         match &call.answer {
             _ if call.is_wrong => words::told_wrongly(answer),
             Some(Answer::Written) if self.has_lost(call) => words::told_but_lost(answer),
@@ -129,12 +125,12 @@ impl End {
         let leader = self.world().leader().and_then(|leader| self.world().server(leader));
         leader.is_some_and(|leader| {
             let mut log = leader.log().iter_from(Index(1));
-            let is_it = |payload: &Payload<raft_sim::kv::Command>| match payload {
+            let is_this_write = |payload: &Payload<raft_sim::kv::Command>| match payload {
                 Payload::Command(write) => (write.client, write.serial) == (call.client, call.serial),
                 _ => false,
             };
             let mut applied = leader.state().into_iter().flat_map(|state| state.sessions().iter());
-            !log.any(|(_, entry)| is_it(&entry.payload))
+            !log.any(|(_, entry)| is_this_write(&entry.payload))
                 && !applied.any(|(client, serial, _)| client == call.client && serial >= call.serial)
         })
     }
@@ -198,7 +194,7 @@ enum Detail {
 }
 
 /// A server that does not end in the same way: `leader, term 2: x=1`.
-fn difference(ends: &[End; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<Row> {
+fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<Row> {
     let [off, on] = ends.each_ref().map(|end| end.world().server(id));
     let servers = [off?, on?];
     let details = servers.map(|server| detail.of(server, lang));
@@ -237,11 +233,11 @@ impl Detail {
     }
 }
 
-fn log_of(server: &Server, is_told: impl Fn(&Payload<raft_sim::kv::Command>) -> bool) -> String {
+fn log_of(server: &Server, is_included: impl Fn(&Payload<raft_sim::kv::Command>) -> bool) -> String {
     let entries = server
         .log()
         .iter_from(Index(1))
-        .filter(|(_, entry)| is_told(&entry.payload));
+        .filter(|(_, entry)| is_included(&entry.payload));
     let labels: Vec<Rc<str>> = entries.map(|(_, entry)| label::entry(entry)).collect();
     labels.join(" ")
 }

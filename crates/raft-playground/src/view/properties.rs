@@ -10,6 +10,7 @@ use super::details;
 use crate::model::details::Line;
 use crate::model::property::{contradiction, name, says};
 use crate::model::{Property, Seen, Violation};
+use crate::view::queries::disabled_rules;
 
 pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<Property> {
     let world = timeline.world();
@@ -52,7 +53,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
         Command::SetSettings(settings) if settings.check().is_ok() => settings.rules,
         _ => rules,
     });
-    Rule::ALL.iter().copied().filter(|&rule| !rules.has(rule)).collect()
+    disabled_rules(rules).collect()
 }
 
 /// The answers to clients that contradict each other in a violation.
@@ -62,12 +63,12 @@ fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[Line]> {
         return Rc::default();
     }
     let events = timeline.events().iter().take_while(|event| event.id <= violation.event);
-    let is_meant = |event: &&Event| match event.kind {
+    let is_contradicting = |event: &&Event| match event.kind {
         EventKind::Returned { client, serial, .. } => calls.contains(&Some((client, serial))),
         _ => false,
     };
     let lines = events
-        .filter(is_meant)
+        .filter(is_contradicting)
         .filter_map(|event| details::answer(timeline, event));
     lines.collect()
 }

@@ -12,12 +12,12 @@ const TIMEOUTS_AHEAD: u64 = 5;
 /// A busy cluster gets no question that takes more steps to answer.
 const STEPS_AHEAD_MAX: u64 = 20_000;
 
-/// A question, and what comes of it unless the reader interferes.
+/// A question, and its answer unless the reader interferes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Question {
     pub(crate) words: Text,
     pub(crate) choices: Vec<Text>,
-    /// The place of the right choice, and why.
+    /// The index of the right choice, and why.
     pub(crate) answer: (usize, Text),
     pub(crate) asked_at: Moment,
     /// When the answer can be seen.
@@ -26,7 +26,7 @@ pub(crate) struct Question {
 
 /// What there is to ask right after the reader's commands, which are the last before the cursor.
 pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Option<NodeId>) -> Option<Question> {
-    let ahead = Ahead(timeline);
+    let ahead = Lookahead(timeline);
     match commands.last()? {
         Command::TimeOut { .. } => ahead.who_leads(),
         Command::Ask {
@@ -43,9 +43,9 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
 }
 
 #[derive(Clone, Copy)]
-struct Ahead<'a>(&'a Timeline);
+struct Lookahead<'a>(&'a Timeline);
 
-impl Ahead<'_> {
+impl Lookahead<'_> {
     /// After a leader has crashed, was paused, or has lost a link.
     fn who_asks_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
         let world = self.0.world();
@@ -131,7 +131,7 @@ impl Ahead<'_> {
     /// After a repair, if a server has a write that it does not know to be committed, and another lacks it.
     fn which_entry_stays(self) -> Option<Question> {
         let world = self.0.world();
-        let doubts = nodes(world).flat_map(|node| {
+        let undecided = nodes(world).flat_map(|node| {
             node.log()
                 .iter_from(node.commit_index().next())
                 .filter_map(|(index, entry)| {
@@ -144,12 +144,12 @@ impl Ahead<'_> {
         let differs = |index, term| nodes(world).any(|node| node.log().term_at(index) != Some(term));
         let is_known =
             |index, term| nodes(world).any(|it| it.commit_index() >= index && it.log().term_at(index) == Some(term));
-        let mut doubts = doubts.filter(|&(_, index, term, _)| differs(index, term) && !is_known(index, term));
-        let (server, index, term, write) = doubts.next()?;
+        let mut undecided = undecided.filter(|&(_, index, term, _)| differs(index, term) && !is_known(index, term));
+        let (server, index, term, write) = undecided.next()?;
         let fate = |world: &World, _: &[Event]| {
             let node = world.server(server)?.node()?;
             let stays = node.log().term_at(index) == Some(term);
-            // A snapshot does not tell.
+            // A snapshot does not show whether the entry stayed.
             (index >= node.log().first_index() && (!stays || node.commit_index() >= index)).then_some(stays)
         };
         let (stays, at) = self.find(fate).ok()?;
@@ -162,14 +162,14 @@ impl Ahead<'_> {
         Some(self.question(question, vec![words::stays(), words::is_deleted()], answer, at))
     }
 
-    /// The first thing that `look` finds after a step, given the events of that step, and the moment. Otherwise the last
-    /// moment that it has looked at, if that is as far as questions look.
-    fn find<T>(self, mut look: impl FnMut(&World, &[Event]) -> Option<T>) -> Result<(T, Moment), Option<Moment>> {
+    /// The first result of `check`, which is called after each step with that step's events, and its moment. Otherwise
+    /// the last moment checked, if the search reached the horizon.
+    fn find<T>(self, mut check: impl FnMut(&World, &[Event]) -> Option<T>) -> Result<(T, Moment), Option<Moment>> {
         let now = self.0.moment();
         let (mut found, mut last) = (None, now);
         let stopped = self.0.find_ahead(now.at.after_us(self.horizon_us()), |world, events| {
             last = world.moment();
-            found = look(
+            found = check(
                 world,
                 &events[events.partition_point(|event| event.step < world.steps())..],
             );

@@ -12,12 +12,11 @@ use crate::explain::{event, flight};
 use crate::model::StoryKind::{Crashed, Elected, Restarted};
 use crate::model::details::{EventDetails, Line};
 
-/// So many of the latest events are all listed. Of earlier ones, as many commands, crashes, elections and
-/// decisions that lacked a rule.
+/// This many of the latest events are listed in full, preceded by up to as many earlier commands, crashes, elections
+/// and decisions that a disabled rule changed.
 const LATEST: usize = 40;
 
 /// The list of events up to a moment, and each violated guarantee with what led to it.
-#[must_use]
 pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
     let mut timeline = Timeline::replay(recording.clone());
     let mut narrator = Narrator::new(&timeline);
@@ -55,7 +54,6 @@ fn timed(at_us: u64, text: &str) -> String {
 }
 
 /// A message with any kind of commands. Entries are named by their indexes.
-#[must_use]
 pub fn message<C>(message: &Message<C>) -> String {
     let first = match &message.body {
         Body::AppendEntries(request) => request.previous.index.next().0,
@@ -65,7 +63,6 @@ pub fn message<C>(message: &Message<C>) -> String {
 }
 
 /// What a disk write has made durable; none if it only deletes entries.
-#[must_use]
 pub fn durable<C>(server: NodeId, write: &Write<C>) -> Option<String> {
     Some(event::durable(server.0, write)?.text(Lang::En))
 }

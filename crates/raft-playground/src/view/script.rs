@@ -1,31 +1,31 @@
-//! Plays the text of a scenario piece by piece, so that the page can answer in between.
+//! Plays the text of a scenario piece by piece, so that the page stays responsive.
 
 use playground_text::{Lang, Text, examples as words, problems};
 use raft_scenario::{Failure, FailureKind, Play, Playing, Scenario, in_chinese};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
-use super::library::told;
+use super::library::to_example;
 use crate::model::example::Example;
 
 /// A piece takes about a millisecond.
 const STEPS_PER_PIECE: u64 = 200;
-/// Up to so many steps, the page can replay a history by itself without standing still.
+/// The page can replay a history of up to this many steps at once without freezing.
 const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 
 /// A scenario that is being played.
 pub struct Script {
     scenario: Scenario,
-    stage: Stage,
+    phase: ScriptPhase,
 }
 
-enum Stage {
+enum ScriptPhase {
     /// `None` only while the next stage begins.
     Playing(Option<Box<Playing>>),
     /// The history is replayed as far as the page needs it.
-    Replaying(Box<Replay>),
+    Replaying(Box<ScriptReplay>),
 }
 
-struct Replay {
+struct ScriptReplay {
     play: Play,
     timeline: Timeline,
     /// Where the example begins.
@@ -36,47 +36,42 @@ struct Replay {
     code: Option<String>,
 }
 
-/// What comes of a script.
+/// The result of playing a script.
 pub struct Played {
-    /// The example.
     pub example: Example,
-    /// The first thing that is not as the text says, if any: its author wants to see what happens instead.
+    /// The first failed expectation, if any. The example is still shown: its author wants to see what happens instead.
     pub failure: Option<Text>,
     /// The history up to the last caption, if it is a long one.
     pub timeline: Option<Box<Timeline>>,
 }
 
 impl Script {
-    /// # Errors
-    ///
-    /// What is wrong with the text.
+    /// Fails if the text is not a valid scenario.
     pub fn new(text: &str, lang: Lang) -> Result<Script, Text> {
         let scenario =
             Scenario::parse(text).map_err(|error| problems::bad_file(&in_language(&error.to_string(), lang)))?;
-        let stage = Stage::Playing(Some(Box::new(scenario.begin())));
-        Ok(Script { scenario, stage })
+        let phase = ScriptPhase::Playing(Some(Box::new(scenario.begin())));
+        Ok(Script { scenario, phase })
     }
 
     /// Plays the next piece. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
-        match &mut self.stage {
-            Stage::Playing(playing) => {
+        match &mut self.phase {
+            ScriptPhase::Playing(playing) => {
                 let goes_on = |playing: &mut Box<Playing>| (0..STEPS_PER_PIECE).all(|_| playing.advance());
                 if !playing.as_mut().is_some_and(goes_on) {
                     let playing = playing.take().expect("it was playing");
-                    self.stage = Stage::Replaying(Box::new(Replay::new(*playing)));
+                    self.phase = ScriptPhase::Replaying(Box::new(ScriptReplay::new(*playing)));
                 }
                 true
             }
-            Stage::Replaying(replay) => replay.advance(),
+            ScriptPhase::Replaying(replay) => replay.advance(),
         }
     }
 
-    /// How far it is.
-    #[must_use]
     pub fn progress(&self) -> Text {
-        match &self.stage {
-            Stage::Playing(playing) => {
+        match &self.phase {
+            ScriptPhase::Playing(playing) => {
                 let progress = playing.as_ref().and_then(|playing| playing.progress());
                 let seconds = |at: Instant| at.0 / 1_000_000;
                 progress.map_or_else(
@@ -84,19 +79,17 @@ impl Script {
                     |at| words::playing(at.line as u64, seconds(at.now), seconds(at.until)),
                 )
             }
-            Stage::Replaying(replay) => words::preparing(replay.percent()),
+            ScriptPhase::Replaying(replay) => words::preparing(replay.percent()),
         }
     }
 
-    /// # Errors
-    ///
-    /// Why the page cannot show what has happened.
+    /// Fails if the page cannot show the resulting history.
     pub fn finish(mut self, lang: Lang) -> Result<Played, Text> {
         while self.advance() {}
-        let Stage::Replaying(replay) = self.stage else {
+        let ScriptPhase::Replaying(replay) = self.phase else {
             unreachable!("the last stage has been reached");
         };
-        let Replay {
+        let ScriptReplay {
             play,
             timeline,
             last,
@@ -111,7 +104,7 @@ impl Script {
             Some(failure) => describe(failure, lang),
             None => problems::bad_file(&error.to_string()),
         })?;
-        let mut example = told(&self.scenario, &play.stops, last, code.into(), lang);
+        let mut example = to_example(&self.scenario, &play.stops, last, code.into(), lang);
         if let ([], [end]) = (&*play.stops, &mut *example.stops) {
             let result = match failure {
                 Some(_) if is_stopped => words::stopped_before(),
@@ -132,7 +125,7 @@ fn is_long(last: Moment) -> bool {
     last.step > STEPS_MAX_TO_REPLAY
 }
 
-/// Whether the script was stopped there, because it became too much.
+/// Whether the script was aborted for taking too many steps.
 fn is_stop(failure: &Failure) -> bool {
     failure.kind == FailureKind::TooManySteps
 }
@@ -159,16 +152,16 @@ pub(crate) fn in_language(message: &str, lang: Lang) -> String {
     }
 }
 
-impl Replay {
-    fn new(playing: Playing) -> Replay {
+impl ScriptReplay {
+    fn new(playing: Playing) -> ScriptReplay {
         let begun_at = playing.begun_at();
         let play = playing.finish();
-        // What became too much for the script would be too much for the page, too.
+        // A history that was too long for the script is too long for the page as well.
         let end = match play.failures.iter().any(is_stop) {
             true => begun_at,
             false => play.end,
         };
-        Replay {
+        ScriptReplay {
             first: play.stops.first().map_or(end, |stop| stop.moment),
             last: play.stops.last().map_or(end, |stop| stop.moment),
             timeline: Timeline::replay(play.recording.clone()),
@@ -223,8 +216,8 @@ mod tests {
         let explained = format!("text: Why.\n{script}\n+1 ms: expect nobody leads");
         let not_as_expected = words::not_as_expected().text(Lang::En);
         assert_eq!(end(&explained, Lang::En), (format!("Why.\n{not_as_expected}"), true));
-        let told = format!("{script}\n    say: Done.");
-        assert_eq!(end(&told, Lang::En), ("Done.".to_owned(), false));
+        let text = format!("{script}\n    say: Done.");
+        assert_eq!(end(&text, Lang::En), ("Done.".to_owned(), false));
     }
 
     #[test]
@@ -246,14 +239,14 @@ mod tests {
     fn a_long_history_comes_with_the_example() {
         let busy = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\nat 30 s\n    say: Done.";
         let mut script = Script::new(busy, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
-        let mut told = Vec::new();
+        let mut progress = Vec::new();
         while script.advance() {
-            told.push(script.progress().text(Lang::En));
+            progress.push(script.progress().text(Lang::En));
         }
-        told.dedup();
+        progress.dedup();
         assert!(
-            told.len() > 20 && told.iter().any(|told| told.contains("line 4")),
-            "{told:?}"
+            progress.len() > 20 && progress.iter().any(|line| line.contains("line 4")),
+            "{progress:?}"
         );
         let played = script
             .finish(Lang::En)
@@ -264,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_into_no_link_is_told() {
+    fn a_script_too_large_for_a_link_is_reported() {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
         let script =
             Script::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En).unwrap_or_else(|_| panic!("it is read"));

@@ -6,10 +6,11 @@ use playground_text::story;
 use raft_core::{Instant, Node, NodeId, Role as CoreRole};
 use raft_sim::{Clock, World, kv};
 
-use super::shared::shared;
+use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
 use crate::model::{DiskState, Membership, Role, Server, Timer, TimerKind};
+use crate::view::queries::{is_isolated, leader_node};
 
 pub(super) fn servers(world: &World, last: &[Server]) -> Vec<Server> {
     let last = last.iter().map(Some).chain(std::iter::repeat(None));
@@ -58,10 +59,7 @@ fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, l
         term: node.current_term().0,
         leader: node.leader().map(|leader| leader.0),
         timer: timer.map(|(kind, timer)| in_world_time(kind, timer, server.clock(), world.now())),
-        votes: match last {
-            Some(last) => shared(&last.votes, votes),
-            None => votes.into(),
-        },
+        votes: shared_or_new(last.map(|last| &last.votes), votes),
         majority: node.configuration().majority() as u64,
         voted_for: node.voted_for().map(|id| id.0),
         term_is_volatile: lost_term.is_some(),
@@ -70,10 +68,7 @@ fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, l
         commit_index: node.commit_index().0,
         kept: None,
         paused: server.is_paused(),
-        transferring_to: match node.role() {
-            CoreRole::Leader(leader) => leader.transfer.map(|transfer| transfer.to.0),
-            _ => None,
-        },
+        transferring_to: node.leader_state().and_then(|leader| Some(leader.transfer?.to.0)),
         ..common_fields(world, server)
     }
 }
@@ -81,17 +76,10 @@ fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, l
 /// The fields that do not depend on the node; the others are empty.
 fn common_fields(world: &World, server: &raft_sim::Server) -> Server {
     let id = server.id();
-    let leader = world.leader().and_then(|leader| world.server(leader)?.node());
+    let leader = leader_node(world);
     let own = server.configuration();
     let configuration = leader.map_or(&own, |leader| leader.configuration());
-    let others = || {
-        world
-            .servers()
-            .iter()
-            .map(raft_sim::Server::id)
-            .filter(|&other| other != id)
-    };
-    let is_cut = |other| world.network().is_cut(id, other) && world.network().is_cut(other, id);
+
     Server {
         id: id.0,
         name: story::server(id.0),
@@ -115,7 +103,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> Server {
         } else {
             Membership::NotAMember
         },
-        is_isolated: others().next().is_some() && others().all(is_cut),
+        is_isolated: is_isolated(world, id),
         drift_ppm: server.clock().drift_ppm(),
         disk: if server.disk().is_stalled() {
             DiskState::Stalled
@@ -131,7 +119,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> Server {
     }
 }
 
-/// Timers of a node run by the clock of its server, the scene by that of the cluster.
+/// A node's timers use its server's clock; the scene uses cluster time.
 fn in_world_time(kind: TimerKind, timer: raft_core::Timer, clock: &Clock, now: Instant) -> Timer {
     Timer {
         kind,

@@ -16,3 +16,11 @@ pub(crate) fn shared_rc<T: PartialEq>(old: Option<&Rc<T>>, new: Option<T>) -> Op
 pub(crate) fn shared_str(old: &Rc<str>, new: &str) -> Rc<str> {
     if **old == *new { old.clone() } else { new.into() }
 }
+
+/// Like [`shared`], but there may be no old slice.
+pub(super) fn shared_or_new<T: PartialEq>(old: Option<&Rc<[T]>>, new: Vec<T>) -> Rc<[T]> {
+    match old {
+        Some(old) => shared(old, new),
+        None => new.into(),
+    }
+}

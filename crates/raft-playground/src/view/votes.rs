@@ -16,7 +16,7 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
             Some(true) => VoteState::Granted,
             Some(false) => VoteState::Denied,
             None if voter == node.id() && gave_own_away => VoteState::Denied,
-            None if voter == node.id() || is_under_way(world, node, voter) => VoteState::Pending,
+            None if voter == node.id() || is_pending(world, node, voter) => VoteState::Pending,
             None => VoteState::Missing,
         },
     };
@@ -24,7 +24,7 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
 }
 
 /// Whether a vote request or its reply is in flight, or the reply waits until the vote is durable.
-fn is_under_way(world: &World, node: &Node<kv::Command>, voter: NodeId) -> bool {
+fn is_pending(world: &World, node: &Node<kv::Command>, voter: NodeId) -> bool {
     let in_flight = world
         .in_flight()
         .filter_map(between_servers)

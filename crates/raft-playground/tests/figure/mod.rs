@@ -55,7 +55,7 @@ fn is_borne_out(clause: Clause, id: NodeId, before: &World, after: &World) -> bo
 }
 
 #[test]
-fn each_clause_is_lit_and_each_switch_is_missed_in_some_example() {
+fn examples_cover_every_clause_and_switch() {
     let (mut followed, mut missed, mut quoted) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     let of_rules = all().filter(|included| ["rules", "elections"].contains(&included.chapter));
     for scenario in of_rules.flat_map(|included| [included.scenario(), included.scenario().with_all_rules()]) {

@@ -35,15 +35,15 @@ impl Cause {
     }
 
     pub(super) fn line(self) -> Line {
-        let what = Statement::Plain(self.what);
+        let statement = if self.by_hand {
+            Statement::ByHand
+        } else {
+            Statement::Plain
+        };
         Line {
             event: self.event,
             at_us: self.at_us,
-            what: if self.by_hand {
-                Statement::ByHand(Box::new(what))
-            } else {
-                what
-            },
+            what: statement(self.what),
         }
     }
 }
@@ -77,8 +77,8 @@ pub(super) fn causes(
     let since = causes.last().map_or(0, |cause| cause.event);
     others.retain(|cause| root == RootCause::Outside || cause.by_hand || cause.event > since);
     for cause in others {
-        if let Err(place) = causes.binary_search_by(|other| cause.event.cmp(&other.event)) {
-            causes.insert(place, cause);
+        if let Err(index) = causes.binary_search_by(|other| cause.event.cmp(&other.event)) {
+            causes.insert(index, cause);
         }
     }
     (causes, root)
@@ -145,8 +145,8 @@ fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone>
         _ => return None,
     };
     // The first commit that includes the index: a deposed leader may later learn of a lower commit index.
-    let is_it = |it: &&Milestone| matches!(it.kind, MilestoneKind::Committed(committed) if committed >= index);
-    before.iter().find(is_it).copied()
+    let includes_index = |it: &&Milestone| matches!(it.kind, MilestoneKind::Committed(committed) if committed >= index);
+    before.iter().find(includes_index).copied()
 }
 
 /// The candidacy that began a term: by the server that mentioned the term, or by the server from which that one had
@@ -192,11 +192,12 @@ fn chain_of_lines(
             EventKind::Sent { .. } | EventKind::Asked { .. } | EventKind::Answered { .. }
         );
         let is_timer = |event: &Event| event.kind == EventKind::TimerFired;
-        let told = narrator.line_of_step(cause.step, who(cause));
+        let story_line = narrator.line_of_step(cause.step, who(cause));
         let is_heartbeat_before =
-            is_timer(cause) && is_timer(effect) && cause.server == effect.server && told.is_none();
+            is_timer(cause) && is_timer(effect) && cause.server == effect.server && story_line.is_none();
         // The silence after it led to the election.
-        let is_last_heard = is_timer(effect) && matches!(cause.kind, EventKind::Delivered { .. }) && told.is_none();
+        let is_last_heard =
+            is_timer(effect) && matches!(cause.kind, EventKind::Delivered { .. }) && story_line.is_none();
         if cause.step == last_step || is_departure && cause.cause.is_some() || is_heartbeat_before || is_last_heard {
             continue;
         }
@@ -206,7 +207,7 @@ fn chain_of_lines(
         let (same_step, earlier) = before.split_at(before.partition_point(|other| other.step == last_step));
         let is_elected = matches!(cause.kind, EventKind::Because(Reason::Elected { .. }));
         let (cause, before) = match same_step.last() {
-            Some(first) if told.is_none() && !is_elected => (first, earlier),
+            Some(first) if story_line.is_none() && !is_elected => (first, earlier),
             _ => (cause, before),
         };
         (later, rest) = (cause, before);
@@ -215,7 +216,7 @@ fn chain_of_lines(
             .chain(before)
             .take_while(|it| it.step == last_step);
         let by_hand = step.any(is_command);
-        causes.push(match told {
+        causes.push(match story_line {
             Some(line) => Cause::new(line, by_hand),
             None => Cause {
                 event: cause.id.0,
@@ -256,14 +257,14 @@ fn who(event: &Event) -> Option<Who> {
 
 /// Why a server received nothing more from the sender of its last message before its election timer ran out. The simulator does not record
 /// this as a cause of the timeout, but it is what users ask.
-fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, ran_out: &Event, heard: &Event) -> Option<Cause> {
-    let (EventKind::TimerFired, EventKind::Delivered { from, .. }) = (&ran_out.kind, &heard.kind) else {
+fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, timeout: &Event, heard: &Event) -> Option<Cause> {
+    let (EventKind::TimerFired, EventKind::Delivered { from, .. }) = (&timeout.kind, &heard.kind) else {
         return None;
     };
-    let (from, to) = (*from, ran_out.server?);
+    let (from, to) = (*from, timeout.server?);
     // The last message may have been in flight when the sender crashed or was cut off.
     let left = heard.cause?;
-    let lines = || narrator.lines_between(left.0, ran_out.id.0).iter().rev();
+    let lines = || narrator.lines_between(left.0, timeout.id.0).iter().rev();
     let crashed =
         |line: &&StoryLine| matches!(line.event.kind, EventKind::Crashed { .. }) && line.event.server == Some(from);
     let is_heard_again = |line: &&StoryLine| match &line.event.kind {
@@ -290,7 +291,7 @@ fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, ran_out: &Eve
             Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. }
         )
     };
-    let mut decisions = timeline.decisions(ran_out.id).into_iter();
+    let mut decisions = timeline.decisions(timeout.id).into_iter();
     decisions
         .any(|reason| campaigns(&reason))
         .then(|| Cause::new(silenced, true))

@@ -41,7 +41,7 @@ pub(super) fn why_unanswered<'a>(
         server_fault(timeline, narrator, [asked, event], to, Some(operation), until)
     };
     // A paused server does not receive messages.
-    let idle = || self::server_fault(timeline, narrator, [asked, event], to, None, event.id);
+    let stopped = || self::server_fault(timeline, narrator, [asked, event], to, None, event.id);
     let lossy = || {
         latest(narrator, event.id, 1, |command| match command {
             Command::SetLoss { on: Links::All, ppm } => Some(*ppm),
@@ -70,12 +70,12 @@ pub(super) fn why_unanswered<'a>(
         })
     };
     match fate {
-        Fate::Lost(lost) => dropped(lost).or_else(|| server_fault(event.id)).or_else(lossy),
-        Fate::AnswerLost(lost) => dropped(lost).or_else(lossy),
-        Fate::InFlight => idle().or_else(delayed).or_else(slow),
+        RequestFate::Lost(lost) => dropped(lost).or_else(|| server_fault(event.id)).or_else(lossy),
+        RequestFate::AnswerLost(lost) => dropped(lost).or_else(lossy),
+        RequestFate::InFlight => stopped().or_else(delayed).or_else(slow),
         // The answer is in flight, but too late.
-        Fate::Answered(answered) => server_fault(answered).or_else(delayed).or_else(slow),
-        Fate::Arrived => server_fault(event.id).or_else(slow_disk),
+        RequestFate::Answered(answered) => server_fault(answered).or_else(delayed).or_else(slow),
+        RequestFate::Arrived => server_fault(event.id).or_else(slow_disk),
     }
 }
 
@@ -92,7 +92,7 @@ fn latest(narrator: &Narrator, before: EventId, least: u64, value: impl Fn(&Comm
     (value >= least).then_some(line)
 }
 
-enum Fate {
+enum RequestFate {
     /// The request was lost, or the server was down.
     Lost(EventId),
     InFlight,
@@ -103,9 +103,9 @@ enum Fate {
     AnswerLost(EventId),
 }
 
-/// What had become of a request before an event, and the message with the answer.
-fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -> (Fate, Option<MessageId>) {
-    let (mut fate, mut answer) = (Fate::InFlight, None);
+/// What had happened to a request before an event, and the id of the answer's message.
+fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -> (RequestFate, Option<MessageId>) {
+    let (mut fate, mut answer) = (RequestFate::InFlight, None);
     let EventKind::Asked { client, serial, .. } = asked.kind else {
         return (fate, answer);
     };
@@ -114,8 +114,8 @@ fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -
             return;
         }
         match passed.kind {
-            EventKind::RequestLost { message, .. } if message == request => fate = Fate::Lost(passed.id),
-            EventKind::RequestDelivered { message, .. } if message == request => fate = Fate::Arrived,
+            EventKind::RequestLost { message, .. } if message == request => fate = RequestFate::Lost(passed.id),
+            EventKind::RequestDelivered { message, .. } if message == request => fate = RequestFate::Arrived,
             EventKind::Answered {
                 message,
                 client: of,
@@ -123,9 +123,11 @@ fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -
                 ..
             } if (of, number) == (client, serial) => {
                 answer = Some(message);
-                fate = Fate::Answered(passed.id);
+                fate = RequestFate::Answered(passed.id);
             }
-            EventKind::AnswerLost { message, .. } if answer == Some(message) => fate = Fate::AnswerLost(passed.id),
+            EventKind::AnswerLost { message, .. } if answer == Some(message) => {
+                fate = RequestFate::AnswerLost(passed.id);
+            }
             _ => {}
         }
     });
@@ -169,7 +171,7 @@ fn server_fault<'a>(
 /// The faults in the cluster that commands have caused.
 #[derive(Default)]
 struct Faults {
-    idle: HashSet<(NodeId, Idle)>,
+    stopped: HashSet<(NodeId, ServerFault)>,
     /// Links that are cut, by sender and receiver.
     cut: HashSet<(NodeId, NodeId)>,
     /// Whether all messages are lost.
@@ -180,7 +182,7 @@ struct Faults {
 
 /// Why a server does not respond, or cannot write.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Idle {
+enum ServerFault {
     Down,
     Paused,
     DiskStalled,
@@ -191,18 +193,12 @@ impl Faults {
         let server = event.server.unwrap_or_default();
         match &event.kind {
             EventKind::Crashed { .. } => {
-                self.idle.insert((server, Idle::Down));
-                self.idle.remove(&(server, Idle::Paused));
+                self.stopped.insert((server, ServerFault::Down));
+                self.stopped.remove(&(server, ServerFault::Paused));
             }
-            EventKind::Started { .. } => {
-                self.idle.remove(&(server, Idle::Down));
-            }
-            EventKind::Paused => {
-                self.idle.insert((server, Idle::Paused));
-            }
-            EventKind::Resumed => {
-                self.idle.remove(&(server, Idle::Paused));
-            }
+            EventKind::Started { .. } => _ = self.stopped.remove(&(server, ServerFault::Down)),
+            EventKind::Paused => _ = self.stopped.insert((server, ServerFault::Paused)),
+            EventKind::Resumed => _ = self.stopped.remove(&(server, ServerFault::Paused)),
             EventKind::Commanded(command) => self.update_by(command, members),
             _ => {}
         }
@@ -210,18 +206,10 @@ impl Faults {
 
     fn update_by(&mut self, command: &Command, members: &[NodeId]) {
         match command {
-            Command::StallDisk { server } => {
-                self.idle.insert((*server, Idle::DiskStalled));
-            }
-            Command::UnstallDisk { server } => {
-                self.idle.remove(&(*server, Idle::DiskStalled));
-            }
-            Command::Cut { from, to } => {
-                self.cut.insert((*from, *to));
-            }
-            Command::Heal { from, to } => {
-                self.cut.remove(&(*from, *to));
-            }
+            Command::StallDisk { server } => _ = self.stopped.insert((*server, ServerFault::DiskStalled)),
+            Command::UnstallDisk { server } => _ = self.stopped.remove(&(*server, ServerFault::DiskStalled)),
+            Command::Cut { from, to } => _ = self.cut.insert((*from, *to)),
+            Command::Heal { from, to } => _ = self.cut.remove(&(*from, *to)),
             Command::HealAll => self.cut.clear(),
             Command::Partition { groups } => {
                 let is_together = |a, b| groups.iter().any(|group| group.contains(&a) && group.contains(&b));
@@ -253,12 +241,12 @@ impl Faults {
         operation: Option<&Operation>,
         is_quorum: impl Fn(&dyn Fn(NodeId) -> bool) -> bool,
     ) -> bool {
-        let is = |id, why| self.idle.contains(&(id, why));
-        let works = |id| !is(id, Idle::Down) && !is(id, Idle::Paused);
+        let is = |id, why| self.stopped.contains(&(id, why));
+        let works = |id| !is(id, ServerFault::Down) && !is(id, ServerFault::Paused);
         let writes = matches!(operation, Some(Operation::Write(_)));
         let passes = |from, to| !self.cut.contains(&(from, to)) && !self.loses.contains(&(from, to));
         let hears = |id| id == server || passes(server, id) && passes(id, server);
-        let answers = |id| works(id) && hears(id) && !(writes && is(id, Idle::DiskStalled));
+        let answers = |id| works(id) && hears(id) && !(writes && is(id, ServerFault::DiskStalled));
         let needs_nobody = match operation {
             None => true,
             Some(Operation::Read { mode, .. }) => *mode == ReadMode::Local,

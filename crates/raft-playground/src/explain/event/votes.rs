@@ -11,14 +11,14 @@ use crate::model::Selection;
 /// was lost.
 pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId) -> Option<Selection> {
     let has_answer = timeline.world().has_answer(candidate, voter)?;
-    let latest = |is_meant: &dyn Fn(&Event) -> bool| {
-        let found = timeline.events().iter().rev().find(|event| is_meant(event))?;
+    let latest = |is_wanted: &dyn Fn(&Event) -> bool| {
+        let found = timeline.events().iter().rev().find(|event| is_wanted(event))?;
         Some(Selection::Event(found.id.0))
     };
-    let latest_decision = |is_meant: fn(&Reason, NodeId) -> bool| {
+    let latest_decision = |is_wanted: fn(&Reason, NodeId) -> bool| {
         latest(&|event| {
-            let is_it = matches!(&event.kind, EventKind::Because(reason) if is_meant(reason, voter));
-            is_it && event.server == Some(candidate)
+            let is_match = matches!(&event.kind, EventKind::Because(reason) if is_wanted(reason, voter));
+            is_match && event.server == Some(candidate)
         })
     };
     if voter == candidate {

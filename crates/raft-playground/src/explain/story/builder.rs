@@ -43,7 +43,7 @@ impl Story {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));
             self.missing_rule = Some(rule);
-            // Nobody expects it.
+            // It is no longer an expected consequence.
             if self.kind == StoryKind::Consequence {
                 self.kind = StoryKind::Other;
             }

@@ -40,7 +40,7 @@ impl StepContext<'_> {
         let what = label::request_text(client.0, to.0, operation);
         let story = Story::new(event, Who::Client(client.0), what);
         let rule = self
-            .off(Rule::ConfirmLeadershipForReads)
+            .if_disabled(Rule::ConfirmLeadershipForReads)
             .filter(|_| why == reasons::leader_takes_reads());
         Some(story.because(why).without(rule).see(Paper("8")))
     }
@@ -53,7 +53,7 @@ impl StepContext<'_> {
             Operation::Read { .. } => story::client_queued_read(client.0, &label),
         };
         let story = Story::new(event, Who::Client(client.0), what).because(reasons::one_request_at_a_time());
-        self.timeline.world().has_queued(client).then_some(story)
+        self.world().has_queued(client).then_some(story)
     }
 
     pub(super) fn request_lost(&self, event: &Event, client: ClientId, to: NodeId) -> Option<Story> {
@@ -89,16 +89,9 @@ impl StepContext<'_> {
                     kv::Answer::NotAsExpected => (reasons::not_as_expected(), Paper("5.3")),
                     kv::Answer::Value(_) => self.why_read(event, NodeId(server)),
                 };
-                let mut behind = self
-                    .events
-                    .iter()
-                    .filter(|it| [event.cause, event.reason].contains(&Some(it.id)));
-                Some(
-                    story(what)
-                        .because(why)
-                        .without(behind.find_map(|it| it.missing_rule))
-                        .see(section),
-                )
+                let is_cause = |it: &&Event| [event.cause, event.reason].contains(&Some(it.id));
+                let missing_rule = self.events.iter().filter(is_cause).find_map(|it| it.missing_rule);
+                Some(story(what).because(why).without(missing_rule).see(section))
             }
             Err(why) => {
                 let what = match operation {
@@ -119,10 +112,10 @@ impl StepContext<'_> {
             EventKind::ReadReady { id, .. } => Some(id),
             _ => None,
         });
-        let is_it = |id: ReadId| read == Some(id);
+        let is_this_read = |id: ReadId| read == Some(id);
         let mut known = self.reasons(server).filter_map(|reason| match *reason {
-            Reason::ReadConfirmed { id, .. } if is_it(id) => Some((reasons::leadership_confirmed(), Paper("8"))),
-            Reason::LeaseHolds { id, left_us } if is_it(id) => {
+            Reason::ReadConfirmed { id, .. } if is_this_read(id) => Some((reasons::leadership_confirmed(), Paper("8"))),
+            Reason::LeaseHolds { id, left_us } if is_this_read(id) => {
                 Some((reasons::lease_valid(left_us / 1_000), Dissertation("6.4.1")))
             }
             _ => None,
@@ -136,12 +129,15 @@ impl StepContext<'_> {
             return Some(dropped);
         }
         let story = Story::new(event, who, story::lost_answer(server.0, client.0));
-        self.timeline.is_own(client).then(|| {
-            story
-                .because(reasons::retry_is_safe())
-                .without(self.off(Rule::DeduplicateRetries))
-                .see(Paper("8"))
-        })
+        self.timeline
+            .is_own(client)
+            .then(|| self.retried(story, reasons::retry_is_safe()))
+    }
+
+    /// Explains a line about a request that its client sends again.
+    fn retried(&self, story: Story, why: Text) -> Story {
+        let missing_rule = self.if_disabled(Rule::DeduplicateRetries);
+        story.because(why).without(missing_rule).see(Paper("8"))
     }
 
     /// The line about the server already explains the answer.
@@ -178,12 +174,7 @@ impl StepContext<'_> {
     pub(super) fn client_timed_out(&self, event: &Event, client: ClientId) -> Option<Story> {
         let what = story::client_retried(client.0, self.asks(client)?.0);
         let story = Story::new(event, Who::Client(client.0), what);
-        Some(
-            story
-                .because(reasons::no_answer_in_time())
-                .without(self.off(Rule::DeduplicateRetries))
-                .see(Paper("8")),
-        )
+        Some(self.retried(story, reasons::no_answer_in_time()))
     }
 
     /// A rejected command of the user, such as a membership change. Rejected requests of clients get their line from

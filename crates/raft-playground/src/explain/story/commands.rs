@@ -25,7 +25,7 @@ impl StepContext<'_> {
             }
             Command::SetDrift { server, .. } => {
                 let server = exists(*server)?;
-                let what = match self.timeline.world().drift_ppm(NodeId(server)) {
+                let what = match self.world().drift_ppm(NodeId(server)) {
                     0 => story::clock_right(server),
                     fast @ 1.. => story::clock_fast(server, fast.unsigned_abs()),
                     slow => story::clock_slow(server, slow.unsigned_abs()),
@@ -34,31 +34,21 @@ impl StepContext<'_> {
             }
             Command::SetClock { server, by_us } => {
                 let (server, us) = (exists(*server)?, by_us.unsigned_abs());
-                match by_us {
-                    0 => None,
-                    1.. => Some(
-                        of_server(server, story::clock_set_forward(server, us))
-                            .because(reasons::timers_run_out_early()),
-                    ),
-                    ..0 => Some(
-                        of_server(server, story::clock_set_back(server, us)).because(reasons::timers_run_out_late()),
-                    ),
-                }
+                let (what, why) = match by_us {
+                    0 => return None,
+                    1.. => (story::clock_set_forward(server, us), reasons::timers_run_out_early()),
+                    ..0 => (story::clock_set_back(server, us), reasons::timers_run_out_late()),
+                };
+                Some(of_server(server, what).because(why))
             }
             Command::SetDisk { server, disk } => self.disk_set(event, *server, disk),
             Command::StallDisk { server } => {
                 let server = exists(*server)?;
                 let line = of_server(server, story::disk_stalled(server)).because(reasons::disk_holds_replies());
-                Some(line.without(self.off(Rule::PersistBeforeAcknowledge)))
+                Some(line.without(self.if_disabled(Rule::PersistBeforeAcknowledge)))
             }
-            Command::UnstallDisk { server } => {
-                let server = exists(*server)?;
-                Some(of_server(server, story::disk_resumed(server)))
-            }
-            Command::FailWrite { server } => {
-                let server = exists(*server)?;
-                Some(of_server(server, story::write_will_fail(server)))
-            }
+            Command::UnstallDisk { server } => Some(of_server(exists(*server)?, story::disk_resumed(server.0))),
+            Command::FailWrite { server } => Some(of_server(exists(*server)?, story::write_will_fail(server.0))),
             Command::EraseDisk { server } => {
                 let server = exists(*server)?;
                 Some(of_server(server, story::disk_erased(server)).because(reasons::starts_from_nothing()))

@@ -34,7 +34,7 @@ impl StepContext<'_> {
                 self.timeout(id, line)
             }
             Reason::ElectionDelayEnded { own_vote, .. } => {
-                let line = match self.timeline.world().voted_for(id) {
+                let line = match self.world().voted_for(id) {
                     Some(to) if !own_vote => line.because(reasons::wait_ended_after_vote(to.0)),
                     _ => line,
                 };
@@ -49,7 +49,7 @@ impl StepContext<'_> {
             // A repeated vote, for which the server wrote nothing to disk, gets no line.
             Reason::VoteGranted { .. } if !self.has_written(id) => return None,
             // A vote does not restart the random wait of a two-stage election.
-            Reason::VoteGranted { to, .. } if self.timeline.world().waits_to_campaign(id) => {
+            Reason::VoteGranted { to, .. } if self.world().waits_to_campaign(id) => {
                 line.because(reasons::vote_free(to.0)).of_kind(Consequence)
             }
             Reason::VoteGranted { to, .. } => line
@@ -58,11 +58,11 @@ impl StepContext<'_> {
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }
-            // What it has counted may be no majority.
+            // The votes that it counted may not be a real majority.
             Reason::Elected { .. }
                 if self
-                    .off(Rule::MatchVoteTerm)
-                    .or(self.off(Rule::OnlyVotersCount))
+                    .if_disabled(Rule::MatchVoteTerm)
+                    .or(self.if_disabled(Rule::OnlyVotersCount))
                     .is_some() =>
             {
                 line.of_kind(Elected)
@@ -110,11 +110,10 @@ impl StepContext<'_> {
                 match self.payload(id, index, index)? {
                     Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
                     Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
-                    Payload::Command(_) => match label::original(index, |index| self.timeline.world().entry(id, index))
-                    {
+                    Payload::Command(_) => match label::original(index, |index| self.world().entry(id, index)) {
                         Some(first) => line
                             .because(reasons::client_repeated(first.0))
-                            .without(self.off(Rule::DeduplicateRetries))
+                            .without(self.if_disabled(Rule::DeduplicateRetries))
                             .see(Paper("8")),
                         _ => line.because(reasons::client_wrote(index.0)),
                     },
@@ -123,8 +122,10 @@ impl StepContext<'_> {
             Reason::ConfigurationInForce { index, .. } if self.has_deleted_after(id, index) => {
                 line.because(reasons::configuration_deleted())
             }
-            Reason::ConfigurationInForce { joint: true, .. } => line.without(self.off(Rule::OverlappingMajorities)),
-            Reason::ConfigurationInForce { .. } => line.without(self.off(Rule::ConfigurationWhenAppended)),
+            Reason::ConfigurationInForce { joint: true, .. } => {
+                line.without(self.if_disabled(Rule::OverlappingMajorities))
+            }
+            Reason::ConfigurationInForce { .. } => line.without(self.if_disabled(Rule::ConfigurationWhenAppended)),
             _ => line,
         })
     }
@@ -205,7 +206,7 @@ impl StepContext<'_> {
     fn stored(&self, id: NodeId, from: NodeId, [first, last]: [Index; 2], truncated: u64) -> (Text, Text) {
         let (server, from) = (id.0, from.0);
         let entries = self.entries(id, first, last);
-        let conflict = || match self.timeline.world().is_sound() {
+        let conflict = || match self.world().is_sound() {
             true => reasons::never_committed(reasons::conflict(from)),
             false => reasons::conflict(from),
         };
@@ -216,8 +217,8 @@ impl StepContext<'_> {
             return (story::replaced(server, truncated, entries), conflict());
         }
         let previous = first.previous();
-        let why = match self.timeline.world().term_at(id, previous) {
-            Some(term) if previous > Index(0) && !self.timeline.world().is_sound() => {
+        let why = match self.world().term_at(id, previous) {
+            Some(term) if previous > Index(0) && !self.world().is_sound() => {
                 reasons::has_previous(from, previous.0, term.0)
             }
             Some(term) if previous > Index(0) => reasons::previous_matches(from, previous.0, term.0),
@@ -226,15 +227,13 @@ impl StepContext<'_> {
         (story::appended(server, entries), why)
     }
 
-    /// What a server has just deleted, if that is soon said. An entry can be there several times, because its client sent it
-    /// again.
+    /// The names of the entries that a server has just deleted, if there are only a few. A name can occur several
+    /// times, because a client resent its write.
     fn old_entries(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
         for index in first.0..first.0 + count {
-            let name = story::entry(label::entry_name(
-                self.timeline.world().entry_on_disk(server, Index(index))?,
-            ));
+            let name = story::entry(label::entry_name(self.world().entry_on_disk(server, Index(index))?));
             if !names.contains(&name) {
                 names.push(name);
             }
@@ -257,12 +256,10 @@ impl StepContext<'_> {
 
     /// Why a leader commits an entry that `count` servers store.
     fn why_committed(&self, leader: NodeId, index: Index, count: u64, line: Story) -> Story {
-        let (on, of) = (self.timeline.world().stored_on(leader, index), self.voters(leader));
+        let (on, of) = (self.world().stored_on(leader, index), self.voters(leader));
         let name = |id: &NodeId| story::server(id.0);
-        let term = self.timeline.world().term_at(leader, index).unwrap_or_default();
-        let lacking = on
-            .iter()
-            .filter(|&&id| !self.timeline.world().has_on_disk(id, index, term));
+        let term = self.world().term_at(leader, index).unwrap_or_default();
+        let lacking = on.iter().filter(|&&id| !self.world().has_on_disk(id, index, term));
         let lacking: Vec<Text> = lacking.map(name).collect();
         if !lacking.is_empty() {
             let misleading = [
@@ -270,7 +267,8 @@ impl StepContext<'_> {
                 Rule::AcknowledgeOnlyTheRequest,
                 Rule::HintIsNotMatch,
             ];
-            let line = Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.off(rule)));
+            let line =
+                Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.if_disabled(rule)));
             return line.and(reasons::counts_missing_copy(index.0, lacking));
         }
         // In joint consensus, the count is that of one side.
@@ -288,15 +286,15 @@ impl StepContext<'_> {
     /// The new election timeout of a follower, if the leader that it has just heard has fallen silent since it sent this.
     /// Other heartbeats restart the timer too, but only the last one decides who times out first.
     fn late_restart_ms(&self, server: NodeId, leader: NodeId) -> Option<u64> {
-        if self.role(leader) == Some(Role::Leader) && !self.timeline.world().is_paused(leader) {
+        if self.role(leader) == Some(Role::Leader) && !self.world().is_paused(leader) {
             return None;
         }
-        Some(self.timeline.world().election_timeout_us(server)? / 1_000)
+        Some(self.world().election_timeout_us(server)? / 1_000)
     }
 
     /// The number of voters in a server's configuration.
     fn voters(&self, server: NodeId) -> u64 {
-        let configuration = self.timeline.world().configuration(server).into_iter();
+        let configuration = self.world().configuration(server).into_iter();
         let members = configuration.flat_map(|it| it.members().filter(|&id| it.is_voter(id)));
         members.count() as u64
     }

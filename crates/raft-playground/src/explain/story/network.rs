@@ -15,7 +15,7 @@ impl StepContext<'_> {
         }
         let (_, what) = self.before.notable_messages.iter().find(|(id, _)| *id == message)?;
         let what = story::lost_message(from.0, to.0, what.clone());
-        let why = if self.timeline.world().network().is_cut(from, to) {
+        let why = if self.world().network().is_cut(from, to) {
             reasons::link_is_cut()
         } else {
             reasons::network_loses()
@@ -38,20 +38,16 @@ impl StepContext<'_> {
     /// A duplicate gets a line if the loss of the message would get one, or if the user duplicated it.
     pub(super) fn duplicated(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
-        let is_wanted = self.events.iter().any(is_command);
-        let copy = self
-            .timeline
-            .world()
-            .in_flight()
-            .find(|in_flight| in_flight.id == message)?;
-        let is_news = match &copy.packet {
+        let is_by_user = self.events.iter().any(is_command);
+        let copy = self.world().in_flight().find(|in_flight| in_flight.id == message)?;
+        let is_notable = match &copy.packet {
             Packet::Raft(_) => notable_message(copy).is_some(),
             Packet::Request(request) => self.timeline.is_own(request.client),
             Packet::Reply(reply) => self.timeline.is_own(reply.client),
         };
         let (from, to) = self.ends(message).or_else(|| self.ends(of))?;
         let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
-        (is_wanted || is_news).then(|| {
+        (is_by_user || is_notable).then(|| {
             story
                 .because(self.harmless(reasons::network_duplicates()))
                 .see(Paper("5.1"))
@@ -64,9 +60,9 @@ impl StepContext<'_> {
         Some(story.because(self.harmless(reasons::network_delays())))
     }
 
-    /// Only Raft promises that the network does no harm.
+    /// The network is only harmless while all rules are on.
     fn harmless(&self, why: Text) -> Text {
-        match self.timeline.world().rules().are_all_on() {
+        match self.world().rules().are_all_on() {
             true => why,
             false => reasons::network_can_harm(),
         }
@@ -74,7 +70,7 @@ impl StepContext<'_> {
 
     /// The sender and the receiver of a message in flight.
     fn ends(&self, message: MessageId) -> Option<(Who, Who)> {
-        let mut in_flight = self.timeline.world().in_flight();
+        let mut in_flight = self.world().in_flight();
         in_flight.find(|in_flight| in_flight.id == message).map(ends)
     }
 }

@@ -19,9 +19,13 @@ pub(super) struct StepContext<'a> {
 }
 
 impl StepContext<'_> {
+    pub(super) fn world(&self) -> &raft_sim::World {
+        self.timeline.world()
+    }
+
     /// The role of a server after the step; `None` if there is no such server.
     pub(super) fn role(&self, server: NodeId) -> Option<Role> {
-        self.timeline.world().server(server).map(flight::role)
+        self.world().server(server).map(flight::role)
     }
 
     /// The line about an event of the step, if it gets one. Clients of the workload get lines only when something goes
@@ -126,7 +130,7 @@ impl StepContext<'_> {
             let story = Story::new(event, who, story::joined(server.0));
             return story.because(reasons::empty_disk()).see(Paper("6"));
         }
-        let entries = self.timeline.world().last_durable(server).0;
+        let entries = self.world().last_durable(server).0;
         Story::new(event, who, story::restarted(server.0))
             .of_kind(StoryKind::Restarted)
             .because(reasons::restarted(term.0, entries))
@@ -143,8 +147,8 @@ impl StepContext<'_> {
     }
 
     /// The rule, if it is off.
-    pub(super) fn off(&self, rule: Rule) -> Option<Rule> {
-        (!self.timeline.world().rules().has(rule)).then_some(rule)
+    pub(super) fn if_disabled(&self, rule: Rule) -> Option<Rule> {
+        (!self.world().rules().has(rule)).then_some(rule)
     }
 
     /// The decisions of a server in this step.
@@ -163,12 +167,12 @@ impl StepContext<'_> {
 
     /// The name of the entries from `first` to `last` within a sentence.
     pub(super) fn entries(&self, server: NodeId, first: Index, last: Index) -> Arg {
-        label::entries_name(self.timeline.world().entry(server, last), first, last)
+        label::entries_name(self.world().entry(server, last), first, last)
     }
 
     /// The payload, if the range is a single entry.
     pub(super) fn payload(&self, server: NodeId, first: Index, last: Index) -> Option<&Payload<kv::Command>> {
-        let entry = self.timeline.world().entry(server, last).filter(|_| first == last);
+        let entry = self.world().entry(server, last).filter(|_| first == last);
         entry.map(|entry| &entry.payload)
     }
 }
@@ -216,8 +220,8 @@ fn violated(event: &Event, violation: &Violation) -> Story {
 /// Whether a decision followed from a timeout that the user triggered. `events` are the recorded ones.
 pub(crate) fn is_made_to_time_out(events: &[Event], decision: &Event) -> bool {
     let cause_of = |event: &Event| {
-        let place = events.binary_search_by_key(&event.cause?, |event| event.id).ok()?;
-        Some(&events[place])
+        let index = events.binary_search_by_key(&event.cause?, |event| event.id).ok()?;
+        Some(&events[index])
     };
     let timer = cause_of(decision).filter(|cause| cause.kind == EventKind::TimerFired);
     let set_by = timer.and_then(cause_of).map(|cause| &cause.kind);

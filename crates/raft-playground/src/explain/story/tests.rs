@@ -380,7 +380,7 @@ fn an_answer_that_is_out_of_date_is_marked() {
 }
 
 #[test]
-fn what_a_workload_does_is_noise_unless_something_goes_wrong() {
+fn workload_gets_lines_only_for_failures() {
     let config = Config {
         workload: Some(raft_sim::Workload::puts(100_000)),
         ..Config::default()
@@ -404,7 +404,7 @@ fn what_a_workload_does_is_noise_unless_something_goes_wrong() {
 }
 
 #[test]
-fn what_is_done_to_servers_is_in_the_story() {
+fn server_commands_get_lines() {
     let mut test = StoryTest::new();
     let server = test.follower();
     let id = server.0;
@@ -527,7 +527,7 @@ fn a_refused_request_is_in_the_story() {
 }
 
 #[test]
-fn what_is_done_to_the_network_is_in_the_story() {
+fn network_commands_get_lines() {
     let mut test = StoryTest::new();
     let (from, to) = (NodeId(1), NodeId(2));
     let one = Links::One { from, to };
@@ -570,7 +570,7 @@ fn what_is_done_to_the_network_is_in_the_story() {
 }
 
 #[test]
-fn what_is_done_to_a_message_is_in_the_story() {
+fn message_commands_get_lines() {
     let mut test = StoryTest::new();
     let leader = test.leader();
     test.run(Command::put(OWN_CLIENT, "x", "1").to(leader));

@@ -172,7 +172,7 @@ fn the_other_examples_give_no_false_reason() {
 }
 
 #[test]
-fn the_last_heartbeats_of_a_crashed_leader_tell_who_times_out_first() {
+fn last_heartbeats_explain_who_times_out_first() {
     let mut timeline = Timeline::new(Config::default(), 1);
     timeline.advance_to(Instant(1_000_000));
     while !timeline

@@ -28,19 +28,14 @@ pub struct Line {
 pub enum Statement {
     Plain(Text),
     /// Something that the user did.
-    ByHand(Box<Statement>),
+    ByHand(Text),
 }
 
 impl Statement {
-    #[must_use]
     pub fn text(&self, lang: Lang) -> String {
-        self.to_text().text(lang)
-    }
-
-    fn to_text(&self) -> Text {
         match self {
-            Statement::Plain(text) => text.clone(),
-            Statement::ByHand(said) => events::by_hand(said.to_text()),
+            Statement::Plain(text) => text.text(lang),
+            Statement::ByHand(text) => events::by_hand(text.clone()).text(lang),
         }
     }
 }

@@ -19,7 +19,7 @@ pub struct EntryDetails {
     pub purpose: Option<Text>,
     /// What each server has at this index.
     pub places: Rc<[(u64, Text)]>,
-    /// Whether it is committed, and why; if it is not in the log, what became of it.
+    /// Whether it is committed, and why; if it is not in the log, what happened to it.
     pub verdict: Text,
     /// Whether it is in the log of the server.
     pub is_there: bool,

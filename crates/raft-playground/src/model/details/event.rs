@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
-use super::{Line, Statement};
+use playground_text::Text;
+
+use super::Line;
 use crate::model::Section;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventDetails {
     pub event: u64,
     pub at_us: u64,
-    pub what: Statement,
-    pub why: Option<Statement>,
+    pub what: Text,
+    pub why: Option<Text>,
     pub section: Option<Section>,
     /// Latest first.
     pub causes: Rc<[Line]>,

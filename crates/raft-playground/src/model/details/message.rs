@@ -4,17 +4,15 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::Statement;
 use crate::model::{Message, Section};
 
-/// The details of a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageDetails {
     pub message: Message,
     /// The event in which it was sent.
     pub sent: u64,
     /// Why it was sent, and where to read about it.
-    pub why: Option<(Statement, Section)>,
+    pub why: Option<(Text, Section)>,
     /// As in "RequestVote request".
     pub title: Text,
     pub fields: Rc<[MessageField]>,

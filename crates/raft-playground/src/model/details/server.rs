@@ -2,13 +2,13 @@
 
 use playground_text::Text;
 
-use crate::model::{Role, Section, Title, VoteMark};
+use crate::model::{Role, Section, VoteMark};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerDetails {
     pub id: u64,
     pub role: Role,
-    pub title: Title,
+    pub title: Text,
     pub term: u64,
     pub diagram: RoleDiagram,
     pub sections: Vec<Fields>,

@@ -55,7 +55,6 @@ pub enum WriteOutcome {
 
 impl WriteDetails {
     /// The outcome in a sentence.
-    #[must_use]
     pub fn verdict(&self) -> Text {
         match self.outcome {
             WriteOutcome::Safe if self.is_stuck => write::stuck_safe(),

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Included, Unbounded};
 use std::rc::Rc;
 
-/// Words that tell nothing about a question stand after this.
+/// Words that tell nothing about a question follow this prefix.
 const IGNORED: &str = "ignored:";
-/// Words for what no example is about stand after this.
-const ELSEWHERE_LINE: &str = "elsewhere:";
-/// The term for all of them.
-pub(super) const ELSEWHERE: &str = "elsewhere";
+/// Words for what no example is about follow this prefix.
+const OFF_TOPIC_LINE: &str = "elsewhere:";
+/// The term for all off-topic words.
+pub(super) const OFF_TOPIC: &str = "elsewhere";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lexicon {
@@ -32,8 +32,8 @@ impl Lexicon {
         let mut lexicon = Lexicon::default();
         for line in synonyms.lines().filter(|line| !line.starts_with('#')) {
             let (line, is_ignored) = line.strip_prefix(IGNORED).map_or((line, false), |rest| (rest, true));
-            let (line, mut term): (&str, Option<Rc<str>>) = match line.strip_prefix(ELSEWHERE_LINE) {
-                Some(rest) => (rest, Some(Rc::from(ELSEWHERE))),
+            let (line, mut term): (&str, Option<Rc<str>>) = match line.strip_prefix(OFF_TOPIC_LINE) {
+                Some(rest) => (rest, Some(Rc::from(OFF_TOPIC))),
                 None => (line, None),
             };
             for entry in line.split(',') {
@@ -61,27 +61,27 @@ impl Lexicon {
     pub(super) fn terms(&mut self, text: &str) -> Vec<Rc<str>> {
         let words = words(text);
         self.words.extend(words.iter().filter(|word| is_latin(word)).cloned());
-        let mut terms = self.meant(&words);
-        terms.retain(|term| &**term != ELSEWHERE);
+        let mut terms = self.terms_of_words(&words);
+        terms.retain(|term| &**term != OFF_TOPIC);
         terms
     }
 
     /// The terms of what somebody types: perhaps misspelt, and the last word perhaps not complete yet.
     pub(super) fn terms_of_query(&self, query: &str) -> Vec<Rc<str>> {
-        self.meant(&self.words_of_query(query))
+        self.terms_of_words(&self.words_of_query(query))
     }
 
-    /// The same words, completed and spelt right.
+    /// The query's words, completed and spell-corrected.
     pub(super) fn words_of_query(&self, query: &str) -> Vec<Rc<str>> {
         let mut words = words(query);
         let begun = query.rsplit(|letter| !char::is_ascii_alphanumeric(&letter)).next();
         let begun = begun.filter(|begun| begun.len() > 2).map(str::to_lowercase);
         let last = words.len().saturating_sub(1);
-        for (place, word) in words.iter_mut().enumerate() {
+        for (index, word) in words.iter_mut().enumerate() {
             if !is_latin(word) || self.words.contains(word) {
                 continue;
             }
-            let begun = begun.as_deref().filter(|_| place == last);
+            let begun = begun.as_deref().filter(|_| index == last);
             let complete = begun.and_then(|begun| {
                 let next = self.words.range::<str, _>((Included(begun), Unbounded)).next();
                 next.filter(|known| known.starts_with(begun))
@@ -100,7 +100,7 @@ impl Lexicon {
 
     /// Takes the longest known sequence of words each time. What is not known stands for itself: in Chinese, two characters
     /// that follow each other.
-    fn meant(&self, words: &[Rc<str>]) -> Vec<Rc<str>> {
+    fn terms_of_words(&self, words: &[Rc<str>]) -> Vec<Rc<str>> {
         let mut terms = Vec::new();
         let mut unknown: Vec<&str> = Vec::new();
         let mut rest = words;

@@ -4,13 +4,13 @@ use playground_text::{Text, controls, logs, messages, server as words};
 use raft_core::{NodeId, Term};
 use raft_sim::{EventKind, Timeline, World};
 
-use super::fields::{Section, servers};
+use super::fields::{FieldList, servers};
 
 /// More pending writes than this are only counted.
 const WRITES_MAX: usize = 4;
 
-pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let disk = server.disk();
     if let Some(node) = server.node() {
         let durable = disk.stable().hard_state;
@@ -66,7 +66,7 @@ fn pending_writes(server: &raft_sim::Server) -> Vec<Text> {
 }
 
 /// What a crash would lose now, and what the last one lost.
-pub(super) fn crashes(section: &mut Section, timeline: &Timeline, server: &raft_sim::Server) {
+pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raft_sim::Server) {
     if let Some(node) = server.node() {
         let (term, voted_for) = server.volatile_state();
         let mut losses = lost(

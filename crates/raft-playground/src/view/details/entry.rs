@@ -6,20 +6,21 @@ use raft_sim::{Event, EventKind, MilestoneKind, Server, Timeline, World, kv};
 
 use crate::model::details::{EntryDetails, Line};
 use crate::model::{Selection, label};
+use crate::view::queries::{leader_node, running_nodes};
 
 impl EntryDetails {
     /// `None` if there is no such server.
-    pub(super) fn of(timeline: &Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
+    pub(super) fn of<'a>(timeline: &'a Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
         let world = timeline.world();
         let own = world.server(NodeId(server))?;
-        let in_log_of = |server| log(server).get(at).filter(|entry| entry.term == term);
+        let in_log_of = |server: &'a Server| server.log().get(at).filter(|entry| entry.term == term);
         // Another server may still have it.
         let entry = in_log_of(own).or_else(|| world.servers().iter().find_map(in_log_of));
         let is_there = in_log_of(own).is_some();
-        let copies = world.servers().iter();
-        let copies = copies.map(|server| (server.id().0, copy(server, at, term).text()));
+        let replicas = world.servers().iter();
+        let replicas = replicas.map(|server| (server.id().0, replica(server, at, term).text()));
         let neighbour = |index: Index| {
-            let Term(term) = log(own).get(index)?.term;
+            let Term(term) = own.log().get(index)?.term;
             let Index(index) = index;
             Some(Selection::Entry { server, index, term })
         };
@@ -31,11 +32,11 @@ impl EntryDetails {
             purpose: entry
                 .is_some_and(|entry| entry.payload == Payload::NoOp)
                 .then(logs::no_op),
-            places: copies.collect(),
+            places: replicas.collect(),
             verdict: match is_there {
                 true => {
                     let verdict = verdict(world, at, term);
-                    let first = label::original(at, |index| log(own).get(index));
+                    let first = label::original(at, |index| own.log().get(index));
                     let first = first.filter(|_| world.rules().has(Rule::DeduplicateRetries));
                     first.map_or(verdict.clone(), |first| logs::copy_of(verdict, first.0))
                 }
@@ -52,13 +53,9 @@ impl EntryDetails {
     }
 }
 
-fn log(server: &Server) -> &raft_core::Log<kv::Command> {
-    server.node().map_or(&server.disk().stable().log, Node::log)
-}
-
 /// What a server has at the index of an entry.
 #[derive(Clone, Copy)]
-enum Copy {
+enum Replica {
     Durable,
     DurableAndDown,
     Volatile,
@@ -69,45 +66,45 @@ enum Copy {
     Compacted,
 }
 
-impl Copy {
+impl Replica {
     fn is_stored(self) -> bool {
-        matches!(self, Copy::Durable | Copy::DurableAndDown | Copy::Compacted)
+        matches!(self, Replica::Durable | Replica::DurableAndDown | Replica::Compacted)
     }
 
     fn text(self) -> Text {
         match self {
-            Copy::Durable => logs::durable(),
-            Copy::DurableAndDown => logs::durable_and_down(),
-            Copy::Volatile => logs::volatile(),
-            Copy::Other(term) => logs::other(term.0),
-            Copy::Missing => logs::missing(),
-            Copy::Compacted => logs::compacted(),
+            Replica::Durable => logs::durable(),
+            Replica::DurableAndDown => logs::durable_and_down(),
+            Replica::Volatile => logs::volatile(),
+            Replica::Other(term) => logs::other(term.0),
+            Replica::Missing => logs::missing(),
+            Replica::Compacted => logs::compacted(),
         }
     }
 }
 
 /// What a server has at an index where another has an entry of this term.
-fn copy(server: &Server, at: Index, term: Term) -> Copy {
-    let log = log(server);
+fn replica(server: &Server, at: Index, term: Term) -> Replica {
+    let log = server.log();
     match (log.get(at), server.node()) {
-        (Some(entry), _) if entry.term != term => Copy::Other(entry.term),
-        (Some(_), None) => Copy::DurableAndDown,
-        (Some(_), Some(node)) if at <= node.durable_index() => Copy::Durable,
-        (Some(_), Some(_)) => Copy::Volatile,
-        (None, _) if at <= log.base().index => Copy::Compacted,
-        (None, _) => Copy::Missing,
+        (Some(entry), _) if entry.term != term => Replica::Other(entry.term),
+        (Some(_), None) => Replica::DurableAndDown,
+        (Some(_), Some(node)) if at <= node.durable_index() => Replica::Durable,
+        (Some(_), Some(_)) => Replica::Volatile,
+        (None, _) if at <= log.base().index => Replica::Compacted,
+        (None, _) => Replica::Missing,
     }
 }
 
 /// Whether the entry is committed, and why or why not.
 fn verdict(world: &World, at: Index, term: Term) -> Text {
-    let nodes = || world.servers().iter().filter_map(Server::node);
+    let nodes = || running_nodes(world);
     let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
-    let leader = world.leader().and_then(|id| world.server(id)?.node());
+    let leader = leader_node(world);
     let configuration = leader.or(nodes().next()).map(Node::configuration);
     let is_voter = |server: &&Server| configuration.is_none_or(|it| it.is_voter(server.id()));
     let voters = world.servers().iter().filter(is_voter);
-    let stored = voters.clone().filter(|server| copy(server, at, term).is_stored());
+    let stored = voters.clone().filter(|server| replica(server, at, term).is_stored());
     let (stored, all) = (stored.count() as u64, voters.count() as u64);
     let needed = configuration.map_or(all / 2 + 1, |it| it.majority() as u64);
     // The only server that knew it may have crashed.
@@ -161,7 +158,7 @@ fn fate(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
         _ => None,
     });
     let is_lost = |event: &Event| matches!(event.kind, EventKind::Crashed { kept, had, .. } if kept < at && at <= had);
-    let log = log(server);
+    let log = server.log();
     match removed.next() {
         Some(removed) => removed,
         None if own.clone().any(is_lost) => logs::lost_in_crash(id.0),

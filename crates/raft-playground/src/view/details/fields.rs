@@ -6,9 +6,9 @@ use raft_core::NodeId;
 use crate::model::details::{Field, FieldName, Fields};
 
 #[derive(Default)]
-pub(super) struct Section(Vec<Field>);
+pub(super) struct FieldList(Vec<Field>);
 
-impl Section {
+impl FieldList {
     /// Adds a field under its name in the paper.
     pub(super) fn paper(&mut self, name: &'static str, value: Text) {
         let name = FieldName::Paper(name);

@@ -6,29 +6,26 @@ use playground_text::details as words;
 use raft_core::{Body, Position};
 use raft_sim::{InFlight, Packet, Timeline, kv};
 
+use crate::explain::flight::between_servers;
 use crate::explain::reason;
 use crate::model::details::{MessageDetails, MessageField};
 use crate::model::{Message, label};
 use crate::view::in_flight;
 
 impl MessageDetails {
-    pub(super) fn of(timeline: &Timeline, id: u64, held: Option<(u64, u64)>) -> Option<MessageDetails> {
-        let (messages, requests) = in_flight(timeline, held, None);
+    pub(super) fn of(timeline: &Timeline, id: u64, dragged: Option<(u64, u64)>) -> Option<MessageDetails> {
+        let (messages, requests) = in_flight(timeline, dragged, None);
         let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
         let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
-        let mut shown: Vec<Message> = messages.into_iter().chain(requests).collect();
-        let message = shown.iter().find(|message| message.id == id)?.clone();
+        let mut duplicates: Vec<Message> = messages.into_iter().chain(requests).collect();
+        let message = duplicates.iter().find(|message| message.id == id)?.clone();
         let is_copy = |it: &&InFlight| it.origin == packet.origin && it.id != packet.id;
-        let copies: Vec<u64> = timeline
-            .world()
-            .in_flight()
-            .filter(is_copy)
-            .map(|copy| copy.id.0)
-            .collect();
-        shown.retain(|message| copies.contains(&message.id));
-        shown.sort_by_cached_key(|message| message.id);
-        let mut fields = Fields::default();
+        let copies = timeline.world().in_flight().filter(is_copy);
+        let copies: Vec<u64> = copies.map(|copy| copy.id.0).collect();
+        duplicates.retain(|message| copies.contains(&message.id));
+        duplicates.sort_by_cached_key(|message| message.id);
+        let mut fields = MessageFields::default();
         let title = match &packet.packet {
             Packet::Raft(message) => {
                 fields.number("term", message.term.0);
@@ -49,28 +46,23 @@ impl MessageDetails {
             }
         };
         let sent = packet.sent_by().0;
-        let from = match &packet.packet {
-            Packet::Raft(message) => Some(message.from.0),
-            Packet::Request(_) | Packet::Reply(_) => None,
-        };
+        let from = between_servers(packet).map(|(_, message)| message.from.0);
         Some(MessageDetails {
             message,
             sent,
-            why: from
-                .and_then(|server| reason::why(timeline, sent, server))
-                .map(|(why, section)| (why.into(), section)),
+            why: from.and_then(|server| reason::why(timeline, sent, server)),
             title,
             fields: fields.0.into(),
-            copies: shown.into(),
+            copies: duplicates.into(),
             nth: (nth, ids.len() as u64),
         })
     }
 }
 
 #[derive(Default)]
-struct Fields(Vec<MessageField>);
+struct MessageFields(Vec<MessageField>);
 
-impl Fields {
+impl MessageFields {
     fn add(&mut self, name: &'static str, value: impl Into<Rc<str>>) {
         let value = value.into();
         self.0.push(MessageField { name, value });
@@ -80,7 +72,7 @@ impl Fields {
         self.add(name, value.to_string());
     }
 
-    fn yes(&mut self, name: &'static str, value: bool) {
+    fn flag(&mut self, name: &'static str, value: bool) {
         self.add(name, if value { "true" } else { "false" });
     }
 
@@ -102,43 +94,36 @@ impl Fields {
             }
             Body::RequestPreVoteReply { next_term, granted } => {
                 self.number("nextTerm", next_term.0);
-                self.yes("voteGranted", *granted);
+                self.flag("voteGranted", *granted);
                 "PreVote"
             }
             Body::RequestVote { last, transfer } => {
                 self.number("candidateId", from);
                 self.last(LAST_LOG, *last);
                 if *transfer {
-                    self.yes("leadershipTransfer", true);
+                    self.flag("leadershipTransfer", true);
                 }
                 "RequestVote"
             }
             Body::RequestVoteReply { granted } => {
-                self.yes("voteGranted", *granted);
+                self.flag("voteGranted", *granted);
                 "RequestVote"
             }
             Body::AppendEntries(request) => {
                 self.number("leaderId", from);
                 self.last(["prevLogIndex", "prevLogTerm"], request.previous);
-                let mut entries = String::new();
-                for (place, entry) in request.entries.iter().enumerate() {
-                    if place == ENTRIES_NAMED_MAX {
-                        entries += ", …";
-                        break;
-                    }
-                    if place > 0 {
-                        entries += ", ";
-                    }
-                    entries += &label::entry(entry);
-                    entries = entries + " (" + &entry.term.0.to_string() + ")";
-                }
-                self.add("entries[]", ["[", &entries, "]"].concat());
+                let named = request.entries.iter().take(ENTRIES_NAMED_MAX);
+                let mut entries: Vec<String> = named
+                    .map(|entry| format!("{} ({})", label::entry(entry), entry.term.0))
+                    .collect();
+                entries.extend((request.entries.len() > ENTRIES_NAMED_MAX).then(|| "…".to_owned()));
+                self.add("entries[]", ["[", &entries.join(", "), "]"].concat());
                 self.number("leaderCommit", request.commit.0);
                 self.number("round", request.round.0);
                 "AppendEntries"
             }
             Body::AppendEntriesReply { match_index, round } => {
-                self.yes("success", true);
+                self.flag("success", true);
                 self.number("matchIndex", match_index.0);
                 self.number("round", round.0);
                 "AppendEntries"
@@ -148,7 +133,7 @@ impl Fields {
                 hint,
                 round,
             } => {
-                self.yes("success", false);
+                self.flag("success", false);
                 self.number("prevLogIndex", previous_index.0);
                 self.last(["hintIndex", "hintTerm"], *hint);
                 self.number("round", round.0);
@@ -161,7 +146,7 @@ impl Fields {
                 self.last(["lastIncludedIndex", "lastIncludedTerm"], piece.last);
                 self.number("offset", piece.offset);
                 self.number("data[]", piece.data.len() as u64);
-                self.yes("done", piece.done);
+                self.flag("done", piece.done);
                 "InstallSnapshot"
             }
             Body::InstallSnapshotReply {

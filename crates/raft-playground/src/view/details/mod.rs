@@ -16,7 +16,7 @@ use raft_sim::Timeline;
 pub(crate) use client::answer;
 pub(crate) use write::followed;
 
-use super::builder::View;
+use super::builder::SessionView;
 use crate::explain::story::Narrator;
 use crate::model::Selection;
 use crate::model::details::{
@@ -25,28 +25,29 @@ use crate::model::details::{
 
 impl Details {
     /// None if the selected thing does not exist at the cursor. `last` is what was shown last in the same history.
-    pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, view: &View, last: Option<&Details>) -> Option<Details> {
-        let View {
-            selection,
-            held,
-            is_stuck,
-            ..
-        } = *view;
+    pub(crate) fn of(
+        timeline: &Timeline,
+        narrator: &Narrator,
+        view: &SessionView,
+        last: Option<&Details>,
+    ) -> Option<Details> {
+        let selection = view.selection;
         let last_write = match last {
             Some(Details::Write(details)) => Some(details),
             _ => None,
         };
         match selection {
             Selection::Client(id) => ClientDetails::of(timeline, id).map(Details::Client),
-            Selection::Message(id) => MessageDetails::of(timeline, id, held).map(Details::Message),
+            Selection::Message(id) => MessageDetails::of(timeline, id, view.dragged).map(Details::Message),
             Selection::Link(a, b) => LinkDetails::of(timeline.world(), a, b).map(Details::Link),
             Selection::Entry { server, index, term } => {
                 EntryDetails::of(timeline, server, Index(index), Term(term)).map(Details::Entry)
             }
             Selection::Event(id) => EventDetails::of(timeline, narrator, id).map(Details::Event),
-            Selection::LatestWrite | Selection::Write { .. } => Some(Details::Write(WriteDetails::of(
-                timeline, selection, is_stuck, last_write,
-            ))),
+            Selection::LatestWrite | Selection::Write { .. } => {
+                let details = WriteDetails::of(timeline, selection, view.is_stuck, last_write);
+                Some(Details::Write(details))
+            }
             Selection::Server(id) => ServerDetails::of(timeline, id).map(|details| Details::Server(Box::new(details))),
             _ => None,
         }

@@ -108,7 +108,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
 fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
     let events = timeline.events();
     let found = events.binary_search_by_key(&milestone.event, |event| event.id).ok();
-    let reason = found.and_then(|place| match events[place].kind {
+    let reason = found.and_then(|index| match events[index].kind {
         EventKind::Because(reason) => Some(reason),
         _ => None,
     });
@@ -130,9 +130,9 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
         at: milestone.moment.at,
         to,
         is_start,
-        is_by_hand: found.is_some_and(|place| is_made_to_time_out(events, &events[place])),
+        is_by_hand: found.is_some_and(|index| is_made_to_time_out(events, &events[index])),
         reason,
-        missing_rule: found.and_then(|place| events[place].missing_rule),
+        missing_rule: found.and_then(|index| events[index].missing_rule),
     })
 }
 

@@ -7,7 +7,7 @@ use raft_core::{ByNode, Instant, Node, NodeId, ProgressState, Role as CoreRole, 
 use raft_sim::{Timeline, World, kv};
 
 use super::disk::{crashes, on_disk};
-use super::fields::{Section, servers};
+use super::fields::{FieldList, servers};
 use crate::explain::flight::role;
 use crate::model::VoteMark;
 use crate::model::details::{Fields, Peer, RoleDiagram, ServerDetails};
@@ -50,8 +50,8 @@ fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<Fields> {
     sections.into_iter().flatten().collect()
 }
 
-fn persistent(server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+fn persistent(server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let hard_state = server.disk().stable().hard_state;
     let (term, voted_for) = match server.node() {
         Some(node) => (node.current_term(), node.voted_for()),
@@ -81,8 +81,8 @@ fn persistent(server: &raft_sim::Server) -> Section {
     section
 }
 
-fn volatile(server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+fn volatile(server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let snapshot = server.disk().stable().snapshot.last.index.0;
     let commit_index = match server.node() {
         Some(node) => words::number(node.commit_index().0),
@@ -101,8 +101,8 @@ fn volatile(server: &raft_sim::Server) -> Section {
     section
 }
 
-fn role_state(server: &raft_sim::Server, now: Instant) -> Section {
-    let mut section = Section::default();
+fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
+    let mut section = FieldList::default();
     let Some(node) = server.node() else { return section };
     let clock = server.clock();
     let tally = |votes: &ByNode<bool>| {
@@ -142,8 +142,8 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> Section {
     section
 }
 
-fn timers(server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+fn timers(server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let clock = server.clock();
     let mut timer = |name: Text, timer: Option<Timer>| {
         if let Some(timer) = timer {
@@ -186,8 +186,8 @@ fn timers(server: &raft_sim::Server) -> Section {
     section
 }
 
-fn configuration(server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+fn configuration(server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let configuration = server.configuration();
     let listed = |members: &[NodeId]| servers(members.iter().copied());
     section.value(words::voters(), listed(configuration.voters()));
@@ -198,8 +198,8 @@ fn configuration(server: &raft_sim::Server) -> Section {
     section
 }
 
-fn sessions(server: &raft_sim::Server) -> Section {
-    let mut section = Section::default();
+fn sessions(server: &raft_sim::Server) -> FieldList {
+    let mut section = FieldList::default();
     let sessions = server.state().into_iter().flat_map(|state| state.sessions().iter());
     for (client, serial, _) in sessions {
         section.value(story::client(client.0), words::last_write(serial.0));

@@ -14,7 +14,7 @@ use raft_sim::{Cursor, EventId, Timeline};
 
 use self::events::record_event;
 pub(crate) use self::thinning::{thin_out, thin_out_points};
-pub(crate) use self::window::{LENGTHS, Window};
+pub(crate) use self::window::{Window, ZOOM_LEVELS};
 use crate::model::Lane;
 use crate::model::diagram::{Arrow, Diagram, Piece, Point, Row};
 
@@ -39,7 +39,7 @@ pub(crate) struct DiagramView {
 impl DiagramView {
     pub(crate) fn new() -> DiagramView {
         DiagramView {
-            window: Window::new(LENGTHS),
+            window: Window::new(ZOOM_LEVELS),
             replay_cursor: None,
             since_us: 0,
             arrows: BTreeMap::new(),
@@ -127,8 +127,8 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> Row {
         .partition_point(|stretch| stretch.from_us <= from_us)
         .saturating_sub(1);
     let seen = lane.stretches[first..].iter().enumerate();
-    let pieces = seen.map(|(place, stretch)| {
-        let next = lane.stretches.get(first + place + 1);
+    let pieces = seen.map(|(index, stretch)| {
+        let next = lane.stretches.get(first + index + 1);
         Piece {
             from_us: stretch.from_us.max(from_us),
             until_us: next.map_or(to_us, |next| next.from_us).min(to_us),
@@ -136,17 +136,14 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> Row {
             term: stretch.term,
         }
     });
-    let mut stretches: Vec<Piece> = Vec::new();
+
     // Shorter than a pixel.
     let least_us = (to_us - from_us) / 2_000;
-    for piece in pieces.take_while(|piece| piece.from_us < to_us) {
-        if piece.until_us > piece.from_us + least_us {
-            stretches.push(piece);
-        }
-    }
+    let pieces = pieces.take_while(|piece| piece.from_us < to_us);
+    let visible = pieces.filter(|piece| piece.until_us > piece.from_us + least_us);
     Row {
         server: lane.server,
         name: lane.name.clone(),
-        stretches: stretches.into(),
+        stretches: visible.collect(),
     }
 }

@@ -25,10 +25,10 @@ pub(crate) fn thin_out(arrows: &mut Vec<Arrow>, from_us: u64, to_us: u64) {
     });
     if arrows.len() > ARROWS_MAX {
         let every = arrows.len().div_ceil(ARROWS_MAX);
-        let mut place = 0;
+        let mut index = 0;
         arrows.retain(|arrow| {
-            place += 1;
-            arrow.is_highlighted || place % every == 0
+            index += 1;
+            arrow.is_highlighted || index % every == 0
         });
     }
 }
@@ -40,7 +40,7 @@ pub(crate) fn thin_out_points(points: &mut Vec<Point>, from_us: u64, to_us: u64)
     }
     let mut last = BTreeMap::new();
     points.retain(|point| {
-        let often = match point.kind {
+        let frequent_kind = match point.kind {
             PointKind::Committed => 0_u8,
             PointKind::Requested => 1,
             PointKind::Answered => 2,
@@ -53,6 +53,6 @@ pub(crate) fn thin_out_points(points: &mut Vec<Point>, from_us: u64, to_us: u64)
             }
         };
         let bin = point.at_us.saturating_sub(from_us) * BINS / (to_us - from_us);
-        point.is_highlighted || last.insert((point.server, often), bin) != Some(bin)
+        point.is_highlighted || last.insert((point.server, frequent_kind), bin) != Some(bin)
     });
 }

@@ -25,9 +25,9 @@ const LENGTHS_US: [u64; 21] = [
     50_000_000_000,
 ];
 /// The number of zoom levels in a simulation. More would take too long to replay.
-pub(crate) const LENGTHS: usize = 12;
+pub(crate) const ZOOM_LEVELS: usize = 12;
 /// The initial zoom level, which shows a few heartbeats.
-const AT_FIRST: usize = 4;
+const INITIAL_ZOOM_LEVEL: usize = 4;
 /// Much longer than any message is in flight.
 const LONG_US: u64 = 500_000;
 
@@ -36,18 +36,16 @@ const LONG_US: u64 = 500_000;
 pub(crate) struct Window {
     /// The index in `LENGTHS_US`.
     length: usize,
-    /// How many lengths there are.
-    lengths: usize,
+    zoom_levels: usize,
     /// The start of the window; `None` if it follows the cursor.
     fixed_at_us: Option<u64>,
 }
 
 impl Window {
-    /// With so many zoom levels.
-    pub(crate) fn new(lengths: usize) -> Window {
+    pub(crate) fn new(zoom_levels: usize) -> Window {
         Window {
-            length: AT_FIRST,
-            lengths,
+            length: INITIAL_ZOOM_LEVEL,
+            zoom_levels,
             fixed_at_us: None,
         }
     }
@@ -68,11 +66,11 @@ impl Window {
 
     /// Whether it can be zoomed in, and out.
     pub(crate) fn zooms(&self) -> [bool; 2] {
-        [self.length > 0, self.length + 1 < self.lengths]
+        [self.length > 0, self.length + 1 < self.zoom_levels]
     }
 
     pub(crate) fn longest_us(&self) -> u64 {
-        LENGTHS_US[self.lengths - 1]
+        LENGTHS_US[self.zoom_levels - 1]
     }
 
     pub(crate) fn range_us(&self, now_us: u64) -> [u64; 2] {
@@ -81,7 +79,7 @@ impl Window {
     }
 
     /// Fixes the start of the window; with `None` it follows the cursor.
-    pub(crate) fn look(&mut self, from_us: Option<u64>) {
+    pub(crate) fn move_to(&mut self, from_us: Option<u64>) {
         self.fixed_at_us = from_us;
     }
 
@@ -92,7 +90,7 @@ impl Window {
         self.length = if closer {
             self.length.saturating_sub(1)
         } else {
-            (self.length + 1).min(self.lengths - 1)
+            (self.length + 1).min(self.zoom_levels - 1)
         };
         if about_us.is_some() || self.fixed_at_us.is_some() {
             let kept_us = about_us.unwrap_or(from_us + before_us / 2).saturating_sub(from_us);
@@ -103,7 +101,7 @@ impl Window {
     }
 
     /// Where the window begins. While it follows the cursor, it moves by half its length at a time, so that the picture
-    /// stands still in between. A long window shows more of the past than of the future.
+    /// stays still in between. A long window shows more of the past than of the future.
     fn begins_us(&self, now_us: u64) -> u64 {
         let half_us = LENGTHS_US[self.length] / 2;
         let before_us = if half_us < LONG_US { half_us / 2 } else { half_us };

@@ -18,6 +18,7 @@ use self::request_history::request_history;
 use self::stages::write_details;
 use crate::model::Selection;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
+use crate::view::queries::workload_clients;
 
 impl WriteDetails {
     /// The details of the selected write, or else of the latest write before the cursor. The user's clients take
@@ -71,39 +72,24 @@ pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Writ
             client,
             serial,
             operation: operation @ Operation::Write(_),
-        } => Some((*client, *serial, operation.clone())),
+        } => Some(Write::new(*client, *serial, operation.clone())),
         _ => None,
     });
-    let own = own_writes(timeline);
-    let in_logs = || logged_writes(timeline.world()).map(|(_, client, serial, operation)| (client, serial, operation));
-    let (client, serial, operation) = match selection {
-        Selection::Write { client, serial } => {
-            let is_meant = |it: &(ClientId, Serial, Operation)| (it.0, it.1) == (ClientId(client), Serial(serial));
-            let own = own
-                .into_iter()
-                .map(|(_, client, serial, operation)| (client, serial, operation));
-            called
-                .find(is_meant)
-                .or_else(|| own.clone().find(is_meant))
-                .or_else(|| in_logs().find(is_meant))
-        }
-        _ => {
-            let own = own.into_iter().last();
-            let own = own.map(|(_, client, serial, operation)| (client, serial, operation));
-            own.or_else(|| called.next()).or_else(|| in_logs().last())
-        }
-    }?;
-    Some(Write {
-        client,
-        serial,
-        operation,
-    })
+    let mut own = user_writes(timeline).into_iter().map(|(_, write)| write);
+    let in_logs = || logged_writes(timeline.world()).map(|(_, write)| write);
+    match selection {
+        Selection::Write { .. } => called
+            .chain(own)
+            .chain(in_logs())
+            .find(|write| write.selection() == selection),
+        _ => own.next_back().or_else(|| called.next()).or_else(|| in_logs().last()),
+    }
 }
 
 /// The writes of the user's clients that have begun before the cursor, in order, each with the time of its command.
 /// They can be found however long ago they were.
-fn own_writes(timeline: &Timeline) -> Vec<(Instant, ClientId, Serial, Operation)> {
-    let (world, in_workload) = (timeline.world(), workload_clients(timeline));
+fn user_writes(timeline: &Timeline) -> Vec<(Instant, Write)> {
+    let (world, in_workload) = (timeline.world(), workload_clients(timeline.world()));
     let mut requests = Vec::new();
     let mut serials = [0; Config::CLIENTS_MAX as usize + 1];
     let commands = timeline.recording().commands.iter();
@@ -115,27 +101,26 @@ fn own_writes(timeline: &Timeline) -> Vec<(Instant, ClientId, Serial, Operation)
             && let Some(serial) = serials.get_mut(client.0 as usize)
         {
             *serial += 1;
-            requests.push((moment.at, *client, Serial(*serial), operation.clone()));
+            requests.push((moment.at, Write::new(*client, Serial(*serial), operation.clone())));
         }
     }
-    requests.retain(|(_, by, serial, operation)| {
-        let client = world.clients().iter().find(|client| client.id() == *by);
+    requests.retain(|(_, write)| {
+        let client = world.clients().iter().find(|client| client.id() == write.client);
         let queued = client.map_or(0, raft_sim::Client::queued) as u64;
-        matches!(operation, Operation::Write(_)) && serial.0 + queued <= serials[by.0 as usize]
+        let has_begun = write.serial.0 + queued <= serials[write.client.0 as usize];
+        has_begun && matches!(write.operation, Operation::Write(_))
     });
     requests
 }
 
 /// The writes in the log of each server, with their indexes.
-fn logged_writes(world: &World) -> impl Iterator<Item = (Index, ClientId, Serial, Operation)> {
-    let entries = world.servers().iter().flat_map(|server| {
-        let log = server.log();
-        log.iter_from(log.first_index())
-    });
+fn logged_writes(world: &World) -> impl Iterator<Item = (Index, Write)> {
+    let logs = world.servers().iter().map(raft_sim::Server::log);
+    let entries = logs.flat_map(|log| log.iter_from(log.first_index()));
     entries.filter_map(|(index, entry)| match &entry.payload {
         Payload::Command(command) => {
             let operation = Operation::Write(command.write.clone());
-            Some((index, command.client, command.serial, operation))
+            Some((index, Write::new(command.client, command.serial, operation)))
         }
         _ => None,
     })
@@ -143,16 +128,15 @@ fn logged_writes(world: &World) -> impl Iterator<Item = (Index, ClientId, Serial
 
 /// How much is replayed before and after the commit of an old write, in microseconds.
 const AROUND_US: u64 = 1_000_000;
-/// At most so much is replayed.
+/// The maximum cluster time that is replayed.
 const REPLAYED_US_MAX: u64 = 10_000_000;
 
 /// The events about a write that the timeline does not remember any more, and the latest events.
 fn old_events(timeline: &Timeline, write: &Write) -> Vec<Event> {
-    let is_it = |client, serial| (client, serial) == (write.client, write.serial);
-    let mut own = own_writes(timeline).into_iter();
-    let asked = own.find_map(|(at, client, serial, _)| is_it(client, serial).then_some(at));
+    let mut own = user_writes(timeline).into_iter();
+    let asked = own.find_map(|(at, other)| write.is(other.client, other.serial).then_some(at));
     let mut logged = logged_writes(timeline.world());
-    let index = logged.find_map(|(index, client, serial, _)| is_it(client, serial).then_some(index));
+    let index = logged.find_map(|(index, other)| write.is(other.client, other.serial).then_some(index));
     let committed = index.and_then(|index| {
         let mut milestones = timeline.milestones().iter();
         let commit = milestones.find(|it| matches!(it.kind, MilestoneKind::Committed(until) if until >= index))?;
@@ -172,7 +156,7 @@ fn old_events(timeline: &Timeline, write: &Write) -> Vec<Event> {
     events
 }
 
-/// The place of the stage in which followers write the entry to disk.
+/// The index of the stage in which followers write the entry to disk.
 const STORED: usize = 3;
 
 /// A request of a client to write.
@@ -183,13 +167,22 @@ pub(crate) struct Write {
 }
 
 impl Write {
+    fn new(client: ClientId, serial: Serial, operation: Operation) -> Write {
+        Write {
+            client,
+            serial,
+            operation,
+        }
+    }
+
+    fn is(&self, client: ClientId, serial: Serial) -> bool {
+        (client, serial) == (self.client, self.serial)
+    }
+
     /// Whether the timeline remembers when it began.
     fn is_recorded(&self, timeline: &Timeline) -> bool {
         let mut events = timeline.events().iter();
-        events.any(|event| match event.kind {
-            EventKind::Called { client, serial, .. } => (client, serial) == (self.client, self.serial),
-            _ => false,
-        })
+        events.any(|event| matches!(event.kind, EventKind::Called { client, serial, .. } if self.is(client, serial)))
     }
 
     /// Selects this write, whatever is written later.
@@ -214,26 +207,26 @@ impl Write {
         let now = progress(timeline.world(), timeline.events());
         let mut indexes = self.indexes(timeline.events());
         // Pending disk writes that may contain the entry.
-        let mut under_way: Vec<(NodeId, Seq)> = Vec::new();
+        let mut pending_writes: Vec<(NodeId, Seq)> = Vec::new();
         let mut concerns = |event: &Event, indexes: &[Index]| match &event.kind {
             EventKind::Asked { client, serial, .. }
             | EventKind::RequestDelivered { client, serial, .. }
             | EventKind::TurnedAway { client, serial, .. }
-            | EventKind::Returned { client, serial, .. } => (*client, *serial) == (self.client, self.serial),
+            | EventKind::Returned { client, serial, .. } => self.is(*client, *serial),
             EventKind::Applied { index, .. } => indexes.contains(index),
             EventKind::Restored { last } => indexes.iter().any(|index| *index <= last.index),
             EventKind::WriteIssued {
                 seq,
                 entries: Some((first, last)),
             } => {
-                let has_it = indexes.iter().any(|index| (first..=last).contains(&index));
-                under_way.extend(event.server.filter(|_| has_it).map(|server| (server, *seq)));
-                has_it
+                let has_entry = indexes.iter().any(|index| (first..=last).contains(&index));
+                pending_writes.extend(event.server.filter(|_| has_entry).map(|server| (server, *seq)));
+                has_entry
             }
             EventKind::WriteDurable { seq } => {
-                let before = under_way.len();
-                under_way.retain(|(server, wanted)| event.server != Some(*server) || wanted > seq);
-                under_way.len() < before
+                let before = pending_writes.len();
+                pending_writes.retain(|(server, wanted)| event.server != Some(*server) || wanted > seq);
+                pending_writes.len() < before
             }
             _ => false,
         };
@@ -255,18 +248,15 @@ impl Write {
 
     /// The indexes at which leaders have appended it.
     fn indexes(&self, events: &[Event]) -> Vec<Index> {
-        let places = request_history(events, self).places;
-        places.into_iter().map(|(_, place)| place.index).collect()
+        let appended_entries = request_history(events, self).appended_entries;
+        appended_entries
+            .into_iter()
+            .map(|(_, position)| position.index)
+            .collect()
     }
 
     /// Whether the user's client sent it, and not one of the workload.
     pub(crate) fn is_own(&self, timeline: &Timeline) -> bool {
-        self.client.0 > workload_clients(timeline)
+        self.client.0 > workload_clients(timeline.world())
     }
-}
-
-/// The number of clients of the workload. The user's client has the next number.
-fn workload_clients(timeline: &Timeline) -> u64 {
-    let workload = timeline.recording().config.workload.as_ref();
-    workload.map_or(0, |workload| workload.clients)
 }

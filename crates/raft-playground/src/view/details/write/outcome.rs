@@ -9,37 +9,31 @@ use crate::model::details::WriteOutcome;
 pub(super) fn outcome(
     world: &World,
     request: &RequestHistory,
-    place: Option<AppendedEntry>,
+    position: Option<AppendedEntry>,
     events: &[Event],
 ) -> WriteOutcome {
-    let is_committed = request.returned.is_some()
-        || place
-            .as_ref()
-            .is_some_and(|place| first_applied(events, place).is_some());
-    if is_committed && !world.rules().keep_messages_sound() {
+    let is_applied = position.is_some_and(|position| first_applied(events, &position).is_some());
+    if (is_applied || request.returned.is_some()) && !world.rules().keep_messages_sound() {
         return WriteOutcome::Unprotected;
     }
     if request.returned.is_some() {
         return WriteOutcome::Safe;
     }
-    let Some(place) = place else {
+    let Some(position) = position else {
         return WriteOutcome::NotAppended;
     };
-    if first_applied(events, &place).is_some() {
+    if is_applied {
         return WriteOutcome::SafeUnanswered;
     }
     let other = events.iter().rev().find_map(|event| match event.kind {
-        EventKind::Applied { index, term } if index == place.index && term != place.term => Some(term),
+        EventKind::Applied { index, term } if index == position.index && term != position.term => Some(term),
         _ => None,
     });
     if let Some(term) = other {
         return WriteOutcome::Overwritten(term.0);
     }
-    let has_it = |server: &&raft_sim::Server| {
-        let log = server.node().map_or(&server.disk().stable().log, raft_core::Node::log);
-        log.term_at(place.index) == Some(place.term)
-    };
-    match world.servers().iter().filter(has_it).count() as u64 {
+    let has_entry = |server: &&raft_sim::Server| server.log().term_at(position.index) == Some(position.term);
+    match world.servers().iter().filter(has_entry).count() as u64 {
         0 => WriteOutcome::Gone,
         servers => WriteOutcome::Uncommitted(servers),
     }

@@ -16,50 +16,49 @@ pub(super) struct AppendedEntry {
 
 #[derive(Debug, Default)]
 pub(super) struct RequestHistory {
-    pub(super) asked: Vec<(Mark, NodeId)>,
+    pub(super) asked: Vec<(EventAndTime, NodeId)>,
     pub(super) rejected_by: Vec<(NodeId, Option<NodeId>)>,
     pub(super) arrived: Vec<EventId>,
     /// Where leaders appended it, oldest first.
-    pub(super) places: Vec<(Mark, AppendedEntry)>,
-    pub(super) returned: Option<Mark>,
+    pub(super) appended_entries: Vec<(EventAndTime, AppendedEntry)>,
+    pub(super) returned: Option<EventAndTime>,
 }
 
 /// An event and its time.
-pub(super) type Mark = (u64, u64);
+pub(super) type EventAndTime = (u64, u64);
 
-pub(super) fn mark(event: &Event) -> Mark {
+pub(super) fn event_and_time(event: &Event) -> EventAndTime {
     (event.id.0, event.at.0)
 }
 
 /// The position of the write. A repeated request can have several entries: then the one that was applied first counts,
 /// or else the latest.
-pub(super) fn place(request: &RequestHistory, events: &[Event]) -> Option<(Mark, AppendedEntry)> {
-    let applied = |(_, place): &&(Mark, AppendedEntry)| first_applied(events, place).is_some();
-    request.places.iter().find(applied).or(request.places.last()).copied()
+pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Option<(EventAndTime, AppendedEntry)> {
+    let applied = |(_, position): &&(EventAndTime, AppendedEntry)| first_applied(events, position).is_some();
+    request
+        .appended_entries
+        .iter()
+        .find(applied)
+        .or(request.appended_entries.last())
+        .copied()
 }
 
 pub(super) fn request_history(events: &[Event], write: &Write) -> RequestHistory {
-    let Write { client, serial, .. } = *write;
     let mut request = RequestHistory::default();
     for event in events {
         match &event.kind {
-            EventKind::Asked {
-                client: who,
-                serial: which,
-                to,
-                ..
-            } if (*who, *which) == (client, serial) => request.asked.push((mark(event), *to)),
-            EventKind::RequestDelivered {
-                client: who,
-                serial: which,
-                ..
-            } if (*who, *which) == (client, serial) => request.arrived.push(event.id),
+            EventKind::Asked { client, serial, to, .. } if write.is(*client, *serial) => {
+                request.asked.push((event_and_time(event), *to));
+            }
+            EventKind::RequestDelivered { client, serial, .. } if write.is(*client, *serial) => {
+                request.arrived.push(event.id);
+            }
             EventKind::TurnedAway {
-                client: who,
-                serial: which,
+                client,
+                serial,
                 from,
                 why,
-            } if (*who, *which) == (client, serial) => {
+            } if write.is(*client, *serial) => {
                 let leader = match why {
                     Refusal::NotLeader { leader } => *leader,
                     _ => None,
@@ -69,18 +68,16 @@ pub(super) fn request_history(events: &[Event], write: &Write) -> RequestHistory
             EventKind::Proposed { index, term }
                 if event.cause.is_some_and(|cause| request.arrived.contains(&cause)) =>
             {
-                let place = AppendedEntry {
+                let position = AppendedEntry {
                     leader: event.server.unwrap_or_default(),
                     index: *index,
                     term: *term,
                 };
-                request.places.push((mark(event), place));
+                request.appended_entries.push((event_and_time(event), position));
             }
-            EventKind::Returned {
-                client: who,
-                serial: which,
-                ..
-            } if (*who, *which) == (client, serial) => request.returned = Some(mark(event)),
+            EventKind::Returned { client, serial, .. } if write.is(*client, *serial) => {
+                request.returned = Some(event_and_time(event));
+            }
             _ => {}
         }
     }

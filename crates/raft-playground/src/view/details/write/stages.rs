@@ -8,48 +8,41 @@ use raft_sim::{Event, EventId, EventKind, World};
 
 use super::Write;
 use super::outcome::outcome;
-use super::request_history::{AppendedEntry, Mark, RequestHistory, mark, place, request_history};
+use super::request_history::{
+    AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, request_history,
+};
 use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
 
 pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> WriteDetails {
     let request = request_history(events, write);
-    let place = place(&request, events);
-    let outcome = outcome(world, &request, place.map(|(_, place)| place), events);
-    let index = place.map(|(_, place)| place.index.0);
-    let entry = match place {
-        Some((at, place)) => entry(world, events, at, &place, request.places.len()),
-        None => Entry::default(),
+    let position = deciding_entry(&request, events);
+    let outcome = outcome(world, &request, position.map(|(_, position)| position), events);
+    let index = position.map(|(_, position)| position.index.0);
+    let entry = match position {
+        Some((at, position)) => entry(world, events, at, &position, request.appended_entries.len()),
+        None => EntryStages::default(),
     };
-    let Entry {
-        appended,
-        replicated,
-        stored,
-        committed,
-        applied,
-        learned,
-        is_known_everywhere,
-        lacked_rule,
-    } = entry;
+
     // Without some rules, a leader commits what no majority has.
-    let commits = match lacked_rule || world.rules() != Rules::ALL {
+    let commits = match entry.lacked_rule || world.rules() != Rules::ALL {
         true => words::committed_without_rule(),
         false => words::committed(),
     };
-    let answered = Reached {
+    let answered = StageProgress {
         done: request.returned,
         notes: Vec::new(),
     };
     let mut stages = vec![
         stage(words::sent(), sent(&request)),
-        stage(words::appended(), appended),
-        stage(words::replicated(), replicated),
-        stage(words::stored(), stored),
-        stage(commits, committed),
-        stage(words::applied(), applied),
+        stage(words::appended(), entry.appended),
+        stage(words::replicated(), entry.replicated),
+        stage(words::stored(), entry.stored),
+        stage(commits, entry.committed),
+        stage(words::applied(), entry.applied),
         stage(words::answered(), answered),
-        stage(words::learned(), learned),
+        stage(words::learned(), entry.learned),
     ];
     // A single server has nobody to replicate to.
     let is_alone = world.members().len() == 1;
@@ -68,7 +61,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> W
         selection: write.selection(),
         request: Some((label::operation(&write.operation), write.client.0)),
         index,
-        can_progress: next.is_some() || !is_alone && !is_known_everywhere,
+        can_progress: next.is_some() || !is_alone && !entry.is_known_everywhere,
         stages: stages.into(),
         outcome,
         is_stuck: false,
@@ -77,12 +70,12 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> W
 
 /// When a stage was completed, with facts about it.
 #[derive(Default)]
-struct Reached {
-    done: Option<Mark>,
+struct StageProgress {
+    done: Option<EventAndTime>,
     notes: Vec<Text>,
 }
 
-fn stage(what: Text, Reached { done, notes }: Reached) -> WriteStage {
+fn stage(what: Text, StageProgress { done, notes }: StageProgress) -> WriteStage {
     WriteStage {
         what,
         done,
@@ -92,7 +85,7 @@ fn stage(what: Text, Reached { done, notes }: Reached) -> WriteStage {
     }
 }
 
-fn sent(request: &RequestHistory) -> Reached {
+fn sent(request: &RequestHistory) -> StageProgress {
     let mut notes = Vec::new();
     if let Some((_, to)) = request.asked.last() {
         notes.push(words::to(to.0));
@@ -106,7 +99,7 @@ fn sent(request: &RequestHistory) -> Reached {
             None => words::rejected(from.0),
         });
     }
-    Reached {
+    StageProgress {
         done: request.asked.first().map(|&(at, _)| at),
         notes,
     }
@@ -114,28 +107,28 @@ fn sent(request: &RequestHistory) -> Reached {
 
 /// The stages of the entry, from the log of the leader to the state machines of all.
 #[derive(Default)]
-struct Entry {
-    appended: Reached,
-    replicated: Reached,
-    stored: Reached,
-    committed: Reached,
-    applied: Reached,
-    learned: Reached,
+struct EntryStages {
+    appended: StageProgress,
+    replicated: StageProgress,
+    stored: StageProgress,
+    committed: StageProgress,
+    applied: StageProgress,
+    learned: StageProgress,
     /// Whether all servers have applied it.
     is_known_everywhere: bool,
     /// Whether it was committed only because a rule was off.
     lacked_rule: bool,
 }
 
-fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copies: usize) -> Entry {
+fn entry(world: &World, events: &[Event], at: EventAndTime, position: &AppendedEntry, copies: usize) -> EntryStages {
     let appended = events.partition_point(|event| event.id.0 < at.0);
     let step = events[appended].step;
     // In the step in which the leader appended it, the messages come before the event that says so.
     let later = &events[events.partition_point(|event| event.step < step)..];
-    let AppendedEntry { leader, index, term } = *place;
-    let sent = sent_by_leader(events, later, place);
-    let stored = stored(world, later, place);
-    let first = first_applied(later, place);
+    let AppendedEntry { leader, index, term } = *position;
+    let sent = sent_by_leader(events, later, position);
+    let stored = stored(world, later, position);
+    let first = first_applied(later, position);
     let committed = first.and_then(|first| {
         let decides = |event: &&Event| matches!(event.kind, EventKind::Because(Reason::MajorityMatched { .. }));
         later
@@ -144,8 +137,8 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copie
             .find(decides)
             .or(Some(first))
     });
-    let by_server = |event: Option<&Event>| Reached {
-        done: event.map(mark),
+    let by_server = |event: Option<&Event>| StageProgress {
+        done: event.map(event_and_time),
         notes: event
             .and_then(|event| event.server)
             .map(|server| words::by(server.0))
@@ -159,9 +152,9 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copie
     let mut committed = by_server(committed);
     committed.notes.extend(missing_rule.map(rule_is_off));
     let committed_by = first.and_then(|event| event.server).unwrap_or(leader);
-    let learned = learned(later, place, committed_by);
-    let count = |servers: &[(NodeId, Mark)], but: NodeId| {
-        let members = world.members().into_iter().filter(|&id| id != but);
+    let learned = learned(later, position, committed_by);
+    let count = |servers: &[(NodeId, EventAndTime)], except: NodeId| {
+        let members = world.members().into_iter().filter(|&id| id != except);
         let all: Vec<NodeId> = members.collect();
         let some = servers.iter().filter(|(of, _)| all.contains(of)).count();
         (some as u64, all.len() as u64)
@@ -172,20 +165,20 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copie
     if copies > 1 {
         notes.push(words::copies(copies as u64));
     }
-    Entry {
-        appended: Reached { done: Some(at), notes },
-        replicated: Reached {
-            done: sent.first().map(|event| mark(event)),
+    EntryStages {
+        appended: StageProgress { done: Some(at), notes },
+        replicated: StageProgress {
+            done: sent.first().map(|event| event_and_time(event)),
             notes: vec![words::messages(sent.len() as u64)],
         },
-        stored: Reached {
+        stored: StageProgress {
             done: stored.first().map(|&(_, at)| at),
             notes: vec![words::followers(followers, all_followers)],
         },
         committed,
         lacked_rule: missing_rule.is_some(),
         applied: by_server(first),
-        learned: Reached {
+        learned: StageProgress {
             done: learned.first().map(|&(_, at)| at),
             notes: vec![words::others(others, all_others)],
         },
@@ -194,21 +187,21 @@ fn entry(world: &World, events: &[Event], at: Mark, place: &AppendedEntry, copie
 }
 
 /// The messages with which the leader sent the entry first.
-fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], place: &AppendedEntry) -> Vec<&'a Event> {
-    let AppendedEntry { leader, index, .. } = *place;
+fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &AppendedEntry) -> Vec<&'a Event> {
+    let AppendedEntry { leader, index, .. } = *position;
     let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
     let step = later.first().map(|event| event.step);
     let same_step = later.iter().take_while(|event| Some(event.step) == step);
     let mut sent: Vec<&Event> = same_step.filter(is_sent).collect();
     if sent.is_empty() {
-        // The entry left later, as the first ones of a new leader do. Which messages had it is known from the disk writes
-        // that they led to.
+        // The entry was sent later, as a new leader's first entries are. The messages that carried it are identified by
+        // the disk writes that they caused.
         let cause = |event: &Event| find(events, event.cause?);
-        let has_it = |event: &&Event| matches!(event.kind, EventKind::WriteIssued { entries: Some((first, last)), .. } if (first..=last).contains(&index));
-        let arrived = later.iter().filter(has_it).filter_map(cause);
+        let has_entry = |event: &&Event| matches!(event.kind, EventKind::WriteIssued { entries: Some((first, last)), .. } if (first..=last).contains(&index));
+        let arrived = later.iter().filter(has_entry).filter_map(cause);
         for event in arrived.filter_map(cause).filter(is_sent) {
-            if let Err(place) = sent.binary_search_by_key(&event.id, |event| event.id) {
-                sent.insert(place, event);
+            if let Err(index) = sent.binary_search_by_key(&event.id, |event| event.id) {
+                sent.insert(index, event);
             }
         }
     }
@@ -216,51 +209,51 @@ fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], place: &AppendedE
 }
 
 fn find(events: &[Event], id: EventId) -> Option<&Event> {
-    let place = events.binary_search_by_key(&id, |event| event.id).ok()?;
-    Some(&events[place])
+    let index = events.binary_search_by_key(&id, |event| event.id).ok()?;
+    Some(&events[index])
 }
 
 /// The first time that an entry was applied anywhere.
-pub(super) fn first_applied<'a>(events: &'a [Event], place: &AppendedEntry) -> Option<&'a Event> {
+pub(super) fn first_applied<'a>(events: &'a [Event], position: &AppendedEntry) -> Option<&'a Event> {
     events.iter().find(
-        |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (place.index, place.term)),
+        |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (position.index, position.term)),
     )
 }
 
 /// When each server but one first applied an entry or a snapshot with it, in order. A server that restarts applies it
 /// again.
-fn learned(events: &[Event], place: &AppendedEntry, but: NodeId) -> Vec<(NodeId, Mark)> {
-    let mut learned: Vec<(NodeId, Mark)> = Vec::new();
+fn learned(events: &[Event], position: &AppendedEntry, except: NodeId) -> Vec<(NodeId, EventAndTime)> {
+    let mut learned: Vec<(NodeId, EventAndTime)> = Vec::new();
     // Otherwise a snapshot has another entry in its place.
-    let is_committed = first_applied(events, place).is_some();
+    let is_committed = first_applied(events, position).is_some();
     for event in events {
-        let has_it = match event.kind {
-            EventKind::Applied { index, term } => (index, term) == (place.index, place.term),
-            EventKind::Restored { last } => is_committed && last.index >= place.index,
+        let has_entry = match event.kind {
+            EventKind::Applied { index, term } => (index, term) == (position.index, position.term),
+            EventKind::Restored { last } => is_committed && last.index >= position.index,
             _ => false,
         };
-        if let Some(server) = event.server.filter(|&server| has_it && server != but)
+        if let Some(server) = event.server.filter(|&server| has_entry && server != except)
             && learned.iter().all(|&(of, _)| of != server)
         {
-            learned.push((server, mark(event)));
+            learned.push((server, event_and_time(event)));
         }
     }
     learned
 }
 
 /// When an entry became durable on each follower that has it on its disk, in order.
-fn stored(world: &World, events: &[Event], place: &AppendedEntry) -> Vec<(NodeId, Mark)> {
-    let AppendedEntry { leader, index, term } = *place;
-    let is_committed = first_applied(events, place).is_some();
+fn stored(world: &World, events: &[Event], position: &AppendedEntry) -> Vec<(NodeId, EventAndTime)> {
+    let AppendedEntry { leader, index, term } = *position;
+    let is_committed = first_applied(events, position).is_some();
     // Another leader may have overwritten it, or written another entry there before.
-    let has_it = |&(of, _): &(NodeId, Mark)| {
+    let has_entry = |&(of, _): &(NodeId, EventAndTime)| {
         let stable = world.server(of).map(|server| server.disk().stable());
         stable.is_some_and(|stable| {
             stable.log.term_at(index) == Some(term) || is_committed && stable.snapshot.last.index >= index
         })
     };
-    let mut under_way: Vec<(NodeId, Seq)> = Vec::new();
-    let mut stored: Vec<(NodeId, Mark)> = Vec::new();
+    let mut pending_writes: Vec<(NodeId, Seq)> = Vec::new();
+    let mut stored: Vec<(NodeId, EventAndTime)> = Vec::new();
     for event in events {
         let Some(server) = event.server.filter(|&server| server != leader) else {
             continue;
@@ -269,19 +262,19 @@ fn stored(world: &World, events: &[Event], place: &AppendedEntry) -> Vec<(NodeId
             EventKind::WriteIssued {
                 seq,
                 entries: Some((first, last)),
-            } if (first..=last).contains(&index) => under_way.push((server, seq)),
+            } if (first..=last).contains(&index) => pending_writes.push((server, seq)),
             // A disk write becomes durable together with all earlier ones.
             EventKind::WriteDurable { seq } => {
                 let is_done = |&(of, wanted): &(NodeId, Seq)| of == server && wanted <= seq;
-                if under_way.iter().any(is_done) && stored.iter().all(|&(of, _)| of != server) {
-                    stored.push((server, mark(event)));
+                if pending_writes.iter().any(is_done) && stored.iter().all(|&(of, _)| of != server) {
+                    stored.push((server, event_and_time(event)));
                 }
             }
             // Pending writes are lost, and their numbers start again.
-            EventKind::Crashed { .. } => under_way.retain(|&(of, _)| of != server),
+            EventKind::Crashed { .. } => pending_writes.retain(|&(of, _)| of != server),
             _ => {}
         }
     }
-    stored.retain(has_it);
+    stored.retain(has_entry);
     stored
 }

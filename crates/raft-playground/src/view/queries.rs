@@ -1,0 +1,33 @@
+//! Questions about the simulated cluster that several parts of the view and the session ask.
+
+use raft_core::{Node, NodeId, Rule, Rules};
+use raft_sim::{Server, World, kv};
+
+/// The running leader with the highest term.
+pub(crate) fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
+    world.server(world.leader()?)?.node()
+}
+
+/// The number of clients in the automatic workload. The user's clients have higher numbers.
+pub(crate) fn workload_clients(world: &World) -> u64 {
+    world.config().workload.as_ref().map_or(0, |workload| workload.clients)
+}
+
+pub(crate) fn disabled_rules(rules: Rules) -> impl Iterator<Item = Rule> {
+    Rule::ALL.iter().copied().filter(move |&rule| !rules.has(rule))
+}
+
+pub(super) fn other_servers(world: &World, id: NodeId) -> impl Iterator<Item = NodeId> {
+    world.servers().iter().map(Server::id).filter(move |&other| other != id)
+}
+
+/// Whether all of a server's links are cut in both directions. A single server is never isolated.
+pub(super) fn is_isolated(world: &World, id: NodeId) -> bool {
+    let is_cut = |other| world.network().is_cut(id, other) && world.network().is_cut(other, id);
+    world.servers().len() > 1 && other_servers(world, id).all(is_cut)
+}
+
+/// The nodes of the servers that are up, paused or not.
+pub(crate) fn running_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> + Clone {
+    world.servers().iter().filter_map(Server::node)
+}
