@@ -1,5 +1,5 @@
-//! Writes the data of the page that only Rust can work out into a folder: the examples, their scenarios, the colours, and
-//! the pictures of the tutorial. `web/build.mjs` turns them into files of the page.
+//! Writes the page's generated data to a folder: the examples, their scenarios, the colours, and the tutorial's
+//! pictures. `web/build.mjs` turns them into the page's files.
 
 mod pictures;
 

@@ -1,7 +1,7 @@
 //! Draws the still pictures of the tutorial, which replace its figures without JavaScript, and on paper.
 //!
 //! A picture shows its figure after the commands in `data-picture`, or else after those of its exercise. It fails if an
-//! exercise does not have exactly one right choice, or if a marked word depends on what the reader did before.
+//! exercise does not have exactly one right choice, or if a command button depends on what the reader did before.
 
 mod markup;
 mod svg;
@@ -58,7 +58,8 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     Ok(svg::draw(&session.scene(), now_us, figure.parts.contains("logs"), lang))
 }
 
-/// Readers press words in any order. So each must start over, set its own speed, and get to its end.
+/// Readers press command buttons in any order, so each one must restart the figure, set its own speed, and run to its
+/// end.
 fn check_word(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
     if !commands.starts_with("--reset --speed=") {
         return Err("a marked word must begin with `--reset --speed=`".to_owned());

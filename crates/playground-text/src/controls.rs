@@ -4,7 +4,7 @@ crate::macros::texts! {
     controls;
 
     title = "Raft Playground", "Raft 演练场";
-    // Of an embedded playground that has the focus.
+    // Shown for an embedded playground that has the focus.
     enter = "Enter: use the playground. Tab: read on.", "按 Enter 键操作演练场，按 Tab 键继续阅读。";
     open_in_full = "Open in full ↗", "在新页面打开 ↗";
     /// The name of the other language, in that language.
@@ -15,7 +15,7 @@ crate::macros::texts! {
     light_theme = "Light theme", "浅色主题";
     help = "Help", "帮助";
     close = "Close", "关闭";
-    /// To what was open before.
+    /// Returns to what was open before.
     back = "Back", "返回";
     lecture = "Lecture mode", "讲课模式";
     why = "why?", "为什么？";
@@ -47,7 +47,7 @@ crate::macros::texts! {
     milliseconds(us) = "{us:ms} ms", "{us:ms} ms";
     /// A moment without its unit, for a column of them.
     clock(us) = "{us:s}", "{us:s}";
-    /// Where the time slider stands, for screen readers.
+    /// The time slider's position, for screen readers.
     seconds_of(us, span_ms) = "{us:s} of {span_ms:n} s", "第 {us:s} 秒，共 {span_ms:n} 秒";
     space_time = "Messages over time", "消息时序图";
     branches(count) = "{count} {count|branch|branches}", "{count} 个分支";
@@ -61,7 +61,7 @@ crate::macros::texts! {
     slower(times_milli) = "{times_milli:n}× slower than real time", "1/{times_milli:n} 倍速";
     faster(times_milli) = "{times_milli:n}× faster than real time", "{times_milli:n} 倍速";
     real_time = "real time", "原速";
-    // The same where there is less room.
+    // Shorter forms.
     slower_in_short(times_milli) = "{times_milli:n}× slower", "1/{times_milli:n} 倍速";
     faster_in_short(times_milli) = "{times_milli:n}× faster", "{times_milli:n} 倍速";
 

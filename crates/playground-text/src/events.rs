@@ -16,7 +16,7 @@ crate::macros::texts! {
     /// Marks an action of the user.
     by_hand(what: Text) = "{what} · by hand", "{what} · 手动";
 
-    // What became of a message.
+    // What happened to a message.
 
     message_arrived(message: Text) = "{message} · arrived", "{message} · 已到达";
     message_lost(message: Text) = "{message} · lost on the way", "{message} · 途中丢失";

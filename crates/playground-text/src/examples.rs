@@ -16,7 +16,7 @@ crate::macros::texts! {
     /// As it is called beside the ring.
     client(client) = "C{client}", "C{client}";
     entry(index) = "entry {index} in the logs", "日志中的条目 {index}";
-    /// Where the logs cannot be seen, the entry stands in the next line.
+    /// If the logs are hidden, the entry is shown on the next line.
     entry_below(index) = "entry {index}", "条目 {index}";
     entries_below(indices: Vec<Text>) = "entries {indices}", "条目 {indices}";
     entries(indices: Vec<Text>) = "entries {indices} in the logs", "日志中的条目 {indices}";
@@ -25,7 +25,7 @@ crate::macros::texts! {
     next = "Next", "下一步";
     /// While time runs to the next caption.
     skip = "Skip", "跳过";
-    /// In the tour, where the user is to do it.
+    /// In the tour, where the user has to act.
     show_me = "Show me", "演示给我看";
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";

@@ -6,9 +6,9 @@ crate::macros::texts! {
     heading = "These servers keep one log. One of them must lead.", "这些节点共同维护一份日志，其中一个必须担任 Leader。";
     intro = "Each waits a random time for a leader. The first to time out asks the others for their votes.",
         "每个节点都随机等待一段时间。谁先等到超时，谁就向其他节点请求投票。";
-    /// After that, while time stands.
+    /// Follows the heading while time is paused.
     press_play = " Press Play and watch.", "点“播放”。";
-    /// The same once somebody leads.
+    /// Follows the heading once there is a leader.
     heading_led(leader) = "S{leader} leads. The others copy its log.", "S{leader} 是 Leader，其他节点复制它的日志。";
     // What follows a heading fits into one line of a phone.
     about_terms = "The number in a server counts elections: its term.", "节点里的数字是任期，每次选举都会进入新的任期。";
@@ -56,7 +56,7 @@ crate::macros::texts! {
     crash_in_past(server) = "This is the past. Change it: crash S{server}, say", "这里是过去。做点改变：让 S{server} 宕机";
     heal_in_past = "This is the past. Change it: heal the network", "这里是过去。做点改变：恢复网络";
     restart_in_past = "This is the past. Restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
-    // What each of them has shown.
+    // What each step has shown.
     written = "Committed: a majority has it, so it stays", "已提交：过半节点都有它，不会丢失";
     written_in_tab = "Committed: see who has it under Logs", "已提交：打开“日志”，看谁有它";
     crashed = "Without a leader, the others elected one", "收不到心跳，其他节点选出了新的 Leader";

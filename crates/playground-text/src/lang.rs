@@ -10,7 +10,7 @@ pub(crate) struct About {
     #[allow(dead_code, reason = "the page finds it among its texts")]
     pub(crate) name: &'static str,
     comma: &'static str,
-    /// What stands between the items of a list, and before the last one.
+    /// The separator between the items of a list, and before the last one.
     pub(crate) list: [&'static str; 2],
 }
 
@@ -18,7 +18,6 @@ include!(concat!(env!("OUT_DIR"), "/added.rs"));
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Lang {
-    /// English.
     #[default]
     En,
     /// Simplified Chinese.
@@ -41,8 +40,8 @@ impl Lang {
 
     /// The language that a tag such as `zh-CN` or `en_GB` names (RFC 5646), if the page has it.
     ///
-    /// Traditional Chinese is not among them: readers who prefer it usually name a second language, which counts then.
-    #[must_use]
+    /// Traditional Chinese is not among them: readers who prefer it usually list a second language, which is used
+    /// instead.
     pub fn from_tag(tag: &str) -> Option<Lang> {
         let tag = tag.trim().to_ascii_lowercase();
         // Backwards, so that `pt-BR` is tried before `pt`.
@@ -67,8 +66,7 @@ impl Lang {
         }
     }
 
-    /// Its place in [`Lang::ALL`].
-    #[must_use]
+    /// The index in [`Lang::ALL`].
     pub fn index(self) -> usize {
         match self {
             Lang::En => 0,
@@ -96,25 +94,21 @@ impl Lang {
     }
 
     /// The value of the attribute `lang`.
-    #[must_use]
     pub fn tag(self) -> &'static str {
         self.about().tag
     }
 
     /// The language in the names of files, as in `texts.zh.txt`.
-    #[must_use]
     pub fn file_tag(self) -> &'static str {
         if self == Lang::Zh { "zh" } else { self.tag() }
     }
 
     /// The separator of an enumeration of facts.
-    #[must_use]
     pub fn comma(self) -> &'static str {
         self.about().comma
     }
 
     /// The language that the button switches to.
-    #[must_use]
     pub fn other(self) -> Lang {
         Lang::ALL[(self.index() + 1) % Lang::ALL.len()]
     }
@@ -125,7 +119,6 @@ impl Lang {
     ///
     /// If a line of them cannot be read.
     #[cfg(not(target_family = "wasm"))]
-    #[must_use]
     pub fn translations(self) -> [Translation<'static>; 2] {
         let Lang::Added(place) = self else {
             return Default::default();

@@ -12,7 +12,7 @@ crate::macros::texts! {
     term(term) = "term {term}", "任期 {term}";
     state = "state", "状态机";
     state_empty = "empty", "空";
-    /// In the place of the values: they were in memory.
+    /// Replaces the values, which were only in memory.
     state_down = "down", "已宕机";
     rebuilt_from_log = "These values were in memory. The log is on disk: after a restart, the server rebuilds them from it.",
         "状态机的值在内存中，日志在磁盘上。重启后，节点用日志重建这些值。";
@@ -38,7 +38,7 @@ crate::macros::texts! {
     copy_without_effect(entry: Arg) = "{entry} again (a copy without effect)", "重复的 {entry}（不再生效）";
     copy_that_is_applied(entry: Arg) = "{entry} again (a copy)", "重复的 {entry}";
     committed = "committed", "已提交";
-    /// To this server: another may know more.
+    /// As far as this server knows: another one may know more.
     uncommitted = "not known to be committed", "还不知道已提交";
     not_durable(state: Text) = "{state}, not on disk yet", "{state}，尚未落盘";
     kept_on_disk = "kept on disk", "已落盘";
@@ -49,7 +49,7 @@ crate::macros::texts! {
     // The same in detail.
 
     heading(index, term) = "Entry {index}, term {term}", "条目 {index}，任期 {term}";
-    /// Of a leader's first entry.
+    /// Describes a leader's first entry.
     no_op = "Each new leader begins its term with this empty entry. It may count copies only of entries of its own term; older ones commit together with them (§5.4.2).",
         "每个新 Leader 上任，都先写一个空条目。只有本任期的条目，它才能靠过半的副本提交；更早的条目随之提交（§5.4.2）。";
     previous_entry = "Previous entry", "上一个条目";
@@ -80,7 +80,7 @@ crate::macros::texts! {
     no_leader = "Not committed, and there is no leader: a later leader may keep it or overwrite it.",
         "尚未提交，且没有 Leader：之后的 Leader 可能保留它，也可能覆盖它。";
 
-    // What became of an entry that a server does not have.
+    // What happened to an entry that a server does not have.
 
     overwritten(leader, term, server) = "S{leader}, the leader of term {term}, overwrote it on S{server}.",
         "它在 S{server} 上已被任期 {term} 的 Leader S{leader} 覆盖。";

@@ -50,7 +50,7 @@ crate::macros::texts! {
     /// Wraps any of the texts above.
     will_be_lost(message: Text) = "{message} (will be lost on the way)", "{message}（将在途中丢失）";
 
-    // The same in a few words, where many stand below each other.
+    // Short forms, for lists.
 
     vote_request(from, to) = "S{from} asks S{to} for its vote", "S{from} 请求 S{to} 投票";
     vote(from, to) = "S{from} votes for S{to}", "S{from} 投票给 S{to}";

@@ -43,7 +43,7 @@ crate::macros::texts! {
     logs_agree_says = "While everything works, all servers soon apply the leader’s log. The tick only says that the time limit has not passed.",
         "一切正常时，所有节点不久都会应用 Leader 日志中的条目。打勾只表示还没超过期限。";
 
-    // The same of what happens in some histories.
+    // The name and meaning of each property that only some histories show.
     leader_elected = "a leader is elected", "选出过 Leader";
     leader_elected_says = "A server is elected leader.", "有节点当选 Leader。";
     leader_replaced = "a leader is replaced", "更换过 Leader";

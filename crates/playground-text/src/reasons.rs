@@ -69,7 +69,7 @@ crate::macros::texts! {
         "{waited_ms} ms 内没有收到心跳：心跳超时，任期加一。随机等待期间，它的选票仍可投给其他节点。";
     /// Explains the second stage.
     wait_ended = "Its random wait has ended, and it has heard from no leader.", "随机等待结束，仍没有收到 Leader 的心跳。";
-    /// The same of a server that has voted in between.
+    /// Explains the second stage if the server has voted in between.
     wait_ended_after_vote(candidate) = "Its random wait has ended; it has already voted for S{candidate} in this term.",
         "随机等待结束；它在本任期已经投票给 S{candidate}。";
     /// Explains an election after a TimeoutNow.
@@ -102,10 +102,10 @@ crate::macros::texts! {
     /// Explains entries that a follower appends.
     previous_matches(from, index, term) = "Its log matches that of S{from} up to there: both have entry {index} of term {term}.",
         "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
-    /// The same where the logs may differ further back.
+    /// Explains appended entries if the logs may differ further back.
     has_previous(from, index, term) = "The message of S{from} continues from entry {index} of term {term}, which it has.",
         "S{from} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
-    /// The same of the first entries.
+    /// Explains the first entries that a follower appends.
     from_first_entry(from) = "S{from} sent its log from the first entry on: there is nothing before it that could differ.",
         "S{from} 从第一个条目开始发送，前面没有可能不一致的内容。";
     /// Explains entries that a follower replaces.
@@ -133,7 +133,7 @@ crate::macros::texts! {
     /// Explains a commit that rests on a wrong belief.
     counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
         "它把{servers}也算在内，可那里的磁盘上并没有条目 {index}。";
-    /// The same where the size of the cluster is not known.
+    /// Explains a commit if the size of the cluster is unknown.
     replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
     of_earlier_term(entry_term, current_term) = "It is stored on a majority, but it is of term {entry_term}: it commits together with an entry of the leader’s own term {current_term}.",
@@ -172,12 +172,12 @@ crate::macros::texts! {
     /// Explains a crash: deleted entries come back.
     deletion_lost(kept, back) = "It had deleted entries, but the deletion was not on disk yet: {kept} of its entries stay, and {back} deleted ones are back. Its role and its state are lost.",
         "条目的删除尚未落盘：{kept} 个条目保留，{back} 个已删除的条目又恢复了；角色和状态机内容丢失。";
-    /// Explains a crash, besides what became of the log.
+    /// Explains a crash, besides what happened to the log.
     term_and_vote_lost(term, candidate) = "Term {term} and its vote for S{candidate} were not on disk yet: it forgets both.",
         "任期 {term} 和投给 S{candidate} 的选票尚未落盘，也丢失了。";
-    /// Explains a crash, besides what became of the log.
+    /// Explains a crash, besides what happened to the log.
     term_lost(term) = "Term {term} was not on disk yet: it forgets it.", "任期 {term} 尚未落盘，也丢失了。";
-    /// Explains a crash, besides what became of the log.
+    /// Explains a crash, besides what happened to the log.
     vote_lost(candidate) = "Its vote for S{candidate} was not on disk yet: it forgets it.", "投给 S{candidate} 的选票尚未落盘，也丢失了。";
     /// Explains a restart.
     restarted(term, entries) = "It is a follower again, with what is on its disk: term {term}, {entries} {entries|entry|entries}.",
@@ -215,7 +215,7 @@ crate::macros::texts! {
     /// Explains a snapshot of its own.
     log_compacted(first_index) = "The snapshot has the state that these entries led to, so the log can begin with entry {first_index}.",
         "快照包含这些条目执行后的状态，因此日志可以从条目 {first_index} 开始。";
-    /// The same while the entries are kept.
+    /// Explains a snapshot while the log keeps its entries.
     log_not_compacted = "The snapshot has the state that these entries led to. They stay in the log for followers that lag behind.",
         "快照包含这些条目执行后的状态。条目暂时留在日志中，供落后的 Follower 补齐。";
 
@@ -336,7 +336,7 @@ crate::macros::texts! {
     /// Explains a rule that was switched off.
     broken_on_purpose = "This bug is deliberate: see which guarantee of Raft it breaks.", "这是故意制造的缺陷：看看 Raft 的哪项保证会因此失效。";
 
-    // Of messages and of what a server counts, which have no line in the story.
+    // Reasons for messages and counted votes, which have no line in the story.
 
     /// Explains a heartbeat.
     heartbeat_due = "A leader sends a heartbeat in every heartbeat interval. Without it the followers would time out and start an election.",

@@ -13,7 +13,7 @@ crate::macros::texts! {
     learner = "learner", "Learner";
     not_a_member = "not a member", "非成员";
 
-    // The same where there is room for more.
+    // Longer forms.
     follower_in_full = "follower", "Follower（跟随者）";
     pre_candidate_in_full = "pre-candidate", "PreCandidate（预候选人）";
     candidate_in_full = "candidate", "Candidate（候选人）";
@@ -25,7 +25,7 @@ crate::macros::texts! {
     /// Two-stage election: the random wait after the heartbeat timeout.
     election_in(ms) = "election in {ms} ms", "随机等待 {ms} ms";
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
-    /// The same where little room is left.
+    /// A shorter form.
     votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
     writing_own_vote = "writing its own vote", "自己的选票正在落盘";
     /// What a crashed server still has.

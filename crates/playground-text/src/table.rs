@@ -15,7 +15,6 @@ pub fn install(lang: Lang, table: &str) {
 }
 
 /// Whether the texts of a language are available.
-#[must_use]
 pub fn is_installed(lang: Lang) -> bool {
     cfg!(not(target_family = "wasm")) || TABLES[lang.index()].get().is_some()
 }
@@ -29,7 +28,6 @@ pub(crate) fn template(lang: Lang, number: u16) -> Option<&'static str> {
 
 /// The table that the page loads for a language: one template per line, in the order of their numbers.
 #[cfg(not(target_family = "wasm"))]
-#[must_use]
 pub fn table(lang: Lang) -> String {
     all(lang).map(|(.., text)| text).collect::<Vec<_>>().join("\n")
 }

@@ -22,7 +22,7 @@ pub(crate) const fn check(topic: &str, templates: &[Template]) {
     }
 }
 
-/// An error begins with `which` text it is about.
+/// Error messages begin with `which`, the name of the text.
 pub(crate) const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
     let text = template.as_bytes();
     if text.is_empty() {
@@ -178,7 +178,7 @@ fn formatted(number: u64, form: &str) -> String {
     }
 }
 
-/// Thousandths with three digits behind the point.
+/// Thousandths with three digits after the decimal point.
 fn fixed(milli: u64) -> String {
     let digits = (1_000 + milli % 1_000).to_string();
     (milli / 1_000).to_string() + "." + &digits[1..]
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn arguments_stand_where_the_template_names_them() {
+    fn arguments_fill_their_placeholders() {
         let template = numbered("{b} before {a}, {a|one|many}", &["a", "b"]);
         assert_eq!(template, "{1} before {0}, {0|one|many}");
         assert_eq!(filled(&template, &[2.into(), "x".into()]), "x before 2, many");

@@ -38,7 +38,7 @@ crate::macros::texts! {
     others(some, all) = "{some} of {all} other {all|server|servers}", "其他 {all} 个节点中的 {some} 个";
     by(server) = "by S{server}", "由 S{server} 完成";
 
-    // What became of the write.
+    // What happened to the write.
 
     nothing_written = "No client has written anything yet.", "还没有客户端写入。";
     out_of_sight = "This write was requested after the moment that is shown, or too long before it.",

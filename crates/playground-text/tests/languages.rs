@@ -95,7 +95,7 @@ fn is_chinese(letter: char) -> bool {
 }
 
 #[test]
-fn a_text_stands_on_its_line() {
+fn each_text_has_its_own_line() {
     for lang in [Lang::En, Lang::Zh] {
         let loaded = names().filter(|(topic, _)| *topic != "trace");
         assert_eq!(table(lang).lines().count(), loaded.count(), "{lang:?}");
@@ -159,7 +159,7 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
 }
 
 #[test]
-fn a_folder_is_a_language_and_what_it_lacks_is_english() {
+fn added_languages_fall_back_to_english() {
     let [chinese, german] =
         build_with("language.name = Deutsch\nstory.elected = S{server} führt in Term {term}").unwrap();
     assert!(german.contains("\nS{0} führt in Term {1}\n") && german.contains("\nS{0} crashed\n"));

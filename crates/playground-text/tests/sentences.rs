@@ -9,7 +9,7 @@ fn check(text: &Text, en: &str, zh: &str) {
 }
 
 #[test]
-fn entries_are_named_by_what_is_in_them() {
+fn entries_are_named_by_their_content() {
     for (entries, en, zh) in [
         ("x=7".into(), "x=7", " x=7"),
         (messages::no_op().into(), "a no-op", "空条目"),
@@ -89,7 +89,7 @@ fn numbers_have_their_units() {
 }
 
 #[test]
-fn what_becomes_of_a_message_is_added_to_it() {
+fn message_texts_include_their_fate() {
     check(
         &messages::will_be_lost(messages::grants_vote(1, 2, 3)),
         "S1 votes for S2 in term 3 (will be lost on the way)",
@@ -131,7 +131,7 @@ fn an_entry_is_described_for_screen_readers() {
 }
 
 #[test]
-fn the_diagram_says_what_became_of_a_message() {
+fn diagram_texts_include_the_message_fate() {
     check(
         &time::message(3_412_000, messages::vote(1, 2), time::arrived_after(2_500)),
         "3.412 S1 votes for S2 · arrived after 2.5 ms",

@@ -13,7 +13,7 @@ pub(crate) struct Figure {
     pub(crate) exercise: Option<String>,
     /// The condition of each choice.
     pub(crate) choices: Vec<String>,
-    /// The commands of each marked word that acts on the figure.
+    /// The commands of each command button that acts on the figure.
     pub(crate) words: Vec<String>,
 }
 

@@ -1,4 +1,4 @@
-//! Draws a scene that stands still, or the rules, with the shapes and colours of the page, for light and dark.
+//! Draws a still picture of a scene, or of the rules, with the page's shapes and colours in both themes.
 
 use std::fmt::Write;
 
@@ -123,7 +123,7 @@ fn draw_server(server: &Server, ring: &Ring, now_us: u64, lang: Lang) -> String 
     )
 }
 
-/// An entry that is not committed is dashed, and its term stands small beside it.
+/// An entry that is not committed is dashed, and its term is shown in small type beside it.
 fn draw_logs(scene: &Scene, lang: Lang) -> String {
     let mut svg = String::new();
     let left = |index: u64| NAMES + COLUMN * (index - 1) as f64;
