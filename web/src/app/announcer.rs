@@ -1,20 +1,18 @@
-//! Announces what is done and what happens to screen readers through a live region, at most once a second.
+//! Announces actions and events to screen readers through a live region, at most once a second.
 
 use gloo_timers::callback::Timeout;
 use playground_text::{Lang, Text};
 use yew::{AttrValue, Callback};
 
 const PAUSE_MS: u32 = 1_000;
-/// The most sentences in one announcement.
-const AT_ONCE_MAX: usize = 3;
-/// The most sentences that wait for the next one.
-const WAITING_MAX: usize = 6;
+const SENTENCES_PER_ANNOUNCEMENT_MAX: usize = 3;
+const QUEUED_SENTENCES_MAX: usize = 6;
 
 /// Queues sentences until the next announcement.
 pub(crate) struct Announcer {
-    /// What the live region has.
+    /// The content of the live region.
     pub(super) text: AttrValue,
-    waiting: Vec<String>,
+    queue: Vec<String>,
     /// Runs after each announcement; the next one has to wait until it ends.
     pause: Option<Timeout>,
     on_pause_over: Callback<()>,
@@ -25,17 +23,17 @@ impl Announcer {
     pub(crate) fn new(on_pause_over: Callback<()>) -> Announcer {
         Announcer {
             text: AttrValue::default(),
-            waiting: Vec::new(),
+            queue: Vec::new(),
             pause: None,
             on_pause_over,
         }
     }
 
-    /// Queues sentences, each once. Returns whether there is a new text.
+    /// Queues sentences without duplicates. Returns whether the text has changed.
     pub(crate) fn say(&mut self, texts: &[Text], lang: Lang) -> bool {
         for sentence in texts.iter().map(|text| text.whole_sentence(lang)) {
-            if !self.waiting.contains(&sentence) {
-                self.waiting.push(sentence);
+            if !self.queue.contains(&sentence) {
+                self.queue.push(sentence);
             }
         }
         self.pause.is_none() && self.next()
@@ -48,14 +46,14 @@ impl Announcer {
     }
 
     fn next(&mut self) -> bool {
-        if self.waiting.is_empty() {
+        if self.queue.is_empty() {
             return false;
         }
-        // At a high speed, more happens in a second than anybody can listen to: then the oldest sentences are dropped.
-        let too_many = self.waiting.len().saturating_sub(WAITING_MAX);
-        self.waiting.drain(..too_many);
-        let at_once = self.waiting.len().min(AT_ONCE_MAX);
-        let text = self.waiting.drain(..at_once).collect::<Vec<_>>().join(" ");
+        // At high speed, more happens in a second than anyone can listen to, so the oldest sentences are dropped.
+        let too_many = self.queue.len().saturating_sub(QUEUED_SENTENCES_MAX);
+        self.queue.drain(..too_many);
+        let at_once = self.queue.len().min(SENTENCES_PER_ANNOUNCEMENT_MAX);
+        let text = self.queue.drain(..at_once).collect::<Vec<_>>().join(" ");
         // A region that does not change is not read again.
         self.text = if self.text == text { text + "\u{a0}" } else { text }.into();
         let on_pause_over = self.on_pause_over.clone();

@@ -1,4 +1,4 @@
-//! Does what the user asks of lessons, and follows the keys of a remote.
+//! Handles lesson intents, including the keys of a presenter's remote.
 
 use std::rc::Rc;
 
@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use super::{App, Msg, examples};
 use crate::guide::lesson;
-use crate::menus::share::Shared;
+use crate::menus::share::ShareStatus;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
-use crate::ui::lesson_intent::{LessonIntent, Which};
+use crate::ui::lesson_intent::{LessonIntent, LessonSource};
 use crate::ui::{Intent, Tab};
 
 impl App {
@@ -22,9 +22,9 @@ impl App {
         let progress = |room: &Classroom| room.held.as_ref().map(|held| (held.nth(), held.is_over()));
         let before = progress(&room);
         if !matches!(intent, LessonIntent::PageLeft) {
-            self.panels.shared = Shared::Nothing;
+            self.panels.shared = ShareStatus::Nothing;
         }
-        let step = self.carry_out(ctx, &mut room, intent);
+        let step = self.apply_lesson_intent(ctx, &mut room, intent);
         if self.appearance.is_full_page && progress(&room) != before {
             room.store_progress();
         }
@@ -36,12 +36,17 @@ impl App {
         }
     }
 
-    fn carry_out(&mut self, ctx: &Context<App>, room: &mut Classroom, intent: LessonIntent) -> Option<Navigation> {
+    fn apply_lesson_intent(
+        &mut self,
+        ctx: &Context<App>,
+        room: &mut Classroom,
+        intent: LessonIntent,
+    ) -> Option<Navigation> {
         let (lang, scene) = (self.ui.lang, self.player().scene());
         let open = scene.example.as_ref();
         let share = |kind: &str, lesson: &Lesson| {
             if let Some(link) = lesson.link() {
-                ctx.props().host.tell("share", &[kind, link.as_str()]);
+                ctx.props().host.notify("share", &[kind, link.as_str()]);
             }
         };
         match intent {
@@ -51,13 +56,13 @@ impl App {
             LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, room, &link),
             LessonIntent::PageLeft => self.store_visit(room),
             LessonIntent::PageReloaded => return self.restore_visit(ctx, room),
-            LessonIntent::Look => {
+            LessonIntent::OpenMenu => {
                 room.problem = None;
                 room.read_stored();
                 self.update_examples(ctx, examples::Msg::Load);
             }
-            LessonIntent::Keep if scene.trace.is_some() => room.problem = Some(words::no_trace()),
-            LessonIntent::Keep => {
+            LessonIntent::AddMoment if scene.trace.is_some() => room.problem = Some(words::no_trace()),
+            LessonIntent::AddMoment => {
                 let place = Place::of(self.session.get_mut(), open);
                 room.edit(Edit::Add(vec![Moment::at(place)]), lang);
             }
@@ -67,14 +72,14 @@ impl App {
             LessonIntent::CopyLink => share("lesson", &room.mine),
             LessonIntent::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
             LessonIntent::Save => share("lesson-file", &room.mine),
-            LessonIntent::Hold(which) => {
-                let mut held = self.lesson_of(room, which)?;
+            LessonIntent::Teach(source) => {
+                let mut held = self.lesson_of(room, source)?;
                 let place = held.go_to(held.nth())?;
                 self.hold(ctx, room, held);
                 return Some(Navigation::to(place, open));
             }
-            LessonIntent::Adopt(which) => {
-                let moments = self.lesson_of(room, which)?.lesson().moments.clone();
+            LessonIntent::AddToMine(source) => {
+                let moments = self.lesson_of(room, source)?.lesson().moments.clone();
                 room.edit(Edit::Add(moments), lang);
             }
             LessonIntent::GoTo(nth) => return Some(Navigation::to(room.held.as_mut()?.go_to(nth)?, open)),
@@ -96,18 +101,18 @@ impl App {
         None
     }
 
-    fn lesson_of(&self, room: &Classroom, which: Which) -> Option<Held> {
-        match which {
-            Which::Mine => Held::new((*room.mine).clone()),
-            Which::Last => room.last.clone(),
-            Which::Ready(nth) => {
+    fn lesson_of(&self, room: &Classroom, source: LessonSource) -> Option<Held> {
+        match source {
+            LessonSource::Mine => Held::new((*room.mine).clone()),
+            LessonSource::Last => room.last.clone(),
+            LessonSource::Course(nth) => {
                 let course = self.examples.library(self.ui.lang)?.courses().nth(nth)?;
                 Held::new(Lesson::of_course(course))
             }
         }
     }
 
-    /// Shows a lesson beside the cluster. Its examples are loaded now, while the network may still be there.
+    /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
     pub(super) fn hold(&mut self, ctx: &Context<App>, room: &mut Classroom, held: Held) {
         let has_examples = held.lesson().moments.iter().any(|it| it.place.example().is_some());
         room.held = Some(held);
@@ -129,7 +134,7 @@ impl App {
         let has_audience = is_lecture || room.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
         let has_left = room.held.as_ref().is_some_and(Held::has_left);
         if has_audience && (open.is_some() || room.held.is_some()) {
-            // What a question has opened would cover what comes next.
+            // Menus and details opened for an audience question would cover the next step.
             lesson::close_menus(&root);
             if scene.selection != Selection::Nothing {
                 self.act(Action::Select(Selection::Nothing));
@@ -138,7 +143,7 @@ impl App {
                 self.panels.tab = Tab::Example;
             }
             let is_read = !has_left && !open.is_some_and(|open| open.is_running);
-            if is_lecture && is_read && lesson::scroll_on(&root, is_forward) {
+            if is_lecture && is_read && lesson::scroll_page(&root, is_forward) {
                 return None;
             }
             lesson::scroll_back(&root);
@@ -162,12 +167,12 @@ impl App {
             Place::Puzzle { id, proof } => (id, 1, None, proof),
         };
         self.problems = Rc::new([]);
-        let place = examples::Place::new(step, us.map(|us| us as f64), proof.as_deref().map(str::to_owned));
+        let position = examples::Position::new(step, us.map(|us| us as f64), proof.as_deref().map(str::to_owned));
         let msg = if id.contains('.') {
             let text = example_text(&id).map(Rc::from);
-            examples::Msg::Play(text.map(|text| examples::Own { text, id }), place)
+            examples::Msg::Play(text.map(|text| examples::UserScenario { text, id }), position)
         } else {
-            examples::Msg::Open(id.to_string(), place)
+            examples::Msg::Open(id.to_string(), position)
         };
         self.update_examples(ctx, msg);
     }
@@ -176,22 +181,22 @@ impl App {
         let before = self.session.get_mut().set_aside();
         let opened = self.open(code, Some(ctx.link()));
         self.session.get_mut().keep_for_undo(before);
-        self.complain(ctx, opened.problem.into_iter().collect());
+        self.report_problems(ctx, opened.problem.into_iter().collect());
         if matches!(self.panels.tab, Tab::Example | Tab::Start) {
             self.panels.tab = Tab::Story;
         }
         self.awaits_play = false;
-        ctx.props().host.chosen("state", "");
+        ctx.props().host.setting_changed("state", "");
     }
 
-    /// Lets the lesson see the new scene. Returns whether the components have to render.
+    /// Updates the lesson's progress from the new scene. Returns whether a render is needed.
     pub(super) fn follow_scene(&mut self) -> bool {
         let Some(room) = self.panels.classroom.as_deref() else {
             return false;
         };
         let open = self.drawing.scene.example.as_ref();
         if room.experiment.is_some() && open.is_some() {
-            // The caption that is shown on the way there is not where the lesson was left.
+            // Captions shown while the example reopens must not count as the lesson's position.
             self.ui.send(LessonIntent::ResumeExperiment);
             return false;
         }

@@ -8,21 +8,19 @@ use raft_playground::view::Played;
 
 use super::practice;
 
-/// What is known of the examples.
 #[derive(Default)]
 pub(crate) struct Examples {
     /// In the order of the languages that were loaded.
     libraries: Vec<(Lang, Rc<Library>)>,
     pub(crate) state: Loading,
-    /// What is to be opened as soon as the examples are there: its id, and the index of a stop.
-    wanted: Option<(String, Place)>,
-    /// The last example of the user, and the language in which it was played.
-    own: Option<(Own, Lang)>,
+    /// The ID of the example to open once the library has loaded, and where to open it.
+    pending: Option<(String, Position)>,
+    /// The user's latest scenario, and the language it was played in.
+    scenario: Option<(UserScenario, Lang)>,
 }
 
-/// A scenario that somebody has written.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Own {
+pub(crate) struct UserScenario {
     pub(crate) text: Rc<str>,
     /// Its name in links. It contains the text, see `scenario.js`.
     pub(crate) id: Rc<str>,
@@ -36,21 +34,20 @@ pub(crate) enum Loading {
     Failed,
 }
 
-/// What can happen to the examples.
 pub(crate) enum Msg {
-    /// Somebody opens the list.
+    /// The user has opened the list.
     Load,
-    /// The file of a language was loaded, or could not be.
+    /// A language's library has loaded, or failed to load.
     Arrived(Lang, Option<Library>),
-    /// Plays a scenario from a file or a link, and opens it. Nothing, if the link is damaged.
-    Play(Option<Own>, Place),
-    /// What has come of it. Without a place, it was played again in another language.
-    Played(Box<Played>, Option<Place>),
-    Open(String, Place),
+    /// Plays and opens a scenario from a file or a link. `None` means that the link is damaged.
+    Play(Option<UserScenario>, Position),
+    /// The scenario has been played. There is no position if it was only replayed in another language.
+    Played(Box<Played>, Option<Position>),
+    Open(String, Position),
 }
 
 /// Where to open an example.
-pub(crate) struct Place {
+pub(crate) struct Position {
     /// The index of the stop.
     pub(crate) stop: usize,
     /// A time between the stops.
@@ -59,10 +56,10 @@ pub(crate) struct Place {
     pub(crate) proof: Option<String>,
 }
 
-impl Place {
-    /// As in a link: the step counts from 1 on.
-    pub(crate) fn new(step: usize, at: Option<f64>, proof: Option<String>) -> Place {
-        Place {
+impl Position {
+    /// Takes the values of a link, where steps count from 1.
+    pub(crate) fn new(step: usize, at: Option<f64>, proof: Option<String>) -> Position {
+        Position {
             stop: step.saturating_sub(1),
             us: at.map(|us| us as u64),
             proof,
@@ -95,30 +92,37 @@ impl Examples {
         self.libraries.extend(library.map(|library| (lang, Rc::new(library))));
     }
 
-    pub(crate) fn keep_own(&mut self, own: Own, lang: Lang) {
-        self.own = Some((own, lang));
+    pub(crate) fn remember_scenario(&mut self, scenario: UserScenario, lang: Lang) {
+        self.scenario = Some((scenario, lang));
     }
 
-    /// The example of the user with this name, if it has to be played again in this language.
-    pub(crate) fn own_to_translate(&mut self, id: &str, to: Lang) -> Option<Own> {
-        let (own, lang) = self.own.as_mut().filter(|(own, lang)| *own.id == *id && *lang != to)?;
+    /// The user's scenario with this ID, if it needs to be replayed in another language.
+    pub(crate) fn scenario_to_translate(&mut self, id: &str, to: Lang) -> Option<UserScenario> {
+        let (scenario, lang) = self
+            .scenario
+            .as_mut()
+            .filter(|(scenario, lang)| *scenario.id == *id && *lang != to)?;
         *lang = to;
-        Some(own.clone())
+        Some(scenario.clone())
     }
 
-    /// Whether an example cannot be opened, because their file did not come.
-    pub(crate) fn is_missed(&self) -> bool {
-        self.state == Loading::Failed && self.wanted.is_some()
+    /// Whether an example is waiting to open but the library failed to load.
+    pub(crate) fn has_failed_to_open(&self) -> bool {
+        self.state == Loading::Failed && self.pending.is_some()
     }
 
-    pub(crate) fn want(&mut self, id: String, place: Place) {
-        self.wanted = Some((id, place));
+    pub(crate) fn open_when_loaded(&mut self, id: String, position: Position) {
+        self.pending = Some((id, position));
     }
 
-    /// What can be opened now, or `Err` if there is no example with that name.
-    pub(crate) fn take_wanted(&mut self, lang: Lang) -> Option<Result<(Rc<Example>, Place), String>> {
+    /// Takes the pending example once the library has loaded. `Err` holds an unknown ID.
+    pub(crate) fn take_pending(&mut self, lang: Lang) -> Option<Result<(Rc<Example>, Position), String>> {
         let library = self.library(lang)?.clone();
-        let (id, place) = self.wanted.take()?;
-        Some(practice::find(&library, &id).map(|example| (example, place)).ok_or(id))
+        let (id, position) = self.pending.take()?;
+        Some(
+            practice::find(&library, &id)
+                .map(|example| (example, position))
+                .ok_or(id),
+        )
     }
 }

@@ -1,5 +1,5 @@
-//! Keeps the lights of the figure of the rules up to date while it is shown. They are not part of the scene: they go out as
-//! time passes, and cost nothing while nobody looks.
+//! Updates the lit clauses in the figure of the rules while it is visible. They are not part of the scene because they
+//! fade over time and should cost nothing while hidden.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! What the program tells the script of the element; `Notice` in `web.d.ts` lists it.
+//! Notifications from the program to the element's script. `Notice` in `web.d.ts` lists them.
 
 use playground_text::{Lang, controls};
 use raft_playground::model::MarkKind;
@@ -13,33 +13,33 @@ use wasm_bindgen::JsValue;
 pub(crate) struct Host(pub(crate) js_sys::Function);
 
 impl Host {
-    /// Tells the script that the user has changed a setting on the page, as the name and the value of an attribute.
-    pub(crate) fn chosen(&self, name: &str, value: &str) {
-        self.tell("chosen", &[name, value]);
+    /// Reports a setting that the user has changed, as an attribute's name and value.
+    pub(crate) fn setting_changed(&self, name: &str, value: &str) {
+        self.notify("chosen", &[name, value]);
     }
 
     /// Asks the script for the texts of a language. It answers with `textsArrived`.
     pub(crate) fn ask_for_texts(&self, lang: Lang) {
-        self.tell("texts", &lang.file_tag());
+        self.notify("texts", &lang.file_tag());
     }
 
     /// Asks the script for the examples in a language. It answers with `examplesArrived`.
     pub(crate) fn ask_for_examples(&self, lang: Lang) {
-        self.tell("examples", &lang.file_tag());
+        self.notify("examples", &lang.file_tag());
     }
 
     pub(super) fn error(&self, message: &str) {
-        self.tell("error", &message);
+        self.notify("error", &message);
     }
 
     /// Makes the script dispatch an event.
-    pub(crate) fn tell(&self, event: &str, detail: &impl Serialize) {
-        let _ = self.0.call2(&JsValue::NULL, &event.into(), &plain(detail));
+    pub(crate) fn notify(&self, event: &str, detail: &impl Serialize) {
+        let _ = self.0.call2(&JsValue::NULL, &event.into(), &to_js(detail));
     }
 }
 
 /// Serializes maps as objects, not as `Map`s.
-pub(crate) fn plain(value: &impl Serialize) -> JsValue {
+pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     // All of our types can be serialized.
     value.serialize(&Serializer::json_compatible()).unwrap_or(JsValue::NULL)
 }
@@ -47,7 +47,7 @@ pub(crate) fn plain(value: &impl Serialize) -> JsValue {
 /// The detail of the event `change`, which reports what has happened in the cluster.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Changed {
+pub(crate) struct ChangeEvent {
     kind: &'static str,
     /// `None` if it concerns the cluster as a whole.
     server: Option<u64>,
@@ -55,8 +55,8 @@ pub(crate) struct Changed {
     text: String,
 }
 
-impl Changed {
-    pub(crate) fn of(notice: &Notice, lang: Lang) -> Changed {
+impl ChangeEvent {
+    pub(crate) fn of(notice: &Notice, lang: Lang) -> ChangeEvent {
         let kind = match notice.kind {
             MarkKind::Elected => "elected",
             MarkKind::Crashed => "crashed",
@@ -64,7 +64,7 @@ impl Changed {
             MarkKind::Committed => "committed",
             MarkKind::Violated => "violated",
         };
-        Changed {
+        ChangeEvent {
             kind,
             server: notice.who.server(),
             at_us: notice.at_us,
@@ -72,8 +72,8 @@ impl Changed {
         }
     }
 
-    pub(crate) fn between_scenes(change: &Change, at_us: u64, lang: Lang) -> Changed {
-        Changed {
+    pub(crate) fn between_scenes(change: &Change, at_us: u64, lang: Lang) -> ChangeEvent {
+        ChangeEvent {
             kind: change.kind,
             server: change.server,
             at_us,
@@ -86,7 +86,7 @@ impl Changed {
 #[derive(Serialize)]
 pub(super) struct Locale {
     lang: &'static str,
-    /// The name of the page in that language.
+    /// The page title in that language.
     title: String,
 }
 

@@ -1,4 +1,4 @@
-//! Does what the user asks for.
+//! Handles the user's intents.
 
 use std::rc::Rc;
 
@@ -9,11 +9,11 @@ use raft_playground::trace;
 use yew::prelude::*;
 
 use super::drawing::Pace;
-use super::examples::{self, Place};
+use super::examples::{self, Position};
 use super::host::Locale;
 use super::{App, Msg};
 use crate::guide::story;
-use crate::menus::share::Shared;
+use crate::menus::share::ShareStatus;
 use crate::menus::{help, menu};
 use crate::page::frame;
 use crate::page::options::{Theme, random_seed};
@@ -22,7 +22,7 @@ use crate::ui::solved::Solved;
 use crate::ui::{Intent, Tab};
 
 impl App {
-    /// Returns whether the components have to render.
+    /// Returns whether a render is needed.
     pub(super) fn on_intent(&mut self, ctx: &Context<App>, intent: Intent) -> bool {
         let host = &ctx.props().host;
         match intent {
@@ -31,17 +31,17 @@ impl App {
                 self.problems = Rc::new([]);
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
-            Intent::OtherLanguage => {
+            Intent::ToggleLanguage => {
                 self.appearance.next_lang = Some((self.ui.lang.other(), true));
                 self.change_language(ctx);
             }
-            Intent::OtherTheme => {
+            Intent::ToggleTheme => {
                 self.appearance.theme = if self.appearance.is_dark() {
                     Theme::Light
                 } else {
                     Theme::Dark
                 };
-                host.chosen("theme", self.appearance.theme.name());
+                host.setting_changed("theme", self.appearance.theme.name());
             }
             Intent::Help => {
                 if let Some(root) = self.root.element() {
@@ -54,7 +54,7 @@ impl App {
                 if let Some(root) = self.root.element() {
                     frame::set_full_screen(&root, self.appearance.is_lecture);
                 }
-                // What has room changes even if the playground has had the whole screen before.
+                // The layout changes even if the playground was already full screen.
                 ctx.link().send_message(Msg::Resized);
             }
             Intent::Classroom(intent) => {
@@ -78,13 +78,13 @@ impl App {
             }
             Intent::Share("trace") => {
                 let (recording, until) = self.session.get_mut().recorded();
-                host.tell("share", &["trace", &trace::write(&recording, until)]);
+                host.notify("share", &["trace", &trace::write(&recording, until)]);
             }
             Intent::Share(kind) => {
-                self.panels.shared = Shared::Nothing;
-                host.tell("share", &[kind, &self.place_in_example()]);
+                self.panels.shared = ShareStatus::Nothing;
+                host.notify("share", &[kind, &self.example_address()]);
             }
-            // The servers of a trace cannot be parted.
+            // A trace cannot be partitioned.
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
             Intent::Draw(draw) => {
                 let before = self.partitioning;
@@ -93,7 +93,7 @@ impl App {
                 }
                 return before != self.partitioning;
             }
-            Intent::DrawLine => self.partitioning.is_asked_for ^= true,
+            Intent::DrawLine => self.partitioning.is_drawing_mode ^= true,
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsFocused(index) => {
                 self.panels.pointed = index;
@@ -104,7 +104,7 @@ impl App {
                 return root.is_some_and(|root| self.panels.log_scroll.measure(&root, self.drawing.is_rendering()));
             }
             Intent::StoryScrolled(list) => {
-                let seen = story::Window::of(&list);
+                let seen = story::Viewport::of(&list);
                 return std::mem::replace(&mut self.panels.lines, seen) != seen;
             }
             Intent::Point(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
@@ -112,21 +112,26 @@ impl App {
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
             Intent::OpenExample(id, step) => {
-                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Place::new(step, None, None)));
+                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Position::new(step, None, None)));
+            }
+            Intent::OpenClass => {
+                self.update_examples(ctx, examples::Msg::Load);
+                self.open_class();
+                self.refresh(ctx, Pace::Whole);
             }
             Intent::CloseClass => self.panels.shows_class = false,
             Intent::ForgetSolved => Solved::forget(),
             Intent::Cancel => {
                 self.job.cancel();
-                // The address leads to what is open, and a script need not wait for `ready` any longer.
-                host.chosen("example", &self.address.example);
-                host.chosen("state", "");
+                // Point the address back at what is open, and stop scripts from waiting for `ready`.
+                host.setting_changed("example", &self.address.example);
+                host.setting_changed("state", "");
                 host.error(&problems::cancelled().text(self.ui.lang));
             }
             Intent::CloseTrace => {
                 self.trace.take();
                 self.panels.tab = Tab::Story;
-                host.chosen("trace", "");
+                host.setting_changed("trace", "");
                 self.refresh(ctx, Pace::Whole);
             }
         }
@@ -138,8 +143,8 @@ impl App {
         if self.appearance.is_readonly && changes_cluster {
             return false;
         }
-        // "Copied" was about what has been shown so far.
-        self.panels.shared = Shared::Nothing;
+        // The "Copied" message refers to the previous state.
+        self.panels.shared = ShareStatus::Nothing;
         let pace = match action {
             Action::SeekTo { .. } => Pace::Seeking,
             _ => Pace::Whole,
@@ -147,12 +152,12 @@ impl App {
         let tab = match action {
             Action::OpenExample { .. } => Some(Tab::Example),
             Action::CloseExample => Some(Tab::Story),
-            // There it is told what breaks them.
+            // That tab explains how the trace violates them.
             Action::Select(Selection::Guarantees) if self.drawing.scene.trace.is_some() => Some(Tab::Example),
             _ => None,
         };
         let is_first_try = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
-        // In a puzzle, time stands until the user lets it run.
+        // In a puzzle, time stays paused until the user presses play.
         self.awaits_play &= !matches!(action, Action::OpenExample { .. });
         self.act(action);
         if self.awaits_play && is_first_try {
@@ -163,14 +168,15 @@ impl App {
             self.panels.tab = tab;
         }
         if changes_cluster {
-            // What is shown is no longer what the link shows, so the address no longer says so.
-            host.chosen("state", "");
+            // The cluster no longer matches the state in the address.
+            host.setting_changed("state", "");
         }
-        self.keep_options(host);
+        self.sync_options_to_address(host);
         self.show(ctx, pace)
     }
 
-    /// Switches to the next language, or asks for its texts first: until they are there, the old one stays.
+    /// Switches to the requested language. If its texts are missing, requests them and keeps the current language until
+    /// they arrive.
     pub(super) fn change_language(&mut self, ctx: &Context<App>) {
         let Some((lang, is_chosen)) = self.appearance.next_lang else {
             return;
@@ -183,12 +189,12 @@ impl App {
         self.appearance.next_lang = None;
         self.ui.lang = lang;
         self.announcer.text = AttrValue::default();
-        host.tell("lang", &Locale::of(lang));
+        host.notify("lang", &Locale::of(lang));
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }
         if is_chosen {
-            host.chosen("lang", lang.tag());
+            host.setting_changed("lang", lang.tag());
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Long work, such as playing a script or reading a trace. It is done in slices, so that the page goes on to answer, shows the
-//! progress, and can cancel it.
+//! Long-running work, such as playing a script or reading a trace. It runs in slices so that the page stays responsive,
+//! shows progress and can cancel it.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -13,27 +13,26 @@ use yew::html::Scope;
 
 use super::{App, Msg};
 
-/// The page does not answer for so long.
+/// How long a job may block the page.
 const SLICE_MS: f64 = 16.0;
-/// Most jobs are done before anybody would notice them.
+/// Progress appears only after this delay: most jobs finish before anyone would notice them.
 const SHOWN_AFTER_MS: f64 = 400.0;
-/// So often the progress is shown.
-const PROGRESS_MS: f64 = 200.0;
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
 type Progress = RefCell<Option<Text>>;
 
-/// The job of a playground, if it has one. A new one cancels the one before.
+/// The playground's current job, if any. Starting a new job cancels the previous one.
 #[derive(Default)]
 pub(super) struct Job(RefCell<Rc<Progress>>);
 
 impl Job {
-    pub(super) fn begin(&self, app: &Scope<App>) -> Worker {
+    pub(super) fn begin(&self, app: &Scope<App>) -> JobRunner {
         self.cancel();
-        Worker {
+        JobRunner {
             progress: Rc::downgrade(&self.0.borrow()),
             app: app.clone(),
-            rest_at: Date::now() + SLICE_MS,
-            show_at: Date::now() + SHOWN_AFTER_MS,
+            yield_at_ms: Date::now() + SLICE_MS,
+            show_at_ms: Date::now() + SHOWN_AFTER_MS,
         }
     }
 
@@ -46,41 +45,41 @@ impl Job {
     }
 }
 
-/// The side of a job that does the work.
-pub(super) struct Worker {
-    /// Gone when the job is cancelled.
+/// The handle through which a running job yields, reports progress and delivers its result.
+pub(super) struct JobRunner {
+    /// Dropped when the job is cancelled.
     progress: Weak<Progress>,
     app: Scope<App>,
-    rest_at: f64,
-    show_at: f64,
+    yield_at_ms: f64,
+    show_at_ms: f64,
 }
 
-impl Worker {
-    /// Lets the page answer if the slice is over. Returns whether the work is to go on.
-    pub(super) async fn rest(&mut self, progress: impl FnOnce() -> Text) -> bool {
+impl JobRunner {
+    /// Yields to the browser if the slice is used up. Returns `false` if the job has been cancelled.
+    pub(super) async fn checkpoint(&mut self, progress: impl FnOnce() -> Text) -> bool {
         let now = Date::now();
-        if now >= self.rest_at {
-            if now >= self.show_at {
-                self.show_at = now + PROGRESS_MS;
+        if now >= self.yield_at_ms {
+            if now >= self.show_at_ms {
+                self.show_at_ms = now + PROGRESS_INTERVAL_MS;
                 self.show(progress());
             }
             next_task().await;
-            self.rest_at = Date::now() + SLICE_MS;
+            self.yield_at_ms = Date::now() + SLICE_MS;
         }
         self.progress.strong_count() > 0
     }
 
     pub(super) fn show(&self, progress: Text) {
-        if let Some(shown) = self.progress.upgrade() {
-            let is_first = shown.replace(Some(progress)).is_none();
+        if let Some(slot) = self.progress.upgrade() {
+            let is_first = slot.replace(Some(progress)).is_none();
             self.app.send_message(Msg::Progress { is_first });
         }
     }
 
     /// Sends the result, unless the job was cancelled.
     pub(super) fn finish(self, result: Msg) {
-        if let Some(shown) = self.progress.upgrade() {
-            shown.take();
+        if let Some(slot) = self.progress.upgrade() {
+            slot.take();
             self.app.send_message(result);
         }
     }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::app::App;
 use crate::guide::panel_focus;
 use crate::logs;
-use crate::menus::controls::{Control, Does};
+use crate::menus::controls::{Control, Effect};
 use crate::menus::menu;
 use crate::ring::links;
 use crate::ui::{Intent, dom, popover};
@@ -30,7 +30,6 @@ enum Focus {
     Button,
     /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
     Slider,
-    /// Anything else.
     Playground,
 }
 
@@ -48,16 +47,16 @@ enum KeyCommand {
 }
 
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
-/// `by_tab` is whether Tab has led the focus to where it is: then Space presses the element instead of playing or pausing.
+/// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.
 pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, link: &Scope<App>) {
     let Some(key) = key_of(event) else { return };
     let Some(target) = dom::target(event) else {
         return;
     };
-    // A presenter's remote has these keys alone, and must work wherever somebody has clicked.
-    let is_remote = matches!(&*key, "PageUp" | "PageDown")
-        && matches!(target.closest(".lecture:not(:has(> dialog[open]))"), Ok(Some(_)));
-    if !is_remote && matches!(target.closest("dialog, input[type=search], textarea"), Ok(Some(_))) {
+    // A presenter's remote has only these keys, so they must work wherever the focus is.
+    let is_remote =
+        matches!(&*key, "PageUp" | "PageDown") && dom::is_inside(&target, ".lecture:not(:has(> dialog[open]))");
+    if !is_remote && dom::is_inside(&target, "dialog, input[type=search], textarea") {
         return;
     }
     let focus = if is_remote { Focus::Playground } else { focus(&target) };
@@ -65,23 +64,22 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, link: &Scope<App>) {
         return;
     };
     if let KeyCommand::Control(control) = command
-        && matches!(control.does, Does::Close)
-        && !link.get_component().is_some_and(|app| app.partitioning.is_asked_for)
+        && matches!(control.effect, Effect::Close)
+        && !link.get_component().is_some_and(|app| app.partitioning.is_drawing_mode)
         && !has_details_to_close(&target, link)
         && !is_plain_lecture(&target, link)
     {
         return;
     }
-    event.prevent_default();
-    event.stop_propagation();
+    dom::consume(event);
     if event.repeat() && !command.repeats() {
         return;
     }
     match command {
         KeyCommand::Press(action) => link.send_message(Intent::Act(action)),
         KeyCommand::FocusServer(server) => focus_server(&target, |_, _| server),
-        KeyCommand::FocusNextServer(step) => focus_server(&target, |now, servers| {
-            (now + servers - 1).wrapping_add_signed(step) % servers + 1
+        KeyCommand::FocusNextServer(step) => focus_server(&target, |current, servers| {
+            (current + servers - 1).wrapping_add_signed(step) % servers + 1
         }),
         KeyCommand::FocusNextLink(step) => links::focus_next(&target, step),
         KeyCommand::FocusNextEntry(columns, rows) => logs::focus_next(&target, columns, rows),
@@ -109,21 +107,20 @@ fn command(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
         // The browser clicks the element.
         Focus::Button | Focus::Entry if key == " " && by_tab => return None,
         Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
-        // A long text is scrolled by them.
+        // These keys scroll long text.
         Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
         _ => {}
     }
-    let server = || {
-        key.parse()
-            .ok()
-            .filter(|server| (1..=SERVERS_MAX as u64).contains(server))
-    };
-    Control::of_key(key)
-        .map(KeyCommand::Control)
-        .or_else(|| server().map(KeyCommand::FocusServer))
+    if let Some(control) = Control::of_key(key) {
+        return Some(KeyCommand::Control(control));
+    }
+    let server = key.parse().ok()?;
+    (1..=SERVERS_MAX as u64)
+        .contains(&server)
+        .then_some(KeyCommand::FocusServer(server))
 }
 
-/// The key of an event as the controls name it; none if it is not for the playground.
+/// The event's key as the controls name it, or `None` if the playground should ignore it.
 fn key_of(event: &KeyboardEvent) -> Option<String> {
     let (key, ctrl, alt, meta) = (event.key(), event.ctrl_key(), event.alt_key(), event.meta_key());
     if event.is_composing() {
@@ -132,16 +129,16 @@ fn key_of(event: &KeyboardEvent) -> Option<String> {
     if (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z") {
         return Some("ctrl+z".to_owned());
     }
-    // Some keyboards have these signs only together with AltGr, which counts as Ctrl and Alt, or with Option.
+    // Some layouts need AltGr (reported as Ctrl+Alt) or Option to type brackets.
     let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
     (is_bracket || !(ctrl || alt || meta)).then_some(key)
 }
 
-/// How the focus came to where it is: Space presses a server, or what Tab has led to, and plays everywhere else.
-/// Browsers do not agree on `:focus-visible` once a key has been pressed.
+/// How the focused element got the focus. Space presses a server or an element reached with Tab, and otherwise toggles
+/// playback. Browsers disagree on `:focus-visible` once a key has been pressed.
 #[derive(Default)]
 pub(crate) struct FocusOrigin {
-    /// Whether the next move of the focus is one by Tab; unknown if the last key or press was outside of the playground.
+    /// Whether the next focus change comes from Tab. `None` if the last key or press was outside the playground.
     is_tab_next: Cell<Option<bool>>,
     by_tab: Cell<bool>,
 }
@@ -151,11 +148,11 @@ impl FocusOrigin {
         self.by_tab.get()
     }
 
-    /// A key was pressed. Arrows go on from where Tab has led.
+    /// Arrow keys continue a navigation that began with Tab.
     pub(crate) fn on_key(&self, event: &KeyboardEvent) {
         let key = event.key();
-        let goes_on = key == "Tab" || key.starts_with("Arrow") && self.by_tab();
-        self.is_tab_next.set(Some(goes_on));
+        let is_tabbing = key == "Tab" || key.starts_with("Arrow") && self.by_tab();
+        self.is_tab_next.set(Some(is_tabbing));
     }
 
     pub(crate) fn on_press(&self) {
@@ -182,18 +179,20 @@ impl KeyCommand {
 
 fn run(control: &Control, target: &Element, link: &Scope<App>) {
     let server = || target_server(target, link);
-    let msg = match control.does {
-        Does::Act(action) => Some(Intent::Act(action())),
-        Does::ActOnServer(action) => server().map(|server| Intent::Act(action(server))),
-        Does::Tell(msg) => Some(msg()),
-        Does::OpenMenu => server()
+    let msg = match control.effect {
+        Effect::Act(action) => Some(Intent::Act(action())),
+        Effect::ActOnServer(action) => server().map(|server| Intent::Act(action(server))),
+        Effect::Send(msg) => Some(msg()),
+        Effect::OpenMenu => server()
             .and_then(|server| dom::find_near(target, &format!("[data-server='{server}']")))
             .map(|shape| Intent::OpenMenu(shape, None)),
-        Does::Open(id) => return popover::open(target, id),
-        Does::Close if link.get_component().is_some_and(|app| app.partitioning.is_asked_for) => Some(Intent::DrawLine),
-        // Where the browser gave the whole screen, it takes that key itself.
-        Does::Close if is_plain_lecture(target, link) => Some(Intent::ToggleLecture),
-        Does::Close => link.get_component().map(|app| {
+        Effect::Open(id) => return popover::open(target, id),
+        Effect::Close if link.get_component().is_some_and(|app| app.partitioning.is_drawing_mode) => {
+            Some(Intent::DrawLine)
+        }
+        // In full screen, the browser handles Escape itself.
+        Effect::Close if is_plain_lecture(target, link) => Some(Intent::ToggleLecture),
+        Effect::Close => link.get_component().map(|app| {
             let scene = app.scene();
             Intent::Act(match scene.branch_list {
                 Some(_) => Action::TogglePanel(TimePanel::Branches),
@@ -207,7 +206,7 @@ fn run(control: &Control, target: &Element, link: &Scope<App>) {
     }
 }
 
-/// Whether it is in lecture mode, with nothing open that Escape would close.
+/// Whether lecture mode is on and nothing is open that Escape would close.
 fn is_plain_lecture(target: &Element, link: &Scope<App>) -> bool {
     link.get_component().is_some_and(|app| app.appearance.is_lecture)
         && !has_open_popover(target)
@@ -220,33 +219,30 @@ fn has_open_popover(target: &Element) -> bool {
 
 /// Whether details are open. If a popover is open too, the browser closes that first.
 fn has_details_to_close(target: &Element, link: &Scope<App>) -> bool {
-    let has_details = link
-        .get_component()
-        .is_some_and(|app| panel_focus::has_panel(app.scene()));
-    has_details && !has_open_popover(target)
+    let app = link.get_component();
+    app.is_some_and(|app| panel_focus::has_panel(app.scene())) && !has_open_popover(target)
 }
 
 /// The server that a shortcut applies to: the focused one, or else the selected one, or else the leader.
 fn target_server(target: &Element, link: &Scope<App>) -> Option<u64> {
-    let focused = target.get_attribute("data-server");
-    let marked = || {
+    server_of(target).or_else(|| {
         let app = link.get_component()?;
         app.scene().marked.or_else(|| app.scene().leaders.first().copied())
-    };
-    focused.and_then(|server| server.parse().ok()).or_else(marked)
+    })
+}
+
+fn server_of(element: &Element) -> Option<u64> {
+    element.get_attribute("data-server")?.parse().ok()
 }
 
 fn focus(target: &Element) -> Focus {
-    if let Some(server) = target
-        .get_attribute("data-server")
-        .and_then(|server| server.parse().ok())
-    {
+    if let Some(server) = server_of(target) {
         return Focus::Server(server);
     }
     if let Some((a, b)) = links::ends(target) {
         return Focus::Link(a, b);
     }
-    let inside = |selector| matches!(target.closest(selector), Ok(Some(_)));
+    let inside = |selector| dom::is_inside(target, selector);
     if inside(".entry") {
         Focus::Entry
     } else if inside("button, a, summary") {
@@ -266,12 +262,9 @@ fn focus_server(target: &Element, choose: impl FnOnce(u64, u64) -> u64) {
     let Ok(servers) = root.query_selector_all("[data-server]") else {
         return;
     };
-    let now = target
-        .get_attribute("data-server")
-        .and_then(|server| server.parse().ok())
-        .unwrap_or(1);
-    let chosen = choose(now, u64::from(servers.length()).max(1));
-    let found = u32::try_from(chosen - 1).ok().and_then(|place| servers.item(place));
+    let current = server_of(target).unwrap_or(1);
+    let chosen = choose(current, u64::from(servers.length()).max(1));
+    let found = u32::try_from(chosen - 1).ok().and_then(|index| servers.item(index));
     if let Some(server) = found {
         // An SVG element is no `HtmlElement`, but has the same methods for the focus.
         menu::select(server.unchecked_ref());

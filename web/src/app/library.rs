@@ -20,51 +20,63 @@ impl App {
         match msg {
             examples::Msg::Load => {}
             examples::Msg::Arrived(lang, library) => self.examples.arrived(lang, library),
-            examples::Msg::Play(Some(own), place) => {
-                self.examples.keep_own(own.clone(), self.ui.lang);
-                self.play_own(ctx, own, Some(place));
+            examples::Msg::Play(Some(scenario), position) => {
+                self.examples.remember_scenario(scenario.clone(), self.ui.lang);
+                self.play_scenario(ctx, scenario, Some(position));
             }
             examples::Msg::Play(None, _) => {
-                self.complain(ctx, Rc::new([problems::bad_link(problems::link_damaged())]));
+                self.report_problems(ctx, Rc::new([problems::bad_link(problems::link_damaged())]));
             }
-            examples::Msg::Played(played, place) => {
+            examples::Msg::Played(played, position) => {
                 let example = Rc::new(played.example);
-                self.complain(ctx, played.failure.into_iter().collect());
-                match place {
-                    Some(place) => {
+                self.report_problems(ctx, played.failure.into_iter().collect());
+                match position {
+                    Some(position) => {
                         self.session.get_mut().take_history(played.timeline);
-                        open_example(ctx, example, place);
+                        open_example(ctx, example, position);
                     }
                     None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
                 }
             }
-            examples::Msg::Open(id, _) if id == CLASS => {
+            examples::Msg::Open(id, _) if id == CLASS => self.open_class(),
+            examples::Msg::Open(id, position) => {
+                // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);
-                self.panels.shows_class = true;
-            }
-            examples::Msg::Open(id, place) => {
-                // The old cluster should not play on while the examples load.
-                self.session.get_mut().update(Action::Pause);
-                self.examples.want(id, place);
+                self.examples.open_when_loaded(id, position);
             }
         }
         if (tries_again || self.examples.state != Loading::Failed) && self.examples.needs_file(self.ui.lang) {
             host.ask_for_examples(self.ui.lang);
         }
-        match self.examples.take_wanted(self.ui.lang) {
-            Some(Ok((example, place))) => open_example(ctx, example, place),
-            Some(Err(id)) => self.complain(ctx, Rc::new([problems::no_example(&id)])),
+        match self.examples.take_pending(self.ui.lang) {
+            Some(Ok((example, position))) => open_example(ctx, example, position),
+            Some(Err(id)) => self.report_problems(ctx, Rc::new([problems::no_example(&id)])),
             None => self.translate_example(ctx),
         }
         self.refresh(ctx, Pace::Whole);
     }
 
-    /// Plays an example of the user.
-    pub(super) fn play_own(&mut self, ctx: &Context<App>, own: examples::Own, place: Option<examples::Place>) {
-        spawn_local(script::play(own, self.ui.lang, place, self.job.begin(ctx.link())));
+    /// Opens the dialog that checks a class's solutions.
+    pub(super) fn open_class(&mut self) {
+        self.session.get_mut().update(Action::Pause);
+        self.panels.shows_class = true;
     }
 
-    /// After another language was chosen, the open example speaks it as soon as its file is there.
+    pub(super) fn play_scenario(
+        &mut self,
+        ctx: &Context<App>,
+        scenario: examples::UserScenario,
+        position: Option<examples::Position>,
+    ) {
+        spawn_local(script::play(
+            scenario,
+            self.ui.lang,
+            position,
+            self.job.begin(ctx.link()),
+        ));
+    }
+
+    /// Translates the open example once the current language's library has loaded.
     pub(super) fn translate_example(&mut self, ctx: &Context<App>) {
         let open = self
             .drawing
@@ -72,8 +84,8 @@ impl App {
             .example
             .as_ref()
             .map(|open| Rc::clone(&open.example.id));
-        if let Some(own) = open.and_then(|id| self.examples.own_to_translate(&id, self.ui.lang)) {
-            return self.play_own(ctx, own, None);
+        if let Some(scenario) = open.and_then(|id| self.examples.scenario_to_translate(&id, self.ui.lang)) {
+            return self.play_scenario(ctx, scenario, None);
         }
         let (Some(open), Some(library)) = (&self.drawing.scene.example, self.examples.library(self.ui.lang)) else {
             return;
@@ -90,14 +102,14 @@ impl App {
     }
 }
 
-fn open_example(ctx: &Context<App>, example: Rc<Example>, place: examples::Place) {
+fn open_example(ctx: &Context<App>, example: Rc<Example>, position: examples::Position) {
     let open = Action::OpenExample {
         example,
-        stop: place.stop,
+        stop: position.stop,
     };
-    let between = place.us.map(|us| [Action::Pause, Action::SeekTo { us }]);
+    let between = position.us.map(|us| [Action::Pause, Action::SeekTo { us }]);
     let actions = std::iter::once(open).chain(between.into_iter().flatten());
-    let actions = actions.chain(place.proof.map(|code| Action::OpenProof(code.into())));
+    let actions = actions.chain(position.proof.map(|code| Action::OpenProof(code.into())));
     let messages = actions.map(|action| Intent::Act(action).into());
     ctx.link()
         .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());

@@ -5,22 +5,21 @@ use raft_playground::session::{Replay, Replaying, Session, link_problem};
 use yew::platform::spawn_local;
 
 use super::Msg;
-use super::job::Worker;
+use super::job::JobRunner;
 
-/// Nobody notices the replay of so many steps.
+/// A replay of this many steps is too short to notice.
 const STEPS_AT_ONCE: u64 = 30_000;
 
-/// The result of opening a code.
 pub(crate) struct Opened {
-    /// If not, nothing has changed.
+    /// An invalid code leaves the session unchanged.
     pub(crate) is_valid: bool,
-    /// Whether this is exactly what was shown where the code was made.
+    /// Whether the replay exactly matches the session that produced the code.
     pub(crate) is_exact: bool,
     pub(crate) problem: Option<Text>,
 }
 
-/// Without a worker, it replays all at once.
-pub(super) fn open(session: &mut Session, code: &str, worker: Option<Worker>) -> Opened {
+/// Without a runner, the whole history is replayed synchronously.
+pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>) -> Opened {
     let mut link = match Replaying::new(code) {
         Ok(link) => link,
         Err(error) => {
@@ -31,14 +30,14 @@ pub(super) fn open(session: &mut Session, code: &str, worker: Option<Worker>) ->
             };
         }
     };
-    let pieces = worker.as_ref().map_or(u64::MAX, |_| STEPS_AT_ONCE / Replaying::STEPS);
+    let pieces = runner.as_ref().map_or(u64::MAX, |_| STEPS_AT_ONCE / Replaying::STEPS);
     let replay = (0..pieces).find_map(|_| link.advance()).map(|(opened, replay)| {
         session.replace_with(opened);
         replay
     });
-    if let (None, Some(worker)) = (replay, worker) {
-        worker.show(link.progress());
-        spawn_local(finish(link, worker));
+    if let (None, Some(runner)) = (replay, runner) {
+        runner.show(link.progress());
+        spawn_local(finish(link, runner));
     }
     Opened {
         is_valid: true,
@@ -47,10 +46,10 @@ pub(super) fn open(session: &mut Session, code: &str, worker: Option<Worker>) ->
     }
 }
 
-async fn finish(mut link: Replaying, mut worker: Worker) {
-    while worker.rest(|| link.progress()).await {
+async fn finish(mut link: Replaying, mut runner: JobRunner) {
+    while runner.checkpoint(|| link.progress()).await {
         if let Some((session, replay)) = link.advance() {
-            return worker.finish(Msg::Replayed(Box::new(session), replay.problem()));
+            return runner.finish(Msg::Replayed(Box::new(session), replay.problem()));
         }
     }
 }

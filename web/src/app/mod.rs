@@ -1,5 +1,5 @@
-//! The root component: owns the session and the life cycle. What users do comes in as messages and becomes actions, frames
-//! let time run, and each new scene is rendered by [`Page`].
+//! The root component, which owns the session and the life cycle. User input arrives as messages and becomes actions,
+//! frames advance time, and [`Page`] renders each new scene.
 
 mod address;
 mod announcer;
@@ -47,7 +47,7 @@ use crate::app::host::{Host, Locale};
 use crate::app::job::Job;
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
-use crate::menus::share::Shared;
+use crate::menus::share::ShareStatus;
 use crate::page::options::{Options, Show, Theme};
 use crate::page::painter::{Now, Painter};
 use crate::page::state::{Appearance, Panels};
@@ -58,69 +58,66 @@ use crate::ring::partition_line::Partitioning;
 use crate::ring::ring_canvas::RingCanvas;
 use crate::ui::{Intent, Tab, Ui, dom};
 
-/// What a playground starts with.
 #[derive(Properties, Clone)]
 pub(crate) struct Settings {
     pub(crate) options: Options,
-    /// The width and the height of the place that it gets.
+    /// The width and height of the mount point.
     pub(crate) size: (f64, f64),
     pub(crate) host: Host,
     pub(crate) renderer: CanvasRenderer,
-    pub(crate) link: mount_point::PlaygroundHandle,
+    pub(crate) handle: mount_point::PlaygroundHandle,
 }
 
-/// A playground has the same ones all its life.
+/// Settings never change during a playground's lifetime.
 impl PartialEq for Settings {
     fn eq(&self, other: &Settings) -> bool {
-        self.link == other.link
+        self.handle == other.handle
     }
 }
 
-/// What can happen to a playground.
 pub(crate) enum Msg {
     /// The screen shows a new frame, this many microseconds after the last.
     Frame(u64),
     User(Intent),
     /// The script has changed the session, or the document was hidden or shown.
     Refresh,
-    /// The script has let time run.
+    /// The script has started playback.
     Play,
-    /// The script has gone to another time.
-    Sought,
+    /// The script has moved the timeline.
+    Seeked,
     /// After a seek, there is time to render the next part.
     CatchUp,
     /// The scene is complete, and its next part is due.
     NextPart,
     /// The script has changed an attribute.
-    Change(Change),
-    /// The texts of the next language were loaded, or could not be.
+    AttributeChanged(AttributeChange),
+    /// Whether the requested language's texts have loaded.
     TextsArrived(bool),
     OnScreen(bool),
-    /// A worker can draw what moves in the ring.
+    /// A web worker is ready to draw the ring's canvas.
     RenderInWorker(CanvasRenderer),
     Connected(bool),
     /// The live region may announce something again.
     PauseOver,
-    /// The playground or its ring has another size.
+    /// The playground or its ring has been resized.
     Resized,
     /// The log table shows this scene, and the browser has laid it out while it was idle.
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
     ExampleOpened,
-    /// Finds out what a file of `files.js` is.
+    /// Identifies a file from `files.js`.
     OpenFile(JsValue),
     /// Reads a trace from an object of `files.js`.
     ReadTrace(JsValue),
     TraceOpened(Box<dyn Player>),
-    /// The history of a link, and what is wrong with it.
+    /// A link's replayed history, and any problem with it.
     Replayed(Box<Session>, Option<Text>),
-    /// The job has got further.
     Progress {
         is_first: bool,
     },
-    /// Why the job has no result.
+    /// The job has failed.
     Failed(Text),
-    Shared(Shared),
+    Shared(ShareStatus),
     /// Another build has been published, and a file of this one is gone.
     Outdated,
 }
@@ -131,25 +128,24 @@ impl From<Intent> for Msg {
     }
 }
 
-/// A change of an attribute.
-pub(crate) enum Change {
-    /// The session has taken it over.
-    Done,
+pub(crate) enum AttributeChange {
+    /// The session has already applied it.
+    Applied,
     Lang(Lang),
     Theme(Theme),
     Show(Show),
     Readonly(bool),
-    /// Its value cannot be read.
+    /// The value is invalid.
     Problem(Text),
 }
 
-/// A playground.
 pub(crate) struct App {
-    /// The only place where the cluster is. The script borrows it too, between two messages.
+    /// The only owner of the cluster. The script also borrows it between messages.
     session: RefCell<Session>,
-    /// While there is a trace, that is shown instead.
+    /// An open trace is shown instead of the session.
     trace: RefCell<Option<Box<dyn Player>>>,
-    /// Whether the page began with the first steps, and time has not run yet. Then the first write or crash starts it, too.
+    /// Whether the page opened on the first steps and has not played yet. If so, the first write or crash starts
+    /// playback.
     awaits_play: bool,
     examples: Examples,
     job: Job,
@@ -176,7 +172,7 @@ impl Component for App {
     fn create(ctx: &Context<App>) -> App {
         let Settings { options, size, .. } = ctx.props();
         let link = ctx.link();
-        ctx.props().link.started(link);
+        ctx.props().handle.started(link);
         let reduced_motion = dom::media("(prefers-reduced-motion: reduce)");
         let mut session = Session::with_config(options.config.clone(), options.seed);
         if let Some(milli) = options.slowdown_milli {
@@ -186,14 +182,15 @@ impl Component for App {
         let open = |code| links::open(&mut session, code, Some(job.begin(link)));
         let opened = options.state.as_deref().map(open);
         if job.progress().is_some() {
-            ctx.props().host.tell("busy", &());
+            ctx.props().host.notify("busy", &());
         }
-        // A moment that somebody sent is there to be looked at, and the plain address begins with a sentence.
-        let stands = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_plain_address;
+        // Start paused on a shared moment so that it can be studied, and on the plain address so that the introduction
+        // can be read.
+        let starts_paused = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_plain_address;
         let problem = opened.and_then(|opened| opened.problem);
         let problems = options.problems.iter().cloned().chain(problem).collect();
-        // Nothing moves until asked where the user prefers it so.
-        session.update(if options.autoplay && !reduced_motion && !stands {
+        // With reduced motion, nothing moves until the user presses play.
+        session.update(if options.autoplay && !reduced_motion && !starts_paused {
             Action::Play
         } else {
             Action::Pause
@@ -261,7 +258,7 @@ impl Component for App {
             <>
                 if self.is_outdated {
                     { alert(lang, &problems::outdated(), &problems::reload(), Callback::from(|_| dom::reload())) }
-                } else if self.examples.is_missed() {
+                } else if self.examples.has_failed_to_open() {
                     { alert(lang, &problems::examples_not_loaded(), &problems::try_again(), self.ui.click(Intent::LoadExamples)) }
                 }
                 if !self.problems.is_empty() {
@@ -279,28 +276,28 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
         let Some(root) = self.root.element() else { return };
         self.end_render(ctx, &root);
-        // Not before: an element that waits for an example shows itself when it hears of it.
-        self.keep_example(&ctx.props().host);
-        self.panels.show_what_is_new(&root, &self.drawing.scene);
+        // Only after the render: an element that is waiting for an example reveals itself on this notification.
+        self.sync_example_to_address(&ctx.props().host);
+        self.panels.scroll_to_new_content(&root, &self.drawing.scene);
         self.panels.focus.rendered(&root, &self.drawing.scene);
         if first {
             frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
-            ctx.props().host.tell("shown", &Locale::of(self.ui.lang));
-            self.complain(ctx, Rc::clone(&self.problems));
+            ctx.props().host.notify("shown", &Locale::of(self.ui.lang));
+            self.report_problems(ctx, Rc::clone(&self.problems));
         }
         self.viewport.observe_parts(&root);
     }
 
     fn destroy(&mut self, ctx: &Context<App>) {
-        ctx.props().link.stopped();
+        ctx.props().handle.stopped();
         self.viewport.stop();
     }
 }
 
 impl App {
-    /// Returns whether the components have to render.
+    /// Returns whether a render is needed.
     fn handle(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let host = &ctx.props().host;
         match msg {
@@ -312,11 +309,11 @@ impl App {
                     self.drawing.ran_to_us.set(Some(self.now().us));
                 }
                 self.drawing.painter.begin_frame(elapsed_us);
-                // One render at a time: with a new one in each frame none would ever come to its end.
+                // One render at a time: if every frame started a new one, none would finish.
                 return !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
             }
             Msg::Refresh => return self.show(ctx, Pace::Whole),
-            Msg::Sought => return self.show(ctx, Pace::Seeking),
+            Msg::Seeked => return self.show(ctx, Pace::Seeking),
             Msg::CatchUp => {
                 self.catch_up(ctx);
                 return false;
@@ -331,7 +328,7 @@ impl App {
                 return self.show(ctx, Pace::Whole);
             }
             Msg::ExampleOpened => {
-                host.tell("opened", &"example");
+                host.notify("opened", &"example");
                 return false;
             }
             Msg::PauseOver => return self.announcer.resume(),
@@ -352,27 +349,27 @@ impl App {
                 return self.show(ctx, Pace::Whole);
             }
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
-            Msg::Change(change) => {
-                // The script sets the theme of the page by itself, as soon as the playground is shown.
-                if !matches!(change, Change::Theme(_)) {
+            Msg::AttributeChanged(change) => {
+                // The script sets the page's theme as soon as the playground appears; that must not clear the problems.
+                if !matches!(change, AttributeChange::Theme(_)) {
                     self.problems = Rc::new([]);
                 }
                 match change {
-                    Change::Done => {}
-                    Change::Lang(lang) => {
+                    AttributeChange::Applied => {}
+                    AttributeChange::Lang(lang) => {
                         self.appearance.next_lang = Some((lang, false));
                         self.change_language(ctx);
                     }
-                    Change::Theme(theme) => self.appearance.theme = theme,
-                    Change::Show(show) => self.appearance.show = show,
-                    Change::Readonly(readonly) => self.appearance.is_readonly = readonly,
-                    Change::Problem(problem) => self.complain(ctx, Rc::new([problem])),
+                    AttributeChange::Theme(theme) => self.appearance.theme = theme,
+                    AttributeChange::Show(show) => self.appearance.show = show,
+                    AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
+                    AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
                 }
             }
             Msg::TextsArrived(true) => self.change_language(ctx),
             Msg::TextsArrived(false) => {
                 self.appearance.next_lang = None;
-                self.complain(ctx, Rc::new([problems::language_not_loaded()]));
+                self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::OpenFile(file) => spawn_local(script::identify(file, self.ui.lang, self.job.begin(ctx.link()))),
@@ -381,21 +378,21 @@ impl App {
                 self.trace.replace(Some(player));
                 self.session.get_mut().update(Action::Pause);
                 (self.problems, self.panels.tab, self.awaits_play) = (Rc::new([]), Tab::Example, false);
-                host.tell("opened", &"trace");
+                host.notify("opened", &"trace");
             }
             Msg::Progress { is_first } => {
                 if is_first {
-                    // Nobody should have to watch the cluster that will make room for the result.
+                    // Pause the cluster that the job's result will replace.
                     self.session.get_mut().update(Action::Pause);
                 }
-                host.tell("busy", &());
+                host.notify("busy", &());
             }
             Msg::Replayed(session, problem) => {
                 self.session.get_mut().replace_with(*session);
-                self.complain(ctx, problem.into_iter().collect());
-                host.tell("opened", &"recording");
+                self.report_problems(ctx, problem.into_iter().collect());
+                host.notify("opened", &"recording");
             }
-            Msg::Failed(problem) => self.complain(ctx, Rc::new([problem])),
+            Msg::Failed(problem) => self.report_problems(ctx, Rc::new([problem])),
             Msg::Shared(shared) => self.panels.shared = shared,
             Msg::Outdated => self.is_outdated = true,
         }
@@ -403,7 +400,7 @@ impl App {
         true
     }
 
-    /// What is shown: a trace, or else the session.
+    /// The open trace, or else the session.
     fn player(&self) -> RefMut<'_, dyn Player> {
         let trace = RefMut::filter_map(self.trace.borrow_mut(), Option::as_deref_mut);
         trace.unwrap_or_else(|_| RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player))
@@ -413,25 +410,25 @@ impl App {
         &self.drawing.scene
     }
 
-    /// Lets the script act, between two messages.
+    /// Applies an action. The script calls this between messages.
     pub(crate) fn act(&self, action: Action) {
         if action.begins_anew() {
-            self.begin_anew();
+            self.reset_playback();
         }
         self.player().update(action);
     }
 
-    fn begin_anew(&self) {
+    fn reset_playback(&self) {
         self.job.cancel();
         self.trace.take();
         self.drawing.ran_to_us.take();
     }
 
-    /// Shows the history that a code describes. With the scope of this playground, a long one is replayed as a job.
+    /// Opens the history that a code describes. Given a `scope`, a long history is replayed as a job.
     pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::Opened {
-        self.begin_anew();
-        let worker = scope.map(|scope| self.job.begin(scope));
-        links::open(&mut self.session.borrow_mut(), code, worker)
+        self.reset_playback();
+        let runner = scope.map(|scope| self.job.begin(scope));
+        links::open(&mut self.session.borrow_mut(), code, runner)
     }
 
     /// Lets the script read what is shown, or will be in the next frame.
@@ -440,8 +437,8 @@ impl App {
         read(&self.session.borrow(), &scene, self.ui.lang)
     }
 
-    /// Shows what could not be read, and tells the page.
-    fn complain(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
+    /// Shows the problems and reports them to the host page.
+    fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
             let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
             ctx.props().host.error(&lines.join(" "));

@@ -1,7 +1,6 @@
 //! The mount point in an element of the page, where one playground runs after another.
 //!
-//! Yew never frees all that belongs to the root of an application: its listeners stay. So the root stays, too, and the
-//! element that comes next takes it over.
+//! Yew never removes the listeners on an application's root, so the root is kept and reused by the next element.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +15,7 @@ use crate::app::{App, Msg, Settings};
 pub(crate) struct PlaygroundHandle(Rc<RefCell<State>>);
 
 enum State {
-    /// It will be created soon, and gets these messages then.
+    /// Messages are queued until the playground has been created.
     Waiting(Vec<Msg>),
     Running(Scope<App>),
     Stopped,
@@ -63,17 +62,17 @@ impl PlaygroundHandle {
 
 #[derive(Clone, Default, PartialEq, Properties)]
 pub(crate) struct Props {
-    /// Those of the playground; `None` if there is none.
+    /// `None` if no playground is running.
     pub(crate) settings: Option<Settings>,
-    /// How many have run there before.
-    pub(crate) turn: u64,
+    /// Counts the playgrounds started here, so that each gets a new component.
+    pub(crate) generation: u64,
 }
 
-/// The playground, or nothing.
 #[component]
 pub(crate) fn MountPoint(props: &Props) -> Html {
-    props
-        .settings
-        .clone()
-        .map_or_else(Html::default, |settings| html! { <App key={props.turn} ..settings /> })
+    let settings = props.settings.clone();
+    settings.map_or_else(
+        Html::default,
+        |settings| html! { <App key={props.generation} ..settings /> },
+    )
 }

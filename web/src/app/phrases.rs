@@ -1,12 +1,12 @@
-//! Answers what the script of the element asks in the language of scenarios.
+//! Handles the script's requests in the scenario language.
 
 use playground_text::{Text, problems};
 
 use super::App;
 
 impl App {
-    /// Carries out an instruction (`do`), makes time stop for a goal (`until`) or no longer (`forget`), or evaluates a
-    /// condition (`holds`).
+    /// Runs an instruction (`do`), sets or clears a goal that pauses time (`until`, `forget`), or evaluates a condition
+    /// (`holds`).
     pub(crate) fn answer(&self, kind: &str, text: &str) -> Result<bool, Text> {
         let (lang, mut session) = (self.ui.lang, self.session.borrow_mut());
         match kind {

@@ -1,4 +1,4 @@
-//! What the page does about puzzles besides showing them: finds the next one, and passes on that one is solved.
+//! Finds the next puzzle and reports solved ones.
 
 use std::rc::Rc;
 
@@ -11,13 +11,13 @@ use crate::ui::solved::Solved;
 
 /// The detail of the event `solved`.
 #[derive(Serialize)]
-struct Detail<'a> {
+struct SolvedEvent<'a> {
     puzzle: &'a str,
     moves: u64,
     code: &'a str,
 }
 
-/// The example with this name.
+/// Resolves an example ID, including the alias for the next unsolved puzzle.
 pub(super) fn find(library: &Library, id: &str) -> Option<Rc<Example>> {
     if id != NEXT_PUZZLE {
         return library.find(id);
@@ -27,15 +27,15 @@ pub(super) fn find(library: &Library, id: &str) -> Option<Rc<Example>> {
     unsolved.or(library.puzzles().next()).cloned()
 }
 
-/// If the reader has just solved a puzzle, notes that and tells the script.
+/// Records a newly solved puzzle and notifies the script.
 pub(super) fn report(session: &mut Session, host: &Host, is_full_page: bool) {
     let Some(solution) = session.take_solution() else {
         return;
     };
     let (puzzle, moves, code) = (&*solution.puzzle, solution.moves, &*solution.code);
-    // The name of somebody's own puzzle is its whole text, and no list shows it.
+    // A user's own puzzle has its whole text as its ID and appears in no list.
     if !puzzle.contains('.') {
-        Solved::note(puzzle, moves, is_full_page);
+        Solved::record(puzzle, moves, is_full_page);
     }
-    host.tell("solved", &Detail { puzzle, moves, code });
+    host.notify("solved", &SolvedEvent { puzzle, moves, code });
 }

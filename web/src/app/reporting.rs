@@ -1,5 +1,5 @@
-//! Tells what has changed: to the page around the element, to screen readers, and to the panels, which keep their focus and
-//! their scroll positions.
+//! Reports scene changes to the host page, to screen readers, and to the panels, which preserve their focus and scroll
+//! positions.
 
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
@@ -8,7 +8,7 @@ use raft_playground::view::{Change, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::host::Changed;
+use super::host::ChangeEvent;
 use super::{App, practice};
 use crate::ring::legend;
 use crate::ui::Intent;
@@ -32,27 +32,27 @@ impl App {
         let scene = &*self.drawing.scene;
         if !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before) {
             self.panels.log_scroll.note_focus(root.as_ref());
-            self.panels.focus.note(root.as_ref(), before, scene);
+            self.panels.focus.before_scene_change(root.as_ref(), before, scene);
         }
         if scene.branches > before.branches {
             spoken.push(controls::new_branch());
         }
         for notice in &notices {
-            host.tell("change", &Changed::of(notice, lang));
+            host.notify("change", &ChangeEvent::of(notice, lang));
         }
-        // One event is enough to make a page look again.
-        let is_news = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
+        // One event is enough to make the host page refresh.
+        let is_worth_reporting = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
         for change in changes(before, scene, has_jumped.then_some(now_us))
             .into_iter()
-            .filter(is_news)
+            .filter(is_worth_reporting)
         {
-            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
+            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));
         }
         if let Some(change) = wait {
-            host.tell("change", &Changed::between_scenes(&change, now_us, lang));
+            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));
         }
-        let said = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
-        spoken.extend(said.map(|notice| notice.text));
+        let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
+        spoken.extend(announced.map(|notice| notice.text));
         let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
         let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
         let has_new_signs = has_legend && legend::add(&mut self.panels.signs, scene, &[]);

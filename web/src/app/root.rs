@@ -1,4 +1,4 @@
-//! The outermost element of a playground, and what listens there.
+//! A playground's outermost element and its listeners.
 
 use std::rc::Rc;
 
@@ -43,7 +43,7 @@ impl Root {
             origin.on_key(event);
             on_key(event, by_tab, &link);
         });
-        // An embedded one is a single stop for Tab, see `tab-stop.js`.
+        // An embedded playground is a single tab stop; see `tab-stop.js`.
         let enter = is_embedded.then(|| controls::enter().text(lang));
         html! {
             <div class={page.classes()} ref={&self.node} lang={lang.tag()}

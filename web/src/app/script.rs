@@ -1,4 +1,4 @@
-//! Recognises and plays a scenario that somebody has written.
+//! Identifies opened files and plays user-written scenarios.
 
 use js_sys::{Function, Reflect, Uint8Array};
 use playground_text::{Lang, Text};
@@ -6,33 +6,34 @@ use raft_playground::view::{File, Played, Script};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::Msg;
-use super::examples::{self, Own, Place};
-use super::job::Worker;
+use super::examples::{self, Position, UserScenario};
+use super::job::JobRunner;
 
-/// Plays a scenario, and opens it at a place. Without a place it is open already, and only changes its language.
-pub(super) async fn play(own: Own, lang: Lang, place: Option<Place>, mut worker: Worker) {
-    match run(own, lang, &mut worker).await {
-        Ok(Some(played)) => worker.finish(Msg::Examples(examples::Msg::Played(played, place))),
+/// Plays a scenario and opens it at `position`. Without a position, the scenario is already open and is only
+/// translated.
+pub(super) async fn play(scenario: UserScenario, lang: Lang, position: Option<Position>, mut runner: JobRunner) {
+    match run(scenario, lang, &mut runner).await {
+        Ok(Some(played)) => runner.finish(Msg::Examples(examples::Msg::Played(played, position))),
         Ok(None) => {}
-        Err(problem) => worker.finish(Msg::Failed(problem)),
+        Err(problem) => runner.finish(Msg::Failed(problem)),
     }
 }
 
-/// Nothing if it is cancelled.
-async fn run(own: Own, lang: Lang, worker: &mut Worker) -> Result<Option<Box<Played>>, Text> {
-    let mut script = Script::new(&own.text, lang)?;
+/// Returns `Ok(None)` if the job is cancelled.
+async fn run(scenario: UserScenario, lang: Lang, runner: &mut JobRunner) -> Result<Option<Box<Played>>, Text> {
+    let mut script = Script::new(&scenario.text, lang)?;
     while script.advance() {
-        if !worker.rest(|| script.progress()).await {
+        if !runner.checkpoint(|| script.progress()).await {
             return Ok(None);
         }
     }
     let mut played = script.finish(lang)?;
-    played.example.id = own.id;
+    played.example.id = scenario.id;
     Ok(Some(Box::new(played)))
 }
 
-/// Finds out what a `ShortFile` of `files.js` is. Its methods call the playground, so this runs outside of an update.
-pub(super) async fn identify(file: JsValue, lang: Lang, worker: Worker) {
+/// Identifies a `ShortFile` from `files.js`. Its methods call into the playground, so this must run outside an update.
+pub(super) async fn identify(file: JsValue, lang: Lang, runner: JobRunner) {
     let file = &file;
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
@@ -41,6 +42,6 @@ pub(super) async fn identify(file: JsValue, lang: Lang, worker: Worker) {
         Ok(File::Scenario(text)) => drop(call("scenario", &text)),
         Ok(File::Other(text)) => drop(call("other", &text)),
         Ok(File::Trace) => drop(call("other", "")),
-        Err(why) => worker.finish(Msg::Failed(why)),
+        Err(why) => runner.finish(Msg::Failed(why)),
     }
 }

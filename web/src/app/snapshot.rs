@@ -12,7 +12,7 @@ use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 
 use super::App;
-use super::host::plain;
+use super::host::to_js;
 use crate::ring::server::role_class;
 
 #[derive(Serialize)]
@@ -20,7 +20,7 @@ use crate::ring::server::role_class;
 struct Snapshot {
     now_us: u64,
     playing: bool,
-    /// Whether it plays, but time stands because nobody sees it.
+    /// Whether playback is suspended because the playground is not visible.
     waiting: bool,
     slowdown: f64,
     lang: &'static str,
@@ -34,7 +34,7 @@ struct Snapshot {
     cut: Vec<[u64; 2]>,
     rules_off: Vec<&'static str>,
     example: Option<ExampleSnapshot>,
-    /// What a link to the cluster needs at its end to keep the task that is open.
+    /// The suffix that a link needs to keep the open homework task.
     task: Option<String>,
     messages: Vec<MessageSnapshot>,
     clients: Vec<ClientSnapshot>,
@@ -110,13 +110,12 @@ struct PropertySnapshot {
     holds: bool,
 }
 
-/// What a playground shows, for the page around it.
 pub(crate) fn snapshot(app: &App) -> JsValue {
     let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
     let mut snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
-    let held = app.panels.classroom.as_deref().and_then(|room| room.held.as_ref());
+    let held = app.panels.current_lesson();
     snapshot.task = held.and_then(|held| homework_suffix(held.lesson()));
-    plain(&snapshot)
+    to_js(&snapshot)
 }
 
 impl Snapshot {
@@ -127,6 +126,7 @@ impl Snapshot {
                 link.cut_b_to_a.then_some([link.b, link.a]),
             ]
         };
+        let servers = scene.servers.iter().zip(scene.logs.iter());
         let example = scene.example.as_ref().filter(|open| !open.has_left);
         Snapshot {
             now_us,
@@ -146,23 +146,12 @@ impl Snapshot {
             trace_hash: format!("{:016x}", session.trace_hash()),
             selected: scene.marked,
             leader: scene.leader,
-            servers: scene
-                .servers
-                .iter()
-                .zip(scene.logs.iter())
+            servers: servers
                 .map(|(server, row)| server_snapshot(server, row, lang))
                 .collect(),
-            messages: scene
-                .messages
-                .iter()
-                .map(|message| message_snapshot(message, lang))
-                .collect(),
+            messages: scene.messages.iter().map(|it| message_snapshot(it, lang)).collect(),
             clients: scene.clients.iter().map(client_snapshot).collect(),
-            properties: scene
-                .properties
-                .iter()
-                .map(|property| property_snapshot(property, lang))
-                .collect(),
+            properties: scene.properties.iter().map(|it| property_snapshot(it, lang)).collect(),
             story: scene.story.iter().map(|item| item.what.text(lang)).collect(),
         }
     }
@@ -192,19 +181,12 @@ fn server_snapshot(server: &Server, row: &LogRow, lang: Lang) -> ServerSnapshot 
 }
 
 fn entry_snapshot(index: u64, entry: &LogEntry) -> EntrySnapshot {
-    let LogEntry {
-        term,
-        label,
-        committed,
-        durable,
-        ..
-    } = entry;
     EntrySnapshot {
         index,
-        term: *term,
-        label: label.to_string(),
-        committed: *committed,
-        durable: *durable,
+        term: entry.term,
+        label: entry.label.to_string(),
+        committed: entry.committed,
+        durable: entry.durable,
     }
 }
 

@@ -8,26 +8,26 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use super::Msg;
-use super::job::Worker;
+use super::job::JobRunner;
 
-/// The browser gives the file in pieces of megabytes. So much is read in about a millisecond.
+/// The browser delivers megabytes at a time; this much is parsed in about a millisecond.
 const PIECE_BYTES: usize = 16_384;
 
 /// Reads a `TraceSource` of `files.js`.
-pub(super) async fn read(source: JsValue, mut worker: Worker) {
-    let opened = open(&source, &mut worker).await.transpose();
-    // Ends the download, if that is not complete.
+pub(super) async fn read(source: JsValue, mut runner: JobRunner) {
+    let opened = open(&source, &mut runner).await.transpose();
+    // Aborts the download if it is still running.
     let _ = call(&source, "stop").await;
     if let Some(Ok(_)) = opened {
         let _ = call(&source, "accept").await;
     }
     if let Some(opened) = opened {
-        worker.finish(opened.map_or_else(Msg::Failed, Msg::TraceOpened));
+        runner.finish(opened.map_or_else(Msg::Failed, Msg::TraceOpened));
     }
 }
 
-/// Nothing if it is cancelled.
-async fn open(source: &JsValue, worker: &mut Worker) -> Result<Option<Box<dyn Player>>, Text> {
+/// Returns `Ok(None)` if the job is cancelled.
+async fn open(source: &JsValue, runner: &mut JobRunner) -> Result<Option<Box<dyn Player>>, Text> {
     let get = |name: &str| Reflect::get(source, &name.into()).unwrap_or_default();
     let name = get("name").as_string().unwrap_or_default();
     let problem = |why: JsValue| {
@@ -39,24 +39,24 @@ async fn open(source: &JsValue, worker: &mut Worker) -> Result<Option<Box<dyn Pl
     }
     let size = call(source, "open").await.map_err(problem)?;
     let mut opening = Opening::new(&name, size.as_f64().map(|size| size as u64))?;
-    worker.show(opening.progress());
+    runner.show(opening.progress());
     while let Ok(piece) = call(source, "next").await.map_err(problem)?.dyn_into::<Uint8Array>() {
         for piece in piece.to_vec().chunks(PIECE_BYTES) {
             opening.push(piece)?;
-            if !worker.rest(|| opening.progress()).await {
+            if !runner.checkpoint(|| opening.progress()).await {
                 return Ok(None);
             }
         }
     }
     while opening.advance() {
-        if !worker.rest(|| opening.progress()).await {
+        if !runner.checkpoint(|| opening.progress()).await {
             return Ok(None);
         }
     }
     Ok(Some(Box::new(opening.finish()?)))
 }
 
-/// Calls a method of the source, and waits for what it promises.
+/// Calls a method of the source and awaits its result.
 async fn call(source: &JsValue, method: &str) -> Result<JsValue, JsValue> {
     let method: Function = Reflect::get(source, &method.into())?.dyn_into()?;
     JsFuture::from(Promise::resolve(&method.call0(source)?)).await

@@ -10,21 +10,20 @@ use yew::html::Scope;
 
 use crate::app::{App, Msg};
 use crate::logs::log_scroll as logs;
-use crate::ui::Intent;
+use crate::ui::{Intent, dom};
 
 /// The browser's observers for one playground, from its first render until it is destroyed.
 pub(crate) struct ViewportObserver {
     pub(super) is_on_screen: bool,
-    /// Whether a script has let time run while the playground was out of sight, and it has stayed there.
+    /// Whether a script started playback while the playground was off screen, and it has not come into view since.
     pub(super) is_asked_to_play: bool,
     /// Whether the element is in a document.
     pub(super) is_connected: bool,
     intersection: Option<IntersectionObserver>,
     on_intersection: Closure<dyn FnMut(Vec<IntersectionObserverEntry>)>,
-    /// The document in which the playground is.
     document: Option<Document>,
     on_visibility: Closure<dyn FnMut()>,
-    /// Escape leaves the full screen, and not every window changes its size with it.
+    /// Escape exits full screen, which does not always resize the window.
     on_full_screen: Closure<dyn FnMut()>,
     sizes: Option<ResizeObserver>,
     on_size: Closure<dyn FnMut(Vec<ResizeObserverEntry>)>,
@@ -77,7 +76,7 @@ impl ViewportObserver {
         is_shown && (self.is_on_screen || self.is_asked_to_play) && self.is_connected
     }
 
-    /// Also when the playground has been moved, perhaps to another document.
+    /// Starts observing. Called again after the playground has moved, possibly to another document.
     pub(crate) fn start(&mut self, root: &Element) {
         self.stop();
         self.document = root.owner_document();
@@ -94,7 +93,7 @@ impl ViewportObserver {
         self.observe_parts(root);
     }
 
-    /// Firefox shows nothing to the observer of another window.
+    /// Uses the constructor of the playground's own window: Firefox reports nothing to another window's observer.
     fn intersection_observer(&self) -> Option<IntersectionObserver> {
         let window = self.document.as_ref()?.default_view()?;
         let class = Reflect::get(&window, &"IntersectionObserver".into()).ok()?;
@@ -103,23 +102,21 @@ impl ViewportObserver {
         Some(observer.unchecked_into())
     }
 
-    /// Observes the sizes of those parts that are there now: the logs and the list of events come and go with their tabs.
+    /// Observes the parts that currently exist: the logs and the event list come and go with their tabs.
     pub(crate) fn observe_parts(&mut self, root: &Element) {
         let Some(sizes) = &self.sizes else { return };
-        let find = |selector| root.query_selector(selector).ok().flatten();
-        let parts = [".picture", ".story .scroller", logs::SCROLLER]
-            .into_iter()
-            .filter_map(find);
-        let parts: Vec<Element> = std::iter::once(root.clone()).chain(parts).collect();
+
+        let parts = [".picture", ".story .scroller", logs::SCROLLER].map(|selector| dom::find(root, selector));
+        let parts: Vec<Element> = std::iter::once(root.clone())
+            .chain(parts.into_iter().flatten())
+            .collect();
         if parts != self.observed {
-            self.observed
-                .iter()
-                .filter(|old| !parts.contains(old))
-                .for_each(|old| sizes.unobserve(old));
-            parts
-                .iter()
-                .filter(|new| !self.observed.contains(new))
-                .for_each(|new| sizes.observe(new));
+            for old in self.observed.iter().filter(|old| !parts.contains(old)) {
+                sizes.unobserve(old);
+            }
+            for new in parts.iter().filter(|new| !self.observed.contains(new)) {
+                sizes.observe(new);
+            }
             self.observed = parts;
         }
     }

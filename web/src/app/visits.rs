@@ -1,4 +1,4 @@
-//! What `lessons.js` notices: a link is opened, the page is left, or it has been reloaded.
+//! Handles the page events that `lessons.js` reports: opening a link, leaving the page and reloading it.
 
 use std::rc::Rc;
 
@@ -10,21 +10,21 @@ use yew::prelude::*;
 use super::{App, Msg};
 use crate::page::classroom::Classroom;
 use crate::ui::Tab;
-use crate::ui::storage::Stored;
+use crate::ui::storage::StorageItem;
 
-const VISIT: Stored = Stored::in_tab("raft-playground-visit");
+const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
 
 impl App {
-    /// The script opens the moment of the link by itself.
+    /// The script opens the link's moment itself.
     pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, room: &mut Classroom, link: &str) {
         match Lesson::in_link(link).map(|lesson| lesson.map(Held::new)) {
             Some(Ok(Some(held))) => self.hold(ctx, room, held),
             Some(Ok(None)) => {}
             Some(Err(error)) => {
                 room.held = None;
-                self.complain(ctx, Rc::new([error.problem()]));
+                self.report_problems(ctx, Rc::new([error.problem()]));
             }
-            // A task belongs to its own cluster, but a lesson can be left for a link and taken up again.
+            // Homework is tied to its cluster, but a lesson can be left for a link and resumed.
             None => drop(room.held.take_if(|held| held.lesson().is_homework())),
         }
     }
@@ -38,7 +38,7 @@ impl App {
             held: room.held.clone(),
             ..Visit::of(self.session.get_mut(), &scene)
         };
-        // An older visit must not come back in its place.
+        // If the write fails, an older visit must not be restored instead.
         if VISIT.write(&visit.write()).is_none() {
             VISIT.remove();
         }
@@ -69,7 +69,7 @@ impl App {
                 self.open_recording(ctx, &code);
                 visit.is_playing.then_some(Navigation::Act(Action::Play))
             }
-            // The address may have led there already.
+            // The address may already have opened the example.
             Some(_) if room.experiment.is_some() && scene.example.is_some() => None,
             place => place.map(|place| Navigation::to(place, scene.example.as_ref())),
         };

@@ -11,8 +11,8 @@ use yew::{AppHandle, Renderer};
 use crate::app::host::Host;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
-use crate::app::{App, Change, Msg, Settings, examples};
-use crate::menus::share::Shared;
+use crate::app::{App, AttributeChange, Msg, Settings, examples};
+use crate::menus::share::ShareStatus;
 use crate::page::options::{self, Attributes, Show, random_seed};
 use crate::ui::lesson_intent::LessonIntent;
 
@@ -27,7 +27,7 @@ thread_local! {
 #[wasm_bindgen(js_name = languageOf)]
 #[must_use]
 pub fn language_of(attributes: &JsValue) -> String {
-    Attributes::of(attributes).language().file_tag().to_owned()
+    Attributes(attributes).language().file_tag().to_owned()
 }
 
 /// Installs the texts of a language, which the script loads from a separate file.
@@ -38,8 +38,7 @@ pub fn install_texts(tag: &str, table: &str) {
     }
 }
 
-/// The texts of the panel that is shown after a panic. The script has to ask for them before, while the program still
-/// runs.
+/// The texts of the panel shown after a panic. The script must fetch them in advance, while the program still runs.
 #[wasm_bindgen(js_name = stoppedWords)]
 #[must_use]
 pub fn stopped_words(tag: &str) -> Vec<String> {
@@ -61,18 +60,18 @@ pub fn on_panic(stopped: js_sys::Function) {
     }));
 }
 
-/// A place in an element of the page, in which one playground runs after the other.
+/// A mount point in the page, which runs one playground at a time.
 #[wasm_bindgen]
 pub struct Playground {
     root: Element,
     mount_point: AppHandle<MountPoint>,
     app: mount_point::PlaygroundHandle,
-    turn: u64,
+    generation: u64,
 }
 
 #[wasm_bindgen]
 impl Playground {
-    /// Prepares a place.
+    /// Creates an empty mount point.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(root: Element) -> Playground {
@@ -80,7 +79,7 @@ impl Playground {
             mount_point: Renderer::<MountPoint>::with_root(root.clone()).render(),
             root,
             app: mount_point::PlaygroundHandle::default(),
-            turn: 0,
+            generation: 0,
         }
     }
 
@@ -89,17 +88,17 @@ impl Playground {
     pub fn start(&mut self, attributes: &JsValue, renderer: JsValue, notify: js_sys::Function) {
         let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
-        self.turn += 1;
+        self.generation += 1;
         let settings = Settings {
-            options: Attributes::of(attributes).parse(),
+            options: Attributes(attributes).parse(),
             size: (area.width(), area.height()),
             host: Host(notify),
             renderer: renderer.unchecked_into(),
-            link: self.app.clone(),
+            handle: self.app.clone(),
         };
         self.mount_point.update(mount_point::Props {
             settings: Some(settings),
-            turn: self.turn,
+            generation: self.generation,
         });
     }
 
@@ -107,13 +106,13 @@ impl Playground {
     pub fn stop(&mut self) {
         self.mount_point.update(mount_point::Props {
             settings: None,
-            turn: self.turn,
+            generation: self.generation,
         });
     }
 
     /// Starts the clock of the cluster.
     pub fn play(&self) {
-        self.ask(|app| app.act(Action::Play));
+        self.with_app(|app| app.act(Action::Play));
         self.send(Msg::Play);
     }
 
@@ -127,19 +126,15 @@ impl Playground {
         self.act(Action::StepForward);
     }
 
-    /// Splits the network. Gives the group of each server, and a negative number for those that are alone.
+    /// Partitions the network. `groups` holds each server's group, or a negative number for an isolated server.
     pub fn partition(&self, groups: &[i32]) {
         let servers = || (1..).map(NodeId).zip(groups);
-        let group = |wanted: i32| {
-            servers()
-                .filter(|(_, group)| **group == wanted)
-                .map(|(id, _)| id)
-                .collect()
-        };
-        let groups = 0..=groups.iter().copied().max().unwrap_or_default();
-        self.act(Action::Do(Command::Partition {
-            groups: groups.map(group).collect(),
-        }));
+        let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
+        let last = groups.iter().copied().max().unwrap_or_default();
+        let groups = (0..=last)
+            .map(|group| members(group).map(|(id, _)| id).collect())
+            .collect();
+        self.act(Action::Do(Command::Partition { groups }));
     }
 
     /// Heals all links.
@@ -173,7 +168,7 @@ impl Playground {
     /// Makes a client send a write to the leader. Returns whether there is a leader; if not, the client tries one
     /// server after the other until there is one.
     pub fn write(&self, key: &str, value: &str) -> bool {
-        let has_leader = self.ask(|app| app.read(|_, scene, _| scene.leader.is_some()));
+        let has_leader = self.with_app(|app| app.read(|_, scene, _| scene.leader.is_some()));
         self.act(Action::Write {
             key: key.into(),
             value: value.into(),
@@ -186,14 +181,14 @@ impl Playground {
     /// # Errors
     /// Why the text cannot be read or carried out.
     pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
-        let answer = self.ask(|app| app.answer(kind, text));
+        let answer = self.with_app(|app| app.answer(kind, text));
         answer
             .ok_or_else(|| JsError::new("The playground has stopped."))?
             .map_err(|problem| {
-                let error = JsError::new(&self.words(&problem));
-                // Only a script asks whether something holds, and the reader need not see its mistakes.
+                let error = JsError::new(&self.localize(&problem));
+                // Only scripts evaluate conditions, and readers need not see a script's mistakes.
                 if kind != "holds" {
-                    self.send(Msg::Change(Change::Problem(problem)));
+                    self.send(Msg::AttributeChanged(AttributeChange::Problem(problem)));
                 }
                 error
             })
@@ -202,24 +197,24 @@ impl Playground {
     /// The current state as a plain object.
     #[must_use]
     pub fn snapshot(&self) -> JsValue {
-        self.ask(snapshot).unwrap_or(JsValue::NULL)
+        self.with_app(snapshot).unwrap_or(JsValue::NULL)
     }
 
     /// What moves in the ring, as shapes of SVG.
     #[wasm_bindgen(js_name = stillMotion)]
     #[must_use]
     pub fn still_motion(&self) -> Option<Element> {
-        self.ask(App::still_motion).flatten()
+        self.with_app(App::still_motion).flatten()
     }
 
-    /// Shows what has gone wrong in the script. Without a kind, it takes that away.
+    /// Shows an error from the script. An empty `kind` clears it.
     pub fn report(&self, kind: &str, detail: &str) {
-        self.send(Msg::Change(match kind {
-            "command" => Change::Problem(problems::bad_command(detail, SOME_COMMANDS)),
-            "rule" => Change::Problem(problems::bad_rule(detail)),
-            "no-leader" => Change::Problem(problems::no_leader()),
-            "png" => Change::Problem(problems::no_png(detail)),
-            _ => Change::Done,
+        self.send(Msg::AttributeChanged(match kind {
+            "command" => AttributeChange::Problem(problems::bad_command(detail, SOME_COMMANDS)),
+            "rule" => AttributeChange::Problem(problems::bad_rule(detail)),
+            "no-leader" => AttributeChange::Problem(problems::no_leader()),
+            "png" => AttributeChange::Problem(problems::no_png(detail)),
+            _ => AttributeChange::Applied,
         }));
     }
 
@@ -227,10 +222,10 @@ impl Playground {
     #[wasm_bindgen(js_name = getState)]
     #[must_use]
     pub fn state(&self) -> Option<String> {
-        self.ask(|app| app.read(|session, _, _| session.code()))
+        self.with_app(|app| app.read(|session, _, _| session.code()))
     }
 
-    /// Opens a code. Returns whether the result is exactly what the playground showed that made the code.
+    /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
     ///
     /// # Errors
     /// The reason why the code is invalid; then nothing has changed.
@@ -241,11 +236,15 @@ impl Playground {
 
     fn open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
         let scope = self.app.get().filter(|_| may_take_time);
-        let Some(opened) = self.ask(|app| app.open(code, scope.as_ref())) else {
+        let Some(opened) = self.with_app(|app| app.open(code, scope.as_ref())) else {
             return Ok(false);
         };
-        let error = opened.problem.as_ref().map(|problem| self.words(problem));
-        self.send(Msg::Change(opened.problem.map_or(Change::Done, Change::Problem)));
+        let error = opened.problem.as_ref().map(|problem| self.localize(problem));
+        self.send(Msg::AttributeChanged(
+            opened
+                .problem
+                .map_or(AttributeChange::Applied, AttributeChange::Problem),
+        ));
         match opened.is_valid {
             true => Ok(opened.is_exact),
             false => Err(JsError::new(&error.unwrap_or_default())),
@@ -256,9 +255,9 @@ impl Playground {
     pub fn change(&self, name: &str, value: &str) -> bool {
         let done = |action| {
             self.act(action);
-            Change::Done
+            AttributeChange::Applied
         };
-        // Without a value, it has its default again.
+        // An empty value restores the default.
         let change = match name {
             "state" => return self.open_code(value, true).is_ok(),
             "seed" if value.is_empty() => Ok(done(Action::Reset { seed: random_seed() })),
@@ -270,23 +269,23 @@ impl Playground {
             })),
             "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
             "at" => options::parse_time(value).map(|us| done(Action::SeekTo { us })),
-            "show" => Show::parse(value).map(Change::Show),
-            "readonly" => Ok(Change::Readonly(value == "true")),
+            "show" => Show::parse(value).map(AttributeChange::Show),
+            "readonly" => Ok(AttributeChange::Readonly(value == "true")),
             "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),
             "speed" => options::parse_speed(value).map(|milli| done(Action::SetSlowdown { milli })),
             "nodes" => options::parse_nodes(value).map(|servers| done(Action::SetServers { servers })),
             "writes-per-second" => {
                 options::parse_writes(value).map(|writes| done(Action::SetWritesPerSecond { writes }))
             }
-            "theme" => options::parse_theme(value).map(Change::Theme),
+            "theme" => options::parse_theme(value).map(AttributeChange::Theme),
             "lang" => match Lang::from_tag(value) {
-                Some(lang) => Ok(Change::Lang(lang)),
+                Some(lang) => Ok(AttributeChange::Lang(lang)),
                 None => return false,
             },
             _ => return false,
         };
         let is_valid = change.is_ok();
-        self.send(Msg::Change(change.unwrap_or_else(Change::Problem)));
+        self.send(Msg::AttributeChanged(change.unwrap_or_else(AttributeChange::Problem)));
         is_valid
     }
 
@@ -300,14 +299,12 @@ impl Playground {
     #[wasm_bindgen(js_name = examplesArrived)]
     pub fn examples_arrived(&self, tag: &str, file: JsValue) {
         if let Some(lang) = Lang::from_tag(tag) {
-            self.send(Msg::Examples(examples::Msg::Arrived(
-                lang,
-                serde_wasm_bindgen::from_value(file).ok(),
-            )));
+            let library = serde_wasm_bindgen::from_value(file).ok();
+            self.send(Msg::Examples(examples::Msg::Arrived(lang, library)));
         }
     }
 
-    /// Finds out what a file of `files.js` is, and calls its method for that.
+    /// Identifies a file from `files.js` and calls its method for that type.
     #[wasm_bindgen(js_name = openFile)]
     pub fn open_file(&self, file: JsValue) {
         self.send(Msg::OpenFile(file));
@@ -325,33 +322,31 @@ impl Playground {
         self.send(Msg::RenderInWorker(worker.unchecked_into()));
     }
 
-    /// Plays the text of a scenario as an example with this name, at a step from 1 on, or at a time in
-    /// microseconds, or with the code of an attempt at it. Without a text, it was damaged.
+    /// Plays a scenario as an example with this ID, and opens it at a step (from 1), a time in microseconds or a puzzle
+    /// attempt. A missing `text` means that the link is damaged.
     #[wasm_bindgen(js_name = playScenario)]
     pub fn play_scenario(&self, text: Option<String>, id: String, step: f64, at: Option<f64>, proof: Option<String>) {
-        let own = text.map(|text| examples::Own {
+        let scenario = text.map(|text| examples::UserScenario {
             text: text.into(),
             id: id.into(),
         });
-        self.send(Msg::Examples(examples::Msg::Play(
-            own,
-            examples::Place::new(step as usize, at, proof),
-        )));
+        let position = examples::Position::new(step as usize, at, proof);
+        self.send(Msg::Examples(examples::Msg::Play(scenario, position)));
     }
 
-    /// Tells what came of the notice `share`: something was copied, or could not be.
+    /// Reports the outcome of a `share` notice: the copied length, or the text that could not be copied.
     pub fn shared(&self, not_copied: Option<String>, length: usize) {
-        let shared = not_copied.map_or(Shared::Copied { length }, |text| Shared::NotCopied(text.into()));
+        let shared = not_copied.map_or(ShareStatus::Copied { length }, |text| {
+            ShareStatus::NotCopied(text.into())
+        });
         self.send(Msg::Shared(shared));
     }
 
-    /// Opens an example at a step from 1 on, or at a time in microseconds, or a puzzle with the code of an attempt.
+    /// Opens an example at a step (from 1), a time in microseconds or a puzzle attempt.
     #[wasm_bindgen(js_name = openExample)]
     pub fn open_example(&self, id: String, step: f64, at: Option<f64>, proof: Option<String>) {
-        self.send(Msg::Examples(examples::Msg::Open(
-            id,
-            examples::Place::new(step as usize, at, proof),
-        )));
+        let position = examples::Position::new(step as usize, at, proof);
+        self.send(Msg::Examples(examples::Msg::Open(id, position)));
     }
 
     /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
@@ -366,7 +361,7 @@ impl Playground {
         self.send(Msg::User(LessonIntent::PageLeft.into()));
     }
 
-    /// Brings back what the page showed before it was reloaded.
+    /// Restores what the page showed before a reload.
     #[wasm_bindgen(js_name = restoreVisit)]
     pub fn restore_visit(&self) {
         self.send(Msg::User(LessonIntent::PageReloaded.into()));
@@ -382,15 +377,15 @@ impl Playground {
         self.send(Msg::Connected(connected));
     }
 
-    /// Reads something from the playground, if one runs.
-    fn ask<T>(&self, ask: impl FnOnce(&App) -> T) -> Option<T> {
+    /// Returns `None` if no playground is running.
+    fn with_app<T>(&self, read: impl FnOnce(&App) -> T) -> Option<T> {
         let app = self.app.get()?;
         let app = app.get_component()?;
-        Some(ask(&app))
+        Some(read(&app))
     }
 
-    fn words(&self, text: &Text) -> String {
-        self.ask(|app| app.read(|_, _, lang| text.text(lang)))
+    fn localize(&self, text: &Text) -> String {
+        self.with_app(|app| app.read(|_, _, lang| text.text(lang)))
             .unwrap_or_default()
     }
 
@@ -401,7 +396,7 @@ impl Playground {
     /// Applies an action immediately, so that a snapshot taken next includes it; the page is rendered later.
     fn act(&self, action: Action) {
         let is_seek = matches!(action, Action::SeekTo { .. });
-        self.ask(|app| app.act(action));
-        self.send(if is_seek { Msg::Sought } else { Msg::Refresh });
+        self.with_app(|app| app.act(action));
+        self.send(if is_seek { Msg::Seeked } else { Msg::Refresh });
     }
 }

@@ -1,5 +1,4 @@
-//! The page for a class: checks a pasted list of links to solutions. It lies over the playground, and its code comes with
-//! that of the scenarios.
+//! The dialog in which a teacher checks a pasted list of links to solutions.
 
 use std::rc::Rc;
 
@@ -13,8 +12,8 @@ use yew::prelude::*;
 
 use crate::ui::{Intent, Ui};
 
-/// So many links are checked between two renders.
-const LINKS_AT_ONCE: usize = 8;
+/// How many links are checked between renders.
+const LINKS_PER_BATCH: usize = 8;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -26,18 +25,18 @@ pub(crate) fn view(props: &Props) -> Html {
     html! { <Class ..props.clone() /> }
 }
 
-/// A component, because nothing else is to know the names.
+/// A separate component, so that the students' names never leave it.
 #[derive(Default)]
 struct Class {
     dialog: NodeRef,
     field: NodeRef,
     list: ClassList,
-    next_turn: Option<Timeout>,
+    next_batch: Option<Timeout>,
 }
 
 enum Msg {
     Edited,
-    Turn,
+    CheckNext,
 }
 
 impl Component for Class {
@@ -54,14 +53,15 @@ impl Component for Class {
         }
         let Props { library, ui } = ctx.props();
         if let Some(library) = library {
-            (0..LINKS_AT_ONCE).for_each(|_| self.list.check_next(library, ui.lang));
+            (0..LINKS_PER_BATCH).for_each(|_| self.list.check_next(library, ui.lang));
             let link = ctx.link().clone();
-            self.next_turn = (self.list.waiting() > 0).then(|| Timeout::new(0, move || link.send_message(Msg::Turn)));
+            self.next_batch =
+                (self.list.waiting() > 0).then(|| Timeout::new(0, move || link.send_message(Msg::CheckNext)));
         }
         true
     }
 
-    /// The puzzles have arrived, or another language.
+    /// The library has loaded or the language has changed.
     fn changed(&mut self, ctx: &Context<Class>, _: &Props) -> bool {
         Component::update(self, ctx, Msg::Edited)
     }

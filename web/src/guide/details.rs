@@ -1,4 +1,4 @@
-//! The details of what is selected, over the guide: one file for each kind of thing.
+//! The details of the selection, shown over the guide. Each kind of selection has its own file.
 
 mod client;
 mod entry;
@@ -20,12 +20,12 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::ui::Ui;
+use crate::ui::{Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) details: Option<Rc<Details>>,
-    /// For the details of a write, where the logs have no place of their own.
+    /// Shown in a write's details if the log table is hidden.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether something else was open before.
     pub(crate) can_go_back: bool,
@@ -53,8 +53,8 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to the next stage of a write, or else to the last one, once so many of them are shown as done: a slow browser
-/// renders the details some frames later than what is around them.
+/// Scrolls to a write's next stage (or its last), once `done` stages are rendered as done: a slow browser renders the
+/// details a few frames after their surroundings.
 pub(crate) fn show_stage(root: &Element, done: usize) {
     const TRIES_MAX: u32 = 20;
     try_to_show_stage(root, done, TRIES_MAX);
@@ -69,7 +69,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
         Timeout::new(AGAIN_AFTER_MS, move || try_to_show_stage(&root, done, tries - 1)).forget();
         return;
     }
-    let find = |selector| root.query_selector(selector).ok().flatten();
+    let find = |selector| dom::find(root, selector);
     let (Some(panel), Some(stage)) = (
         find(".write-details"),
         find(".write-details :is([aria-current], li:last-child)"),
@@ -77,7 +77,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
         return;
     };
     if stage.get_attribute("aria-current").is_none() {
-        // Where there is little room, what has become of the write takes the place of the stages.
+        // If space is tight, the write's outcome takes priority over its stages.
         panel.set_scroll_top(0);
         let fate = find(".write-details .fate").map_or(0.0, |fate| fate.get_bounding_client_rect().bottom());
         if panel.get_bounding_client_rect().bottom() - fate < LEAST_ROOM_PX {
@@ -103,32 +103,29 @@ fn whole_stages(panel: &Element, top: f64, by: f64) -> f64 {
     let Ok(stages) = panel.query_selector_all("li") else {
         return by;
     };
-    let stages = (0..stages.length()).filter_map(|place| stages.item(place)?.dyn_into::<Element>().ok());
+    let stages = (0..stages.length()).filter_map(|index| stages.item(index)?.dyn_into::<Element>().ok());
     let mut above = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
     above.find(|&above| above >= by).unwrap_or(by)
 }
 
 fn heading(props: &Props, title: Html, buttons: Html) -> Html {
-    heading_of(props.can_go_back, title, buttons, &props.ui)
+    panel_heading(props.can_go_back, title, buttons, &props.ui)
 }
 
-/// The first line of what lies over the guide: the way back, what it is, what can be done with it, and what closes it.
-pub(crate) fn heading_of(can_go_back: bool, title: Html, buttons: Html, ui: &Ui) -> Html {
-    let button = |text: String, class: &'static str, sign: &'static str, action: Action| {
-        html! { <button {class} aria-label={text.clone()} title={text} onclick={ui.click(action)}>{ sign }</button> }
-    };
+/// The heading of a panel over the guide: back button, title, actions and close button.
+pub(crate) fn panel_heading(can_go_back: bool, title: Html, buttons: Html, ui: &Ui) -> Html {
     html! {
         <div class="heading">
-            if can_go_back { { button(controls::back().text(ui.lang), "icon plain back", "←", Action::Back) } }
+            if can_go_back { { ui.icon_button(&controls::back(), "icon plain back", "←", Action::Back) } }
             <h2>{ title }</h2>
             { buttons }
-            { button(controls::close().text(ui.lang), "icon plain close", "×", Action::Select(Selection::Nothing)) }
+            { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Select(Selection::Nothing)) }
         </div>
     }
 }
 
 /// An event, with a button that goes to its time.
-pub(crate) fn line_of(line: &Line, ui: &Ui) -> Html {
+pub(crate) fn event_item(line: &Line, ui: &Ui) -> Html {
     let event = line.event;
     let on_click = ui.click(Action::GoToEvent { event });
     let (when, what) = (controls::clock(line.at_us).text(ui.lang), line.what.text(ui.lang));

@@ -1,4 +1,4 @@
-//! The guide through an example: a caption at each stop, what to look at, and the way on.
+//! The guide to an example: each stop's caption, what to look at, and the navigation buttons.
 
 use std::rc::Rc;
 
@@ -27,41 +27,36 @@ pub(crate) struct Props {
     pub(crate) library: Option<Rc<Library>>,
     /// The logs, if they cannot be seen beside the caption.
     pub(crate) logs: Option<Rc<[LogRow]>>,
-    /// Whether a lesson says what comes after it.
+    /// Whether a lesson continues after this example.
     pub(crate) lesson_goes_on: bool,
     pub(crate) ui: Ui,
 }
 
-/// The panel.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let example = &open.example;
+    let has_questions = example.stops.iter().any(|stop| stop.choices().is_some());
     let class = classes!(
         "example",
         open.has_left.then_some("left"),
         open.is_tour().then_some("tour"),
-        example
-            .stops
-            .iter()
-            .any(|stop| stop.choices().is_some())
-            .then_some("asks")
+        has_questions.then_some("asks")
     );
     let steps = open.steps();
-    let close = words::close().text(ui.lang);
     html! {
         <section {class} role="tabpanel" aria-label={words::example().text(ui.lang)}>
             <div class="progress">
-                { for (0..steps).map(|place| {
-                    let name = words::step_of(place as u64 + 1, steps as u64).text(ui.lang);
-                    let class = (place < open.reached).then_some("reached");
-                    html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(place))} /> }
+                { for (0..steps).map(|index| {
+                    let name = words::step_of(index as u64 + 1, steps as u64).text(ui.lang);
+                    let class = (index < open.reached).then_some("reached");
+                    html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(index))} /> }
                 }) }
                 if open.kind == Kind::Puzzle {
                     <button class="plain" onclick={ui.click(Action::GoToStop(0))}>{ practice::solve_yourself().text(ui.lang) }</button>
                 } else if !open.is_tour() && !open.has_left {
                     <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
                 }
-                <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
+                { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample) }
             </div>
             <div class={classes!("said", open.stop().map(|_| "told"), is_compared(open).then_some("compared"))}>
                 <h2>{ example.title.to_string() }if open.kind == Kind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>
@@ -71,19 +66,19 @@ pub(crate) fn view(props: &Props) -> Html {
                     <div aria-live="polite">{ caption(props) }</div>
                 }
             </div>
-            // Outside of what scrolls, so that it is always in sight.
+            // Outside the scrolling area, so that it is always visible.
             if let Some(hint) = open.hint { <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.lang) }</p> }
             { buttons(props) }
         </section>
     }
 }
 
-/// Whether it shows how it ends without and with a rule. That includes the logs, and needs the room.
+/// Whether the outcomes with and without a rule are shown. That table includes the logs and needs the space.
 fn is_compared(open: &OpenExample) -> bool {
     open.reached == open.example.stops.len() && !open.example.outcomes.is_empty()
 }
 
-/// What is said at the stop. At the last one, also the answers to the questions that the example is about.
+/// The stop's caption. The last stop also answers the example's questions.
 fn caption(props: &Props) -> Html {
     let Props { open, ui, logs, .. } = props;
     let is_last = open.reached == open.example.stops.len();
@@ -115,7 +110,7 @@ fn caption(props: &Props) -> Html {
     }
 }
 
-/// Whether the user has guessed what this caption says.
+/// Says whether the user's prediction for this stop was right.
 fn verdict(props: &Props) -> Option<Html> {
     let Props { open, ui, .. } = props;
     let guess = props.guess.filter(|_| !open.is_running)?;
@@ -123,13 +118,13 @@ fn verdict(props: &Props) -> Option<Html> {
     Some(prediction::verdict(all, guess, right, ui.lang))
 }
 
-/// After the last example of a course: all that it has answered, each with a way back.
+/// After a course's last example: the questions it answered, each linking to its example.
 fn end_of_course(props: &Props) -> Option<Html> {
     let Props { open, ui, .. } = props;
     let course = props.library.as_ref()?.course_that_ends_with(&open.example.id)?;
     let item = |example: &Rc<Example>| {
         let (question, answer) = example.questions.first()?;
-        Some(html! { <li>{ to_example(props, example, question.to_string()) }{ " " }{ answer.to_string() }</li> })
+        Some(html! { <li>{ example_button(props, example, question.to_string()) }{ " " }{ answer.to_string() }</li> })
     };
     Some(html! {
         <section class="end">
@@ -139,7 +134,7 @@ fn end_of_course(props: &Props) -> Option<Html> {
     })
 }
 
-fn to_example(props: &Props, example: &Rc<Example>, name: String) -> Html {
+fn example_button(props: &Props, example: &Rc<Example>, name: String) -> Html {
     let on_click = props.ui.click(Action::OpenExample {
         example: example.clone(),
         stop: 0,
@@ -147,7 +142,7 @@ fn to_example(props: &Props, example: &Rc<Example>, name: String) -> Html {
     html! { <button onclick={on_click}>{ name }</button> }
 }
 
-/// How it ends without the rule and with it, side by side.
+/// The outcomes without and with the rule, side by side.
 fn outcomes(example: &Example, lang: Lang) -> Html {
     let is_on = example.has_rule_on();
     if example.outcomes.is_empty() {
@@ -198,23 +193,23 @@ fn buttons(props: &Props) -> Html {
             </div>
         };
     }
-    let on = match open.stop() {
+    let forward = match open.stop() {
         _ if open.is_running => words::skip(),
         _ if open.is_tour() => words::show_me(),
         Some(stop) if stop.is_question => words::show_answer(),
         _ => words::next(),
     };
-    // In the tour, the way on is what the user does.
+    // In the tour, the user advances by acting, so the button is not emphasised.
     let class = (!open.is_tour()).then_some("primary");
     html! {
         <div class="ways">
-            // The way on comes first, so that it stays under the pointer.
+            // The forward button comes first, so that it stays under the pointer.
             if reached < stops {
-                <button {class} onclick={ui.click(Action::NextStop)}>{ on.text(ui.lang) }</button>
+                <button {class} onclick={ui.click(Action::NextStop)}>{ forward.text(ui.lang) }</button>
             } else if props.lesson_goes_on && open.example.with_rule.is_none() {
                 <button class="primary" onclick={ui.click(LessonIntent::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
             } else {
-                { for what_follows(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
+                { for suggested_next(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {
                     <button {class} onclick={ui.click(Action::OpenExample { example, stop: 0 })}>{ name }</button>
                 }) }
             }
@@ -228,8 +223,8 @@ fn buttons(props: &Props) -> Html {
     }
 }
 
-/// The examples that are best seen after this one, each with the name of its button.
-fn what_follows(props: &Props) -> Vec<(String, Rc<Example>)> {
+/// The examples to suggest next, each with its button's label.
+fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
     let (example, lang) = (&props.open.example, props.ui.lang);
     if let Some(variant) = &example.with_rule {
         return vec![(words::same_with_rule().text(lang), variant.clone())];
@@ -245,12 +240,10 @@ fn what_follows(props: &Props) -> Vec<(String, Rc<Example>)> {
         return tour.into_iter().chain(rules).collect();
     }
     let next = library.after(&example.id);
-    next.map(|next| (words::next_example(&next.title).text(lang), next))
-        .into_iter()
-        .collect()
+    Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(lang), next)))
 }
 
-/// For an example with its rule on: the one without it.
+/// The variant of this example with its rule switched off.
 fn without_rule(props: &Props) -> Option<Rc<Example>> {
     let example = &props.open.example;
     props.library.as_ref()?.without_rule(example)
@@ -263,19 +256,17 @@ pub(crate) struct HighlightsProps {
     pub(crate) at: Option<(Vec<u64>, Vec<u64>)>,
 }
 
-/// Marks in the ring around what the caption points at.
+/// Highlights the servers and clients that the caption refers to.
 pub(crate) fn highlights(props: &HighlightsProps) -> Html {
     let Some((servers, clients)) = &props.at else {
         return Html::default();
     };
     let ring = Ring::new(props.servers);
-    let places = servers
-        .iter()
-        .filter_map(|&server| ring.places.get(server as usize - 1));
+    let centres = servers.iter().filter_map(|&id| ring.places.get(id as usize - 1));
     let clients = clients.iter().map(|&client| client_place(client));
     html! {
         <svg class="highlights" viewBox={view_box()} aria-hidden="true">
-            { for places.map(|at| html! {
+            { for centres.map(|at| html! {
                 <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 17.0).to_string()} pathLength="360" />
             }) }
             // A circle would cross the line below a client.

@@ -1,5 +1,5 @@
-//! The figure of the rules: each clause with its switch, lit while it acts, and below them the lines of `raft-core` that
-//! did it.
+//! The figure of the rules: each clause has a switch and lights up when it applies. Below the clauses are the lines of
+//! `raft-core` that ran.
 //!
 //! Nothing here is a live region, and the names of the switches never change: the announcer tells what happens.
 
@@ -19,12 +19,11 @@ use crate::ui::{Intent, Part, Ui, dom};
 pub(crate) struct Props {
     pub(crate) lights: Rc<Lights>,
     pub(crate) cluster: Rc<Cluster>,
-    /// The clause under the pointer or the focus. Its lines are shown instead of those that act.
+    /// The hovered or focused clause. Its source is shown instead of the active clause's.
     pub(crate) pointed: Option<Clause>,
     /// Why the open puzzle allows no switch.
     pub(crate) refusal: Option<Text>,
     pub(crate) is_readonly: bool,
-    /// Whether a tab shows it.
     pub(crate) is_in_tab: bool,
     pub(crate) ui: Ui,
 }
@@ -82,7 +81,7 @@ fn row(row: &Row) -> Html {
     let point = move || Intent::PointAtClause(Some(clause));
     let on_click =
         ui.click(switched.map_or_else(point, |rule| Action::Do(Command::SetRule { rule, on: !is_on }).into()));
-    // After a click the focus stays, but the reader wants to see what acts.
+    // A click leaves the focus here, but the reader wants to see the active clause.
     let on_focus = ui.on_some(move |event: FocusEvent| dom::closest(&event, ".clause:focus-visible").map(|_| point()));
     let class = classes!(
         "clause",
@@ -123,7 +122,7 @@ fn short_names(light: &Light, lang: Lang) -> String {
     }
 }
 
-/// Who has followed which clause, and the lines that did it.
+/// Which servers applied which clause, and the source lines that ran.
 fn quote(props: &Props) -> Html {
     let (lights, lang) = (&*props.lights, props.ui.lang);
     let light = props.pointed.map_or(lights.quoted.as_ref(), |clause| lights.of(clause));

@@ -1,5 +1,5 @@
-//! The first steps, for new visitors: one sentence, and four things to try. Each says what comes next in it, and is
-//! ticked off once it has been done, by whichever way; a click on it does it. The tour and the puzzles come after them.
+//! The first steps for new visitors: one sentence and four things to try. Each step shows what to do next and is ticked
+//! off however it was done; clicking a step performs it. The tour and the puzzles follow.
 
 use playground_text::{Text, examples as example_words, first_steps as words, practice};
 use raft_playground::model::Scene;
@@ -16,48 +16,46 @@ use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: Words,
-    pub(crate) done: [bool; 4],
-    /// Whether time stands, and nobody leads.
-    pub(crate) needs_play: bool,
-    /// Whether the key for a crash would crash the leader.
-    pub(crate) is_leader_marked: bool,
-    pub(crate) ui: Ui,
-    /// The step of the tour at which the user left it.
-    pub(crate) tour_step: usize,
-}
-
-/// What depends on the cluster, and on what the user has done to it.
-#[derive(PartialEq)]
-pub(crate) struct Words {
     heading: Heading,
-    /// For each step that has begun: what comes next in it, or what it has shown.
-    steps: [Option<Text>; 4],
+    /// For each step that has begun: what to do next, or what it has shown.
+    progress: [Option<Text>; 4],
+    done: [bool; 4],
+    /// Whether time is paused and there is no leader.
+    needs_play: bool,
+    /// Whether the crash key would crash the leader.
+    is_leader_marked: bool,
+    /// The step at which the user left the tour.
+    tour_step: usize,
+    ui: Ui,
 }
 
-/// What the servers are doing: a heading, what follows it and whether that is short, and more.
+/// What the servers are doing: a title, the next sentence with whether it is short, and an optional further sentence.
 type Heading = (Text, (Text, bool), Option<Text>);
 
-impl Words {
-    /// `has_logs`: whether the logs are in sight, and not in a tab of their own.
-    pub(crate) fn of(scene: &Scene, has_logs: bool) -> Words {
+impl Props {
+    /// `has_logs` is whether the logs are visible rather than in their own tab.
+    pub(crate) fn new(scene: &Scene, has_logs: bool, tour_step: usize, ui: Ui) -> Props {
         let written = if has_logs {
             words::written()
         } else {
             words::written_in_tab()
         };
         let shown = [written, words::crashed(), words::split(), words::went_back()];
-        Words {
-            heading: what_is_on(scene),
-            steps: std::array::from_fn(|place| progress(scene.first_steps[place], shown[place].clone())),
+        Props {
+            heading: heading(scene),
+            progress: std::array::from_fn(|index| progress(scene.first_steps[index], shown[index].clone())),
+            done: scene.first_steps.map(|step| step.is_done),
+            needs_play: scene.leaders.is_empty() && !scene.playing,
+            is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
+            tour_step,
+            ui,
         }
     }
 }
 
-/// The panel.
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let (heading, next, more) = &props.words.heading;
+    let (heading, next, more) = &props.heading;
     let tour_step = props.tour_step;
     let tour = match tour_step {
         2..=TOUR_STEPS => example_words::go_on_with_tour(tour_step as u64),
@@ -65,7 +63,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     html! {
         <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
-            // On a phone the paragraph has no room, but one line of it has.
+            // On a phone there is room for only one line of the paragraph.
             <h2>{ heading.text(ui.lang) }if next.1 { <small>{ next.0.text(ui.lang) }</small> }</h2>
             <p>
                 { next.0.text(ui.lang) }
@@ -73,7 +71,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 if props.needs_play { { words::press_play().text(ui.lang) } }
             </p>
             <ol role="list">
-                { for (0..props.done.len()).map(|place| step(props, place)) }
+                { for (0..props.done.len()).map(|index| step(props, index)) }
             </ol>
             <div class="then">
                 { practice::then().text(ui.lang) }
@@ -86,11 +84,10 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// A step: what comes next in it, or what it has shown. A click does it.
-fn step(props: &Props, place: usize) -> Html {
-    let (lang, is_done) = (props.ui.lang, props.done[place]);
-    // Beside it stands how else it can be done.
-    let (what, how) = match (&props.words.steps[place], place) {
+fn step(props: &Props, index: usize) -> Html {
+    let (lang, is_done) = (props.ui.lang, props.done[index]);
+    // `how` names another way to perform the step.
+    let (what, how) = match (&props.progress[index], index) {
         (Some(progress), _) => (progress.clone(), None),
         (None, 0) => (words::write(), WRITE.shortcut()),
         (None, 1) => (
@@ -102,7 +99,7 @@ fn step(props: &Props, place: usize) -> Html {
     };
     html! {
         <li>
-            <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(place))}>
+            <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(index))}>
                 { goals::tick(is_done, lang) }
                 <span>{ what.text(lang) }</span>
                 if let Some(how) = how { <small>{ how }</small> }
@@ -111,7 +108,7 @@ fn step(props: &Props, place: usize) -> Html {
     }
 }
 
-fn who_leads(scene: &Scene) -> Heading {
+fn leader_heading(scene: &Scene) -> Heading {
     match scene.leaders.first() {
         Some(&leader) => (
             words::heading_led(leader),
@@ -122,7 +119,7 @@ fn who_leads(scene: &Scene) -> Heading {
     }
 }
 
-fn what_is_on(scene: &Scene) -> Heading {
+fn heading(scene: &Scene) -> Heading {
     let is_violated = scene.properties.iter().any(|property| property.violation.is_some());
     let (heading, next) = match (scene.first_steps[2].stage, &*scene.leaders) {
         _ if is_violated => (words::heading_violated(), words::see_violation()),
@@ -142,12 +139,12 @@ fn what_is_on(scene: &Scene) -> Heading {
             return (words::heading_healed(new, old), (words::intro_healed(old), false), None);
         }
         (_, &[new, old, ..]) => return (words::heading_split(new, old), (words::intro_split(old), false), None),
-        _ => return who_leads(scene),
+        _ => return leader_heading(scene),
     };
     (heading, (next, true), None)
 }
 
-/// What comes next in a step that has begun, or else what it has `shown`.
+/// What to do next in a step that has begun, or what it has `shown` once it is done.
 fn progress(FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
     Some(match stage {
         Stage::Heal => words::heal(),

@@ -1,4 +1,4 @@
-//! Goals with their ticks, and the hint at what to do next: the same in the first steps, the tour and the puzzles.
+//! Goals with tick marks and the hint on what to do next, shared by the first steps, the tour and the puzzles.
 
 use std::rc::Rc;
 
@@ -38,8 +38,8 @@ pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], lang: Lang) -> Html {
     }
 }
 
-/// The classes of the playground by which the style points at the buttons that a hint asks for.
-pub(crate) fn points_at(hint: Hint) -> Option<&'static str> {
+/// The playground's CSS classes that highlight the buttons a hint asks for.
+pub(crate) fn hint_classes(hint: Hint) -> Option<&'static str> {
     Some(match hint {
         Hint::Play | Hint::PlayBeforeWriting => "to-play",
         Hint::Write => "to-write",

@@ -1,5 +1,5 @@
-//! What Raft guarantees, and whether it has held; what has occurred in this history; and the seed, with which anybody can
-//! create the same cluster.
+//! The panel that lists Raft's guarantees and whether they hold, what has occurred in this history, and the seed that
+//! reproduces the cluster.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use raft_playground::model::{Property, Seen, Selection, Violation};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use crate::guide::details::{heading_of, line_of};
+use crate::guide::details::{event_item, panel_heading};
 use crate::ui::Ui;
 
 #[derive(PartialEq)]
@@ -21,16 +21,14 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The panel, over the guide.
 pub(crate) fn view(props: &Props) -> Html {
     let lang = props.ui.lang;
     let title = controls::guarantees().text(lang);
-    // What is violated comes first.
     let violated = props.properties.iter().filter(|property| property.violation.is_some());
     let held = props.properties.iter().filter(|property| property.violation.is_none());
     html! {
         <section class="panel guarantees" aria-label={title.clone()}>
-            { heading_of(props.can_go_back, html! { title }, Html::default(), &props.ui) }
+            { panel_heading(props.can_go_back, html! { title }, Html::default(), &props.ui) }
             <ul role="list">{ for violated.chain(held).map(|property| item(property, props)) }</ul>
             <details>
                 <summary>{ words::seen_here().text(lang) }</summary>
@@ -62,7 +60,7 @@ fn item(property: &Property, props: &Props) -> Html {
                     <p>{ words::violated_at(violation.at_us).text(lang) }</p>
                     <p>{ violation.facts.sentence(lang) }</p>
                     if !violation.answers.is_empty() {
-                        <ol class="answers">{ for violation.answers.iter().map(|line| line_of(line, &props.ui)) }</ol>
+                        <ol class="answers">{ for violation.answers.iter().map(|line| event_item(line, &props.ui)) }</ol>
                     }
                     { cause(violation, props) }
                 </div>

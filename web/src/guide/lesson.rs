@@ -1,28 +1,28 @@
-//! The lesson that is being held, or the task of homework: it stands above the guide, whichever tab that shows.
+//! The current lesson or homework task, shown above the guide on every tab.
 
 use std::rc::Rc;
 
-use playground_text::{Text, lesson as words};
+use playground_text::lesson as words;
 use raft_playground::lesson::Held;
 use raft_playground::model::example::Library;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::menus::share::{self, Shared};
+use crate::menus::share::{self, ShareStatus};
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
-/// What a class has to read, in its order.
+/// The texts that a class reads, in order.
 const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
-/// Less than this below the edge is only a margin, in pixels.
+/// Overflow smaller than this is just a margin.
 const UNREAD_PX_MIN: i32 = 12;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) held: Held,
     pub(crate) library: Option<Rc<Library>>,
-    pub(crate) shared: Shared,
+    pub(crate) shared: ShareStatus,
     pub(crate) ui: Ui,
 }
 
@@ -48,10 +48,10 @@ pub(crate) fn view(props: &Props) -> Html {
             <div class="head">
                 <div aria-live="polite"><b>{ label.text(ui.lang) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
                 if !is_homework {
-                    { icon("‹", &words::backward(), LessonIntent::Backward.into(), ui) }
-                    { icon("›", &words::forward(), LessonIntent::Forward.into(), ui) }
+                    { ui.icon_button(&words::backward(), "icon", "‹", LessonIntent::Backward) }
+                    { ui.icon_button(&words::forward(), "icon", "›", LessonIntent::Forward) }
                 }
-                { icon("✕", &close, LessonIntent::Close.into(), ui) }
+                { ui.icon_button(&close, "icon", "✕", LessonIntent::Close) }
             </div>
             <p class="words-of-author scroller" {lang} aria-live="polite" tabindex={(!moment.note.is_empty()).then_some("0")}
                 hidden={moment.note.is_empty()}>{ moment.note.to_string() }</p>
@@ -60,12 +60,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-fn icon(sign: &'static str, name: &Text, intent: Intent, ui: &Ui) -> Html {
-    let name = name.text(ui.lang);
-    html! { <button class="icon" title={name.clone()} aria-label={name} onclick={ui.click(intent)}>{ sign }</button> }
-}
-
-/// A line for each moment, which leads there.
+/// A progress bar with one button per moment.
 fn progress(props: &Props) -> Html {
     let Props { held, ui, .. } = props;
     let moments = held.lesson().moments.iter().zip(held.ticked()).enumerate();
@@ -93,7 +88,7 @@ fn progress(props: &Props) -> Html {
     }
 }
 
-/// The link has the task and all that the student has done.
+/// The link contains the task and everything the student has done.
 fn hand_in(props: &Props) -> Html {
     let ui = &props.ui;
     html! {
@@ -109,8 +104,8 @@ fn texts(root: &Element) -> impl Iterator<Item = Element> {
     TEXTS.into_iter().filter_map(|text| root.query_selector(text).ok()?)
 }
 
-/// Shows more of a text that is too long for its place, because a remote cannot scroll. Returns whether there was more.
-pub(crate) fn scroll_on(root: &Element, is_forward: bool) -> bool {
+/// Scrolls an overflowing text by most of a page, since a remote cannot scroll. Returns whether anything moved.
+pub(crate) fn scroll_page(root: &Element, is_forward: bool) -> bool {
     texts(root).any(|text| {
         let (before, height) = (text.scroll_top(), text.client_height());
         if !is_forward {

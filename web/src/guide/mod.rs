@@ -1,4 +1,4 @@
-//! The panel beside the ring that explains: its tabs, and the details that open over them.
+//! The explanatory panel beside the ring: its tabs, and the details that open over them.
 
 pub(crate) mod class;
 pub(crate) mod details;

@@ -1,5 +1,5 @@
-//! The focus when something opens over the guide. The style sheet hides what it covers, see `details.css`: so the focus goes
-//! into what has opened, and back when that is closed. And when a render removes what has the focus, it stays nearby.
+//! Manages the focus when a panel opens over the guide. `details.css` hides whatever the panel covers, so the focus
+//! moves into the panel and returns when it closes. If a render removes the focused element, the focus stays nearby.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -25,17 +25,17 @@ pub(crate) struct PanelFocus {
     before: Option<(Element, Option<Element>)>,
 }
 
-/// Whether something lies over the guide.
+/// Whether a panel covers the guide.
 pub(crate) fn has_panel(scene: &Scene) -> bool {
     has_details(scene) || scene.prediction().is_some()
 }
 
-/// Whether the user has opened something there.
+/// Whether the user has opened a panel over the guide.
 pub(crate) fn has_details(scene: &Scene) -> bool {
     scene.details.is_some() || scene.selection == Selection::Guarantees || scene.branch_list.is_some()
 }
 
-/// Messages and links are opened to do something to them, and their buttons are far from the ring. So are those of a question.
+/// Message, link and prediction panels are opened in order to act, and their buttons are far from the ring.
 fn takes_focus(scene: &Scene) -> bool {
     matches!(scene.details.as_deref(), Some(Details::Message(_) | Details::Link(_))) || scene.prediction().is_some()
 }
@@ -48,7 +48,6 @@ impl PanelFocus {
         }
     }
 
-    /// The scene was rendered.
     pub(crate) fn rendered(&mut self, root: &Element, scene: &Scene) {
         self.follow_panel(root, scene);
         let Some((element, part)) = self.before.take() else {
@@ -61,11 +60,8 @@ impl PanelFocus {
         if !is_lost {
             return;
         }
-        let find = |selector| root.query_selector(selector).ok().flatten();
-        let near = part
-            .filter(|part| part.is_connected())
-            .or_else(|| find(PANEL))
-            .or_else(|| find("[role=tabpanel]"));
+        let panel = || dom::find(root, PANEL).or_else(|| dom::find(root, "[role=tabpanel]"));
+        let near = part.filter(|part| part.is_connected()).or_else(panel);
         if let Some(near) = &near {
             let _ = near.set_attribute("tabindex", "-1");
         }
@@ -73,23 +69,19 @@ impl PanelFocus {
     }
 
     /// Another scene is about to be rendered.
-    pub(crate) fn note(&mut self, root: Option<&Element>, before: &Scene, after: &Scene) {
+    pub(crate) fn before_scene_change(&mut self, root: Option<&Element>, before: &Scene, after: &Scene) {
         let opens = has_panel(after);
         let is_new_card = takes_focus(after) && before.selection != after.selection;
         if has_panel(before) == opens && !is_new_card {
             return;
         }
         let focused = root.and_then(focused);
-        let is_in = |area: &str| {
-            focused
-                .as_ref()
-                .is_some_and(|it| matches!(it.closest(area), Ok(Some(_))))
-        };
+        let is_in = |area| focused.as_ref().is_some_and(|element| dom::is_inside(element, area));
         let is_in_panel = is_in(PANEL);
         if opens {
             self.has_changed = (is_new_card || is_in(".body")) && !is_in_panel;
             if self.has_changed {
-                // An item of a menu is hidden by then: the button of the menu stands for it.
+                // A menu item is hidden by then, so the focus returns to the menu's button instead.
                 let menu = focused.as_ref().and_then(|it| it.closest(".popover").ok()?);
                 self.opener = menu
                     .and_then(|menu| menu.previous_element_sibling())
@@ -107,10 +99,9 @@ impl PanelFocus {
             return;
         }
         if !has_panel(scene) {
-            self.opener
-                .take()
-                .into_iter()
-                .for_each(|opener| move_back(root, opener, TRIES_MAX));
+            if let Some(opener) = self.opener.take() {
+                move_back(root, opener, TRIES_MAX);
+            }
         } else if let Some(opener) = self.opener.clone() {
             self.moves_in.set(takes_focus(scene));
             move_into_panel(root, opener, Rc::clone(&self.moves_in), TRIES_MAX);
@@ -118,9 +109,9 @@ impl PanelFocus {
     }
 }
 
-/// A slow browser renders the panel some frames later than what is around it.
+/// Retries, because a slow browser renders the panel a few frames after its surroundings.
 fn move_into_panel(root: &Element, opener: Element, moves_in: Rc<Cell<bool>>, tries: u32) {
-    let Some(panel) = root.query_selector(PANEL).ok().flatten() else {
+    let Some(panel) = dom::find(root, PANEL) else {
         return try_again(root, tries, move |root, tries| {
             move_into_panel(root, opener, moves_in, tries);
         });
@@ -140,7 +131,7 @@ fn move_back(root: &Element, opener: Element, tries: u32) {
     if focused(root).as_ref() != Some(&opener)
         && let Ok(Some(tab)) = root.query_selector(".tabs [aria-selected=true]")
     {
-        // What opened the panel is gone, or has been done.
+        // The opener has been removed or disabled.
         focus_without_scrolling(&tab);
     }
 }

@@ -1,5 +1,4 @@
-//! Predictions: the choices below a question, what is said of the guess, and the panel for a question about the running
-//! cluster.
+//! Predictions: a question's choices, the verdict on the guess, and the panel for questions about the running cluster.
 
 use playground_text::{Lang, controls, practice as words};
 use raft_playground::model::practice::{Prediction, Reply};
@@ -8,12 +7,12 @@ use yew::prelude::*;
 
 use crate::ui::Ui;
 
-/// A button for each choice. After a guess they stay in their places until the answer is there.
+/// A button for each choice. After a guess, the buttons remain until the answer is shown.
 pub(crate) fn choices(all: &[impl AsRef<str>], guess: Option<usize>, reply: fn(usize) -> Reply, ui: &Ui) -> Html {
     html! {
         <div class="choices" role="group" aria-label={words::your_guess().text(ui.lang)}>
-            { for all.iter().enumerate().map(|(place, choice)| html! {
-                <button aria-pressed={guess.map(|guess| (guess == place).to_string())} onclick={ui.click(Action::Reply(reply(place)))}>
+            { for all.iter().enumerate().map(|(index, choice)| html! {
+                <button aria-pressed={guess.map(|guess| (guess == index).to_string())} onclick={ui.click(Action::Reply(reply(index)))}>
                     { choice.as_ref().to_owned() }
                 </button>
             }) }
@@ -30,16 +29,15 @@ pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, lang:
     html! { <p {class}><span aria-hidden="true">{ sign }</span>{ words.text(lang) }</p> }
 }
 
-/// The panel. It lies over the guide.
 pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
     let all: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.lang)).collect();
-    let (question, close) = (prediction.question.text(ui.lang), controls::close().text(ui.lang));
+    let question = prediction.question.text(ui.lang);
     html! {
         <section class="panel prediction" aria-label={question.clone()}>
             <div class="heading">
                 <h2>{ words::what_next().text(ui.lang) }</h2>
                 <button class="plain" onclick={ui.click(Action::Reply(Reply::ToggleQuestions))}>{ words::stop_asking().text(ui.lang) }</button>
-                <button class="icon plain close" aria-label={close.clone()} title={close} onclick={ui.click(Action::Reply(Reply::Dismiss))}>{ "×" }</button>
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(Reply::Dismiss)) }
             </div>
             <p class="question">{ question }</p>
             <div aria-live="polite">

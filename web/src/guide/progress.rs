@@ -1,4 +1,4 @@
-//! How far long work is, with a button that cancels it. It takes the place of the guide.
+//! A job's progress and its cancel button, shown in place of the guide.
 
 use playground_text::{Text, examples};
 use yew::prelude::*;

@@ -1,5 +1,5 @@
-//! A puzzle while the reader works on it: the task, the goals, the moves and a hint; once it is solved, why that worked.
-//! Its solution is shown like any example.
+//! A puzzle in progress: its task, goals, moves and hint, and the explanation once it is solved. The model solution is
+//! shown like any other example.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::goals;
-use crate::menus::share::{self, Shared};
+use crate::menus::share::{self, ShareStatus};
 use crate::ui::solved::Solved;
 use crate::ui::{Intent, Ui};
 
@@ -23,11 +23,10 @@ pub(crate) struct Props {
     pub(crate) percents: Vec<u8>,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) solved: Solved,
-    pub(crate) shared: Shared,
+    pub(crate) shared: ShareStatus,
     pub(crate) ui: Ui,
 }
 
-/// The panel.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, attempt, ui, .. } = props;
     let (example, lang) = (&open.example, ui.lang);
@@ -35,13 +34,12 @@ pub(crate) fn view(props: &Props) -> Html {
         return Html::default();
     };
     let is_solved = matches!(attempt.outcome, Outcome::Solved { .. });
-    let close = examples::close().text(lang);
     html! {
         <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
             <div class="progress">
                 <span class="number">{ number(props).text(lang) }</span>
                 if let Outcome::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
-                <button class="icon close" title={close.clone()} aria-label={close} onclick={ui.click(Action::CloseExample)}>{ "✕" }</button>
+                { ui.icon_button(&examples::close(), "icon close", "✕", Action::CloseExample) }
             </div>
             <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
                 <h2>{ example.title.to_string() }</h2>
@@ -50,7 +48,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     if let Outcome::Solved { moves } = attempt.outcome {
                         <p class="result">
                             <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(lang) }</b>
-                            { " " }<span>{ compared(moves, puzzle.moves).text(lang) }</span>
+                            { " " }<span>{ compare_with_best(moves, puzzle.moves).text(lang) }</span>
                         </p>
                         <p>{ end.text.to_string() }</p>
                         if attempt.is_from_link { <p class="may">{ words::link_checked().text(lang) }</p> }
@@ -61,23 +59,23 @@ pub(crate) fn view(props: &Props) -> Html {
                 { goals::list(task.goals(), &props.percents, lang) }
                 if !is_solved { <p class="may">{ words::you_may(attempt.allowed.clone()).text(lang) }</p> }
             </div>
-            // Outside of what scrolls, so that it is always in sight.
-            <div class="news" role="status">{ news(props) }</div>
+            // Outside the scrolling area, so that it is always visible.
+            <div class="news" role="status">{ feedback(props) }</div>
             <div class="ways">{ for buttons(props, !puzzle.hint.is_empty()) }</div>
         </section>
     }
 }
 
-/// "Puzzle 3 of 16", or just "Puzzle" for somebody's own.
+/// "Puzzle 3 of 16", or just "Puzzle" for a user's own.
 fn number(props: &Props) -> Text {
     let all = || props.library.iter().flat_map(|library| library.puzzles());
-    let place = all().position(|puzzle| puzzle.id == props.open.example.id);
-    place.map_or_else(words::puzzle, |place| {
-        words::puzzle_of(place as u64 + 1, all().count() as u64)
+    let index = all().position(|puzzle| puzzle.id == props.open.example.id);
+    index.map_or_else(words::puzzle, |index| {
+        words::puzzle_of(index as u64 + 1, all().count() as u64)
     })
 }
 
-fn compared(moves: u64, fewest: u64) -> Text {
+fn compare_with_best(moves: u64, fewest: u64) -> Text {
     match moves.cmp(&fewest) {
         Ordering::Less => words::shorter_than_known(fewest),
         Ordering::Equal => words::fewest_known(),
@@ -85,14 +83,14 @@ fn compared(moves: u64, fewest: u64) -> Text {
     }
 }
 
-/// What has come of the last thing that the reader did.
-fn news(props: &Props) -> Html {
+/// Feedback on the reader's last action.
+fn feedback(props: &Props) -> Html {
     let Props { open, attempt, ui, .. } = props;
-    let (class, news) = match (&attempt.refusal, &attempt.outcome) {
+    let (class, feedback) = match (&attempt.refusal, &attempt.outcome) {
         (Some(why), _) => ("refusal", Some(why.clone())),
         (_, Outcome::Void(why)) if attempt.is_from_link => ("refusal", Some(words::link_does_not_count(why.clone()))),
         (_, Outcome::Void(why)) => ("refusal", Some(words::does_not_count(why.clone()))),
-        (_, Outcome::Solved { .. }) if props.shared != Shared::Nothing => return share::result(&props.shared, ui),
+        (_, Outcome::Solved { .. }) if props.shared != ShareStatus::Nothing => return share::result(&props.shared, ui),
         (_, Outcome::Solved { .. }) => (
             "task",
             (props.library.is_some() && is_complete(props)).then(words::all_solved),
@@ -100,7 +98,7 @@ fn news(props: &Props) -> Html {
         _ if attempt.is_from_link => ("refusal", Some(words::link_unsolved())),
         _ => ("task", open.hint.map(goals::instruction)),
     };
-    html! { if let Some(news) = news { <p {class}>{ news.text(ui.lang) }</p> } }
+    html! { if let Some(feedback) = feedback { <p {class}>{ feedback.text(ui.lang) }</p> } }
 }
 
 fn is_complete(props: &Props) -> bool {
@@ -108,7 +106,7 @@ fn is_complete(props: &Props) -> bool {
     all.all(|puzzle| props.solved.moves(&puzzle.id).is_some())
 }
 
-/// The first button keeps its element, and so the focus, when the hint gives way to the solution.
+/// The first button keeps its element, and therefore the focus, when "Hint" is replaced by the solution button.
 fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
     let Props { attempt, ui, .. } = props;
     let button = |class: Option<&'static str>, name: Text, intent: Intent| {
@@ -126,17 +124,12 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
                 .collect()
         }
         Outcome::Void(_) => vec![again(Some("primary"), words::start_again())],
-        Outcome::Open { .. } if has_hint && !attempt.shows_hint => {
-            vec![
-                button(None, words::hint(), Action::Reply(Reply::ShowHint).into()),
-                again(None, words::start_again()),
-            ]
-        }
         Outcome::Open { .. } => {
-            vec![
-                button(None, words::show_solution(), Action::NextStop.into()),
-                again(None, words::start_again()),
-            ]
+            let help = match has_hint && !attempt.shows_hint {
+                true => button(None, words::hint(), Action::Reply(Reply::ShowHint).into()),
+                false => button(None, words::show_solution(), Action::NextStop.into()),
+            };
+            vec![help, again(None, words::start_again())]
         }
     }
 }
@@ -144,11 +137,9 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
 /// The next included puzzle that is not solved, or else simply the next one.
 fn next(props: &Props) -> Option<Rc<Example>> {
     let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
-    let place = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
-    let (before, after) = (&all[..place], &all[place + 1..]);
-    let unsolved = after
-        .iter()
-        .chain(before)
-        .find(|it| props.solved.moves(&it.id).is_none());
+    let index = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
+    let (before, after) = (&all[..index], &all[index + 1..]);
+    let is_unsolved = |puzzle: &&&Rc<Example>| props.solved.moves(&puzzle.id).is_none();
+    let unsolved = after.iter().chain(before).find(is_unsolved);
     unsolved.or(after.first()).map(|&puzzle| puzzle.clone())
 }

@@ -21,7 +21,7 @@ const HALF_HEIGHT: usize = 16;
 /// The diagram, and a sentence about the last transition.
 pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let RoleDiagram { stages, now, last } = diagram;
-    let x = |place: usize| START + place * STEP + HALF_WIDTH + 4;
+    let x = |index: usize| START + index * STEP + HALF_WIDTH + 4;
     let width = x(stages.len() - 1) + HALF_WIDTH + 4;
     let taken = last.as_ref().map(|last| (last.from, last.to));
     let arrow = |from: Option<Stage>, to: Stage, line: String, head: String| {
@@ -29,8 +29,8 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
         html! { <g {class}><path d={line} /><path class="head" d={head} /></g> }
     };
     let (top, bottom) = (Y - HALF_HEIGHT, Y + HALF_HEIGHT);
-    let forward = stages.windows(2).enumerate().map(|(place, pair)| {
-        let (from, to) = (x(place) + HALF_WIDTH, x(place + 1) - HALF_WIDTH);
+    let forward = stages.windows(2).enumerate().map(|(index, pair)| {
+        let (from, to) = (x(index) + HALF_WIDTH, x(index + 1) - HALF_WIDTH);
         let head = format!("M{to} {Y}l-8 -4v8z");
         arrow(Some(pair[0]), pair[1], format!("M{from} {Y}H{}", to - 6), head)
     });
@@ -41,13 +41,13 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     };
     // After a leadership transfer, a server skips the stages in between. This arrow is shown only after such a
     // transition.
-    let places = |last: &RoleChange| {
-        let place = |stage: Stage| stages.iter().position(|it| *it == stage);
-        Some((place(last.from?)?, place(last.to?)?))
+    let indices = |last: &RoleChange| {
+        let index = |stage: Stage| stages.iter().position(|it| *it == stage);
+        Some((index(last.from?)?, index(last.to?)?))
     };
     let skipping = last
         .as_ref()
-        .and_then(places)
+        .and_then(indices)
         .filter(|(from, to)| to > &(from + 1))
         .map(|(from, to)| {
             let (start, end) = (x(from) + HALF_WIDTH / 2, x(to) - HALF_WIDTH / 2);
@@ -60,9 +60,9 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
             arrow(Some(stages[from]), stages[to], line, format!("M{end} {top}l-4 -8h8z"))
         });
     // Every stage has an arrow back to the first, each with a wider curve.
-    let back = stages.iter().enumerate().skip(1).map(|(place, &stage)| {
-        let (from, to) = (x(place), x(0) - 22 + 14 * place);
-        let (low, end) = (bottom + 12 + 16 * place, bottom + 6);
+    let back = stages.iter().enumerate().skip(1).map(|(index, &stage)| {
+        let (from, to) = (x(index), x(0) - 22 + 14 * index);
+        let (low, end) = (bottom + 12 + 16 * index, bottom + 6);
         let line = format!(
             "M{from} {bottom}V{}Q{from} {low} {} {low}H{}Q{to} {low} {to} {}V{end}",
             low - 8,
@@ -76,18 +76,18 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
         .iter()
         .enumerate()
         .filter(|(_, stage)| matches!(stage, Stage::PreCandidate | Stage::Candidate))
-        .map(|(place, &stage)| {
-            let (from, to) = (x(place) - 12, x(place) + 12);
+        .map(|(index, &stage)| {
+            let (from, to) = (x(index) - 12, x(index) + 12);
             let line = format!("M{from} {top}C{from} 4 {to} 4 {to} {}", top - 6);
             arrow(Some(stage), stage, line, format!("M{to} {top}l-4 -8h8z"))
         });
-    let boxes = stages.iter().enumerate().map(|(place, &stage)| {
+    let boxes = stages.iter().enumerate().map(|(index, &stage)| {
         let class = classes!("stage-box", class(stage), (*now == Some(stage)).then_some("now"));
         html! {
             <g {class}>
-                <rect x={(x(place) - HALF_WIDTH).to_string()} y={top.to_string()} rx="9"
+                <rect x={(x(index) - HALF_WIDTH).to_string()} y={top.to_string()} rx="9"
                     width={(2 * HALF_WIDTH).to_string()} height={(2 * HALF_HEIGHT).to_string()} />
-                <text x={x(place).to_string()} y={Y.to_string()}>{ name(stage).text(ui.lang) }</text>
+                <text x={x(index).to_string()} y={Y.to_string()}>{ name(stage).text(ui.lang) }</text>
             </g>
         }
     });

@@ -2,48 +2,45 @@
 
 use std::rc::Rc;
 
-use playground_text::{Lang, controls};
+use playground_text::controls;
 use raft_playground::model::{Selection, Story, Who};
 use raft_playground::session::Action;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::{Intent, Part, Ui, dom};
 
-/// The minimum height of a line, in pixels.
-const LINE_MIN: i32 = 37;
-/// The assumed height of a line that is not drawn, in pixels.
-const LINE_USUAL: usize = 72;
+const LINE_HEIGHT_PX_MIN: i32 = 37;
+/// The height assumed for lines that are not rendered.
+const LINE_HEIGHT_PX_TYPICAL: usize = 72;
 
 /// How much of the list is rendered: the lines that fit, and all of them once the user scrolls or focuses the list, so that
 /// the focus is not lost and the End key works.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Window {
+pub(crate) struct Viewport {
     fit: usize,
     whole: bool,
 }
 
-impl Default for Window {
+impl Default for Viewport {
     /// Before anything has been measured.
-    fn default() -> Window {
-        Window { fit: 12, whole: false }
+    fn default() -> Viewport {
+        Viewport { fit: 12, whole: false }
     }
 }
 
-impl Window {
-    /// What is seen in the place of the story.
-    pub(crate) fn of(scroller: &Element) -> Window {
-        Window {
-            fit: usize::try_from(scroller.client_height() / LINE_MIN + 3).unwrap_or(0),
+impl Viewport {
+    pub(crate) fn of(scroller: &Element) -> Viewport {
+        Viewport {
+            fit: usize::try_from(scroller.client_height() / LINE_HEIGHT_PX_MIN + 3).unwrap_or(0),
             whole: scroller.scroll_top() > 0 || scroller.matches(":focus-within").unwrap_or(false),
         }
     }
 
-    /// How many of the lines are drawn, the latest of them.
-    pub(crate) fn lines(self, told: usize) -> usize {
-        if self.whole { told } else { told.min(self.fit) }
+    /// How many of the latest lines to render.
+    pub(crate) fn lines(self, total: usize) -> usize {
+        if self.whole { total } else { total.min(self.fit) }
     }
 }
 
@@ -54,15 +51,11 @@ pub(crate) struct Props {
     pub(crate) before: u64,
     /// How many lines are rendered, from the latest on.
     pub(crate) lines: usize,
-    /// Whether the cluster stands at its start.
+    /// Whether the cluster has not started yet.
     pub(crate) is_new: bool,
     /// Which element shows which line.
-    pub(crate) shown: RecycledKeys,
+    pub(crate) keys: RecycledKeys,
     pub(crate) ui: Ui,
-}
-
-fn nothing(lang: Lang) -> Html {
-    html! { <li class="nothing">{ controls::nothing_happened().text(lang) }</li> }
 }
 
 /// The list under “What happened”.
@@ -71,7 +64,7 @@ pub(crate) fn view(props: &Props) -> Html {
         story,
         before,
         lines,
-        shown,
+        keys,
         ui,
         ..
     } = props;
@@ -80,23 +73,23 @@ pub(crate) fn view(props: &Props) -> Html {
     let on_focus = on_seen.reform(|event: FocusEvent| event.into());
     // The latest comes first.
     let end = *before + story.len() as u64;
-    let (places, last) = ((*before..end).rev(), end.saturating_sub(1));
-    // Several servers do the same for the same reason, one after the other: it is said once, at the latest of them.
+    let (numbers, last) = ((*before..end).rev(), end.saturating_sub(1));
+    // When consecutive lines share a reason, only the latest shows it.
     let repeats = |line: usize| line > 0 && story[line].why.is_some() && story[line].why == story[line - 1].why;
     html! {
         <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.lang)}>
             <ol class="scroller" tabindex="0" role="list" aria-label={controls::what_happened().text(ui.lang)} onscroll={on_seen}
                 onfocusin={on_focus.clone()} onfocusout={on_focus} onkeydown={|event: KeyboardEvent| on_key(&event)}>
-                // A list of its own, so that its lines are known by their keys.
-                <>{ for story.iter().enumerate().zip(places).take(*lines).map(|((line, item), place)| Part::new(self::item, ItemProps {
+                // A separate list, so that Yew matches its lines by key.
+                <>{ for story.iter().enumerate().zip(numbers).take(*lines).map(|((line, item), number)| Part::new(self::item, ItemProps {
                     item: item.clone(),
-                    says_why: !repeats(line),
-                    is_stop: place == last,
+                    shows_reason: !repeats(line),
+                    is_tab_stop: number == last,
                     ui: ui.clone(),
-                }).keyed(shown.key(place))) }</>
-                if story.is_empty() && props.is_new { { nothing(ui.lang) } }
+                }).keyed(keys.key(number))) }</>
+                if story.is_empty() && props.is_new { <li class="nothing">{ controls::nothing_happened().text(ui.lang) }</li> }
                 if left_out > 0 {
-                    <li class="left-out" aria-hidden="true"><svg width="1" height={(left_out * LINE_USUAL).to_string()} /></li>
+                    <li class="left-out" aria-hidden="true"><svg width="1" height={(left_out * LINE_HEIGHT_PX_TYPICAL).to_string()} /></li>
                 }
             </ol>
         </section>
@@ -106,45 +99,34 @@ pub(crate) fn view(props: &Props) -> Html {
 #[derive(PartialEq)]
 pub(crate) struct ItemProps {
     pub(crate) item: Story,
-    /// Whether the reason stands below it.
-    pub(crate) says_why: bool,
-    /// Whether Tab stops there; arrows lead to the other lines.
-    pub(crate) is_stop: bool,
+    pub(crate) shows_reason: bool,
+    /// The arrow keys reach the other lines.
+    pub(crate) is_tab_stop: bool,
     pub(crate) ui: Ui,
 }
 
-/// The parts of a line: the button with its time, its text, and the button “why?”.
-fn parts(props: &ItemProps) -> (Html, String, Html) {
-    let ItemProps { item, is_stop, ui, .. } = props;
-    let tabindex = if *is_stop { "0" } else { "-1" };
+fn item(props: &ItemProps) -> Html {
+    let ItemProps {
+        item, is_tab_stop, ui, ..
+    } = props;
+    let tabindex = if *is_tab_stop { "0" } else { "-1" };
     let event = item.event;
     let on_click = ui.click(Action::GoToEvent { event });
     let on_ask = ui.click(Action::Select(Selection::Event(event)));
     let (when, what) = (controls::clock(item.at_us).text(ui.lang), item.what.text(ui.lang));
     let ask = controls::why().text(ui.lang);
-    (
-        html! { <button class="when" {tabindex} aria-label={format!("{when} {what}")} onclick={on_click}>{ &when }</button> },
-        what.clone(),
-        // Arrows lead there.
-        html! { <button class="ask" tabindex="-1" aria-label={format!("{ask} {what}")} onclick={on_ask}>{ ask }</button> },
-    )
-}
-
-/// One sentence of it.
-pub(crate) fn item(props: &ItemProps) -> Html {
-    let ItemProps { item, ui, .. } = props;
-    let (when, what, ask) = parts(props);
-    // A sentence begins with the server or the client that it is about: that stands out.
+    let (when_label, ask_label) = (format!("{when} {what}"), format!("{ask} {what}"));
+    // A sentence begins with the server or client it is about, which is set in bold.
     let [name, rest] = match item.who {
         Who::Cluster => [String::new(), what],
         Who::Server(_) | Who::Client(_) => item.what.name_and_rest(ui.lang),
     };
     html! {
         <li>
-            { when }
+            <button class="when" {tabindex} aria-label={when_label} onclick={on_click}>{ when }</button>
             <div>
-                <p><b>{ name }</b>{ rest }{ ask }</p>
-                if props.says_why && (item.why.is_some() || item.section.is_some()) {
+                <p><b>{ name }</b>{ rest }<button class="ask" tabindex="-1" aria-label={ask_label} onclick={on_ask}>{ ask }</button></p>
+                if props.shows_reason && (item.why.is_some() || item.section.is_some()) {
                     <p class="why">
                         { item.why.as_ref().map(|why| why.sentence(ui.lang)) }
                         if let Some(section) = item.section { <span class="section">{ "\u{a0}" }{ section.name().text(ui.lang) }</span> }
@@ -155,7 +137,7 @@ pub(crate) fn item(props: &ItemProps) -> Html {
     }
 }
 
-/// Arrows go from line to line, and between the two buttons of a line.
+/// The arrow keys move between lines, and between a line's two buttons.
 fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
@@ -178,10 +160,8 @@ fn on_key(event: &KeyboardEvent) {
     let Some(line) = button.closest("li").ok().flatten().and_then(|line| step(&line)) else {
         return;
     };
-    let of_line = line.query_selector(if wants_when { ".when" } else { ".ask" });
-    if let Some(to) = of_line.ok().flatten().and_then(|to| to.dyn_into::<HtmlElement>().ok()) {
-        let _ = to.focus();
-        event.prevent_default();
-        event.stop_propagation();
+    if let Some(button) = dom::find(&line, if wants_when { ".when" } else { ".ask" }) {
+        dom::focus(&button);
+        dom::consume(event);
     }
 }

@@ -14,11 +14,11 @@ use crate::ui::{Intent, Part, Tab, Ui, dom};
 pub(crate) struct Props {
     pub(crate) tab: Tab,
     pub(crate) frame: Frame,
-    /// Whether there is something to try first: on the page itself, not in somebody's article.
+    /// The first steps appear on the full page, not in an embed.
     pub(crate) has_first_steps: bool,
     /// The name of its tab, if an example or a trace is open.
     pub(crate) example: Option<Text>,
-    /// Whether the cluster follows our rules: a trace does not.
+    /// False for a trace, which does not run our implementation.
     pub(crate) has_rules: bool,
     pub(crate) verdict: Part,
     pub(crate) ui: Ui,
@@ -28,17 +28,12 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { frame, ui, .. } = props;
     // There is room for only one of the last two. The menu "Rules" always leads to the figure.
     let has_time = frame.has_diagram_tab() && props.tab != Tab::Rules;
+    let has_example = props.example.is_some();
+    let example = props.example.clone().unwrap_or_else(controls::guide);
+    let has_start = props.has_first_steps && !has_example;
     let tabs = [
-        (
-            Tab::Start,
-            controls::first_steps(),
-            props.has_first_steps && props.example.is_none(),
-        ),
-        (
-            Tab::Example,
-            props.example.clone().unwrap_or_else(controls::guide),
-            props.example.is_some(),
-        ),
+        (Tab::Start, controls::first_steps(), has_start),
+        (Tab::Example, example, has_example),
         (Tab::Story, controls::what_happened(), true),
         (Tab::Logs, controls::logs(), !frame.has_logs),
         (Tab::Time, controls::timeline(), has_time),
@@ -46,7 +41,7 @@ pub(crate) fn view(props: &Props) -> Html {
     ];
     let tabs = tabs
         .into_iter()
-        .filter(|(.., is_there)| *is_there)
+        .filter(|(.., exists)| *exists)
         .map(|(tab, name, _)| {
             let is_chosen = tab == props.tab;
             html! {
@@ -64,7 +59,6 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Whether all guarantees hold: one line that leads to the list.
 pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
-    // Until it is known.
     if properties.is_empty() {
         return Html::default();
     }
@@ -82,14 +76,13 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
     }
 }
 
-/// Arrows go from tab to tab.
+/// The arrow keys move between tabs.
 fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
     }
     let list = dom::closest(event, "[role=tablist]");
     if list.is_some_and(|list| crate::ui::popover::move_focus(&list, &event.key())) {
-        event.prevent_default();
-        event.stop_propagation();
+        dom::consume(event);
     }
 }

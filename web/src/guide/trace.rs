@@ -1,42 +1,21 @@
-//! What is told of a trace below the ring, and the guarantee that it breaks. This code is loaded for the first trace.
+//! A trace's summary below the ring, and the panel with the guarantees that it violates.
 
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{Broken, Cause, OpenTrace, TraceHandle};
+use raft_playground::model::trace::{Broken, Cause, TraceHandle};
 use raft_playground::session::Action;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::ui::{Intent, Ui};
+use crate::ui::{Intent, Ui, dom};
 
-#[derive(PartialEq)]
-pub(crate) struct Props {
-    pub(crate) panel: Panel,
-    pub(crate) ui: Ui,
-}
-
-#[derive(PartialEq)]
-pub(crate) enum Panel {
-    /// The row below the ring.
-    About(TraceHandle),
-    /// What is broken.
-    Broken(TraceHandle),
-}
-
-pub(crate) fn view(props: &Props) -> Html {
-    match &props.panel {
-        Panel::About(trace) => trace.open().map_or_else(Html::default, |trace| about(trace, props)),
-        Panel::Broken(trace) => trace.open().map_or_else(Html::default, |trace| panel(trace, props)),
-    }
-}
-
-fn about(trace: &OpenTrace, props: &Props) -> Html {
-    let lang = props.ui.lang;
-    let close = words::close().text(lang);
-    let on_run = props.ui.on(|event: Event| {
-        let chosen = event
-            .target()
-            .and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
+/// The row below the ring.
+pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
+    let Some(trace) = trace.open() else {
+        return Html::default();
+    };
+    let lang = ui.lang;
+    let on_run = ui.on(|event: Event| {
+        let chosen = dom::target_as::<HtmlSelectElement>(&event);
         Action::OpenRun(chosen.map_or(0, |chosen| chosen.selected_index().max(0) as usize))
     });
     html! {
@@ -44,28 +23,31 @@ fn about(trace: &OpenTrace, props: &Props) -> Html {
             <p><b title={trace.name.to_string()}>{ &*trace.name }</b><span>{ trace.summary.text(lang) }</span></p>
             if trace.runs.len() > 1 {
                 <select aria-label={words::run().text(lang)} onchange={on_run}>
-                    { for trace.runs.iter().enumerate().map(|(place, (name, is_broken))| html! {
-                        <option selected={place == trace.run}>{ if *is_broken { "✗ " } else { "" } }{ name.text(lang) }</option>
+                    { for trace.runs.iter().enumerate().map(|(index, (name, is_broken))| html! {
+                        <option selected={index == trace.run}>{ if *is_broken { "✗ " } else { "" } }{ name.text(lang) }</option>
                     }) }
                 </select>
             }
             <div class="rest">
-                <button onclick={props.ui.click(Intent::Share("open"))}>{ words::open_another().text(lang) }</button>
-                <button class="icon" title={close.clone()} aria-label={close} onclick={props.ui.click(Intent::CloseTrace)}>{ "✕" }</button>
+                <button onclick={ui.click(Intent::Share("open"))}>{ words::open_another().text(lang) }</button>
+                { ui.icon_button(&words::close(), "icon", "✕", Intent::CloseTrace) }
             </div>
         </div>
     }
 }
 
 /// The first broken guarantee with what led to it, then the others.
-fn panel(trace: &OpenTrace, props: &Props) -> Html {
-    let lang = props.ui.lang;
+pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
+    let Some(trace) = trace.open() else {
+        return Html::default();
+    };
+    let lang = ui.lang;
     html! {
         <section class="broken" role="tabpanel" aria-label={words::guarantees().text(lang)}>
             if let Some((first, others)) = trace.broken.split_first() {
-                { broken(first, props) }
-                { later(others, true, props) }
-                { later(others, false, props) }
+                { broken(first, ui) }
+                { other_violations(others, true, ui) }
+                { other_violations(others, false, ui) }
             } else {
                 <h2>{ trace.all_hold.text(lang) }</h2>
                 <p>{ trace.checked.text(lang) }</p>
@@ -83,7 +65,7 @@ fn panel(trace: &OpenTrace, props: &Props) -> Html {
 }
 
 /// The other broken guarantees that follow from the first one, or those that do not.
-fn later(others: &[Broken], are_consequences: bool, props: &Props) -> Html {
+fn other_violations(others: &[Broken], are_consequences: bool, ui: &Ui) -> Html {
     let others: Vec<&Broken> = others
         .iter()
         .filter(|it| it.is_consequence == are_consequences)
@@ -95,22 +77,22 @@ fn later(others: &[Broken], are_consequences: bool, props: &Props) -> Html {
     };
     html! {
         if !others.is_empty() {
-            <h3>{ heading.text(props.ui.lang) }</h3>
+            <h3>{ heading.text(ui.lang) }</h3>
             { for others.iter().map(|other| html! {
-                <details><summary>{ other.headline.text(props.ui.lang) }</summary>{ broken(other, props) }</details>
+                <details><summary>{ other.headline.text(ui.lang) }</summary>{ broken(other, ui) }</details>
             }) }
         }
     }
 }
 
-fn broken(broken: &Broken, props: &Props) -> Html {
-    let lang = props.ui.lang;
+fn broken(broken: &Broken, ui: &Ui) -> Html {
+    let lang = ui.lang;
     html! {
         <>
             <h2>{ broken.headline.text(lang) }</h2>
             <p><b>{ broken.name.text(lang) }</b>{ " " }{ broken.meaning.text(lang) }</p>
             <h3>{ words::what_led_to_it().text(lang) }</h3>
-            <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, props)) }</ol>
+            <ol role="list">{ for broken.steps.iter().map(|step| self::step(step, ui)) }</ol>
             if let Some(usually) = &broken.usually {
                 <p class="look">
                     { usually.text(lang) }
@@ -125,13 +107,13 @@ fn broken(broken: &Broken, props: &Props) -> Html {
     }
 }
 
-/// A step: a button that goes to its moment.
-fn step(step: &Cause, props: &Props) -> Html {
-    let (lang, event) = (props.ui.lang, step.event);
+/// A button that goes to the moment of a cause.
+fn step(step: &Cause, ui: &Ui) -> Html {
+    let (lang, event) = (ui.lang, step.event);
     let [name, rest] = step.what.name_and_rest(lang);
     html! {
         <li>
-            <button onclick={props.ui.click(Action::GoToEvent { event })}>
+            <button onclick={ui.click(Action::GoToEvent { event })}>
                 <span class="when">{ controls::clock(step.at_us).text(lang) }</span>
                 <span><b>{ name }</b>{ rest }</span>
                 <small>{ step.line.text(lang) }</small>

@@ -1,4 +1,4 @@
-//! The few entries that a caption is about, one row each: for windows in which the logs have no place beside it.
+//! The few entries that a caption refers to, one row each, for windows too small to show the logs beside it.
 
 use std::rc::Rc;
 
@@ -7,25 +7,25 @@ use raft_playground::model::{LogEntry, LogRow};
 use raft_playground::palette::term_class;
 use yew::prelude::*;
 
-/// So many of the last entries are shown if none is meant.
-const LAST: u64 = 3;
+/// How many of the latest entries are shown if the caption names none.
+const LATEST_SHOWN: u64 = 3;
 
-pub(crate) fn view(logs: &Rc<[LogRow]>, meant: &[u64], lang: Lang) -> Option<Html> {
+pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], lang: Lang) -> Option<Html> {
     let last = logs.iter().map(LogRow::last_index).max().unwrap_or_default();
-    let latest: Vec<u64> = (last.saturating_sub(LAST) + 1..=last).collect();
-    let indices = if meant.is_empty() { &latest } else { meant };
+    let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect();
+    let indices = if highlighted.is_empty() { &latest } else { highlighted };
     let table = html! {
         <table class="few-entries">
             <thead><tr><td></td>{ for logs.iter().map(|row| html! { <th scope="col">{ story::server(row.server).text(lang) }</th> }) }</tr></thead>
             <tbody>
-                { for indices.iter().map(|&index| line(logs, index, !meant.is_empty(), lang)) }
+                { for indices.iter().map(|&index| line(logs, index, !highlighted.is_empty(), lang)) }
             </tbody>
         </table>
     };
     (last > 0).then_some(table)
 }
 
-/// The entries at one index. There is little room, so a term that all of them have stands once, beside the index.
+/// The entries at one index. To save space, a term they all share is shown once, beside the index.
 fn line(logs: &[LogRow], index: u64, is_lit: bool, lang: Lang) -> Html {
     let mut terms = logs.iter().filter_map(|row| Some(entry_at(row, index)?.term));
     let common = terms.next().filter(|&first| terms.all(|term| term == first));

@@ -22,16 +22,16 @@ const SPARE_AT_END: i32 = 2;
 pub(crate) struct LogScroll {
     /// The first and the last column, as they were rendered last.
     range: (u64, u64),
-    window: Window,
+    viewport: Viewport,
     keys: Cell<RecycledKeys>,
     /// How far the table is scrolled while the user is at its end.
     end: Option<i32>,
-    /// The element in which it scrolls, and how far it was scrolled last: who opens the logs again finds them as they were.
+    /// The scrolling element and its last offset, so that reopening the logs restores the position.
     scroller: Option<Element>,
     left: i32,
     /// Whether it has to be measured as soon as all of it is rendered.
     is_unmeasured: bool,
-    /// The entry that had the focus before other elements show the entries.
+    /// The entry that had the focus before the cells were recycled.
     focused: Option<FocusedEntry>,
     /// Whether the focus has moved since the last render, and may be out of sight.
     has_focus_moved: bool,
@@ -39,16 +39,16 @@ pub(crate) struct LogScroll {
 
 impl LogScroll {
     pub(crate) fn is_at_end(&self) -> bool {
-        self.window.at_end
+        self.viewport.at_end
     }
 
     /// The columns of these logs to render.
     pub(crate) fn columns(&self, logs: &[LogRow]) -> Columns {
-        self.window.columns(logs, &self.keys)
+        self.viewport.columns(logs, &self.keys)
     }
 
-    /// To be called before entries may be shown by other elements. The first note stays until the render has ended: in
-    /// between, the focused element may already show another entry.
+    /// Call this before a render that may recycle cells. The first entry noted is kept until the render ends, because
+    /// the focused element may show another entry in the meantime.
     pub(crate) fn note_focus(&mut self, root: Option<&Element>) {
         self.focused = self.focused.take().or_else(|| root.and_then(FocusedEntry::find));
     }
@@ -58,7 +58,7 @@ impl LogScroll {
         self.has_focus_moved = true;
     }
 
-    /// The table was scrolled, or has another size. Returns whether other columns have to be rendered.
+    /// Call this after a scroll or resize. Returns whether other columns have to be rendered.
     ///
     /// Yew renders the rows one by one. While the table `is_half_rendered` their columns do not line up, so it is
     /// measured afterwards.
@@ -67,34 +67,35 @@ impl LogScroll {
             self.is_unmeasured = true;
             return false;
         }
-        let before = self.window;
+        let before = self.viewport;
         let Some(scroller) = self.find(root) else {
             return false;
         };
         let end = self.end.filter(|_| before.at_end);
         let stays = end.is_some_and(|end| scroller.scroll_left() >= end);
-        self.window = Window::of(&scroller, end).unwrap_or(before);
+        self.viewport = Viewport::of(&scroller, end).unwrap_or(before);
         if stays {
-            // In a narrower window the end is further on. A user who scrolls back slowly is not brought back.
+            // A narrower window moves the end further right. A user who scrolls back slowly is not pulled forward
+            // again.
             go_to_end(&scroller);
         }
         self.left = scroller.scroll_left();
-        self.end = self.window.at_end.then_some(self.left);
-        let changed = self.window != before;
+        self.end = self.viewport.at_end.then_some(self.left);
+        let changed = self.viewport != before;
         if changed {
             self.note_focus(Some(root));
         }
-        if self.window.at_end {
+        if self.viewport.at_end {
             move_focus_from_end_button(root);
         }
         changed
     }
 
-    /// The element in which the table scrolls now. A new one is brought to where the last one was.
+    /// Finds the scrolling element. A new one is given the previous one's position.
     fn find(&mut self, root: &Element) -> Option<Element> {
-        let scroller = root.query_selector(SCROLLER).ok().flatten();
+        let scroller = dom::find(root, SCROLLER);
         if let Some(scroller) = scroller.as_ref().filter(|it| self.scroller.as_ref() != Some(*it)) {
-            if self.window.at_end {
+            if self.viewport.at_end {
                 go_to_end(scroller);
                 self.end = Some(scroller.scroll_left());
             } else {
@@ -118,9 +119,9 @@ impl LogScroll {
         let range = columns(logs);
         let has_grown = std::mem::replace(&mut self.range, range) != range;
         if has_grown
-            && self.window.at_end
+            && self.viewport.at_end
             && let Some(scroller) = scroller
-            // A user may have scrolled back a moment ago, and the browser has not told it yet.
+            // The user may have just scrolled back, before the browser has sent the event.
             && self.end.is_none_or(|end| scroller.scroll_left() + scroller.client_width() >= end)
         {
             go_to_end(&scroller);
@@ -133,7 +134,7 @@ impl LogScroll {
 
 /// Which columns are rendered: the visible ones and a few on both sides, so that logs can have any length.
 #[derive(Clone, Copy, PartialEq)]
-struct Window {
+struct Viewport {
     /// Whether the user has scrolled to the end. The table then stays at the end when columns are added.
     at_end: bool,
     /// How many columns are left out before the rendered ones; zero at the end.
@@ -146,10 +147,10 @@ struct Window {
     hidden: u64,
 }
 
-impl Default for Window {
+impl Default for Viewport {
     /// Before the table has been measured: enough for a wide screen.
-    fn default() -> Window {
-        Window {
+    fn default() -> Viewport {
+        Viewport {
             at_end: true,
             before: 0,
             count: 40,
@@ -159,10 +160,10 @@ impl Default for Window {
     }
 }
 
-impl Window {
+impl Viewport {
     /// Measures the table. `end` is how far it was scrolled when the user was last at the end: they count as being
     /// there until they scroll back from that position, however many columns were added.
-    fn of(scroller: &Element, end: Option<i32>) -> Option<Window> {
+    fn of(scroller: &Element, end: Option<i32>) -> Option<Viewport> {
         let column = scroller.query_selector("th.index").ok()??.client_width().max(1);
         let (left, width) = (scroller.scroll_left(), scroller.client_width());
         let beyond = scroller.scroll_width() - width - left;
@@ -180,7 +181,7 @@ impl Window {
         } else {
             ((left / column / STEP - 1) * STEP, (width / column / STEP + 4) * STEP)
         };
-        Some(Window {
+        Some(Viewport {
             at_end,
             before: u64::try_from(before).unwrap_or(0),
             count: u64::try_from(count).unwrap_or(0),
@@ -239,7 +240,6 @@ fn columns(logs: &[LogRow]) -> (u64, u64) {
     (first, last.max(first + COLUMNS_MIN - 1))
 }
 
-/// The entry that has the focus.
 struct FocusedEntry {
     element: Element,
     row: Element,
@@ -259,15 +259,12 @@ impl FocusedEntry {
     /// Gives the focus back to the entry after a render, which may have moved it to another element. If the entry is no
     /// longer rendered, the table gets the focus.
     fn restore(self, root: &Element) {
-        // On another element, the focus is where the user has moved it during the render.
+        // If another element has the focus, the user moved it there during the render.
         if dom::focused(root).is_some_and(|now| now != self.element || index_of(&now) == Some(self.index)) {
             return;
         }
-        let entry = self
-            .row
-            .query_selector(&format!("[data-index='{}'] .entry", self.index));
-        let scroller = || root.query_selector(SCROLLER).ok().flatten();
-        if let Some(to) = entry.ok().flatten().or_else(scroller) {
+        let entry = dom::find(&self.row, &format!("[data-index='{}'] .entry", self.index));
+        if let Some(to) = entry.or_else(|| dom::find(root, SCROLLER)) {
             dom::focus_without_scrolling(&to);
         }
     }
@@ -282,10 +279,7 @@ fn scroll_focus_into_view(root: &Element) {
     else {
         return;
     };
-    let edge = |selector| {
-        let cell = scroller.query_selector(selector).ok().flatten();
-        cell.map(|cell| cell.get_bounding_client_rect())
-    };
+    let edge = |selector| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
     let (Some(head), Some(state)) = (edge(".corner"), edge("th.state")) else {
         return;
     };
@@ -295,14 +289,13 @@ fn scroll_focus_into_view(root: &Element) {
     scroller.set_scroll_left(scroller.scroll_left() + by as i32);
 }
 
-/// Scrolls to the end of the table.
 pub(crate) fn go_to_end(scroller: &Element) {
     scroller.set_scroll_left(scroller.scroll_width());
 }
 
 /// The button that scrolls to the end disappears there: if it had the focus, the table gets it.
 fn move_focus_from_end_button(root: &Element) {
-    let found = |selector| root.query_selector(selector).ok().flatten();
+    let found = |selector| dom::find(root, selector);
     if let (Some(_), Some(scroller)) = (found(".to-the-end:focus"), found(SCROLLER)) {
         dom::focus_without_scrolling(&scroller);
     }

@@ -19,7 +19,7 @@ use crate::ui::{Intent, Part, Ui, dom};
 
 /// Longer labels make the columns wide, beside a term of one digit. In bytes.
 const LABEL_LEN_MAX: usize = 4;
-/// So much fits into two lines of a wide column.
+/// The longest label that fits on two lines of a wide column.
 const WIDE_LABEL_LEN_MAX: usize = 19;
 /// Wider labels, in em, get two lines.
 const LABEL_EMS_MAX: f64 = 4.0;
@@ -39,7 +39,7 @@ pub(crate) struct Props {
     pub(crate) logs: Rc<[LogRow]>,
     pub(crate) servers: Rc<[Server]>,
     pub(crate) selection: Selection,
-    /// The server that keys are for.
+    /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
     /// The index under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
@@ -52,26 +52,12 @@ pub(crate) struct Props {
 
 /// The panel with the table, which scrolls inside the panel.
 pub(crate) fn view(props: &Props) -> Html {
-    let Props {
-        logs,
-        servers,
-        selection,
-        pointed,
-        highlights,
-        columns,
-        at_end,
-        ui,
-        ..
-    } = props;
-    let selected = match selection {
-        Selection::Entry { server, .. } => Some(*server),
-        _ => props.marked,
+    let Props { logs, servers, ui, .. } = props;
+    let (selected, selected_index) = match props.selection {
+        Selection::Entry { server, index, .. } => (Some(server), Some(index)),
+        _ => (props.marked, None),
     };
-    let selected_index = match selection {
-        Selection::Entry { index, .. } => Some(*index),
-        _ => None,
-    };
-    let columns = *columns;
+    let columns = props.columns;
     let entries = logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
     let longest = entries
         .map(|entry| entry.label.len() + entry.term.checked_ilog10().unwrap_or(0) as usize)
@@ -83,7 +69,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     html! {
         <section class="logs">
-            if !at_end {
+            if !props.at_end {
                 <button class="to-the-end" onclick={Callback::from(|click| on_go_to_end(&click))}>{ logs::to_the_end().text(ui.lang) }<span aria-hidden="true">{ " ⇥" }</span></button>
             }
             <div class={classes!("scroller", width)} tabindex="0" role="group"
@@ -115,7 +101,7 @@ pub(crate) fn view(props: &Props) -> Html {
                             ends_before: columns.ends_before(row),
                             selected: selected == Some(row.server),
                             selected_index: selected_index.filter(|_| selected == Some(row.server)),
-                            highlighted: pointed.or(selected_index).map(|index| [index; 2]).or(*highlights),
+                            highlighted: props.pointed.or(selected_index).map(|index| [index; 2]).or(props.highlights),
                             ui: ui.clone(),
                         }).keyed(row.server)) }
                     </tbody>
@@ -162,7 +148,7 @@ pub(crate) fn focus_next(target: &Element, columns: i64, rows: i64) {
     }
 }
 
-/// Scrolls to the end. After that, [`move_focus_from_end_button`] moves the focus.
+/// Scrolls to the end. `LogScroll` then moves the focus off the button.
 fn on_go_to_end(click: &MouseEvent) {
     let panel = dom::closest(click, ".logs");
     if let Some(Ok(Some(scroller))) = panel.map(|panel| panel.query_selector(".scroller")) {
@@ -188,31 +174,20 @@ pub(crate) struct RowProps {
     ui: Ui,
 }
 
-/// A row of the table.
 pub(crate) fn row(props: &RowProps) -> Html {
-    let RowProps {
-        row,
-        role,
-        name,
-        title,
-        term,
-        columns,
-        selected,
-        ui,
-        ..
-    } = props;
+    let RowProps { row, columns, ui, .. } = props;
     let server = row.server;
     let on_select = ui.click(Action::Select(Selection::Server(server)));
-    let class = classes!(role_class(*role), selected.then_some("selected"));
+    let class = classes!(role_class(props.role), props.selected.then_some("selected"));
     let facts = logs::log_facts(row.last_index(), row.commit_index);
-    let (name, title) = (name.text(ui.lang), title.text(ui.lang));
+    let (name, title) = (props.name.text(ui.lang), props.title.text(ui.lang));
     let mut label = facts.text(ui.lang);
     if let Some(progress) = progress(row) {
         label = [&*label, ". ", &progress.text(ui.lang)].concat();
     }
     html! {
         <tr {class}>
-            <th class={classes!("who", term_class(*term))} scope="row" aria-label={[&*name, " ", &title].concat()} aria-description={label} onclick={on_select.clone()}>
+            <th class={classes!("who", term_class(props.term))} scope="row" aria-label={[&*name, " ", &title].concat()} aria-description={label} onclick={on_select.clone()}>
                 <span class="name">{ name }</span>
                 <span class="role">{ title }</span>
                 // Otherwise the row would look empty.
@@ -233,7 +208,7 @@ pub(crate) fn row(props: &RowProps) -> Html {
     }
 }
 
-/// What the leader knows of the log of the server.
+/// What the leader knows about this server's log.
 fn progress(row: &LogRow) -> Option<Text> {
     row.progress.map(|progress| match progress.match_index {
         0 => logs::progress_without_match(row.server, progress.next_index),
@@ -244,17 +219,13 @@ fn progress(row: &LogRow) -> Option<Text> {
 /// The cell of an index: the entry and the marks.
 fn cell(props: &RowProps, index: u64) -> Html {
     let (row, lang) = (&props.row, props.ui.lang);
-    let place = index
-        .checked_sub(row.first_index)
-        .and_then(|place| usize::try_from(place).ok());
-    let entry = place.and_then(|place| row.entries.get(place));
+    let offset = index.checked_sub(row.first_index);
+    let entry = offset.and_then(|offset| row.entries.get(usize::try_from(offset).ok()?));
     let marks = marks(row, index, lang);
+    let is_highlighted = |[first, last]: [u64; 2]| (first..=last).contains(&index);
     let class = classes!(
         "entry-cell",
-        props
-            .highlighted
-            .is_some_and(|[first, last]| (first..=last).contains(&index))
-            .then_some("lit"),
+        props.highlighted.is_some_and(is_highlighted).then_some("lit"),
         is_in_snapshot(row, index).then_some("in-snapshot"),
         marks.as_ref().map(|_| "marked")
     );
@@ -327,40 +298,27 @@ fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
 fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let (row, lang) = (&props.row, props.ui.lang);
     let (server, crashed) = (row.server, row.crashed);
-    let LogEntry {
-        term,
-        label,
-        committed,
-        durable,
-        is_copy,
-    } = entry;
+    let term = entry.term;
     let differs = row.differs(index);
     let class = classes!(
         "entry",
-        term_class(*term),
-        if *committed { "committed" } else { "uncommitted" },
-        (!durable).then_some("not-durable"),
-        is_copy.then_some("copy"),
+        term_class(term),
+        if entry.committed { "committed" } else { "uncommitted" },
+        (!entry.durable).then_some("not-durable"),
+        entry.is_copy.then_some("copy"),
         differs.then_some("differs"),
         (props.selected_index == Some(index)).then_some("asked")
     );
     // One tab stop per log: the selected entry, or else the last one. The arrow keys reach the others.
-    let is_tab_stop = props
-        .selected_index
-        .map_or(index == row.last_index(), |selected| selected == index);
-    let selection = Selection::Entry {
-        server,
-        index,
-        term: *term,
-    };
-    let on_click = props.ui.click(Action::Select(selection));
-    let state = match committed {
+    let is_tab_stop = index == props.selected_index.unwrap_or_else(|| row.last_index());
+    let on_click = props.ui.click(Action::Select(Selection::Entry { server, index, term }));
+    let state = match entry.committed {
         _ if crashed => logs::kept_on_disk(),
         true => logs::committed(),
         false => logs::uncommitted(),
     };
-    let state = if *durable { state } else { logs::not_durable(state) };
-    let mut title = logs::entry_facts(index, row.entries.name(index), *term, state).text(lang);
+    let state = if entry.durable { state } else { logs::not_durable(state) };
+    let mut title = logs::entry_facts(index, row.entries.name(index), term, state).text(lang);
     if differs {
         title = title + " " + &logs::differs().text(lang);
     }
@@ -369,8 +327,8 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     }
     html! {
         <button {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={title.clone()} {title} onclick={on_click}>
-            { self::label(label, lang) }
-            if *term > 0 { <small class="of-term">{ *term }</small> }
+            { label(&entry.label, lang) }
+            if term > 0 { <small class="of-term">{ term }</small> }
         </button>
     }
 }
@@ -427,10 +385,8 @@ fn fit(pairs: &[(Rc<str>, Rc<str>)], shown: usize) -> bool {
 
 /// A key and its value, highlighted if it differs on the leader.
 fn pair(row: &LogRow, (key, value): &(Rc<str>, Rc<str>), text: String, lang: Lang) -> Html {
-    let differs = row
-        .differing_keys
-        .contains(key)
-        .then(|| logs::value_differs().text(lang));
+    let is_different = row.differing_keys.contains(key);
+    let differs = is_different.then(|| logs::value_differs().text(lang));
     let title = match &differs {
         Some(differs) => [&text, ": ", differs].concat(),
         None => text,

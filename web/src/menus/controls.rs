@@ -1,8 +1,8 @@
-//! What the user can do by a key, and mostly by a button, too. Each control is declared once: its keys, what the help says
-//! of them, what it does, and its button.
+//! Controls: actions with a key and usually a button. Each is declared once, with its keys, help text, effect and
+//! button.
 //!
-//! To add one, declare it here and list it in [`ALL`]. With a [`Button`], it also stands in the row below the ring. Its words
-//! stand in the crate `playground-text`.
+//! To add one, declare it here and list it in [`ALL`]. If it has a [`Button`], it also appears in the row below the
+//! ring. Its texts are in the `playground-text` crate.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::ui::{Intent, Ui};
 
 /// What the buttons below the ring depend on.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Now {
+pub(crate) struct RowState {
     pub(crate) next_write: (Rc<str>, Rc<str>),
     pub(crate) next_read: Rc<str>,
     /// The leaders, the newest first. During a partition each side can have one.
@@ -33,40 +33,37 @@ pub(crate) struct Now {
     pub(crate) ui: Ui,
 }
 
-/// A button below the ring. The buttons stand there in the order of [`ALL`].
+/// A button below the ring. Buttons appear in the order of [`ALL`].
 #[derive(Clone, Copy)]
 pub(crate) struct Button {
     pub(crate) kind: RowButton,
     pub(crate) class: &'static str,
-    pub(crate) name: fn(&Now) -> Text,
-    pub(crate) hint: fn(&Now) -> Text,
-    /// Whether there is nothing for it to do now.
-    pub(crate) is_off: fn(&Now) -> bool,
+    pub(crate) name: fn(&RowState) -> Text,
+    pub(crate) hint: fn(&RowState) -> Text,
+    pub(crate) is_disabled: fn(&RowState) -> bool,
 }
 
-/// Something that the user can do.
 #[derive(Clone, Copy)]
 pub(crate) struct Control {
-    /// As the browser names them, in small letters.
+    /// `KeyboardEvent.key` values in lower case.
     pub(crate) keys: &'static [&'static str],
     /// Whether holding the key repeats it.
     pub(crate) repeats: bool,
-    /// What the help says of it.
+    /// The description in the help dialog.
     pub(crate) about: fn() -> Text,
-    pub(crate) does: Does,
+    pub(crate) effect: Effect,
     pub(crate) button: Option<Button>,
 }
 
-/// What a control does.
 #[derive(Clone, Copy)]
-pub(crate) enum Does {
+pub(crate) enum Effect {
     /// Sends an action to the session.
     Act(fn() -> Action),
     /// Sends an action for the focused server, or else for the selected one.
     ActOnServer(fn(u64) -> Action),
     /// Sends a message to the page.
-    Tell(fn() -> Intent),
-    /// Opens the menu of that server.
+    Send(fn() -> Intent),
+    /// Opens the menu of the focused or selected server.
     OpenMenu,
     /// Opens the popover with this id.
     Open(&'static str),
@@ -74,12 +71,12 @@ pub(crate) enum Does {
     Close,
 }
 
-const fn control(keys: &'static [&'static str], about: fn() -> Text, does: Does) -> Control {
+const fn control(keys: &'static [&'static str], about: fn() -> Text, effect: Effect) -> Control {
     Control {
         keys,
         repeats: false,
         about,
-        does,
+        effect,
         button: None,
     }
 }
@@ -91,115 +88,119 @@ const fn with_button(control: Control, button: Button) -> Control {
     }
 }
 
-const fn repeating(keys: &'static [&'static str], about: fn() -> Text, does: Does) -> Control {
+const fn repeating(keys: &'static [&'static str], about: fn() -> Text, effect: Effect) -> Control {
     Control {
         repeats: true,
-        ..control(keys, about, does)
+        ..control(keys, about, effect)
     }
 }
 
-pub(crate) const PLAY_OR_PAUSE: Control = control(&[" ", "k"], help::play_or_pause, Does::Act(|| Action::TogglePlay));
-pub(crate) const NEXT_EVENT: Control = repeating(&["."], help::next_event, Does::Act(|| Action::StepForward));
-pub(crate) const PREVIOUS_EVENT: Control = repeating(&[","], help::previous_event, Does::Act(|| Action::StepBack));
-const SLOWER: Control = repeating(&["["], help::slower, Does::Act(|| Action::Slower));
-const FASTER: Control = repeating(&["]"], help::faster, Does::Act(|| Action::Faster));
+pub(crate) const PLAY_OR_PAUSE: Control = control(&[" ", "k"], help::play_or_pause, Effect::Act(|| Action::TogglePlay));
+pub(crate) const NEXT_EVENT: Control = repeating(&["."], help::next_event, Effect::Act(|| Action::StepForward));
+pub(crate) const PREVIOUS_EVENT: Control = repeating(&[","], help::previous_event, Effect::Act(|| Action::StepBack));
+const SLOWER: Control = repeating(&["["], help::slower, Effect::Act(|| Action::Slower));
+const FASTER: Control = repeating(&["]"], help::faster, Effect::Act(|| Action::Faster));
 pub(crate) const TOGGLE_SERVER: Control = control(
     &["x", "enter"],
     help::toggle_selected,
-    Does::ActOnServer(|server| Action::Toggle { server }),
+    Effect::ActOnServer(|server| Action::Toggle { server }),
 );
-const MENU: Control = control(&["m", "contextmenu"], help::menu_of_selected, Does::OpenMenu);
+const MENU: Control = control(&["m", "contextmenu"], help::menu_of_selected, Effect::OpenMenu);
 const TIME_OUT: Control = control(
     &["t"],
     help::time_out_selected,
-    Does::ActOnServer(|server| {
+    Effect::ActOnServer(|server| {
         let server = NodeId(server);
         Action::Do(Command::TimeOut { server })
     }),
 );
 pub(crate) const WRITE: Control = with_button(
-    control(&["w"], help::write, Does::Act(|| Action::WriteNext)),
+    control(&["w"], help::write, Effect::Act(|| Action::WriteNext)),
     Button {
         kind: RowButton::Write,
         class: "primary write",
-        name: |now| controls::write(&now.next_write.0, &now.next_write.1),
-        hint: |now| now.leader().map_or_else(controls::no_leader, controls::write_to_leader),
-        is_off: |_| false,
+        name: |state| controls::write(&state.next_write.0, &state.next_write.1),
+        hint: |state| {
+            state
+                .leader()
+                .map_or_else(controls::no_leader, controls::write_to_leader)
+        },
+        is_disabled: |_| false,
     },
 );
 pub(crate) const FOLLOW_WRITE: Control = control(
     &[],
     controls::follow_write_hint,
-    Does::Act(|| Action::Select(Selection::LatestWrite)),
+    Effect::Act(|| Action::Select(Selection::LatestWrite)),
 );
 pub(crate) const READ: Control = with_button(
-    control(&["r"], help::read, Does::Act(|| Action::ReadNext)),
+    control(&["r"], help::read, Effect::Act(|| Action::ReadNext)),
     Button {
         kind: RowButton::Read,
         class: "read",
-        name: |now| controls::read(&now.next_read),
-        hint: |now| {
-            now.leader()
-                .map_or_else(controls::no_leader, controls::read_from_leader)
-        },
-        is_off: |_| false,
+        name: |state| controls::read(&state.next_read),
+        hint: RowState::read_hint,
+        is_disabled: |_| false,
     },
 );
 pub(crate) const NEXT_MESSAGE: Control = control(
     &["n"],
     help::next_message,
-    Does::Act(|| Action::NextMessage { back: false }),
+    Effect::Act(|| Action::NextMessage { back: false }),
 );
 const PREVIOUS_MESSAGE: Control = control(
     &["b"],
     help::previous_message,
-    Does::Act(|| Action::NextMessage { back: true }),
+    Effect::Act(|| Action::NextMessage { back: true }),
 );
 pub(crate) const PARTITION: Control = with_button(
-    control(&["p"], help::partition, Does::Open("partition")),
+    control(&["p"], help::partition, Effect::Open("partition")),
     Button {
         kind: RowButton::Partition,
         class: "",
         name: |_| cluster::partition(),
         hint: |_| cluster::partition_hint(),
-        is_off: |_| false,
+        is_disabled: |_| false,
     },
 );
 const HEAL: Control = with_button(
-    control(&["h"], help::heal, Does::Act(|| Action::Do(Command::HealAll))),
+    control(&["h"], help::heal, Effect::Act(|| Action::Do(Command::HealAll))),
     Button {
         kind: RowButton::Heal,
         class: "heal",
         name: |_| cluster::heal(),
-        hint: |now| match now.is_cut {
+        hint: |state| match state.is_cut {
             true => cluster::heal_hint(),
             false => cluster::nothing_to_heal(),
         },
-        is_off: |now| !now.is_cut,
+        is_disabled: |state| !state.is_cut,
     },
 );
-const CLOSE: Control = control(&["escape"], help::close, Does::Close);
-/// Ctrl or Cmd is held for it.
-pub(crate) const UNDO: Control = control(&["ctrl+z"], help::undo, Does::Act(|| Action::Undo));
-pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Does::Tell(|| Intent::ToggleLecture));
+const CLOSE: Control = control(&["escape"], help::close, Effect::Close);
+/// Cmd works in place of Ctrl.
+pub(crate) const UNDO: Control = control(&["ctrl+z"], help::undo, Effect::Act(|| Action::Undo));
+pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Effect::Send(|| Intent::ToggleLecture));
 /// The keys of a presenter's remote.
-const ON: Control = repeating(
+const REMOTE_FORWARD: Control = repeating(
     &["pagedown"],
     help::next_event_by_remote,
-    Does::Tell(|| LessonIntent::Forward.into()),
+    Effect::Send(|| LessonIntent::Forward.into()),
 );
-const BACK: Control = repeating(
+const REMOTE_BACKWARD: Control = repeating(
     &["pageup"],
     help::previous_event_by_remote,
-    Does::Tell(|| LessonIntent::Backward.into()),
+    Effect::Send(|| LessonIntent::Backward.into()),
 );
-pub(crate) const POINTER: Control = control(&["d"], help::pointer, Does::Tell(|| LessonIntent::TogglePointer.into()));
-pub(crate) const LANGUAGE: Control = control(&["l"], help::language, Does::Tell(|| Intent::OtherLanguage));
-/// Without a key.
-pub(crate) const THEME: Control = control(&[], controls::dark_theme, Does::Tell(|| Intent::OtherTheme));
-pub(crate) const HELP: Control = control(&["?"], help::this_help, Does::Tell(|| Intent::Help));
+pub(crate) const POINTER: Control = control(
+    &["d"],
+    help::pointer,
+    Effect::Send(|| LessonIntent::TogglePointer.into()),
+);
+pub(crate) const LANGUAGE: Control = control(&["l"], help::language, Effect::Send(|| Intent::ToggleLanguage));
+pub(crate) const THEME: Control = control(&[], controls::dark_theme, Effect::Send(|| Intent::ToggleTheme));
+pub(crate) const HELP: Control = control(&["?"], help::this_help, Effect::Send(|| Intent::Help));
 
-/// All of them, in the order of the help.
+/// Every control with a key, in the order of the help dialog.
 pub(crate) static ALL: &[Control] = &[
     PLAY_OR_PAUSE,
     NEXT_EVENT,
@@ -218,16 +219,16 @@ pub(crate) static ALL: &[Control] = &[
     UNDO,
     CLOSE,
     LECTURE,
-    ON,
-    BACK,
+    REMOTE_FORWARD,
+    REMOTE_BACKWARD,
     POINTER,
     LANGUAGE,
     HELP,
 ];
 
-impl Now {
-    pub(crate) fn of(scene: &Scene, draws_line: bool, ui: &Ui) -> Now {
-        Now {
+impl RowState {
+    pub(crate) fn of(scene: &Scene, draws_line: bool, ui: &Ui) -> RowState {
+        RowState {
             next_write: scene.next_write.clone(),
             next_read: scene.next_read.clone(),
             leaders: scene.leaders.clone(),
@@ -245,6 +246,11 @@ impl Now {
         self.practice.as_ref()?.buttons[button as usize].as_ref()
     }
 
+    pub(crate) fn read_hint(&self) -> Text {
+        self.leader()
+            .map_or_else(controls::no_leader, controls::read_from_leader)
+    }
+
     pub(crate) fn leader(&self) -> Option<u64> {
         self.leaders.first().copied()
     }
@@ -257,7 +263,7 @@ impl Control {
             .find(|control| control.keys.iter().any(|other| other.eq_ignore_ascii_case(key)))
     }
 
-    /// A button with a picture on it: the outline in a square of 16.
+    /// An icon button. `picture` is a path in a 16×16 box.
     pub(crate) fn icon(&self, class: &'static str, name: String, picture: &'static str, ui: &Ui) -> Html {
         html! {
             <button class={classes!("icon", class)} aria-label={name.clone()} title={name} onclick={self.on_click(ui)}>
@@ -271,9 +277,9 @@ impl Control {
     }
 
     pub(crate) fn on_click(&self, ui: &Ui) -> Option<Callback<MouseEvent>> {
-        match self.does {
-            Does::Act(action) => Some(ui.click(action())),
-            Does::Tell(intent) => Some(ui.click(intent())),
+        match self.effect {
+            Effect::Act(action) => Some(ui.click(action())),
+            Effect::Send(intent) => Some(ui.click(intent())),
             _ => None,
         }
     }

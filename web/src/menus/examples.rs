@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{controls, examples as words, practice, problems};
-use raft_playground::model::example::{CLASS, Chapter, Example, Library};
+use raft_playground::model::example::{Chapter, Example, Library};
 use raft_playground::model::example_search::Found;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
@@ -24,13 +24,11 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The list, with a field to search it. The field is there before the list, for those who type at once.
+/// The list and its search field. The field appears before the list has loaded, so that the user can type right away.
 pub(crate) fn list(props: &Props) -> Html {
     let ui = &props.ui;
     let on_input = ui.on(|event: InputEvent| {
-        let field = event
-            .target()
-            .and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
+        let field = dom::target_as::<HtmlInputElement>(&event);
         Intent::Search(field.map(|field| field.value()).unwrap_or_default().into())
     });
     let search = words::search().text(ui.lang);
@@ -54,29 +52,22 @@ pub(crate) fn list(props: &Props) -> Html {
     }
 }
 
-/// From the search field, Enter opens the first result, and the arrow leads to it.
+/// In the search field, Enter opens the first result and the down arrow focuses it.
 fn on_search_key(event: &KeyboardEvent) {
     let field = dom::target(event);
     let list = field.and_then(|field| field.parent_element());
-    let first = |selector| {
-        list.as_ref()?
-            .query_selector(selector)
-            .ok()??
-            .dyn_into::<HtmlElement>()
-            .ok()
-    };
+    let first = |selector| dom::find(list.as_ref()?, selector)?.dyn_into::<HtmlElement>().ok();
     match event.key().as_str() {
         "Enter" => first("[role=group] button").iter().for_each(HtmlElement::click),
-        "ArrowDown" => first("[role=group] button, summary").iter().for_each(|it| {
-            let _ = it.focus();
-        }),
+        "ArrowDown" => first("[role=group] button, summary")
+            .iter()
+            .for_each(|it| dom::focus(it)),
         _ => return,
     }
-    event.prevent_default();
-    event.stop_propagation();
+    dom::consume(event);
 }
 
-/// What has been found, or else the chapters.
+/// The search results, or else the chapters.
 fn content(props: &Props, library: &Library) -> Html {
     let is_search = !props.query.trim().is_empty();
     let found = library.search(&props.query);
@@ -91,7 +82,7 @@ fn content(props: &Props, library: &Library) -> Html {
     }
 }
 
-/// That of the puzzles counts what is solved, and ends with what else can be done about solutions.
+/// The puzzle chapter also counts solved puzzles and ends with buttons for managing solutions.
 fn chapter(props: &Props, chapter: &Chapter) -> Html {
     let (ui, all) = (&props.ui, &chapter.examples);
     let has_puzzles = all.iter().all(|example| example.puzzle().is_some());
@@ -107,7 +98,7 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
             <summary>{ chapter.title.to_string() }<small>{ count }</small></summary>
             <>{ for all.iter().map(|example| item(props, example, None)) }</>
             if has_puzzles {
-                <button class="plain" popovertarget="examples" popovertargetaction="hide" onclick={ui.click(Intent::OpenExample(CLASS, 1))}>{ practice::class().text(ui.lang) }</button>
+                <button class="plain" popovertarget="examples" popovertargetaction="hide" onclick={ui.click(Intent::OpenClass)}>{ practice::class().text(ui.lang) }</button>
                 <button class="plain" aria-disabled={(solved == 0).then_some("true")} onclick={ui.click(Intent::ForgetSolved)}>{ practice::forget().text(ui.lang) }</button>
             }
         </details>

@@ -14,18 +14,16 @@ pub(crate) struct Props {
     pub(crate) warning: Option<Text>,
     /// Whether the dark theme is shown now.
     pub(crate) dark: bool,
-    /// Whether the name is that of the page.
+    /// Whether the title is the page's main heading.
     pub(crate) full_page: bool,
-    /// What is in the menus for examples, sharing, settings and rules; before them, the whole menu for lessons.
+    /// The whole lesson menu, then the contents of the examples, share, settings and rules menus.
     pub(crate) menus: [Part; 5],
 }
 
 pub(crate) fn view(props: &Props) -> Html {
-    let Props {
-        ui, dark, full_page, ..
-    } = props;
+    let (ui, is_dark) = (&props.ui, props.dark);
     let name = controls::title().text(ui.lang);
-    let theme = if *dark {
+    let theme = if is_dark {
         controls::light_theme()
     } else {
         controls::dark_theme()
@@ -48,7 +46,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <header>
             { logo() }
-            if *full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
+            if props.full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
             // Before the menus, where it moves none of them.
             <span class="warning" aria-hidden="true">{ warning }</span>
             { lesson }
@@ -64,7 +62,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 onclick={LANGUAGE.on_click(ui)}>
                 { controls::other_language().text(ui.lang) }
             </button>
-            { icon(&THEME, "theme", theme, picture(if *dark { sun() } else { moon() })) }
+            { icon(&THEME, "theme", theme, picture(if is_dark { sun() } else { moon() })) }
             { icon(&HELP, "", controls::help(), html! { "?" }) }
         </header>
     }

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
-use crate::menus::controls::{ALL, Control, Does};
+use crate::menus::controls::{ALL, Control, Effect};
 use crate::ui::dom;
 
 /// Creates a text, because a constant cannot contain one.
@@ -30,10 +30,8 @@ const GESTURES: [(MakeText, MakeText); 9] = [
 /// Keys that move the focus. They are not in [`ALL`], because they have no control.
 const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
 
-/// Opens the dialog.
 pub(crate) fn open(root: &Element) {
-    let dialog = root.query_selector("dialog").ok().flatten();
-    if let Some(dialog) = dialog.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
+    if let Some(dialog) = dom::find(root, "dialog").and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
         let _ = dialog.show_modal();
         // Screen readers begin here. Otherwise the button at the end would get the focus. The attribute `autofocus` would
         // do it too, but browsers complain of it in a frame.
@@ -45,21 +43,21 @@ pub(crate) fn open(root: &Element) {
 
 pub(crate) fn dialog((lang, version): &(Lang, Rc<str>)) -> Html {
     let lang = *lang;
-    let key = |sign: String, does: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ does.text(lang) }</dd></div> };
+    let key = |sign: String, effect: Text, class: Option<&'static str>| html! { <div {class}><dt><kbd>{ sign }</kbd></dt><dd>{ effect.text(lang) }</dd></div> };
     html! {
         <dialog aria-label={controls::help().text(lang)}>
             <h2 tabindex="-1">{ controls::title().text(lang) }</h2>
             <p>{ help::intro().text(lang) }{ " " }{ tutorial_link(lang) }</p>
             <h3>{ help::by_hand().text(lang) }</h3>
             <dl class="by-hand">
-                { for GESTURES.into_iter().map(|(gesture, does)| html! {
-                    <div><dt>{ gesture().text(lang) }</dt><dd>{ does().text(lang) }</dd></div>
+                { for GESTURES.into_iter().map(|(gesture, effect)| html! {
+                    <div><dt>{ gesture().text(lang) }</dt><dd>{ effect().text(lang) }</dd></div>
                 }) }
             </dl>
             <h3>{ help::keys().text(lang) }</h3>
             <dl>
                 { for ALL.iter().map(|control| key(key_labels(control, lang), (control.about)(), needs_cluster(control).then_some("needs-cluster"))) }
-                { for KEYS.into_iter().map(|(sign, does)| key(sign.to_owned(), does(), None)) }
+                { for KEYS.into_iter().map(|(sign, effect)| key(sign.to_owned(), effect(), None)) }
             </dl>
             // This method makes the browser close the dialog.
             <form method="dialog">
@@ -70,17 +68,17 @@ pub(crate) fn dialog((lang, version): &(Lang, Rc<str>)) -> Html {
     }
 }
 
-/// Leads to the tutorial that lies beside the page.
+/// A link to the tutorial, which is published beside the page.
 pub(crate) fn tutorial_link(lang: Lang) -> Html {
     html! { <a class="to-tutorial" href={first_steps::tutorial_address().text(lang)}>{ first_steps::read_the_tutorial().text(lang) }</a> }
 }
 
-/// Whether a control has nothing to do in a trace.
+/// Whether a control is unavailable in a trace.
 fn needs_cluster(control: &Control) -> bool {
-    match control.does {
-        Does::Act(action) => action().changes_cluster() || matches!(action(), Action::NextMessage { .. }),
-        Does::ActOnServer(_) | Does::OpenMenu | Does::Open(_) => true,
-        Does::Tell(_) | Does::Close => false,
+    match control.effect {
+        Effect::Act(action) => action().changes_cluster() || matches!(action(), Action::NextMessage { .. }),
+        Effect::ActOnServer(_) | Effect::OpenMenu | Effect::Open(_) => true,
+        Effect::Send(_) | Effect::Close => false,
     }
 }
 

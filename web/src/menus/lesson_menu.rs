@@ -1,4 +1,4 @@
-//! The menu "Lesson": the user's own list of moments, and the other lessons that can be held.
+//! The "Lesson" menu: the user's own list of moments, and the other lessons that can be held.
 
 use std::rc::Rc;
 
@@ -10,27 +10,27 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::menus::controls::POINTER;
-use crate::menus::share::{self, Shared};
-use crate::ui::lesson_intent::{LessonIntent, Which};
+use crate::menus::share::{self, ShareStatus};
+use crate::ui::lesson_intent::{LessonIntent, LessonSource};
 use crate::ui::{Ui, dom, popover};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    /// None in somebody's article, which stores nothing.
+    /// `None` in an embed, which stores nothing.
     pub(crate) mine: Option<Rc<Lesson>>,
     pub(crate) last: Option<Held>,
     pub(crate) can_undo: bool,
     pub(crate) problem: Option<Text>,
-    pub(crate) shared: Shared,
+    pub(crate) shared: ShareStatus,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) is_pointing: bool,
     pub(crate) ui: Ui,
 }
 
-/// Its place in the header, and that of the pointer in lecture mode.
+/// The menu's button in the header, and the pointer button for lecture mode.
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::Look));
+    let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::OpenMenu));
     html! {
         <span class="to-lesson" onclick={on_open}>
             <button class="to-pointer" aria-pressed={props.is_pointing.to_string()} aria-keyshortcuts={POINTER.shortcut()}
@@ -48,14 +48,14 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
     html! {
         <div class="lesson-menu">
             <div class="top">
-                <button class="primary" onclick={ui.on(|event: MouseEvent| keep(&event))}>{ words::keep().text(ui.lang) }</button>
+                <button class="primary" onclick={ui.on(|event: MouseEvent| add_moment(&event))}>{ words::keep().text(ui.lang) }</button>
                 <input hidden={is_empty} placeholder={name.clone()} aria-label={name} maxlength={TITLE_MAX.to_string()}
-                    value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={keep_key} />
+                    value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={stop_shortcuts} />
             </div>
             <p class="hint" hidden={!is_empty}>{ words::how_to().text(ui.lang) }</p>
             <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
             <div class="ways" hidden={is_empty}>
-                { closing(ui, &words::hold(), LessonIntent::Hold(Which::Mine)) }
+                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(LessonSource::Mine))}>{ words::hold().text(ui.lang) }</button>
                 { button(ui, None, &words::copy_link(), LessonIntent::CopyLink) }
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
@@ -85,10 +85,10 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
         <li aria-label={words::moment(number).text(ui.lang)}>
             <b aria-hidden="true">{ number.to_string() }</b>
             <input placeholder={moment.default_title(nth, props.library.as_deref(), ui.lang)} aria-label={words::title_of(number).text(ui.lang)}
-                maxlength={TITLE_MAX.to_string()} value={moment.title.to_string()} onkeydown={keep_key}
+                maxlength={TITLE_MAX.to_string()} value={moment.title.to_string()} onkeydown={stop_shortcuts}
                 oninput={on_input(ui, move |title| Edit::Title(nth, title))} />
             <textarea rows="2" placeholder={words::note_hint().text(ui.lang)} aria-label={words::note_of(number).text(ui.lang)}
-                maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={keep_key}
+                maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={stop_shortcuts}
                 oninput={on_input(ui, move |note| Edit::Note(nth, note))} />
             <div class="ways">
                 { button(ui, Some("plain"), &words::show(), LessonIntent::Show(nth)) }
@@ -104,7 +104,9 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
 fn status(props: &Props) -> Html {
     let ui = &props.ui;
     match &props.problem {
-        _ if props.shared != Shared::Nothing => share::result_or_save(&props.shared, LessonIntent::Save.into(), ui),
+        _ if props.shared != ShareStatus::Nothing => {
+            share::result_or_save(&props.shared, LessonIntent::Save.into(), ui)
+        }
         Some(problem) => html! { <p class="bad">{ problem.text(ui.lang) }</p> },
         None if props.can_undo => html! {
             <>{ words::removed().text(ui.lang) }{ button(ui, Some("plain"), &words::undo(), LessonIntent::Undo) }</>
@@ -113,40 +115,33 @@ fn status(props: &Props) -> Html {
     }
 }
 
-/// The ready lessons, and the one that was held last.
+/// The built-in lessons and the most recently taught one.
 fn others(props: &Props) -> Html {
     let (ui, library) = (&props.ui, props.library.as_deref());
-    let row = |name: String, about: Text, which: Which| {
+    let row = |name: String, about: Text, source: LessonSource| {
         html! {
             <li>
-                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Hold(which))}>
+                <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(source))}>
                     <span>{ name }</span><small>{ about.text(ui.lang) }</small>
                 </button>
-                { button(ui, Some("plain"), &words::add_to_mine(), LessonIntent::Adopt(which)) }
+                { button(ui, Some("plain"), &words::add_to_mine(), LessonIntent::AddToMine(source)) }
             </li>
         }
     };
     let last = props.last.as_ref().map(|held| {
         let about = words::go_on_at(held.nth() as u64 + 1, held.lesson().moments.len() as u64);
-        row(held.lesson().name(library, ui.lang), about, Which::Last)
+        row(held.lesson().name(library, ui.lang), about, LessonSource::Last)
     });
-    let ready = library
-        .into_iter()
-        .flat_map(Library::courses)
-        .enumerate()
-        .map(|(nth, course)| {
-            let about = words::moments(course.examples.len() as u64);
-            row(course.title.to_string(), about, Which::Ready(nth))
-        });
+    let courses = library.into_iter().flat_map(Library::courses);
+    let ready = courses.enumerate().map(|(nth, course)| {
+        let about = words::moments(course.examples.len() as u64);
+        row(course.title.to_string(), about, LessonSource::Course(nth))
+    });
     html! { <><h2>{ words::others().text(ui.lang) }</h2><ul>{ for ready.chain(last) }</ul></> }
 }
 
-fn button(ui: &Ui, class: Option<&'static str>, name: &Text, request: LessonIntent) -> Html {
-    html! { <button {class} onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
-}
-
-fn closing(ui: &Ui, name: &Text, request: LessonIntent) -> Html {
-    html! { <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(request)}>{ name.text(ui.lang) }</button> }
+fn button(ui: &Ui, class: Option<&'static str>, name: &Text, intent: LessonIntent) -> Html {
+    html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
 }
 
 fn on_input(ui: &Ui, edit: impl Fn(Rc<str>) -> Edit + 'static) -> Callback<InputEvent> {
@@ -160,17 +155,17 @@ fn on_input(ui: &Ui, edit: impl Fn(Rc<str>) -> Edit + 'static) -> Callback<Input
     })
 }
 
-/// What is typed into a field is no shortcut.
+/// Keeps typed keys from triggering shortcuts.
 #[allow(clippy::needless_pass_by_value, reason = "a listener owns its event")]
-fn keep_key(event: KeyboardEvent) {
+fn stop_shortcuts(event: KeyboardEvent) {
     event.stop_propagation();
 }
 
-/// The title of the new moment can be typed at once.
-fn keep(event: &MouseEvent) -> LessonIntent {
+/// Focuses the new moment's title, so that it can be typed right away.
+fn add_moment(event: &MouseEvent) -> LessonIntent {
     let rows = dom::closest(event, ".lesson-menu").and_then(|menu| menu.query_selector_all("ol > li").ok());
     focus_in_row(event, rows.map_or(0, |rows| rows.length() as usize), "input");
-    LessonIntent::Keep
+    LessonIntent::AddMoment
 }
 
 /// Moves the focus once the list has been rendered.

@@ -29,14 +29,12 @@ pub(crate) fn view(props: &Props) -> Html {
     let Some(ServerMenu { server: id, rows }) = props.menu.as_deref() else {
         return Html::default();
     };
-    let is_limited = rows
-        .iter()
-        .flat_map(|row| &row.items)
-        .any(|item| item.forbidden.is_some());
+    let mut items = rows.iter().flat_map(|row| &row.items);
+    let is_limited = items.any(|item| item.forbidden.is_some());
     html! {
         <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(props.ui.lang)}
             onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
-            // Once, or the menu would be twice as long.
+            // Shown once rather than per item, which would double the menu's length.
             if is_limited { <div role="none">{ note(&practice::not_in_puzzle(), props.ui.lang) }</div> }
             { for rows.iter().map(|row| self::row(row, props)) }
         </div>
@@ -45,10 +43,8 @@ pub(crate) fn view(props: &Props) -> Html {
 
 fn row(row: &Row, props: &Props) -> Html {
     // Touch screens have no tooltips.
-    let why_not = row
-        .items
-        .iter()
-        .filter_map(|item| item.why_not.as_ref().filter(|_| item.forbidden.is_none()));
+    let allowed = row.items.iter().filter(|item| item.forbidden.is_none());
+    let why_not = allowed.filter_map(|item| item.why_not.as_ref());
     let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(props.ui.lang) }</small> });
     let items = row.items.iter().map(|item| self::item(item, props)).chain(why_not);
     let class = classes!("row", row.begins_group.then_some("begins"));
@@ -74,7 +70,7 @@ fn item(item: &Item, props: &Props) -> Html {
     let on_click = move |event: MouseEvent| {
         if !is_off {
             ui.send(action.clone());
-            if let Some(menu) = menu_of(event.target()) {
+            if let Some(menu) = menu_of(&event) {
                 close(&menu);
                 // As after a click on the server itself.
                 if event.detail() > 0 && dom::find_near(&menu, ".shape:focus").is_some() {
@@ -117,39 +113,38 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
     }
     // Runs after the menu has been rendered.
     let show = move || {
-        let found = root.query_selector(".menu").ok().flatten();
+        let found = dom::find(&root, ".menu");
         let Some(menu) = found.and_then(|menu| menu.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
         let _ = menu.set_attribute("data-from", from.as_deref().unwrap_or_default());
         let _ = menu.show_popover();
-        place(&menu, &root, x, y);
+        position(&menu, &root, x, y);
         popover::move_focus(&menu, "Home");
     };
     Timeout::new(0, show).forget();
 }
 
 /// Positions the menu so that all of it is visible.
-fn place(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
+fn position(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
     let Some(window) = web_sys::window() else { return };
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let (bounds, own) = (root.get_bounding_client_rect(), menu.get_bounding_client_rect());
     let within = |at: f64, length: f64, from: f64, to: f64| at.min(to - MARGIN - length).max(from + MARGIN);
     let left = within(x, own.width(), bounds.left().max(0.0), bounds.right().min(width));
-    // If the playground is lower than the menu, the menu may extend beyond it, but never beyond the window.
+    // If the playground is shorter than the menu, the menu may overflow it, but never the window.
     let top = within(y, own.height(), bounds.top().max(0.0), bounds.bottom().min(height));
     let top = within(top, own.height(), 0.0, height);
-    // Its position is enlarged together with its text.
+    // CSS zoom scales the position too.
     let zoom = bounds.width() / f64::from(root.unchecked_ref::<HtmlElement>().offset_width().max(1));
     let style = menu.style();
     let _ = style.set_property("left", &px(left / zoom));
     let _ = style.set_property("top", &px(top / zoom));
 }
 
-fn menu_of(target: Option<web_sys::EventTarget>) -> Option<HtmlElement> {
-    let element = target?.dyn_into::<Element>().ok()?;
-    element.closest(".menu").ok()??.dyn_into().ok()
+fn menu_of(event: &Event) -> Option<HtmlElement> {
+    dom::closest(event, ".menu")?.dyn_into().ok()
 }
 
 /// Closes the menu and returns the focus to its opener.
@@ -167,7 +162,7 @@ fn close(menu: &HtmlElement) {
 /// While the menu has the focus, it handles all keys.
 fn on_key(event: &KeyboardEvent) {
     event.stop_propagation();
-    let Some(menu) = menu_of(event.target()) else { return };
+    let Some(menu) = menu_of(event) else { return };
     match event.key().as_str() {
         "Escape" | "Tab" => close(&menu),
         key if popover::move_focus(&menu, key) => {}
@@ -178,7 +173,7 @@ fn on_key(event: &KeyboardEvent) {
 
 /// The menu closes when it loses the focus.
 fn on_focus_out(event: &FocusEvent) {
-    let Some(menu) = menu_of(event.target()) else { return };
+    let Some(menu) = menu_of(event) else { return };
     let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
     if !menu.contains(to.as_ref()) || to.is_none() {
         let _ = menu.hide_popover();

@@ -3,19 +3,14 @@
 use playground_text::cluster as words;
 use raft_playground::model::network::{Dial, Setting};
 use raft_playground::session::Action;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::Ui;
+use crate::ui::{Ui, dom};
 
 /// The sliders that apply to all links and all disks.
 pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
-    let of_disks = |disks: bool| {
-        settings
-            .iter()
-            .filter(move |setting| (setting.dial == Dial::Disk) == disks)
-    };
+    let of_disks = |disks: bool| settings.iter().filter(move |it| (it.dial == Dial::Disk) == disks);
     html! {
         <>
             <h2>{ words::all_links().text(ui.lang) }</h2>
@@ -41,7 +36,7 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
     }
     let lang = ui.lang;
     let on_input = Callback::from(move |event: InputEvent| {
-        if let Some(slider) = input(event.target()) {
+        if let Some(slider) = dom::target_as::<HtmlInputElement>(&event) {
             let amount = dial.amount(dial.value(stop(&slider))).text(lang);
             let _ = slider.set_attribute("aria-valuetext", &amount);
             if let Some(output) = slider.next_element_sibling() {
@@ -50,7 +45,7 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
         }
     });
     let on_change = ui.on_some(move |event: Event| {
-        let stop = stop(&input(event.target())?);
+        let stop = stop(&dom::target_as::<HtmlInputElement>(&event)?);
         Some(Action::SetDial { dial, on, stop })
     });
     html! {
@@ -61,10 +56,6 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
             <output key={amount.clone()} aria-hidden="true">{ amount }</output>
         </label>
     }
-}
-
-fn input(target: Option<web_sys::EventTarget>) -> Option<HtmlInputElement> {
-    target?.dyn_into().ok()
 }
 
 /// The position of a slider, which is an index into the values of its dial.

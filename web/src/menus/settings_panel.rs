@@ -28,19 +28,20 @@ pub(crate) struct Props {
 pub(crate) fn settings(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
     let lang = ui.lang;
-    let choice = |name: Text, values: &[u64], now: u64, word: fn(u64) -> Option<Text>, action: fn(u64) -> Action| {
-        let name = name.text(lang);
-        html! {
-            <div class="choice" role="group" aria-label={name.clone()}>
-                <span aria-hidden="true">{ name }</span>
-                { for values.iter().map(|&value| html! {
-                    <button aria-pressed={(value == now).to_string()} onclick={ui.click(action(value))}>
-                        { word(value).map_or_else(|| value.to_string(), |word| word.text(lang)) }
-                    </button>
-                }) }
-            </div>
-        }
-    };
+    let choice =
+        |name: Text, values: &[u64], current: u64, word: fn(u64) -> Option<Text>, action: fn(u64) -> Action| {
+            let name = name.text(lang);
+            html! {
+                <div class="choice" role="group" aria-label={name.clone()}>
+                    <span aria-hidden="true">{ name }</span>
+                    { for values.iter().map(|&value| html! {
+                        <button aria-pressed={(value == current).to_string()} onclick={ui.click(action(value))}>
+                            { word(value).map_or_else(|| value.to_string(), |word| word.text(lang)) }
+                        </button>
+                    }) }
+                </div>
+            }
+        };
     let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
     let practice = props.practice.as_deref();
     let options = html! {
@@ -73,11 +74,7 @@ pub(crate) fn settings(props: &Props) -> Html {
 fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callback<MouseEvent>, lang: Lang) -> Html {
     let refused = refused.filter(|_| !on).map(|why| why.text(lang));
     let is_off = refused.is_some();
-    let on_click = move |event: MouseEvent| {
-        if !on && !is_off {
-            on_click.emit(event);
-        }
-    };
+    let on_click = (!on && !is_off).then_some(on_click);
     html! {
         <button class="style" aria-pressed={on.to_string()} aria-disabled={is_off.then_some("true")} title={refused.clone()} onclick={on_click}>
             <span>{ name.text(lang) }</span>
@@ -89,11 +86,7 @@ fn election_style(name: &Text, on: bool, refused: Option<&Text>, on_click: Callb
 /// A switch with its name. `more` is a second sentence, and `refused` is why it cannot be switched now.
 fn switch(name: String, more: Option<&str>, on: bool, refused: Option<String>, on_click: Callback<MouseEvent>) -> Html {
     let is_off = refused.is_some();
-    let on_click = move |event: MouseEvent| {
-        if !is_off {
-            on_click.emit(event);
-        }
-    };
+    let on_click = (!is_off).then_some(on_click);
     html! {
         <button class="switch" role="switch" aria-checked={on.to_string()} aria-disabled={is_off.then_some("true")}
             title={refused.clone()} onclick={on_click}>
@@ -109,14 +102,14 @@ fn switch(name: String, more: Option<&str>, on: bool, refused: Option<String>, o
 
 pub(crate) fn rule_switches(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
-    let turn = |rule: Rule| {
+    let toggle = |rule: Rule| {
         let on = !cluster.off.contains(&rule);
         let [says, without] = rule_texts(rule).map(|text| text.text(ui.lang));
-        let turn = ui.click(Action::Do(Command::SetRule { rule, on: !on }));
+        let toggle = ui.click(Action::Do(Command::SetRule { rule, on: !on }));
         let show = props.ui.click(Intent::OpenExample(rule.id(), 1));
         html! {
             <>
-                { switch(says, Some(&without), on, None, turn) }
+                { switch(says, Some(&without), on, None, toggle) }
                 <button class="what-breaks" popovertarget="rules" popovertargetaction="hide" onclick={show}>{ example_words::what_breaks().text(ui.lang) }</button>
             </>
         }
@@ -131,7 +124,7 @@ pub(crate) fn rule_switches(props: &Props) -> Html {
             { for RULES.iter().map(|&(about, rules)| html! {
                 <div role="group" aria-label={about().text(ui.lang)}>
                     <h2>{ about().text(ui.lang) }</h2>
-                    { for rules.iter().map(|&rule| turn(rule)) }
+                    { for rules.iter().map(|&rule| toggle(rule)) }
                 </div>
             }) }
         </div>

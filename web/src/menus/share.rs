@@ -1,4 +1,4 @@
-//! The menu "Share". The script `share.js` does what is chosen, because it needs the clipboard and files.
+//! The "Share" menu. The script `share.js` does what is chosen, because it needs the clipboard and files.
 
 use std::rc::Rc;
 
@@ -14,21 +14,21 @@ const LINK_LEN_MAX: usize = 2_000;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) shared: Shared,
-    /// Then no file may replace the cluster.
+    pub(crate) shared: ShareStatus,
+    /// In read-only mode, no file may replace the cluster.
     pub(crate) is_readonly: bool,
     pub(crate) ui: Ui,
 }
 
-/// What came of the last choice.
+/// The outcome of the last share action.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) enum Shared {
+pub(crate) enum ShareStatus {
     #[default]
     Nothing,
     Copied {
         length: usize,
     },
-    /// The browser did not allow to copy this. Empty: the open trace is too long for a link.
+    /// The browser refused to copy this text. An empty text means that the open trace is too long for a link.
     NotCopied(Rc<str>),
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn menu(props: &Props) -> Html {
     };
     let on_lesson = ui.on(|event: MouseEvent| {
         close_menu(&event);
-        LessonIntent::Look
+        LessonIntent::OpenMenu
     });
     html! {
         <>
@@ -73,24 +73,24 @@ pub(crate) fn menu(props: &Props) -> Html {
     }
 }
 
-/// What came of the last choice.
-pub(crate) fn result(shared: &Shared, ui: &Ui) -> Html {
+/// The outcome of the last share action.
+pub(crate) fn result(shared: &ShareStatus, ui: &Ui) -> Html {
     result_or_save(shared, Intent::Share("save"), ui)
 }
 
-/// The same with what saves it as a file, if its link is too long.
-pub(crate) fn result_or_save(shared: &Shared, save: Intent, ui: &Ui) -> Html {
+/// Like [`result`], with the intent that saves a file if the link is too long.
+pub(crate) fn result_or_save(shared: &ShareStatus, save: Intent, ui: &Ui) -> Html {
     match shared {
-        Shared::Nothing => Html::default(),
-        Shared::Copied { length } if *length > LINK_LEN_MAX => html! {
+        ShareStatus::Nothing => Html::default(),
+        ShareStatus::Copied { length } if *length > LINK_LEN_MAX => html! {
             <>
                 <p>{ words::copied_long(*length as u64).text(ui.lang) }</p>
                 <button onclick={ui.click(save)}>{ words::save().text(ui.lang) }</button>
             </>
         },
-        Shared::Copied { .. } => html! { words::copied().text(ui.lang) },
-        Shared::NotCopied(text) if text.is_empty() => html! { words::needs_file().text(ui.lang) },
-        Shared::NotCopied(text) => html! {
+        ShareStatus::Copied { .. } => html! { words::copied().text(ui.lang) },
+        ShareStatus::NotCopied(text) if text.is_empty() => html! { words::needs_file().text(ui.lang) },
+        ShareStatus::NotCopied(text) => html! {
             <>
                 { words::cannot_copy().text(ui.lang) }
                 <textarea readonly={true} value={text.to_string()} aria-label={words::link().text(ui.lang)} />

@@ -1,4 +1,4 @@
-//! The playground in somebody's article: only the parts that the author has chosen, in little room.
+//! The compact layout for an embed, with only the parts that its author has chosen.
 
 use yew::prelude::*;
 
@@ -16,7 +16,6 @@ pub(crate) fn classes(show: Show) -> Classes {
     )
 }
 
-/// The parts.
 pub(crate) fn view(page: &Page) -> Html {
     let (scene, show) = (page.scene, page.appearance.show);
     let has_controls = show.has(Show::CONTROLS);
@@ -28,7 +27,7 @@ pub(crate) fn view(page: &Page) -> Html {
     html! {
         <>
             if show.has(Show::RING) { { page.stage(Html::default()) } }
-            // Whoever can switch a rule off must see what breaks.
+            // Readers who can switch a rule off must see what breaks.
             if show.has(Show::GUARANTEES) || show.has(Show::RULES) {
                 <div class="tabs">{ parts::verdict(page).html() }</div>
             }
@@ -36,7 +35,7 @@ pub(crate) fn view(page: &Page) -> Html {
             if show.has(Show::RULES) { { page.guide(Tab::Rules).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }
             if show.has(Show::LOGS) { { parts::logs(page).html() } }
-            { page.opened(tab) }
+            { page.open_panels(tab) }
             if has_controls || show.has(Show::TIME) { { page.transport().html() } }
         </>
     }

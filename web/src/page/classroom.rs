@@ -1,35 +1,35 @@
-//! What the page knows of lessons, and what it stores of them.
+//! The page's lesson state and its persistence.
 
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, lesson as words};
 use raft_playground::lesson::{Edit, Held, Lesson, MOMENTS_MAX};
 
-use crate::ui::storage::Stored;
+use crate::ui::storage::StorageItem;
 
 /// Only the user's edits write here, never a link that the user opens.
-const MINE: Stored = Stored::in_browser("raft-playground-lesson");
-const LAST: Stored = Stored::in_browser("raft-playground-last-lesson");
+const MINE: StorageItem = StorageItem::local("raft-playground-lesson");
+const LAST: StorageItem = StorageItem::local("raft-playground-last-lesson");
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Classroom {
     /// The lesson that the user prepares.
     pub(crate) mine: Rc<Lesson>,
-    /// The same before something was removed, until the next edit.
+    /// The lesson before the last removal; kept until the next edit.
     pub(crate) before_removal: Option<Rc<Lesson>>,
-    /// Whether the browser does not have the latest edit.
+    /// Whether the latest edit is missing from storage.
     is_unstored: bool,
     /// Why the last edit was not done, or not stored.
     pub(crate) problem: Option<Text>,
     pub(crate) held: Option<Held>,
-    /// The lesson that was held last in this browser.
+    /// The lesson most recently taught in this browser.
     pub(crate) last: Option<Held>,
     pub(crate) is_pointing: bool,
-    /// After a reload: the example that is being opened, the code of what the user had made of it, and whether that played.
+    /// After a reload: the example being reopened, the code of the user's changes to it, and whether it was playing.
     pub(crate) experiment: Option<(Rc<str>, Rc<str>, bool)>,
     /// After a reload: whether the attempt at a puzzle that is being opened is the user's own.
     pub(crate) awaits_own_attempt: bool,
-    /// A reload ends the full screen, and browsers give it back only at a key.
+    /// A reload exits full screen, and browsers only allow re-entering it on a key press.
     pub(crate) lacks_full_screen: bool,
 }
 
@@ -78,7 +78,7 @@ impl Classroom {
         }
     }
 
-    /// Notes how far the class has come, for next week or for a tab that was closed by mistake.
+    /// Stores the class's progress, for next week or in case the tab is closed by mistake.
     pub(crate) fn store_progress(&self) {
         if let Some(held) = self.held.as_ref().filter(|held| !held.lesson().is_homework()) {
             LAST.write(&held.write());

@@ -1,4 +1,4 @@
-//! Measures the frame of the playground, see `layout::Frame`, and makes the words of the ring as large as they have to be.
+//! Measures the playground (see `layout::Frame`) and scales the ring's text to stay readable.
 
 use js_sys::{Function, Promise, Reflect};
 use raft_playground::layout::{Frame, RingRoom, RingText, tenths};
@@ -10,17 +10,17 @@ use yew::platform::spawn_local;
 
 use crate::ui::numbers::digits;
 
-/// For an audience no letter may be smaller than this share of the height.
+/// In lecture mode, no text may be smaller than this fraction of the height.
 const LECTURE_LETTER: f64 = 0.018;
 /// The smallest letters of the guide and the buttons, in pixels.
 const SMALLEST_LETTER_PX: f64 = 13.0;
-/// Enlarged parts have at least the width of a phone. In less, words would be cut.
+/// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;
 
-/// The diagram needs about so much of the height beside the ring.
+/// Roughly the height that the diagram takes up beside the ring.
 const DIAGRAM_HEIGHT_PX: f64 = 200.0;
 
-/// How the parts stand in the area that the playground has now.
+/// Chooses the layout for the playground's current size.
 pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame {
     let (area, servers) = (root.get_bounding_client_rect(), scene.servers.len());
     let text = follow_text_size(root, area.width(), area.height()).unwrap_or(1.0);
@@ -31,8 +31,8 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     set(root, "--zoom", zoom);
     set(root, "--lanes", servers as f64);
     // The element makes room for the logs, see `styles.js`.
-    if let Ok(Some(place)) = root.closest(".place") {
-        set(&place, "--rows", servers as f64);
+    if let Ok(Some(container)) = root.closest(".place") {
+        set(&container, "--rows", servers as f64);
     }
     if is_lecture {
         Frame::for_audience(width, height, servers, zoom)
@@ -43,8 +43,8 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     }
 }
 
-/// Enlarges everything as much as the reader has enlarged the browser's text, as long as the room of a small phone is left.
-/// Returns the factor. The unit `rem` would follow the page around an element instead, and leave the buttons too small.
+/// Scales everything by the reader's browser text size, as long as a small phone's worth of space remains, and returns
+/// the factor. `rem` would follow the host page instead and leave the buttons too small.
 fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
     let mount = root.parent_element()?;
     let style = web_sys::window()?.get_computed_style(&mount).ok()??;
@@ -55,7 +55,7 @@ fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
     Some(factor)
 }
 
-/// Sets the sizes of the words in the ring. Returns what has room there.
+/// Sets the font sizes in the ring. Returns which texts fit.
 pub(crate) fn size_ring_text(root: &Element, servers: usize) -> RingRoom {
     let Ok(Some(picture)) = root.query_selector(".picture") else {
         return RingRoom::All;
@@ -85,15 +85,15 @@ fn set_text(element: &Element, name: &str, value: &str) {
     }
 }
 
-/// Fills the screen or gives it back, where the browser allows that.
+/// Enters or exits full screen, if the browser allows it.
 pub(crate) fn set_full_screen(root: &Element, fills: bool) {
     if fills {
-        // Older browsers answer with nothing.
+        // Older browsers return no promise.
         let request = Reflect::get(root, &"requestFullscreen".into()).ok();
         let request = request.and_then(|request| request.dyn_into::<Function>().ok());
         let answer = request.and_then(|request| request.call0(root).ok()?.dyn_into::<Promise>().ok());
         if let Some(answer) = answer {
-            // Lecture mode is of use without the whole screen, too.
+            // Lecture mode is useful even if full screen is refused.
             spawn_local(async {
                 let _ = JsFuture::from(answer).await;
             });
@@ -107,15 +107,11 @@ fn is_full_screen(root: &Element) -> bool {
     root.matches(":fullscreen").unwrap_or(false)
 }
 
-/// Whether the playground had the whole screen and has it no longer.
+/// Whether the playground has exited full screen since the last call.
 pub(crate) fn has_left_full_screen(root: &Element) -> bool {
     const WAS_FULL: &str = "data-full-screen";
     let is_full = is_full_screen(root);
     let was_full = root.has_attribute(WAS_FULL);
-    let _ = if is_full {
-        root.set_attribute(WAS_FULL, "")
-    } else {
-        root.remove_attribute(WAS_FULL)
-    };
+    let _ = root.toggle_attribute_with_force(WAS_FULL, is_full);
     was_full && !is_full
 }

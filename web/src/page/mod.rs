@@ -1,4 +1,4 @@
-//! The page as a whole: which parts it has, and what each is given. Where they stand, the style says, see `frame.css`.
+//! The page as a whole: its parts and their properties. `frame.css` lays them out.
 
 mod article;
 pub(crate) mod classroom;
@@ -19,7 +19,7 @@ use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
 
 use crate::guide::{first_steps, goals, tabs, trace};
-use crate::menus::controls::Now;
+use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
 use crate::page::options::Show;
 use crate::page::state::{Appearance, Panels};
@@ -28,7 +28,7 @@ use crate::ring::partition_line::Partitioning;
 use crate::time::{lanes, transport};
 use crate::ui::{Part, Tab, Ui};
 
-/// All that one render shows.
+/// Everything that one render shows.
 pub(crate) struct Page<'a> {
     pub(crate) ui: &'a Ui,
     pub(crate) scene: &'a Scene,
@@ -41,13 +41,12 @@ pub(crate) struct Page<'a> {
     /// The examples, once they are loaded.
     pub(crate) library: Option<&'a Rc<Library>>,
     pub(crate) has_library_failed: bool,
-    /// How far the job is, if there is one.
+    /// The running job's progress.
     pub(crate) progress: Option<Text>,
     pub(crate) version: &'a Rc<str>,
 }
 
 impl Page<'_> {
-    /// The classes of the playground.
     pub(crate) fn classes(&self) -> Classes {
         let Appearance { show, frame, .. } = self.appearance;
         let arrangement = if show == Show::ALL {
@@ -64,19 +63,20 @@ impl Page<'_> {
             arrangement,
             self.appearance.is_full_page.then_some("full-page"),
             self.appearance.is_lecture.then_some("lecture"),
-            pointing_class(self),
+            hint_classes(self),
             self.scene.trace.as_ref().map(|_| "trace"),
         )
     }
 
-    /// What is in the playground. `notes` stand below the header.
+    /// The playground's content. `notes` appear below the header.
     pub(crate) fn view(&self, notes: Html) -> Html {
-        let Appearance { show, is_full_page, .. } = self.appearance;
+        let (show, is_full_page) = (self.appearance.show, self.appearance.is_full_page);
         html! {
             <>
                 if show == Show::ALL { { self.header().html() } }
                 { notes }
-                // A new element for other parts: Yew 0.23 panics if some come and others go at once.
+                // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
+                // removed at once.
                 <div key={show.0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
                     if show == Show::ALL { { self.whole() } } else { { article::view(self) } }
                 </div>
@@ -94,13 +94,12 @@ impl Page<'_> {
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
             menus: [
-                parts::lesson_menu,
-                parts::examples_menu,
-                parts::share_menu,
-                parts::settings_menu,
-                parts::rules_menu,
-            ]
-            .map(|menu| menu(self)),
+                parts::lesson_menu(self),
+                parts::examples_menu(self),
+                parts::share_menu(self),
+                parts::settings_menu(self),
+                parts::rules_menu(self),
+            ],
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
@@ -132,7 +131,7 @@ impl Page<'_> {
                 { Part::new(tabs::view, tabs).html() }
                 { self.guide(tab).html() }
                 { logs.unwrap_or_default().html() }
-                { self.opened(tab) }
+                { self.open_panels(tab) }
                 { self.transport().html() }
             </>
         }
@@ -147,7 +146,7 @@ impl Page<'_> {
             (servers.len() > SERVERS_MAX).then_some("many"),
             (self.appearance.ring_room < RingRoom::All).then_some("small"),
             (self.appearance.ring_room == RingRoom::Names).then_some("tiny"),
-            self.partitioning.is_asked_for.then_some("draws")
+            self.partitioning.is_drawing_mode.then_some("draws")
         );
         let ring = ring::Props {
             servers: servers.clone(),
@@ -164,30 +163,25 @@ impl Page<'_> {
                     { parts::highlights(self).html() }
                     { Part::new(ring::motion, (servers.clone(), ui.clone())).html() }
                     { parts::clients(self).html() }
-                    if self.partitioning.is_asked_for { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
+                    if self.partitioning.is_drawing_mode { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
                 </div>
                 { actions }
             </section>
         }
     }
 
-    /// The row below the ring. That of a trace is always there, to choose one of its runs.
+    /// The row below the ring. A trace always has one, for choosing a run.
     fn actions(&self, has_buttons: bool) -> Part {
         let menus = || [parts::presets(self), parts::more_actions(self)];
         match &self.scene.trace {
-            Some(open) => self.of_trace(trace::Panel::About(open.clone())),
-            None if has_buttons => Part::new(actions::view, (self.now(), menus())),
+            Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
+            None if has_buttons => Part::new(actions::view, (self.row_state(), menus())),
             None => Part::default(),
         }
     }
 
-    fn now(&self) -> Now {
-        Now::of(self.scene, self.partitioning.is_asked_for, self.ui)
-    }
-
-    fn of_trace(&self, panel: trace::Panel) -> Part {
-        let ui = self.ui.clone();
-        Part::new(trace::view, trace::Props { panel, ui })
+    fn row_state(&self) -> RowState {
+        RowState::of(self.scene, self.partitioning.is_drawing_mode, self.ui)
     }
 
     /// What the guide shows, if that is not the logs.
@@ -195,15 +189,18 @@ impl Page<'_> {
         match tab {
             Tab::Start => parts::first_steps(self),
             Tab::Story => parts::story(self),
-            Tab::Example if let Some(open) = &self.scene.trace => self.of_trace(trace::Panel::Broken(open.clone())),
+            Tab::Example if let Some(open) = &self.scene.trace => {
+                Part::new(trace::violations, (open.clone(), self.ui.clone()))
+            }
             Tab::Example => parts::example_or_puzzle(self).unwrap_or_default(),
             Tab::Rules => parts::figure(self).unwrap_or_default(),
             Tab::Logs | Tab::Time => Part::default(),
         }
     }
 
-    /// What was opened: a lesson above the guide, details and branches over it, the diagram above time or in its tab.
-    fn opened(&self, tab: Tab) -> Html {
+    /// The open panels: a lesson above the guide, details and branches over it, and the diagram above the timeline or
+    /// in its tab.
+    fn open_panels(&self, tab: Tab) -> Html {
         let has_diagram = !self.appearance.frame.has_diagram_tab() || tab == Tab::Time;
         let panels = [
             parts::lesson(self),
@@ -246,9 +243,9 @@ impl Page<'_> {
     }
 }
 
-/// The style points at what the user is to press in the tour, in a puzzle, or in the first steps.
-fn pointing_class(page: &Page) -> Option<&'static str> {
-    goals::points_at(match &page.scene.example {
+/// The CSS classes that highlight what to press next in the tour, a puzzle or the first steps.
+fn hint_classes(page: &Page) -> Option<&'static str> {
+    goals::hint_classes(match &page.scene.example {
         Some(open) => open.hint?,
         None => first_steps::hint(page.scene).filter(|_| page.panels.tab == Tab::Start)?,
     })

@@ -11,28 +11,8 @@ use wasm_bindgen::JsValue;
 
 pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes};
 
-/// The attributes as they were written.
-pub(crate) struct Attributes {
-    /// The code of a recording.
-    state: Option<String>,
-    seed: Option<String>,
-    speed: Option<String>,
-    /// The options of the cluster, by name.
-    cluster: Vec<(&'static str, String)>,
-    theme: Option<String>,
-    /// The attribute `lang`.
-    lang: Option<String>,
-    /// The languages that the page and the browser prefer, best first.
-    languages: Vec<String>,
-    autoplay: bool,
-    show: Option<String>,
-    readonly: bool,
-    full_page: bool,
-    is_plain_address: bool,
-    /// The step of the tour at which the user left it.
-    tour: Option<String>,
-    version: Option<String>,
-}
+/// The element's attributes as a plain object. A missing property is a missing attribute.
+pub(crate) struct Attributes<'a>(pub(crate) &'a JsValue);
 
 /// The parsed attributes.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,13 +25,12 @@ pub(crate) struct Options {
     pub(crate) theme: Theme,
     pub(crate) lang: Lang,
     pub(crate) autoplay: bool,
-    /// The parts that are shown.
     pub(crate) show: Show,
     /// Whether the user can only watch.
     pub(crate) readonly: bool,
     /// Whether the playground is the whole page, not embedded in another one.
     pub(crate) full_page: bool,
-    /// Whether it is the page at an address that asks for nothing.
+    /// Whether this is the full page and its address has no parameters.
     pub(crate) is_plain_address: bool,
     /// The step of the tour at which the user left it; 1 if there is none.
     pub(crate) tour_step: usize,
@@ -83,7 +62,7 @@ impl Show {
     pub(crate) const RULES: Show = Show(64);
     /// The whole page, with its menus.
     pub(crate) const ALL: Show = Show(255);
-    /// What an article shows if it does not choose.
+    /// The default for an embed.
     pub(crate) const ARTICLE: Show = Show(Show::RING.0 | Show::GUIDE.0 | Show::CONTROLS.0);
 
     const NAMES: [(&str, Show); 8] = [
@@ -112,88 +91,63 @@ impl Show {
     }
 }
 
-impl Attributes {
-    /// Reads them from a plain object. A missing property is a missing attribute.
-    pub(crate) fn of(object: &JsValue) -> Attributes {
-        let get = |name: &str| Reflect::get(object, &name.into()).unwrap_or(JsValue::UNDEFINED);
-        let text = |name: &str| get(name).as_string();
-        Attributes {
-            state: text("state"),
-            seed: text("seed"),
-            speed: text("speed"),
-            cluster: OPTIONS.iter().filter_map(|&name| Some((name, text(name)?))).collect(),
-            theme: text("theme"),
-            lang: text("lang"),
-            languages: js_sys::Array::from(&get("languages"))
-                .iter()
-                .filter_map(|tag| tag.as_string())
-                .collect(),
-            autoplay: get("autoplay").is_truthy(),
-            show: text("show"),
-            readonly: get("readonly").is_truthy(),
-            full_page: get("fullPage").is_truthy(),
-            is_plain_address: get("plainAddress").is_truthy(),
-            tour: text("tour"),
-            version: text("version"),
-        }
+impl Attributes<'_> {
+    fn get(&self, name: &str) -> JsValue {
+        Reflect::get(self.0, &name.into()).unwrap_or(JsValue::UNDEFINED)
+    }
+
+    fn text(&self, name: &str) -> Option<String> {
+        self.get(name).as_string()
     }
 
     /// The language of the attribute, or else the first preferred one that the playground supports.
     pub(crate) fn language(&self) -> Lang {
-        let mut tags = self.lang.iter().chain(&self.languages);
-        tags.find_map(|tag| Lang::from_tag(tag)).unwrap_or_default()
+        let preferred = js_sys::Array::from(&self.get("languages"));
+        let mut tags = std::iter::once(self.get("lang")).chain(preferred.iter());
+        tags.find_map(|tag| Lang::from_tag(&tag.as_string()?))
+            .unwrap_or_default()
     }
 
     pub(crate) fn parse(self) -> Options {
-        let lang = self.language();
         let mut problems = Vec::new();
         let seed = self
-            .seed
-            .as_deref()
-            .map_or_else(|| Ok(random_seed()), parse_seed)
-            .unwrap_or_else(|problem| {
-                let seed = random_seed();
-                problems.extend([problem, problems::other_seed(seed)]);
-                seed
-            });
-        let slowdown_milli = self.speed.as_deref().map(parse_speed).and_then(|parsed| {
-            let parsed = parsed.map_err(|problem| problems.push(problem));
-            parsed.ok()
+            .text("seed")
+            .map_or_else(|| Ok(random_seed()), |seed| parse_seed(&seed));
+        let seed = seed.unwrap_or_else(|problem| {
+            let seed = random_seed();
+            problems.extend([problem, problems::other_seed(seed)]);
+            seed
         });
-        let cluster = self.cluster.iter().map(|(name, value)| (*name, &**value));
-        let (config, unread) = read_options(cluster);
+        let speed = self.text("speed").map(|speed| parse_speed(&speed));
+        let slowdown_milli = speed.and_then(|speed| speed.map_err(|problem| problems.push(problem)).ok());
+        let cluster: Vec<_> = OPTIONS
+            .iter()
+            .filter_map(|&name| Some((name, self.text(name)?)))
+            .collect();
+        let (config, unread) = read_options(cluster.iter().map(|(name, value)| (*name, &**value)));
         problems.extend(unread);
-        let theme = self
-            .theme
-            .as_deref()
-            .map_or(Ok(Theme::Auto), parse_theme)
-            .unwrap_or_else(|problem| {
-                problems.push(problem);
-                Theme::Auto
-            });
-        let show = match &self.show {
-            _ if self.full_page => Ok(Show::ALL),
-            None => Ok(Show::ARTICLE),
-            Some(parts) => Show::parse(parts),
+        let theme = parse_theme(&self.text("theme").unwrap_or_default());
+        let theme = theme.map_err(|problem| problems.push(problem)).unwrap_or(Theme::Auto);
+        let full_page = self.get("fullPage").is_truthy();
+        let show = match full_page {
+            true => Ok(Show::ALL),
+            false => Show::parse(&self.text("show").unwrap_or_default()),
         };
-        let show = show.unwrap_or_else(|problem| {
-            problems.push(problem);
-            Show::ARTICLE
-        });
+        let show = show.map_err(|problem| problems.push(problem)).unwrap_or(Show::ARTICLE);
         Options {
-            state: self.state.as_deref().map(str::trim).map(Rc::from),
+            state: self.text("state").map(|code| code.trim().into()),
             seed,
             slowdown_milli,
             config,
             theme,
-            lang,
-            autoplay: self.autoplay,
+            lang: self.language(),
+            autoplay: self.get("autoplay").is_truthy(),
             show,
-            readonly: self.readonly,
-            full_page: self.full_page,
-            is_plain_address: self.is_plain_address,
-            version: self.version.unwrap_or_default().into(),
-            tour_step: self.tour.and_then(|step| step.parse().ok()).unwrap_or(1),
+            readonly: self.get("readonly").is_truthy(),
+            full_page,
+            is_plain_address: self.get("plainAddress").is_truthy(),
+            version: self.text("version").unwrap_or_default().into(),
+            tour_step: self.text("tour").and_then(|step| step.parse().ok()).unwrap_or(1),
             problems: problems.into(),
         }
     }
@@ -227,11 +181,8 @@ fn parse_thousandths(text: &str) -> Option<u64> {
         return None;
     }
     let fraction = format!("{fraction:0<3}");
-    whole
-        .parse::<u64>()
-        .ok()?
-        .checked_mul(1_000)?
-        .checked_add(fraction[..3].parse().ok()?)
+    let whole_milli = whole.parse::<u64>().ok()?.checked_mul(1_000)?;
+    whole_milli.checked_add(fraction[..3].parse().ok()?)
 }
 
 pub(crate) fn parse_theme(text: &str) -> Result<Theme, Text> {

@@ -5,21 +5,21 @@ use std::rc::Rc;
 use raft_playground::lesson::Held;
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
-use raft_playground::model::practice::{Hint, Outcome, Practice, Subject};
+use raft_playground::model::practice::{Hint, Outcome, Subject};
 use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 
 use super::Page;
 use super::options::Show;
-use crate::guide::first_steps::{self, Words};
+use crate::guide::first_steps;
 use crate::guide::panel_focus::has_details;
 use crate::guide::{class, details, example, figure, guarantees, lesson, prediction, progress, puzzle, story, tabs};
 use crate::logs;
 use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line, pointer};
 use crate::time::{branches, diagram, lanes};
+use crate::ui::Part;
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
-use crate::ui::{Part, Ui};
 
 pub(super) fn branches(page: &Page) -> Option<Part> {
     let props = branches::Props {
@@ -79,15 +79,12 @@ pub(super) fn examples_menu(page: &Page) -> Part {
 }
 
 pub(super) fn figure(page: &Page) -> Option<Part> {
+    let practice = page.scene.practice.as_ref();
     let props = figure::Props {
         lights: page.panels.lights.clone()?,
         cluster: page.scene.cluster.clone(),
         pointed: page.panels.clause,
-        refusal: page
-            .scene
-            .practice
-            .as_ref()
-            .and_then(|practice| practice.no_switches.clone()),
+        refusal: practice.and_then(|practice| practice.no_switches.clone()),
         is_readonly: page.appearance.is_readonly,
         is_in_tab: page.appearance.show == Show::ALL,
         ui: page.ui.clone(),
@@ -96,17 +93,8 @@ pub(super) fn figure(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn first_steps(page: &Page) -> Part {
-    let props = first_steps::Props {
-        words: Words::of(page.scene, page.appearance.frame.has_logs),
-        done: page.scene.first_steps.map(|step| step.is_done),
-        needs_play: page.scene.leaders.is_empty() && !page.scene.playing,
-        is_leader_marked: page
-            .scene
-            .marked
-            .is_none_or(|marked| page.scene.leaders.first() == Some(&marked)),
-        tour_step: page.panels.tour_step,
-        ui: page.ui.clone(),
-    };
+    let has_logs = page.appearance.frame.has_logs;
+    let props = first_steps::Props::new(page.scene, has_logs, page.panels.tour_step, page.ui.clone());
     Part::new(first_steps::view, props)
 }
 
@@ -140,16 +128,12 @@ pub(super) fn legend(page: &Page) -> Part {
 
 pub(super) fn lesson(page: &Page) -> Option<Part> {
     let props = lesson::Props {
-        held: page.panels.classroom.as_ref()?.held.clone()?,
+        held: page.panels.current_lesson()?.clone(),
         library: page.library.cloned(),
         shared: page.panels.shared.clone(),
         ui: page.ui.clone(),
     };
     Some(Part::new(lesson::view, props))
-}
-
-pub(super) fn lesson_menu(page: &Page) -> Part {
-    Part::new(lesson_menu::view, lessons(page))
 }
 
 pub(super) fn logs(page: &Page) -> Part {
@@ -181,7 +165,7 @@ pub(super) fn server_menu(page: &Page) -> Part {
 }
 
 pub(super) fn more_actions(page: &Page) -> Part {
-    Part::new(actions::more, page.now())
+    Part::new(actions::more, page.row_state())
 }
 
 pub(super) fn partition_line(page: &Page) -> Part {
@@ -194,24 +178,17 @@ pub(super) fn partition_line(page: &Page) -> Part {
 }
 
 pub(super) fn pointer(page: &Page) -> Option<Part> {
-    Some(Part::new(
-        pointer::view,
-        page.panels.classroom.as_ref()?.is_pointing.then_some(())?,
-    ))
+    let is_pointing = page.panels.classroom.as_ref()?.is_pointing;
+    is_pointing.then(|| Part::new(pointer::view, ()))
 }
 
 pub(super) fn prediction(page: &Page) -> Option<Part> {
-    Some(Part::new(
-        prediction::view,
-        (
-            page.scene.prediction().filter(|_| !has_details(page.scene))?.clone(),
-            page.ui.clone(),
-        ),
-    ))
+    let prediction = page.scene.prediction().filter(|_| !has_details(page.scene))?;
+    Some(Part::new(prediction::view, (prediction.clone(), page.ui.clone())))
 }
 
 pub(super) fn presets(page: &Page) -> Part {
-    Part::new(actions::presets, (page.now(), page.partitioning.side))
+    Part::new(actions::presets, (page.row_state(), page.partitioning.side))
 }
 
 pub(super) fn progress(page: &Page) -> Option<Part> {
@@ -219,11 +196,11 @@ pub(super) fn progress(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn rules_menu(page: &Page) -> Part {
-    Part::new(settings_panel::rule_switches, settings(page.scene, page.ui.clone()))
+    Part::new(settings_panel::rule_switches, settings(page))
 }
 
 pub(super) fn settings_menu(page: &Page) -> Part {
-    Part::new(settings_panel::settings, settings(page.scene, page.ui.clone()))
+    Part::new(settings_panel::settings, settings(page))
 }
 
 pub(super) fn share_menu(page: &Page) -> Part {
@@ -244,16 +221,13 @@ pub(super) fn highlights(page: &Page) -> Part {
 }
 
 pub(super) fn story(page: &Page) -> Part {
+    let (before, len) = (page.scene.story_before, page.scene.story.len());
     let props = story::Props {
         story: page.scene.story.clone(),
-        before: page.scene.story_before,
+        before,
         is_new: is_new(page.scene),
-        lines: page.panels.lines.lines(page.scene.story.len()),
-        shown: RecycledKeys::update(
-            &page.panels.line_keys,
-            page.scene.story_before,
-            page.scene.story.len() as u64,
-        ),
+        lines: page.panels.lines.lines(len),
+        keys: RecycledKeys::update(&page.panels.line_keys, before, len as u64),
         ui: page.ui.clone(),
     };
     Part::new(story::view, props)
@@ -266,46 +240,37 @@ pub(super) fn verdict(page: &Page) -> Part {
 pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
     let (open, library, ui) = (page.scene.example.clone()?, page.library.cloned(), page.ui.clone());
     let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
-    let Practice {
-        goals: percents,
-        attempt,
-        guess,
-        ..
-    } = practice;
-    let Some(attempt) = attempt else {
-        let logs = hidden_logs(page);
-        let held = page.panels.classroom.as_deref().and_then(|room| room.held.as_ref());
-        return Some(Part::new(
-            example::view,
-            example::Props {
+    Some(match practice.attempt {
+        None => {
+            let props = example::Props {
                 open,
-                percents,
-                guess,
+                percents: practice.goals,
+                guess: practice.guess,
                 library,
-                logs,
-                lesson_goes_on: held.is_some_and(Held::goes_on),
+                logs: hidden_logs(page),
+                lesson_goes_on: page.panels.current_lesson().is_some_and(Held::goes_on),
                 ui,
-            },
-        ));
-    };
-    let (solved, shared) = (solved(page), page.panels.shared.clone());
-    Some(Part::new(
-        puzzle::view,
-        puzzle::Props {
-            open,
-            attempt,
-            percents,
-            library,
-            solved,
-            shared,
-            ui,
-        },
-    ))
+            };
+            Part::new(example::view, props)
+        }
+        Some(attempt) => {
+            let props = puzzle::Props {
+                open,
+                attempt,
+                percents: practice.goals,
+                library,
+                solved: solved(page),
+                shared: page.panels.shared.clone(),
+                ui,
+            };
+            Part::new(puzzle::view, props)
+        }
+    })
 }
 
-fn lessons(page: &Page) -> lesson_menu::Props {
+pub(super) fn lesson_menu(page: &Page) -> Part {
     let room = page.panels.classroom.as_deref().cloned().unwrap_or_default();
-    lesson_menu::Props {
+    let props = lesson_menu::Props {
         mine: page.appearance.is_full_page.then_some(room.mine),
         last: room.last,
         can_undo: room.before_removal.is_some(),
@@ -314,28 +279,27 @@ fn lessons(page: &Page) -> lesson_menu::Props {
         library: page.library.cloned(),
         is_pointing: room.is_pointing,
         ui: page.ui.clone(),
-    }
+    };
+    Part::new(lesson_menu::view, props)
 }
 
-/// Nothing is read from the browser before there is a list of puzzles to show it in.
+/// Storage is not read until there is a list of puzzles to show.
 fn solved(page: &Page) -> Solved {
     page.library.map_or_else(Solved::default, |_| Solved::read())
 }
 
-/// Whether the cluster stands at its start.
+/// Whether the cluster has not started yet.
 fn is_new(scene: &Scene) -> bool {
     let waits = |server: &Server| server.term == 0 && server.role == Role::Follower;
     !scene.playing && scene.servers.iter().all(waits)
 }
 
-fn settings(scene: &Scene, ui: Ui) -> settings_panel::Props {
-    let (cluster, settings) = (scene.cluster.clone(), scene.settings.clone());
-    let practice = scene.practice.clone();
+fn settings(page: &Page) -> settings_panel::Props {
     settings_panel::Props {
-        cluster,
-        settings,
-        practice,
-        ui,
+        cluster: page.scene.cluster.clone(),
+        settings: page.scene.settings.clone(),
+        practice: page.scene.practice.clone(),
+        ui: page.ui.clone(),
     }
 }
 

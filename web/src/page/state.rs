@@ -1,10 +1,11 @@
-//! What the page knows besides the scene. None of it changes the cluster.
+//! View state that is not part of the scene. None of it affects the cluster.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::layout::{Frame, RingRoom};
+use raft_playground::lesson::Held;
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::{Scene, Sign};
@@ -16,7 +17,7 @@ use super::options::{Options, Show, Theme};
 use crate::guide::panel_focus::PanelFocus;
 use crate::guide::{details, story};
 use crate::logs::log_scroll::LogScroll;
-use crate::menus::share::Shared;
+use crate::menus::share::ShareStatus;
 use crate::time::branches;
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::{Tab, dom};
@@ -53,7 +54,7 @@ impl Appearance {
     /// Adapts to the size that the playground has now. Returns whether anything has changed.
     pub(crate) fn measure(&mut self, root: &Element, scene: &Scene) -> bool {
         let before = *self;
-        // Escape leaves the full screen without a word.
+        // Escape exits full screen without a key event.
         self.is_lecture &= !frame::has_left_full_screen(root);
         self.frame = frame::measure(root, scene, self.is_lecture);
         self.ring_room = frame::size_ring_text(root, scene.servers.len());
@@ -68,41 +69,41 @@ impl Appearance {
         }
     }
 
-    /// Whether the figure of the rules has a place while this tab is chosen.
+    /// Whether the figure of the rules is visible while this tab is selected.
     pub(crate) fn shows_figure(&self, tab: Tab) -> bool {
         self.show.has(Show::RULES) && (self.show != Show::ALL || tab == Tab::Rules)
     }
 
-    /// Whether the logs stand beside the guide.
+    /// Whether the logs are beside the guide.
     pub(super) fn shows_logs(&self) -> bool {
         self.show.has(Show::LOGS) && (self.show != Show::ALL || self.frame.has_logs)
     }
 }
 
-/// Where the user is in the panels and menus: what is chosen, typed, scrolled to and pointed at.
+/// The state of the panels and menus: what is selected, typed, scrolled to and hovered.
 #[derive(Default)]
 pub(crate) struct Panels {
     pub(crate) tab: Tab,
-    /// The step of the tour at which the user is, or was.
+    /// The user's current or last step in the tour.
     pub(crate) tour_step: usize,
-    /// What the legend names: the signs that have been on the screen since it was opened, and just before.
+    /// The legend's symbols: those on screen since just before it was opened.
     pub(crate) signs: Rc<[Sign]>,
     /// What is typed into the search for examples.
     pub(crate) query: Rc<str>,
-    pub(crate) shared: Shared,
+    pub(crate) shared: ShareStatus,
     /// Whether the page that checks the solutions of a class is open.
     pub(crate) shows_class: bool,
-    /// None until somebody turns to lessons.
+    /// `None` until lessons are first used.
     pub(crate) classroom: Option<Rc<Classroom>>,
     pub(crate) log_scroll: LogScroll,
     /// The index of the logs under the pointer or the focus.
     pub(crate) pointed: Option<u64>,
     /// What is lit in the figure of the rules, while that is shown.
     pub(crate) lights: Option<Rc<Lights>>,
-    /// Its clause under the pointer or the focus.
+    /// The figure's hovered or focused clause.
     pub(crate) clause: Option<Clause>,
     /// How much of the list of events is rendered.
-    pub(crate) lines: story::Window,
+    pub(crate) lines: story::Viewport,
     pub(super) line_keys: Cell<RecycledKeys>,
     pub(crate) focus: PanelFocus,
     /// How many stages of the followed write were done at the last render, and whether two branches were compared.
@@ -122,8 +123,12 @@ impl Panels {
         }
     }
 
+    pub(crate) fn current_lesson(&self) -> Option<&Held> {
+        self.classroom.as_ref()?.held.as_ref()
+    }
+
     /// Scrolls to what has been opened, or has changed, below the visible part of its panel.
-    pub(crate) fn show_what_is_new(&mut self, root: &Element, scene: &Scene) {
+    pub(crate) fn scroll_to_new_content(&mut self, root: &Element, scene: &Scene) {
         let branches = scene.branch_list.as_ref();
         let is_compared = branches.is_some_and(|branches| branches.comparison.is_some());
         let stages = match scene.details.as_deref() {

@@ -9,7 +9,7 @@ use crate::ring::look::{Colour, Look};
 
 #[wasm_bindgen]
 extern "C" {
-    /// Draws on a canvas. A worker that has one takes the same messages.
+    /// Draws on a canvas, directly or in a web worker: both accept the same messages.
     #[derive(Clone)]
     pub(crate) type CanvasRenderer;
 
@@ -19,7 +19,7 @@ extern "C" {
 }
 
 impl CanvasRenderer {
-    /// From now on it draws there.
+    /// Hands over the canvas to draw on.
     pub(crate) fn take(&self, canvas: &OffscreenCanvas) {
         self.post(canvas, &Array::of1(canvas));
     }
@@ -31,7 +31,7 @@ impl CanvasRenderer {
         self.post(&message, &Array::new());
     }
 
-    /// Gives it the next picture.
+    /// Registers the next sprite.
     pub(crate) fn add(&self, picture: &ImageBitmap) {
         self.post(picture, &Array::of1(picture));
     }

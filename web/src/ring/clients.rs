@@ -9,7 +9,7 @@ use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ring::view_box;
-use crate::ui::Ui;
+use crate::ui::{Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -51,8 +51,7 @@ fn item(client: &Client, props: &Props) -> Html {
     let ui = props.ui.clone();
     let on_key = Callback::from(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
+            dom::consume(&event);
             ui.send(Action::Select(selection));
         }
     });

@@ -40,7 +40,6 @@ const CROSS: Stroke = ("no", "M-3.6 -3.6L3.6 3.6M3.6 -3.6L-3.6 3.6");
 const BARS: Stroke = ("yes", "M-3.6 -3H3.6M-3.6 0H3.6M-3.6 3H3.6");
 const DOTS: Stroke = ("dots", "M-4.4 0H-4.3M0 0H0.1M4.4 0H4.5");
 
-/// The shape of a kind of message.
 pub(crate) fn glyph(kind: MessageKind) -> Glyph {
     use MessageKind as M;
     let strokes: &'static [Stroke] = match kind {
@@ -107,9 +106,9 @@ pub(crate) fn message(kind: MessageKind) -> Html {
 pub(crate) fn rotated(corners: Corners, heading: f64) -> String {
     let (sin, cos) = crate::ui::numbers::sin_cos(heading.to_radians());
     let mut outline = String::new();
-    for (place, (x, y)) in corners.iter().enumerate() {
+    for (index, (x, y)) in corners.iter().enumerate() {
         let (x, y) = (tenths(x * cos - y * sin), tenths(x * sin + y * cos));
-        let _ = write!(outline, "{}{x} {y}", if place == 0 { "M" } else { "L" });
+        let _ = write!(outline, "{}{x} {y}", if index == 0 { "M" } else { "L" });
     }
     outline + "Z"
 }

@@ -1,4 +1,4 @@
-//! What the signs mean that are on the screen, or were since the legend was opened.
+//! The legend of the symbols that have been on screen since it was opened.
 
 use std::rc::Rc;
 
@@ -11,12 +11,11 @@ use crate::ring::{glyph, server};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) signs: Rc<[Sign]>,
-    /// Then others may be added.
+    /// More symbols may be added during playback.
     pub(crate) playing: bool,
     pub(crate) lang: Lang,
 }
 
-/// The legend: it names only these signs.
 pub(crate) fn view(props: &Props) -> Html {
     html! {
         <ul class={classes!("legend", props.playing.then_some("grows"))} role="list">
@@ -26,11 +25,11 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// Adds the signs on the screen and those of the `latest` messages. Returns whether there are new ones.
-pub(crate) fn add(named: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]) -> bool {
+pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]) -> bool {
     let mut new = scene.signs(latest);
-    new.retain(|sign| !named.contains(sign));
+    new.retain(|sign| !listed.contains(sign));
     if !new.is_empty() {
-        *named = named.iter().copied().chain(new.iter().copied()).collect();
+        *listed = listed.iter().copied().chain(new.iter().copied()).collect();
     }
     !new.is_empty()
 }

@@ -72,8 +72,8 @@ fn highlight_nearest(servers: usize) -> Callback<PointerEvent> {
             return;
         };
         let (a, b) = nearest(&event, hit, servers);
-        let pointed = group.query_selector(&format!("[data-link='{a} {b}']")).ok().flatten();
-        let before = group.query_selector("[data-pointed]").ok().flatten();
+        let pointed = dom::find(&group, &format!("[data-link='{a} {b}']"));
+        let before = dom::find(&group, "[data-pointed]");
         if before != pointed {
             if let Some(before) = before {
                 let _ = before.remove_attribute("data-pointed");
@@ -208,7 +208,7 @@ pub(crate) fn focus_next(target: &Element, step: i64) {
         .and_then(|group| group.query_selector_all("[data-link]").ok());
     let Some(links) = links else { return };
     let count = links.length();
-    let here = (0..count).find(|&place| links.item(place).as_ref() == Some(target.as_ref()));
+    let here = (0..count).find(|&index| links.item(index).as_ref() == Some(target.as_ref()));
     let next = here.map(|here| (i64::from(here) + step).rem_euclid(i64::from(count)));
     let next = next.and_then(|next| links.item(u32::try_from(next).ok()?));
     if let Some(next) = next {

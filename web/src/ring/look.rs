@@ -3,14 +3,14 @@
 use raft_playground::layout::{MESSAGE_REACH, Point, RING_HEIGHT, RING_WIDTH, Ring};
 use web_sys::{Element, HtmlCanvasElement};
 
-/// The smallest shape of a message is so long, in units of the ring.
+/// The length of the smallest message shape, in ring units.
 const SHAPE_LENGTH_MIN: f64 = 12.0;
-/// On the screen it is at least so long, in CSS pixels.
+/// Its minimum length on screen.
 const SHAPE_PX_MIN: f64 = 13.0;
 
-/// So far from the centre of a server are its timer, and the messages that pass it.
-const AROUND: f64 = 50.0;
-const WHOLE: Point = Point {
+/// How far a server's timer and passing messages reach from its centre.
+const SERVER_EXTENT: f64 = 50.0;
+const HALF_SIZE: Point = Point {
     x: RING_WIDTH / 2.0,
     y: RING_HEIGHT / 2.0,
 };
@@ -19,10 +19,10 @@ pub(crate) struct Look {
     /// The size of the canvas in its own pixels.
     pub(crate) width: f64,
     pub(crate) height: f64,
-    /// How many of its pixels are as long as a CSS pixel, and as a unit of the ring.
+    /// Canvas pixels per CSS pixel, and per ring unit.
     pub(crate) density: f64,
     pub(crate) unit: f64,
-    /// How many CSS pixels are as long as a unit of the ring.
+    /// CSS pixels per ring unit.
     pub(crate) css_unit: f64,
     /// How many times the style sheet enlarges the picture, as in lecture mode.
     pub(crate) zoom: f64,
@@ -35,7 +35,6 @@ pub(crate) struct Look {
     colours: Vec<String>,
 }
 
-/// A colour of the palette.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Colour {
     Ink,
@@ -51,7 +50,7 @@ pub(crate) enum Colour {
 const COLOURS: [&str; 7] = ["--ink", "--muted", "--panel", "--stage", "--link", "--good", "--bad"];
 
 impl Look {
-    /// Reads the style of a canvas in the centre of `picture`. It has to show what is up to [`AROUND`] from a server, or
+    /// Reads the style of a canvas in the centre of `picture`. It has to show what is up to [`SERVER_EXTENT`] from a server, or
     /// everything. Returns `None` while it has no size.
     pub(crate) fn read(canvas: &HtmlCanvasElement, picture: &Element, ring: Option<&Ring>) -> Option<Look> {
         let window = web_sys::window()?;
@@ -59,8 +58,8 @@ impl Look {
         let density = window.device_pixel_ratio().max(0.1);
         let css_unit = (area.width() / RING_WIDTH).min(area.height() / RING_HEIGHT);
         // Shapes are larger on a small screen.
-        let around = AROUND / css_unit.min(1.0);
-        let Point { x, y } = ring.map_or(WHOLE, |ring| ring.extent(around));
+        let around = SERVER_EXTENT / css_unit.min(1.0);
+        let Point { x, y } = ring.map_or(HALF_SIZE, |ring| ring.extent(around));
         // An even number of pixels less than the area, so that its pixels are those of the screen.
         let [width, height] = [(area.width(), x), (area.height(), y)].map(|(length, half)| {
             let length = (length * density).round();
@@ -104,7 +103,7 @@ impl Look {
         }
     }
 
-    /// How far from a message a pointer may be, in units of the ring: at least so many CSS pixels.
+    /// The hit radius of a message in ring units, at least `px_min` CSS pixels.
     pub(crate) fn reach(&self, px_min: f64) -> f64 {
         MESSAGE_REACH.max(px_min / self.css_unit)
     }
@@ -113,7 +112,7 @@ impl Look {
         &self.colours[colour as usize]
     }
 
-    /// All of them, in the order of [`Colour`].
+    /// In the order of [`Colour`].
     pub(crate) fn colours(&self) -> &[String] {
         &self.colours
     }

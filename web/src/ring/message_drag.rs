@@ -1,8 +1,8 @@
 //! Selecting a message by a press, and delaying it by dragging it back towards its sender.
 //!
-//! Messages are drawn on a canvas, so a press reaches whatever is below them: a link, or the picture of the ring. Which
-//! message it means is decided here, before any element of the ring learns of it, and then none of them does. Only the
-//! shapes of servers and clients take a press that is on them.
+//! Messages are drawn on a canvas, so a press lands on whatever is below them: a link or the ring itself. This module
+//! hit-tests messages before any ring element sees the event, and stops the event on a hit. Only the shapes of servers
+//! and clients take priority.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -41,7 +41,7 @@ struct Pointers {
     canvas: Rc<RefCell<RingCanvas>>,
     ui: Ui,
     pressed: Option<PressedMessage>,
-    /// Whether the last press was for a message. Then what follows from it is not for the elements of the ring either.
+    /// Whether the last press hit a message. If so, its follow-up events are also kept from the ring's elements.
     took_press: bool,
     /// The server, link or client that was pressed.
     pressed_button: Option<Element>,
@@ -71,7 +71,7 @@ impl MessageDrag {
         }
     }
 
-    /// Listens from now on. Yew listens to all events at the element in which it renders, so this has to be further out.
+    /// Starts listening. Yew handles all events at its mount point, so these listeners must be further out.
     pub(crate) fn start(&self, root: &Element) {
         let outside: EventTarget = root.get_root_node().into();
         for event in EVENTS {
@@ -97,22 +97,22 @@ impl Pointers {
     fn on_event(&mut self, event: &Event) {
         let target = dom::target(event);
         let is_in = |selector| dom::closest(event, selector).is_some();
+        let is_over_background = || is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
         let button_of = |element: &Element| element.closest(".picture [role=button]").ok()?;
-        let takes = match event.type_().as_str() {
+        let is_consumed = match event.type_().as_str() {
             "pointerdown" => {
                 self.pressed_button = pressed_element(event.unchecked_ref()).as_ref().and_then(button_of);
-                let is_free = is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
-                self.took_press = is_free && self.press(event.unchecked_ref());
+
+                self.took_press = is_over_background() && self.press(event.unchecked_ref());
                 self.took_press
             }
             "pointermove" => {
                 let event: &PointerEvent = event.unchecked_ref();
                 if self.pressed.is_none() {
-                    let is_free = is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
                     let is_mouse = event.pointer_type() != "touch" && event.buttons() == 0;
                     self.canvas
                         .borrow_mut()
-                        .set_pointer((is_free && is_mouse).then(|| place(event)));
+                        .set_pointer((is_over_background() && is_mouse).then(|| dom::client_position(event)));
                 }
                 self.drag(event)
             }
@@ -140,17 +140,17 @@ impl Pointers {
                 }
                 false
             }
-            // A key clicks too, without a press.
+            // Keys also cause clicks, without a press.
             "click" | "contextmenu" => {
                 let is_by_key = event.unchecked_ref::<MouseEvent>().detail() == 0 && event.type_() == "click";
-                // Browsers give the click of a finger to what is near it, and nobody wants to crash a server by a near miss.
+                // Browsers snap taps to nearby targets, and a near miss must not crash a server.
                 let button = target.as_ref().and_then(button_of);
                 let is_beside = button.is_some() && button != self.pressed_button;
                 !is_by_key && (std::mem::take(&mut self.took_press) || is_beside)
             }
             _ => false,
         };
-        if takes {
+        if is_consumed {
             event.stop_propagation();
         }
     }
@@ -161,7 +161,7 @@ impl Pointers {
             return false;
         }
         let canvas = self.canvas.borrow();
-        let (x, y) = place(event);
+        let (x, y) = dom::client_position(event);
         let message = match canvas.aim(x, y) {
             Aim::Message(message) => message,
             Aim::Missed => return true,
@@ -186,11 +186,11 @@ impl Pointers {
 
     /// Returns whether a message is being dragged.
     fn drag(&mut self, event: &PointerEvent) -> bool {
-        let is_it = |pressed: &&mut PressedMessage| pressed.pointer_id == event.pointer_id();
-        let Some(pressed) = self.pressed.as_mut().filter(is_it) else {
+        let is_same_pointer = |pressed: &&mut PressedMessage| pressed.pointer_id == event.pointer_id();
+        let Some(pressed) = self.pressed.as_mut().filter(is_same_pointer) else {
             return false;
         };
-        let by_us = pressed.delay_at(&self.canvas.borrow(), place(event));
+        let by_us = pressed.delay_at(&self.canvas.borrow(), dom::client_position(event));
         if std::mem::replace(&mut pressed.delay_us, by_us) != by_us {
             let message = pressed.message.id;
             self.ui.send(Action::DragMessage { message, by_us });
@@ -218,7 +218,7 @@ impl Pointers {
 }
 
 impl PressedMessage {
-    /// The delay in microseconds that drags the message to this place of the window.
+    /// The delay that moves the message to this window position.
     fn delay_at(&self, canvas: &RingCanvas, (x, y): (f64, f64)) -> u64 {
         let Some(point) = canvas.point(x, y) else { return 0 };
         let (x, y) = (point.x - self.from.x, point.y - self.from.y);
@@ -236,12 +236,8 @@ impl PressedMessage {
     }
 }
 
-/// What is exactly there, which need not be what the browser takes a finger to mean.
+/// The element exactly under the pointer, which may differ from the target that a browser picks for a touch.
 fn pressed_element(event: &PointerEvent) -> Option<Element> {
     let root = event.current_target()?.dyn_into::<ShadowRoot>().ok()?;
     root.element_from_point(event.client_x() as f32, event.client_y() as f32)
-}
-
-fn place(event: &PointerEvent) -> (f64, f64) {
-    (f64::from(event.client_x()), f64::from(event.client_y()))
 }

@@ -28,17 +28,15 @@ pub(crate) struct Props {
     pub(crate) servers: Rc<[Server]>,
     pub(crate) links: Rc<[Link]>,
     pub(crate) selection: Selection,
-    /// The server that keys are for.
+    /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
     pub(crate) ui: Ui,
 }
 
 /// The servers and their links.
 pub(crate) fn view(props: &Props) -> Html {
-    let Props {
-        servers, selection, ui, ..
-    } = props;
-    let selected_link = match *selection {
+    let Props { servers, ui, .. } = props;
+    let selected_link = match props.selection {
         Selection::Link(a, b) => Some((a, b)),
         _ => None,
     };

@@ -4,13 +4,13 @@
 //! The line itself is state of the view; only the resulting partition is an action of the session.
 
 use playground_text::{Lang, story};
-use raft_playground::layout::{self, Point, RING_HEIGHT, RING_WIDTH, Ring, tenths};
+use raft_playground::layout::{self, Point, Ring, tenths};
 use raft_playground::model::network;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Draw;
-use crate::ui::dom::closest;
+use crate::ui::dom::{self, closest};
 
 /// A shorter movement is a click. In the units of the ring.
 const LENGTH_MIN: f64 = 24.0;
@@ -24,11 +24,11 @@ pub(crate) struct PartitionLine {
     is_line: bool,
 }
 
-/// How far the user is with partitioning the cluster.
+/// The state of a partition that the user is setting up.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) struct Partitioning {
-    /// Whether the user has asked to draw a line. Then a finger draws one, too.
-    pub(crate) is_asked_for: bool,
+    /// Whether the user has turned on line drawing, which also enables it for touch.
+    pub(crate) is_drawing_mode: bool,
     /// The servers that are chosen for one side, a bit for each number.
     pub(crate) side: u64,
     pub(crate) line: Option<PartitionLine>,
@@ -38,7 +38,7 @@ impl Partitioning {
     /// Updates the line. At its end, returns the action that partitions the cluster.
     pub(crate) fn draw(&mut self, draw: Draw, servers: usize) -> Option<Action> {
         let current = &mut self.line;
-        self.is_asked_for &= !(matches!(draw, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
+        self.is_drawing_mode &= !(matches!(draw, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
         match draw {
             Draw::Begin(at) => {
                 *current = Some(PartitionLine {
@@ -73,12 +73,11 @@ impl PartitionLine {
     }
 }
 
-/// Begins a line, unless the press is on a server. A finger that only brushes the ring draws none: first it has to be asked
-/// for.
+/// Begins a line unless the press is on a server. Touch needs drawing mode, so that brushing the ring draws nothing.
 pub(crate) fn on_pointer_down(event: &PointerEvent) -> Option<Draw> {
-    let is_meant = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
+    let is_intended = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
     let is_on_server = closest(event, ".server").is_some();
-    (event.is_primary() && event.button() == 0 && is_meant && !is_on_server).then_some(Draw::Begin(point_of(event)?))
+    (event.is_primary() && event.button() == 0 && is_intended && !is_on_server).then_some(Draw::Begin(point_of(event)?))
 }
 
 pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<Draw> {
@@ -88,12 +87,10 @@ pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<Draw> {
 
 /// The position of the pointer in the units of the ring.
 fn point_of(event: &PointerEvent) -> Option<Point> {
-    let picture = closest(event, ".ring")?.get_bounding_client_rect();
-    let at = Point {
-        x: f64::from(event.client_x()) - picture.left(),
-        y: f64::from(event.client_y()) - picture.top(),
-    };
-    Some(layout::point_in_ring(at.x, at.y, picture.width(), picture.height()))
+    let area = closest(event, ".ring")?.get_bounding_client_rect();
+    let (x, y) = dom::client_position(event);
+    let (x, y) = (x - area.left(), y - area.top());
+    Some(layout::point_in_ring(x, y, area.width(), area.height()))
 }
 
 #[derive(PartialEq)]
@@ -124,7 +121,7 @@ pub(crate) fn view(props: &Props) -> Html {
         format!("M{x1} {y1}L{x2} {y2}")
     };
     html! {
-        <svg class="partition-line" viewBox={format!("0 0 {} {}", tenths(RING_WIDTH), tenths(RING_HEIGHT))} aria-hidden="true">
+        <svg class="partition-line" viewBox={super::view_box()} aria-hidden="true">
             if is_partition {
                 { for ring.places.iter().zip(&sides).map(|(Point { x, y }, side)| html! {
                     <circle class={if *side { "one-side" } else { "other-side" }} cx={tenths(*x).to_string()}

@@ -1,5 +1,5 @@
-//! A pointer for a class: a large dot that follows the mouse or a finger. It lies over the ring and the guide and takes
-//! every press, so that nothing crashes and no link is cut.
+//! A presentation pointer: a large dot that follows the mouse or a finger. It covers the ring and the guide and absorbs
+//! every press, so that no server is crashed or link cut by accident.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -16,7 +16,7 @@ pub(crate) fn view((): &()) -> Html {
     }
 }
 
-/// In percent, which lecture mode does not enlarge.
+/// Positions the dot in percent, which lecture mode's zoom does not affect.
 fn follow(event: &PointerEvent) {
     let Some(layer) = dom::target(event) else { return };
     let area = layer.get_bounding_client_rect();

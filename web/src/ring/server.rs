@@ -23,18 +23,12 @@ pub(crate) struct Props {
 
 /// A server without its words. Its shape is a button that crashes or restarts it.
 pub(crate) fn view(props: &Props) -> Html {
-    let Props {
-        server,
-        servers,
-        selected,
-        tab_stop,
-        ui,
-    } = props;
-    let ring = Ring::new(*servers);
+    let Props { server, ui, .. } = props;
+    let ring = Ring::new(props.servers);
     let Point { x, y } = ring.place(server.id);
     let id = server.id;
     let on_focus = ui.on(move |_: FocusEvent| Action::Mark { server: id });
-    // A pointer marks the server without giving it the focus, so that Space goes on to play and pause.
+    // A click marks the server without focusing it, so that Space still toggles playback.
     let on_press = ui.on(move |event: MouseEvent| {
         event.prevent_default();
         if dom::closest(&event, ".shape:focus").is_none() {
@@ -60,11 +54,11 @@ pub(crate) fn view(props: &Props) -> Html {
             Membership::NotAMember | Membership::Unknown => Some("outside"),
         },
         server.violates_property.then_some("accused"),
-        selected.then_some("selected")
+        props.selected.then_some("selected")
     );
     html! {
         <g {class} transform={format!("translate({} {})", tenths(x), tenths(y))}>
-            <g class="shape" role="button" tabindex={if *tab_stop { "0" } else { "-1" }} data-server={server.id.to_string()}
+            <g class="shape" role="button" tabindex={if props.tab_stop { "0" } else { "-1" }} data-server={server.id.to_string()}
                 aria-label={name(server, ui.lang)} onclick={ui.click(Action::Toggle { server: id })} onfocus={on_focus}
                 onmousedown={on_press} oncontextmenu={on_menu}>
                 <circle class="halo" r={tenths(ring.radius + 12.0).to_string()} />
@@ -82,7 +76,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// The words of a server, which select it. They stand above the messages.
+/// A server's labels, drawn above the messages. Clicking them selects the server.
 pub(crate) fn words(&(ref server, servers, ref ui): &(Server, usize, Ui)) -> Html {
     let ring = Ring::new(servers);
     let Point { x, y } = ring.place(server.id);
@@ -174,7 +168,7 @@ fn timer_track(server: &Server, ring: &Ring) -> Html {
 
 /// The text inside a server: its term, and the candidate that it voted for.
 fn term_and_vote(server: &Server, ring: &Ring, lang: Lang) -> Html {
-    // Nobody knows the term of a server whose trace does not tell it.
+    // A trace may not report the server's term.
     if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
         return Html::default();
     }
@@ -300,10 +294,10 @@ pub(crate) fn shows_disk_writes(server: &Server) -> bool {
 
 /// Where the ring shows that a server writes to its disk.
 pub(crate) fn disk_badge(server: u64, ring: &Ring) -> Point {
-    let (place, disk) = (ring.place(server), at_edge(DISK_BADGE, ring));
+    let (centre, disk) = (ring.place(server), at_edge(DISK_BADGE, ring));
     Point {
-        x: place.x + disk.x,
-        y: place.y + disk.y,
+        x: centre.x + disk.x,
+        y: centre.y + disk.y,
     }
 }
 
@@ -385,12 +379,12 @@ fn line_dy(server: u64, ring: &Ring) -> &'static str {
 
 /// Where the text beside a server begins, relative to its centre.
 fn label_y(server: u64, ring: &Ring) -> String {
-    tenths(if ring.label_above(server) {
+    let y = if ring.label_above(server) {
         -ring.radius - 17.0
     } else {
         ring.radius + 12.0
-    })
-    .to_string()
+    };
+    tenths(y).to_string()
 }
 
 /// How many votes a candidate has. Its own vote counts once it is on disk, and the candidate waits for that first.

@@ -17,8 +17,8 @@ use crate::ui::numbers::px;
 const HALF: f64 = 13.0;
 /// The longest text that fits on a message.
 const SIGN_WIDTH_MAX: f64 = 16.0;
-/// Messages with up to so many entries are one picture together with the number. With more, the number is a picture of
-/// its own, or there would be too many pictures.
+/// Up to this many entries, the count is part of the message's sprite. Larger counts get a separate sprite, or there
+/// would be too many.
 const FEW_ENTRIES: u64 = 9;
 
 /// Something that looks the same wherever it is.
@@ -47,7 +47,8 @@ impl Shape {
     }
 }
 
-/// The shapes that have a picture, by its number. A few dozen are found as fast as in a map, with less code.
+/// The shapes drawn so far, indexed by sprite number. For a few dozen, a linear search is as fast as a map and needs
+/// less code.
 #[derive(Default)]
 pub(crate) struct Sprites(Vec<Shape>);
 

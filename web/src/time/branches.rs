@@ -9,7 +9,7 @@ use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::ui::Ui;
+use crate::ui::{Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -17,7 +17,6 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The panel, over the guide.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { branches, ui, .. } = props;
     let lang = ui.lang;
@@ -26,13 +25,12 @@ pub(crate) fn view(props: &Props) -> Html {
     } else {
         time::branches_hint()
     };
-    let close = controls::close().text(lang);
-    let on_close = ui.click(Action::TogglePanel(TimePanel::Branches));
+
     html! {
         <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(lang)}>
             <div class="heading">
                 <h2>{ controls::branches(branches.others.len() as u64 + 1).text(lang) }</h2>
-                <button class="icon plain close" aria-label={close.clone()} title={close} onclick={on_close}>{ "×" }</button>
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::TogglePanel(TimePanel::Branches)) }
             </div>
             <p class="hint">{ hint.text(lang) }</p>
             <ul role="list">
@@ -50,7 +48,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Scrolls to the comparison, which can be out of sight below the list.
 pub(crate) fn show_comparison(root: &Element) {
-    let find = |selector| root.query_selector(selector).ok().flatten();
+    let find = |selector| dom::find(root, selector);
     if let (Some(comparison), Some(panel), Some(heading)) =
         (find(".comparison"), find(".branches"), find(".branches > .heading"))
     {
@@ -67,8 +65,8 @@ fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
 
 fn item(branch: &Branch, props: &Props) -> Html {
     let Props { branches, ui } = props;
-    let (lang, place) = (ui.lang, branch.place);
-    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == place);
+    let (lang, index) = (ui.lang, branch.place);
+    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
         html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(lang) }</button> }
     };
@@ -79,7 +77,7 @@ fn item(branch: &Branch, props: &Props) -> Html {
     };
     let done = branch.done.as_ref().map_or_else(time::nothing_done, action_text);
     html! {
-        <li key={place} role="group" aria-label={time::branch(branch.number).text(lang)}>
+        <li key={index} role="group" aria-label={time::branch(branch.number).text(lang)}>
             <b>{ time::branch(branch.number).text(lang) }</b>
             <span>
                 { time::begins_at().text(lang) }{ " " }
@@ -94,16 +92,16 @@ fn item(branch: &Branch, props: &Props) -> Html {
                 if is_compared {
                     { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
                 } else {
-                    { button(Action::Compare(Some(place)), time::compare(), Some("false")) }
+                    { button(Action::Compare(Some(index)), time::compare(), Some("false")) }
                 }
-                { button(Action::SwitchBranch(place), time::switch(), None) }
+                { button(Action::SwitchBranch(index), time::switch(), None) }
             </span>
         </li>
     }
 }
 
 fn comparison_table(comparison: &Comparison, lang: Lang) -> Html {
-    let first = |place: usize| match &comparison.first[place] {
+    let first = |index: usize| match &comparison.first[index] {
         Some((us, what)) => time::turn(*us, what.clone()).text(lang),
         None => time::nothing_until_now().text(lang),
     };

@@ -16,7 +16,7 @@ use crate::time::lanes::percent;
 use crate::ui::{Part, Ui, dom};
 
 const ROW_HEIGHT_PX: u64 = 22;
-/// If there are many rows, so that all fit.
+/// Used when there are many rows, so that all fit.
 const DENSE_ROW_HEIGHT_PX: u64 = 16;
 /// A click selects an arrow within this distance: half a fingertip.
 const REACH_PX: f64 = 12.0;
@@ -79,15 +79,15 @@ pub(crate) fn view(props: &Props) -> Html {
                     <svg class={classes!("space-time", any_lit.then_some("has-lit"))} height={height.to_string()} aria-hidden="true"
                         onclick={on_picture_click(ui, diagram)} onwheel={ui.on_some(move |event| wheel(&event, from_us, window_us))} onpointerdown={Callback::from(|event| press(&event))} onpointerup={Callback::from(|event| release(&event))}
                         onpointermove={ui.on_some(move |event| drag(&event, window_us))} data-from={from_us.to_string()}>
-                        { for (0..).zip(diagram.rows.iter()).map(|(place, line)| html! {
-                            <g key={line.server} transform={to_row(place, row)}>
+                        { for (0..).zip(diagram.rows.iter()).map(|(index, line)| html! {
+                            <g key={line.server} transform={to_row(index, row)}>
                                 { axis() }
                                 { for line.stretches.iter().map(|piece| stretch(piece, diagram)) }
                             </g>
                         }) }
                         <svg class="ahead" overflow="visible">
                             <rect width="100%" height={height.to_string()} />
-                            { for (0..diagram.rows.len() as u64).map(|place| html! { <g transform={to_row(place, row)}>{ axis() }</g> }) }
+                            { for (0..diagram.rows.len() as u64).map(|index| html! { <g transform={to_row(index, row)}>{ axis() }</g> }) }
                         </svg>
                         <>{ for diagram.arrows.iter().filter_map(|arrow| self::arrow(arrow, diagram, selected, lang)) }</>
                         <>{ for diagram.points.iter().map(|point| self::point(point, diagram, selected, lang)) }</>
@@ -118,19 +118,13 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Scrolls to the list below the picture when the user opens it.
 fn scroll_to_opened(toggled: &Event) {
-    let opened = dom::target(toggled);
-    let opened = opened.filter(|opened| opened.has_attribute("open"));
+    let opened = dom::target(toggled).filter(|opened| opened.has_attribute("open"));
     if let Some(opened) = opened
         && let Ok(Some(panel)) = opened.closest(".diagram")
     {
-        scroll_to_top(&opened, &panel);
+        let below = opened.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+        panel.set_scroll_top(panel.scroll_top() + below as i32);
     }
-}
-
-/// Scrolls a panel so that one of its parts is at the top.
-pub(crate) fn scroll_to_top(part: &Element, panel: &Element) {
-    let below = part.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
-    panel.set_scroll_top(panel.scroll_top() + below as i32);
 }
 
 /// The arrow keys select an event, Enter goes to it, plus and minus zoom, and the page keys move the window.
@@ -149,8 +143,7 @@ fn keys(ui: &Ui, selected: Option<u64>, earlier: Action, later: Action) -> Callb
             "PageUp" => later.clone(),
             _ => return None,
         };
-        event.prevent_default();
-        event.stop_propagation();
+        dom::consume(&event);
         Some(action)
     })
 }
@@ -181,9 +174,8 @@ fn wheel(event: &WheelEvent, from_us: u64, window_us: u64) -> Option<Action> {
         return None;
     }
     event.prevent_default();
-    Some(Action::MoveDiagram(Some(
-        (from_us as f64 + us_in(event.delta_x())).max(0.0) as u64,
-    )))
+    let from_us = (from_us as f64 + us_in(event.delta_x())).max(0.0) as u64;
+    Some(Action::MoveDiagram(Some(from_us)))
 }
 
 /// Goes to the event that is clicked in the picture: a symbol, or the nearest arrow. Ignores the click at the end of a
@@ -195,16 +187,14 @@ fn on_picture_click(ui: &Ui, diagram: &Rc<Diagram>) -> Callback<MouseEvent> {
             return;
         }
         let target = dom::target(&click);
-        let is_symbol = |target: &Element| matches!(target.closest(".point"), Ok(Some(_)));
+        let is_symbol = |target: &Element| dom::is_inside(target, ".point");
         let area = match target {
             Some(target) if !is_symbol(&target) => picture(&click).map(|picture| picture.get_bounding_client_rect()),
             _ => return on_symbol.emit(click),
         };
         let Some(area) = area else { return };
-        let point = (
-            f64::from(click.client_x()) - area.left(),
-            f64::from(click.client_y()) - area.top(),
-        );
+        let (x, y) = dom::client_position(&click);
+        let point = (x - area.left(), y - area.top());
         if let Some(event) = diagram.arrow_near(point, area.width(), row_height(&diagram) as f64, REACH_PX) {
             go_to(event, &ui);
         }
@@ -262,9 +252,8 @@ fn drag(event: &PointerEvent, window_us: u64) -> Option<Action> {
     }
     let width = picture.get_bounding_client_rect().width().max(1.0);
     let by_us = f64::from(moved) / width * window_us as f64;
-    Some(Action::MoveDiagram(Some(
-        from_us.parse::<u64>().ok()?.saturating_add_signed(-by_us as i64),
-    )))
+    let from_us = from_us.parse::<u64>().ok()?.saturating_add_signed(-by_us as i64);
+    Some(Action::MoveDiagram(Some(from_us)))
 }
 
 fn row_height(diagram: &Diagram) -> u64 {
@@ -276,8 +265,8 @@ fn row_height(diagram: &Diagram) -> u64 {
 }
 
 /// The transform that moves an element to the middle of a row.
-fn to_row(place: u64, row: u64) -> String {
-    format!("translate(0 {})", row * place + row / 2)
+fn to_row(index: u64, row: u64) -> String {
+    format!("translate(0 {})", row * index + row / 2)
 }
 
 fn axis() -> Html {
@@ -304,11 +293,9 @@ fn x_of(us: u64, diagram: &Diagram) -> String {
 
 /// The vertical position of a server's line; `None` for the cluster as a whole.
 fn y_of(server: u64, diagram: &Diagram) -> Option<u64> {
-    let (place, row) = (
-        diagram.rows.iter().position(|row| row.server == server)?,
-        row_height(diagram),
-    );
-    Some(row * place as u64 + row / 2)
+    let index = diagram.rows.iter().position(|row| row.server == server)?;
+    let row = row_height(diagram);
+    Some(row * index as u64 + row / 2)
 }
 
 fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Option<Html> {
@@ -350,23 +337,13 @@ fn arrow(arrow: &Arrow, diagram: &Diagram, selected: Option<u64>, lang: Lang) ->
 
 /// The legend of the symbols.
 fn legend(&lang: &Lang) -> Html {
-    let order = MessageKind::Entries(1);
     let arrows = [
-        (head(order, Fate::Arrived, true), time::legend_entries()),
-        (
-            head(MessageKind::Accepted, Fate::Arrived, true),
-            ring::legend_accepted(),
-        ),
-        (
-            head(MessageKind::Rejected, Fate::Arrived, true),
-            ring::legend_rejected(),
-        ),
-        (head(MessageKind::VoteGranted, Fate::Arrived, true), time::legend_vote()),
-        (
-            head(MessageKind::VoteDenied, Fate::Arrived, true),
-            ring::legend_vote_denied(),
-        ),
-        (head(order, Fate::Lost, true), time::legend_lost()),
+        (MessageKind::Entries(1), Fate::Arrived, time::legend_entries()),
+        (MessageKind::Accepted, Fate::Arrived, ring::legend_accepted()),
+        (MessageKind::Rejected, Fate::Arrived, ring::legend_rejected()),
+        (MessageKind::VoteGranted, Fate::Arrived, time::legend_vote()),
+        (MessageKind::VoteDenied, Fate::Arrived, ring::legend_vote_denied()),
+        (MessageKind::Entries(1), Fate::Lost, time::legend_lost()),
     ];
     let points = [
         (PointKind::BecameCandidate, time::legend_candidate()),
@@ -380,13 +357,10 @@ fn legend(&lang: &Lang) -> Html {
     ];
     // The symbols of clients are above the line of the server, so in the legend they have to be moved down.
     let lower = |kind| matches!(kind, PointKind::Requested | PointKind::Answered).then_some("translate(0 10)");
-    let points = points.map(|(kind, words)| {
-        (
-            html! { <g class="point" transform={lower(kind)}>{ symbol(kind) }</g> },
-            words,
-        )
-    });
-    let arrows = arrows.map(|(head, words)| (html! { <g class="arrow order">{ head }</g> }, words));
+    let point = |kind| html! { <g class="point" transform={lower(kind)}>{ symbol(kind) }</g> };
+    let arrow = |kind, fate| html! { <g class="arrow order">{ head(kind, fate, true) }</g> };
+    let points = points.map(|(kind, words)| (point(kind), words));
+    let arrows = arrows.map(|(kind, fate, words)| (arrow(kind, fate), words));
     html! {
         <>
             <button class="ask" popovertarget="diagram-signs">{ controls::signs().text(lang) }</button>

@@ -37,7 +37,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     let by_server: Rc<[u64]> = lanes.iter().map(|lane| lane.server).collect();
     let seek_to_pointer = ui.on_some({
         let marks = Rc::clone(marks);
-        // Otherwise the moment that somebody looks for would be gone at once.
+        // Seeking pauses playback, or the chosen moment would pass immediately.
         let pausing = ui.clone();
         move |event: PointerEvent| {
             let slider = slider(&event)?;
@@ -61,8 +61,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     let on_key = ui.on_some(move |event: KeyboardEvent| {
         let us = time_for_key(&slider(&event)?, &event, span_us)?;
         pausing.send(Action::Pause);
-        event.prevent_default();
-        event.stop_propagation();
+        dom::consume(&event);
         Some(Action::SeekTo { us })
     });
     let height = LANE_HEIGHT_PX * lanes.len() as u64;
@@ -143,8 +142,8 @@ fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option
     match event.key().as_str() {
         "ArrowLeft" | "ArrowDown" => Some(now_us.saturating_sub(step)),
         "ArrowRight" | "ArrowUp" => Some(now_us + step),
-        // In front of a class they come from a remote.
-        "PageDown" | "PageUp" if matches!(slider.closest(".lecture"), Ok(Some(_))) => None,
+        // In lecture mode, these keys come from the presenter's remote.
+        "PageDown" | "PageUp" if dom::is_inside(slider, ".lecture") => None,
         "PageDown" => Some(now_us.saturating_sub(page)),
         "PageUp" => Some(now_us + page),
         "Home" => Some(0),
@@ -164,8 +163,8 @@ fn lane((lane, row, span_us): &(Lane, u64, u64)) -> Html {
     html! {
         <g>
             { empty(*row) }
-            { for lane.stretches.iter().enumerate().map(|(place, &it)| {
-                let next = lane.stretches.get(place + 1);
+            { for lane.stretches.iter().enumerate().map(|(index, &it)| {
+                let next = lane.stretches.get(index + 1);
                 stretch(it, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
             }) }
         </g>
@@ -196,7 +195,7 @@ fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, sp
 #[derive(PartialEq)]
 struct MarksProps {
     marks: Rc<[Mark]>,
-    /// Of the servers.
+    /// The servers' names.
     names: Rc<[Text]>,
     span_us: u64,
     height: u64,
@@ -234,14 +233,8 @@ fn keyed(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
 }
 
 fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
-    let MarksProps {
-        names,
-        span_us,
-        height,
-        lang,
-        ..
-    } = props;
-    let (span_us, lang) = (*span_us, *lang);
+    let MarksProps { names, height, .. } = props;
+    let (span_us, lang) = (props.span_us, props.lang);
     let Mark { at_us, server, kind } = *mark;
     // A mark of the whole cluster crosses all lanes.
     let is_of_all = server == 0;

@@ -1,15 +1,14 @@
-//! Time: play and pause, one event on or back, the clock, the speed, and the lanes of the past.
+//! The transport panel: play and pause, single steps, the clock, the speed and the timeline.
 
 use playground_text::{Lang, controls as words};
 use raft_playground::model::TimePanel;
 use raft_playground::session::{Action, slowdown_milli, speed_in_short, speed_step, speed_text};
-use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::menus::controls::{NEXT_EVENT, PLAY_OR_PAUSE, PREVIOUS_EVENT};
 use crate::time::lanes;
-use crate::ui::{Intent, Part, Ui};
+use crate::ui::{Intent, Part, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -26,21 +25,18 @@ pub(crate) struct Props {
     pub(crate) shows_branches: bool,
     pub(crate) shows_diagram: bool,
     pub(crate) ui: Ui,
-    /// There a button opens the whole page, which has the rest.
+    /// An embed has a button that opens the full page instead of the other controls.
     pub(crate) is_in_article: bool,
     /// What has happened in the lanes, and their marks.
     pub(crate) history: [Part; 2],
 }
 
-/// The panel at the bottom.
 pub(crate) fn view(props: &Props) -> Html {
     let Props { playing, ui, .. } = props;
     let on_speed = ui.on_some(|event: InputEvent| {
-        let slider = event.target()?.dyn_into::<HtmlInputElement>().ok()?;
-        let step = slider.value().parse().ok()?;
-        Some(Action::SetSlowdown {
-            milli: slowdown_milli(step),
-        })
+        let slider = dom::target_as::<HtmlInputElement>(&event)?;
+        let milli = slowdown_milli(slider.value().parse().ok()?);
+        Some(Action::SetSlowdown { milli })
     });
     let (play, outline) = if *playing {
         (words::pause(), "M1.5 0.5H4.5V11.5H1.5ZM7.5 0.5H10.5V11.5H7.5Z")
@@ -57,7 +53,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 </button>
             }
             if props.branches > 0 || props.shows_branches {
-                // On a phone, a fork and how many there are.
+                // A phone shows only the icon and the count.
                 <button class="opens-branches" data-count={(props.branches + 1).to_string()} aria-expanded={props.shows_branches.to_string()}
                     onclick={ui.click(Action::TogglePanel(TimePanel::Branches))}>
                     <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M0 6H4C7 6 6 2 11 2M4 6C7 6 6 10 11 10" /></svg>

@@ -1,10 +1,33 @@
-//! Short forms of what many parts ask of the browser.
+//! Shorthands for common DOM operations.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, ShadowRoot};
+use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, MouseEvent, ShadowRoot};
 
 pub(crate) fn target(event: &Event) -> Option<Element> {
+    target_as(event)
+}
+
+pub(crate) fn target_as<T: JsCast>(event: &Event) -> Option<T> {
     event.target()?.dyn_into().ok()
+}
+
+/// Marks an event as handled, for both the browser and the host page.
+pub(crate) fn consume(event: &Event) {
+    event.prevent_default();
+    event.stop_propagation();
+}
+
+pub(crate) fn client_position(event: &MouseEvent) -> (f64, f64) {
+    (event.client_x().into(), event.client_y().into())
+}
+
+pub(crate) fn find(parent: &Element, selector: &str) -> Option<Element> {
+    parent.query_selector(selector).ok()?
+}
+
+/// Whether the element or one of its ancestors matches the selector.
+pub(crate) fn is_inside(element: &Element, selector: &str) -> bool {
+    matches!(element.closest(selector), Ok(Some(_)))
 }
 
 /// The target of an event, or the nearest element around it, that matches a selector.
@@ -17,12 +40,12 @@ pub(crate) fn find_near(element: &Element, selector: &str) -> Option<Element> {
     element.closest(".playground").ok()??.query_selector(selector).ok()?
 }
 
-/// With these keys held, a key is for the browser.
+/// Keys pressed with these modifiers belong to the browser.
 pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }
 
-/// What has the focus in the playground that contains an element.
+/// The focused element of the playground that contains `element`.
 pub(crate) fn focused(element: &Element) -> Option<Element> {
     element.get_root_node().dyn_into::<ShadowRoot>().ok()?.active_element()
 }

@@ -14,8 +14,8 @@ use super::lesson_intent::LessonIntent;
 pub(crate) enum Intent {
     Act(Action),
     NewCluster,
-    OtherLanguage,
-    OtherTheme,
+    ToggleLanguage,
+    ToggleTheme,
     Help,
     ToggleLecture,
     Classroom(LessonIntent),
@@ -28,24 +28,25 @@ pub(crate) enum Intent {
     Draw(Draw),
     /// Puts a server on one side of the next partition, or takes it back.
     ChooseSide(u64),
-    /// The log table was scrolled, or has another size.
+    /// The log table was scrolled or resized.
     LogsScrolled,
     /// The focus has moved to this index of the log table.
     LogsFocused(Option<u64>),
-    /// The same for this list of events.
+    /// The event list was scrolled or resized.
     StoryScrolled(Element),
-    /// The pointer or the focus is on an index of the logs, or on none.
+    /// The hovered or focused log index.
     Point(Option<u64>),
-    /// The same for a clause of the figure of the rules.
+    /// The hovered or focused clause in the figure of the rules.
     PointAtClause(Option<Clause>),
     LoadExamples,
     Search(Rc<str>),
-    /// Opens the example with this name, at a step from 1 on.
+    /// Opens the example with this ID at a step, counted from 1.
     OpenExample(&'static str, usize),
-    /// Closes the page that checks the solutions of a class.
+    /// Opens the dialog that checks a class's solutions.
+    OpenClass,
     CloseClass,
     ForgetSolved,
-    /// Ends the long work whose progress is shown.
+    /// Cancels the running job.
     Cancel,
     CloseTrace,
     /// Shares something of this kind, see `share.js`.
@@ -79,7 +80,7 @@ pub(crate) enum Tab {
     /// What happened, and why.
     #[default]
     Story,
-    /// The logs, where they have no place of their own.
+    /// The logs, if the layout has no room for them.
     Logs,
     /// The space-time diagram, on a phone.
     Time,
@@ -88,7 +89,7 @@ pub(crate) enum Tab {
 }
 
 impl Tab {
-    /// The tab that is shown in a frame: one whose content stands elsewhere gives way to the story.
+    /// The tab to show in this layout: one whose content is visible elsewhere falls back to the story.
     pub(crate) fn in_frame(self, frame: Frame) -> Tab {
         match self {
             Tab::Logs if frame.has_logs => Tab::Story,

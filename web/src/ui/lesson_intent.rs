@@ -1,4 +1,4 @@
-//! What the user can ask of lessons, and of the page in front of a class.
+//! Intents for lessons and for presenting to a class.
 
 use std::rc::Rc;
 
@@ -17,19 +17,18 @@ pub(crate) enum LessonIntent {
     LinkOpened(Rc<str>),
     PageLeft,
     PageReloaded,
-    /// The user opens the menu.
-    Look,
-    Keep,
+    OpenMenu,
+    AddMoment,
     Edit(Edit),
-    /// Brings back what was removed last.
+    /// Restores the last removal.
     Undo,
     Show(usize),
     CopyLink,
     CopyHomework(usize),
     Save,
-    Hold(Which),
+    Teach(LessonSource),
     /// Adds the moments of another lesson to the user's own.
-    Adopt(Which),
+    AddToMine(LessonSource),
     GoTo(usize),
     GoBack,
     Close,
@@ -40,12 +39,12 @@ pub(crate) enum LessonIntent {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Which {
+pub(crate) enum LessonSource {
     Mine,
-    /// The lesson that was held last.
+    /// The most recently taught lesson.
     Last,
     /// The course with this index.
-    Ready(usize),
+    Course(usize),
 }
 
 impl From<LessonIntent> for Intent {

@@ -1,4 +1,4 @@
-//! A finger that rests on something counts as the secondary button.
+//! Treats a long touch as a secondary click.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -29,7 +29,7 @@ impl LongPress {
         self.pending.take();
         let shape = dom::closest(event, "[data-server], [data-link]");
         if let Some(shape) = shape.filter(|_| event.pointer_type() == "touch" && event.is_primary()) {
-            let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+            let (x, y) = dom::client_position(event);
             let at = (event.client_x(), event.client_y());
             let opened = Rc::clone(&self.opened);
             let timeout = Timeout::new(LONG_PRESS_MS, move || {
@@ -41,7 +41,7 @@ impl LongPress {
     }
 
     pub(crate) fn moved(&self, event: &PointerEvent) {
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+        let (x, y) = dom::client_position(event);
         let is_too_far =
             |&(_, from_x, from_y): &(Timeout, f64, f64)| (x - from_x).hypot(y - from_y) >= LONG_PRESS_MOVE_MAX_PX;
         if self.pending.borrow().as_ref().is_some_and(is_too_far) {

@@ -1,4 +1,4 @@
-//! What all parts of the page are made with. Nothing here knows a particular part.
+//! Building blocks shared by all parts of the page. Nothing here depends on a particular part.
 
 pub(crate) mod dom;
 mod intent;
@@ -12,13 +12,13 @@ pub(crate) mod recycled_keys;
 pub(crate) mod solved;
 pub(crate) mod storage;
 
-use playground_text::Lang;
-use yew::{Callback, MouseEvent};
+use playground_text::{Lang, Text};
+use yew::{Callback, Html, MouseEvent, html};
 
 pub(crate) use intent::{Draw, Intent, Tab};
 pub(crate) use part::Part;
 
-/// What a part is given besides its data: the language, and the way to tell what the user asks for.
+/// The context that every part gets: the language and the callback for intents.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Ui {
     pub(crate) lang: Lang,
@@ -34,20 +34,32 @@ impl Ui {
         self.on_intent.emit(intent.into());
     }
 
-    /// A listener that sends the same at each click.
+    /// A listener that sends `intent` on every click.
     pub(crate) fn click(&self, intent: impl Into<Intent>) -> Callback<MouseEvent> {
         let intent = intent.into();
         self.on(move |_| intent.clone())
     }
 
-    /// A listener that sends what an event asks for.
-    pub(crate) fn on<E, I: Into<Intent>>(&self, asked: impl Fn(E) -> I + 'static) -> Callback<E> {
-        self.on_some(move |event| Some(asked(event)))
+    /// A button that shows one character, with `name` as its tooltip and accessible name.
+    pub(crate) fn icon_button(
+        &self,
+        name: &Text,
+        class: &'static str,
+        sign: &'static str,
+        intent: impl Into<Intent>,
+    ) -> Html {
+        let name = name.text(self.lang);
+        html! { <button {class} aria-label={name.clone()} title={name} onclick={self.click(intent)}>{ sign }</button> }
     }
 
-    /// The same for events that may ask for nothing.
-    pub(crate) fn on_some<E, I: Into<Intent>>(&self, asked: impl Fn(E) -> Option<I> + 'static) -> Callback<E> {
+    /// A listener that maps each event to an intent.
+    pub(crate) fn on<E, I: Into<Intent>>(&self, to_intent: impl Fn(E) -> I + 'static) -> Callback<E> {
+        self.on_some(move |event| Some(to_intent(event)))
+    }
+
+    /// Like [`Ui::on`], for events that may produce no intent.
+    pub(crate) fn on_some<E, I: Into<Intent>>(&self, to_intent: impl Fn(E) -> Option<I> + 'static) -> Callback<E> {
         let ui = self.clone();
-        Callback::from(move |event| asked(event).into_iter().for_each(|intent| ui.send(intent)))
+        Callback::from(move |event| to_intent(event).into_iter().for_each(|intent| ui.send(intent)))
     }
 }

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// A view with its properties. The default shows nothing, but is a component all the same: where one part comes and another
-/// goes in the same render, Yew 0.23 would insert the new element before the removed one, and panic.
+/// A view with its properties. The default renders nothing but is still a component: if one part appeared and another
+/// disappeared in the same render, Yew 0.23 would insert the new element before the removed one and panic.
 #[derive(Clone, Default, Properties)]
 pub(crate) struct Part {
     view: Option<Rc<dyn View>>,

@@ -15,7 +15,7 @@ pub(crate) fn view(id: &'static str, label: String, title: Option<String>, key: 
     with_class(id, None, html! { label }, title, key, content)
 }
 
-/// The same with a class for its button.
+/// Like [`view`], with a class for the button.
 pub(crate) fn with_class(
     id: &'static str,
     class: Option<&'static str>,
@@ -49,20 +49,16 @@ pub(crate) fn open(target: &Element, id: &str) {
 }
 
 /// Moves the focus into the search field of an open popover that has one, so that nobody types into the page by mistake.
-/// Not where a finger opened it: there a keyboard would cover the list.
+/// Touch devices are exempt, because the on-screen keyboard would cover the list.
 pub(crate) fn focus_search(within: &Element) {
-    let field = within
-        .query_selector(".popover:popover-open input[type=search]")
-        .ok()
-        .flatten();
+    let field = dom::find(within, ".popover:popover-open input[type=search]");
     if let Some(field) = field.filter(|_| dom::media("(pointer: fine)")) {
         dom::focus(&field);
     }
 }
 
 fn move_focus_on_toggle(event: &Event) {
-    let toggled = dom::target(event);
-    let Some(toggled) = toggled else { return };
+    let Some(toggled) = dom::target(event) else { return };
     if toggled.matches(":popover-open").unwrap_or(true) {
         toggled.parent_element().iter().for_each(focus_search);
     } else {
@@ -85,16 +81,10 @@ fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
     }
-    let target = dom::target(event);
-    let Some(button) = target.filter(|it| it.matches("button").unwrap_or(false)) else {
-        return;
-    };
-    let Some(content) = button.closest(".popover").ok().flatten() else {
-        return;
-    };
-    if move_focus(&content, &event.key()) {
-        event.prevent_default();
-        event.stop_propagation();
+    let button = dom::target(event).filter(|target| target.matches("button").unwrap_or(false));
+    let content = button.and_then(|button| button.closest(".popover").ok()?);
+    if content.is_some_and(|content| move_focus(&content, &event.key())) {
+        dom::consume(event);
     }
 }
 
@@ -105,10 +95,10 @@ pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
     };
     let active = dom::focused(list).map(Node::from);
     let count = items.length();
-    let now = (0..count).find(|&place| items.item(place).is_some() && items.item(place) == active);
+    let current = (0..count).find(|&index| items.item(index).is_some() && items.item(index) == active);
     let to = match key {
-        "ArrowDown" | "ArrowRight" => now.map_or(0, |now| (now + 1) % count),
-        "ArrowUp" | "ArrowLeft" => now.map_or(0, |now| (now + count - 1) % count),
+        "ArrowDown" | "ArrowRight" => current.map_or(0, |current| (current + 1) % count),
+        "ArrowUp" | "ArrowLeft" => current.map_or(0, |current| (current + count - 1) % count),
         "Home" => 0,
         "End" => count.saturating_sub(1),
         _ => return false,

@@ -1,18 +1,18 @@
-//! Which puzzles the reader has solved, and in how few moves. The page itself keeps that in the browser; where that is not
-//! possible, and in somebody's article, it lasts until the page is left.
+//! The puzzles that the reader has solved, with the fewest moves for each. The full page stores them in the browser; in
+//! an embed, or if storage fails, they last until the page is closed.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::storage::Stored;
+use super::storage::StorageItem;
 
-const STORED: Stored = Stored::in_browser("raft-playground-solved");
+const STORED: StorageItem = StorageItem::local("raft-playground-solved");
 
 thread_local! {
     static UNSTORED: RefCell<Solved> = RefCell::default();
 }
 
-/// As it is stored: `a-tie=3 not-yet=1`. What cannot be read counts as not solved.
+/// Stored as `a-tie=3 not-yet=1`. Unreadable items count as unsolved.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Solved(Rc<str>);
 
@@ -28,7 +28,7 @@ impl Solved {
         self.all().filter(|(id, _)| *id == puzzle).map(|(_, moves)| moves).min()
     }
 
-    pub(crate) fn note(puzzle: &str, moves: u64, may_store: bool) {
+    pub(crate) fn record(puzzle: &str, moves: u64, may_store: bool) {
         let before = Solved::read();
         let moves = before.moves(puzzle).map_or(moves, |other| other.min(moves));
         let all = before.all().filter(|(id, _)| *id != puzzle).chain([(puzzle, moves)]);

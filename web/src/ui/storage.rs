@@ -1,24 +1,23 @@
-//! What the browser stores for the page. It may refuse, and then the methods return `None`.
+//! Local and session storage. The methods return `None` if the browser refuses access.
 
 use web_sys::{Storage, Window};
 
-/// One item of a storage.
 #[derive(Clone, Copy)]
-pub(crate) struct Stored {
+pub(crate) struct StorageItem {
     storage: fn(&Window) -> Result<Option<Storage>, wasm_bindgen::JsValue>,
     key: &'static str,
 }
 
-impl Stored {
-    /// All tabs share it, and it outlasts them.
-    pub(crate) const fn in_browser(key: &'static str) -> Stored {
+impl StorageItem {
+    /// Shared by all tabs, and kept after they close.
+    pub(crate) const fn local(key: &'static str) -> StorageItem {
         let storage = Window::local_storage;
-        Stored { storage, key }
+        StorageItem { storage, key }
     }
 
-    pub(crate) const fn in_tab(key: &'static str) -> Stored {
+    pub(crate) const fn session(key: &'static str) -> StorageItem {
         let storage = Window::session_storage;
-        Stored { storage, key }
+        StorageItem { storage, key }
     }
 
     pub(crate) fn read(self) -> Option<String> {

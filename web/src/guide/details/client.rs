@@ -40,7 +40,7 @@ pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
                 <p class="hint">{ words::no_history().text(lang) }</p>
             }
             <ol class="scroller" tabindex="0" role="list" aria-label={words::history().text(lang)}>
-                { for details.history.iter().map(|line| super::line_of(line, &props.ui)) }
+                { for details.history.iter().map(|line| super::event_item(line, &props.ui)) }
             </ol>
         </section>
     }

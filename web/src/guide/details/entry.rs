@@ -45,8 +45,8 @@ pub(super) fn view(details: &EntryDetails, props: &Props) -> Html {
             }
             <h3>{ logs::copies().text(lang) }</h3>
             <dl>
-                { for details.places.iter().map(|(id, place)| html! {
-                    <div key={*id}><dt>{ story::server(*id).text(lang) }</dt><dd>{ place.text(lang) }</dd></div>
+                { for details.places.iter().map(|(id, status)| html! {
+                    <div key={*id}><dt>{ story::server(*id).text(lang) }</dt><dd>{ status.text(lang) }</dd></div>
                 }) }
             </dl>
         </section>

@@ -26,7 +26,7 @@ pub(super) fn view(details: &EventDetails, props: &Props) -> Html {
             } else {
                 <h3>{ events::causes().text(lang) }</h3>
                 <ol class="scroller causes" tabindex="0" role="list" aria-label={events::causes().text(lang)}>
-                    { for details.causes.iter().map(|line| super::line_of(line, &props.ui)) }
+                    { for details.causes.iter().map(|line| super::event_item(line, &props.ui)) }
                     if details.root == RootCause::NotShown { <li><p class="hint">{ events::more().text(lang) }</p></li> }
                 </ol>
             }

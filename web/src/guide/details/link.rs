@@ -13,18 +13,20 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
     let ui = &props.ui;
     let link = details.link;
     let direction = |from: u64, to: u64, is_cut: bool| {
-        let ends = (NodeId(from), NodeId(to));
-        let (command, label, name) = match (is_cut, ends) {
-            (true, (from, to)) => (
-                Command::Heal { from, to },
-                words::heal(),
-                words::heal_direction(from.0, to.0),
-            ),
-            (false, (from, to)) => (
-                Command::Cut { from, to },
-                words::cut(),
-                words::cut_direction(from.0, to.0),
-            ),
+        let (command, label, name) = {
+            let (from, to) = (NodeId(from), NodeId(to));
+            match is_cut {
+                true => (
+                    Command::Heal { from, to },
+                    words::heal(),
+                    words::heal_direction(from.0, to.0),
+                ),
+                false => (
+                    Command::Cut { from, to },
+                    words::cut(),
+                    words::cut_direction(from.0, to.0),
+                ),
+            }
         };
         let on_click = ui.click(Action::Do(command.clone()));
         let why_not = props.why_not(command).map(|why| why.text(ui.lang));

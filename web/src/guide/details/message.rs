@@ -17,22 +17,18 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     let button = |class: &'static str, text: String, action: Action| {
         html! { <button {class} onclick={props.ui.click(action)}>{ text }</button> }
     };
-    let arrow = |text: Text, sign: &'static str, back: bool| {
-        let on_click = props.ui.click(Action::NextMessage { back });
-        let text = text.text(lang);
-        html! { <button class="icon" aria-label={text.clone()} title={text} onclick={on_click}>{ sign }</button> }
-    };
+    let arrow = |name: Text, sign, back| props.ui.icon_button(&name, "icon", sign, Action::NextMessage { back });
     let (id, sent) = (MessageId(message.id), details.sent);
     let (from, to) = message.ends();
     let title = details.title.text(lang);
     let (nth, of) = details.nth;
-    let ends = if message.lost {
+    let end = if message.lost {
         words::is_lost()
     } else {
         words::arrives()
     };
     let moment = |name: Text, us: u64| (name.text(lang), controls::seconds(us).text(lang));
-    let moments = [moment(words::sent(), message.sent_us), moment(ends, message.ends_us())];
+    let moments = [moment(words::sent(), message.sent_us), moment(end, message.ends_us())];
     let copy = |copy: &Message| {
         let word = if copy.lost {
             words::copy_is_lost()

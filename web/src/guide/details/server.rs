@@ -20,11 +20,7 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
             menu::open(&button, None);
         }
     };
-    let mut sections: Vec<Html> = details
-        .sections
-        .iter()
-        .map(|section| self::section(section, lang))
-        .collect();
+    let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, lang)).collect();
     if !details.peers.is_empty() {
         // After the sections of figure 2 that all servers have.
         sections.insert(2, peers(details, lang));

@@ -15,36 +15,22 @@ use crate::ui::numbers::digits;
 
 impl RingCanvas {
     pub(crate) fn still(&self) -> Option<Element> {
-        let (
-            Shown {
-                scene, ring, now_us, ..
-            },
-            look,
-        ) = (&self.shown, self.look.as_ref()?);
+        let (Shown { scene, ring, .. }, look) = (&self.shown, self.look.as_ref()?);
         let all = web_sys::window()?.document()?.create_element_ns(Some(SVG), "g").ok()?;
         for server in scene.servers.iter() {
             timer(&all, server, &self.shown, look);
         }
         for message in scene.in_flight() {
-            self::message(&all, message, ring, *now_us, look);
+            self::message(&all, message, ring, self.shown.now_us, look);
         }
-        for server in scene
-            .servers
-            .iter()
-            .filter(|it| it.writing && server::shows_disk_writes(it))
-        {
-            let badge = add(
-                &all,
-                "g",
-                &[("transform", &moved(server::disk_badge(server.id, ring), look.shapes))],
-            )?;
+        let writing = scene.servers.iter().filter(|server| server.writing);
+        for server in writing.filter(|server| server::shows_disk_writes(server)) {
+            let transform = transform_to(server::disk_badge(server.id, ring), look.shapes);
+            let badge = add(&all, "g", &[("transform", &transform)])?;
             add(&badge, "circle", &[("r", "9"), ("fill", look.colour(Colour::Stage))]);
             let stroke = ("stroke", look.colour(Colour::Muted));
-            add(
-                &badge,
-                "path",
-                &[("d", server::DISK), ("fill", "none"), stroke, ("stroke-width", "1.5")],
-            );
+            let attributes = [("d", server::DISK), ("fill", "none"), stroke, ("stroke-width", "1.5")];
+            add(&badge, "path", &attributes);
         }
         Some(all)
     }
@@ -58,7 +44,7 @@ fn timer(to: &Element, server: &Server, shown: &Shown, look: &Look) -> Option<El
     let radius = server::timer_radius(server, &shown.ring);
     let dashes = format!("{} 1000", tenths(timer_left(timer, shown.now_us) * TAU * radius));
     // A circle begins at the right, a timer at the top.
-    let transform = moved(shown.ring.place(server.id), 1.0) + " rotate(-90)";
+    let transform = transform_to(shown.ring.place(server.id), 1.0) + " rotate(-90)";
     add(
         to,
         "circle",
@@ -75,19 +61,13 @@ fn timer(to: &Element, server: &Server, shown: &Shown, look: &Look) -> Option<El
 
 fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, look: &Look) -> Option<()> {
     let (placed, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
-    let (transform, opacity) = (moved(placed.at, look.shapes), digits(placed.opacity));
-    let shape = add(
-        to,
-        "g",
-        &[("class", glyph.class), ("transform", &transform), ("opacity", &opacity)],
-    )?;
+    let (transform, opacity) = (transform_to(placed.at, look.shapes), digits(placed.opacity));
+    let attributes = [("class", glyph.class), ("transform", &transform), ("opacity", &opacity)];
+    let shape = add(to, "g", &attributes)?;
     if let Some(corners) = glyph.pointer {
         let heading = 180.0 * ring.bearing(message.from, message.to) as f64 / ring.places.len() as f64;
-        add(
-            &shape,
-            "path",
-            &[("class", POINTER), ("d", &glyph::rotated(corners, heading))],
-        );
+        let outline = glyph::rotated(corners, heading);
+        add(&shape, "path", &[("class", POINTER), ("d", &outline)]);
     }
     for &(class, outline) in glyph.strokes {
         add(&shape, "path", &[("class", class), ("d", outline)]);
@@ -101,7 +81,7 @@ fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, look: &Loo
     Some(())
 }
 
-fn moved(to: Point, scale: f64) -> String {
+fn transform_to(to: Point, scale: f64) -> String {
     format!("translate({} {}) scale({})", tenths(to.x), tenths(to.y), digits(scale))
 }
 
