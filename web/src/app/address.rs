@@ -26,11 +26,8 @@ impl App {
         if seed != self.address.seed {
             host.setting_changed("seed", &seed);
         }
-        for ((name, value), _) in options
-            .iter()
-            .zip(&self.address.options)
-            .filter(|(now, kept)| now != kept)
-        {
+        let pairs = options.iter().zip(&self.address.options);
+        for ((name, value), _) in pairs.filter(|(new, old)| new != old) {
             host.setting_changed(name, value);
         }
         (self.address.seed, self.address.options) = (seed, options);

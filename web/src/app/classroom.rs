@@ -18,17 +18,17 @@ use crate::ui::{Intent, Tab};
 
 impl App {
     pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
-        let mut room = self.panels.classroom.as_deref().cloned().unwrap_or_default();
-        let progress = |room: &Classroom| room.held.as_ref().map(|held| (held.nth(), held.is_over()));
-        let before = progress(&room);
+        let mut classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
+        let progress = |classroom: &Classroom| classroom.held.as_ref().map(|held| (held.nth(), held.is_over()));
+        let before = progress(&classroom);
         if !matches!(intent, LessonIntent::PageLeft) {
-            self.panels.shared = ShareStatus::Nothing;
+            self.panels.share_status = ShareStatus::Nothing;
         }
-        let step = self.apply_lesson_intent(ctx, &mut room, intent);
-        if self.appearance.is_full_page && progress(&room) != before {
-            room.store_progress();
+        let step = self.apply_lesson_intent(ctx, &mut classroom, intent);
+        if self.appearance.is_full_page && progress(&classroom) != before {
+            classroom.store_progress();
         }
-        self.panels.classroom = Some(Rc::new(room));
+        self.panels.classroom = Some(Rc::new(classroom));
         match step {
             Some(Navigation::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
             Some(Navigation::Open(place)) => self.open_place(ctx, place),
@@ -39,7 +39,7 @@ impl App {
     fn apply_lesson_intent(
         &mut self,
         ctx: &Context<App>,
-        room: &mut Classroom,
+        classroom: &mut Classroom,
         intent: LessonIntent,
     ) -> Option<Navigation> {
         let (lang, scene) = (self.ui.lang, self.player().scene());
@@ -50,48 +50,50 @@ impl App {
             }
         };
         match intent {
-            LessonIntent::Forward => return self.follow_remote(room, true),
-            LessonIntent::Backward => return self.follow_remote(room, false),
-            LessonIntent::TogglePointer => room.is_pointing ^= true,
-            LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, room, &link),
-            LessonIntent::PageLeft => self.store_visit(room),
-            LessonIntent::PageReloaded => return self.restore_visit(ctx, room),
+            LessonIntent::Forward => return self.follow_remote(classroom, true),
+            LessonIntent::Backward => return self.follow_remote(classroom, false),
+            LessonIntent::TogglePointer => classroom.is_pointing ^= true,
+            LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
+            LessonIntent::PageLeft => self.store_visit(classroom),
+            LessonIntent::PageReloaded => return self.restore_visit(ctx, classroom),
             LessonIntent::OpenMenu => {
-                room.problem = None;
-                room.read_stored();
+                classroom.problem = None;
+                classroom.read_stored();
                 self.update_examples(ctx, examples::Msg::Load);
             }
-            LessonIntent::AddMoment if scene.trace.is_some() => room.problem = Some(words::no_trace()),
+            LessonIntent::AddMoment if scene.trace.is_some() => classroom.problem = Some(words::no_trace()),
             LessonIntent::AddMoment => {
                 let place = Place::of(self.session.get_mut(), open);
-                room.edit(Edit::Add(vec![Moment::at(place)]), lang);
+                classroom.edit(Edit::Add(vec![Moment::at(place)]), lang);
             }
-            LessonIntent::Edit(edit) => room.edit(edit, lang),
-            LessonIntent::Undo => room.undo(),
-            LessonIntent::Show(nth) => return Some(Navigation::to(room.mine.moments.get(nth)?.place.clone(), open)),
-            LessonIntent::CopyLink => share("lesson", &room.mine),
-            LessonIntent::CopyHomework(nth) => share("lesson", &room.mine.homework(nth)?),
-            LessonIntent::Save => share("lesson-file", &room.mine),
+            LessonIntent::Edit(edit) => classroom.edit(edit, lang),
+            LessonIntent::Undo => classroom.undo(),
+            LessonIntent::ShowMoment(nth) => {
+                return Some(Navigation::to(classroom.mine.moments.get(nth)?.place.clone(), open));
+            }
+            LessonIntent::CopyLink => share("lesson", &classroom.mine),
+            LessonIntent::CopyHomework(nth) => share("lesson", &classroom.mine.homework(nth)?),
+            LessonIntent::Save => share("lesson-file", &classroom.mine),
             LessonIntent::Teach(source) => {
-                let mut held = self.lesson_of(room, source)?;
+                let mut held = self.lesson_of(classroom, source)?;
                 let place = held.go_to(held.nth())?;
-                self.hold(ctx, room, held);
+                self.hold(ctx, classroom, held);
                 return Some(Navigation::to(place, open));
             }
             LessonIntent::AddToMine(source) => {
-                let moments = self.lesson_of(room, source)?.lesson().moments.clone();
-                room.edit(Edit::Add(moments), lang);
+                let moments = self.lesson_of(classroom, source)?.lesson().moments.clone();
+                classroom.edit(Edit::Add(moments), lang);
             }
-            LessonIntent::GoTo(nth) => return Some(Navigation::to(room.held.as_mut()?.go_to(nth)?, open)),
-            LessonIntent::GoBack => return Some(Navigation::to(room.held.as_mut()?.go_back(), open)),
-            LessonIntent::Close => room.held = None,
+            LessonIntent::GoTo(nth) => return Some(Navigation::to(classroom.held.as_mut()?.go_to(nth)?, open)),
+            LessonIntent::GoBack => return Some(Navigation::to(classroom.held.as_mut()?.go_back(), open)),
+            LessonIntent::Close => classroom.held = None,
             LessonIntent::AdoptAttempt => {
-                room.awaits_own_attempt = false;
+                classroom.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
                 ctx.link().send_message(Msg::Refresh);
             }
             LessonIntent::ResumeExperiment => {
-                let (id, code, is_playing) = room.experiment.take()?;
+                let (id, code, is_playing) = classroom.experiment.take()?;
                 // If that example could not be loaded, the user has opened another one.
                 open.filter(|open| open.example.id == id)?;
                 self.session.get_mut().leave_example_for(&code);
@@ -101,10 +103,10 @@ impl App {
         None
     }
 
-    fn lesson_of(&self, room: &Classroom, source: LessonSource) -> Option<Held> {
+    fn lesson_of(&self, classroom: &Classroom, source: LessonSource) -> Option<Held> {
         match source {
-            LessonSource::Mine => Held::new((*room.mine).clone()),
-            LessonSource::Last => room.last.clone(),
+            LessonSource::Mine => Held::new((*classroom.mine).clone()),
+            LessonSource::Last => classroom.last.clone(),
             LessonSource::Course(nth) => {
                 let course = self.examples.library(self.ui.lang)?.courses().nth(nth)?;
                 Held::new(Lesson::of_course(course))
@@ -113,27 +115,27 @@ impl App {
     }
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
-    pub(super) fn hold(&mut self, ctx: &Context<App>, room: &mut Classroom, held: Held) {
+    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, held: Held) {
         let has_examples = held.lesson().moments.iter().any(|it| it.place.example().is_some());
-        room.held = Some(held);
+        classroom.held = Some(held);
         if self.appearance.is_full_page {
-            room.store_progress();
+            classroom.store_progress();
         }
         if has_examples {
             self.update_examples(ctx, examples::Msg::Load);
         }
     }
 
-    fn follow_remote(&mut self, room: &mut Classroom, is_forward: bool) -> Option<Navigation> {
+    fn follow_remote(&mut self, classroom: &mut Classroom, is_forward: bool) -> Option<Navigation> {
         let (root, is_lecture) = (self.root.element()?, self.appearance.is_lecture);
-        if std::mem::take(&mut room.lacks_full_screen) && is_lecture {
+        if std::mem::take(&mut classroom.lacks_full_screen) && is_lecture {
             frame::set_full_screen(&root, true);
         }
         let scene = self.player().scene();
         let open = scene.example.as_ref();
-        let has_audience = is_lecture || room.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
-        let has_left = room.held.as_ref().is_some_and(Held::has_left);
-        if has_audience && (open.is_some() || room.held.is_some()) {
+        let has_audience = is_lecture || classroom.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
+        let has_left = classroom.held.as_ref().is_some_and(Held::has_left);
+        if has_audience && (open.is_some() || classroom.held.is_some()) {
             // Menus and details opened for an audience question would cover the next step.
             lesson::close_menus(&root);
             if scene.selection != Selection::Nothing {
@@ -155,8 +157,8 @@ impl App {
             has_audience,
         };
         match is_forward {
-            true => remote.forward(room.held.as_mut()),
-            false => remote.backward(room.held.as_mut()),
+            true => remote.forward(classroom.held.as_mut()),
+            false => remote.backward(classroom.held.as_mut()),
         }
     }
 
@@ -191,26 +193,26 @@ impl App {
 
     /// Updates the lesson's progress from the new scene. Returns whether a render is needed.
     pub(super) fn follow_scene(&mut self) -> bool {
-        let Some(room) = self.panels.classroom.as_deref() else {
+        let Some(classroom) = self.panels.classroom.as_deref() else {
             return false;
         };
         let open = self.drawing.scene.example.as_ref();
-        if room.experiment.is_some() && open.is_some() {
+        if classroom.experiment.is_some() && open.is_some() {
             // Captions shown while the example reopens must not count as the lesson's position.
             self.ui.send(LessonIntent::ResumeExperiment);
             return false;
         }
         let attempt = self.drawing.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
-        if room.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
+        if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
             self.ui.send(LessonIntent::AdoptAttempt);
         }
-        let held = room.held.as_ref();
+        let held = classroom.held.as_ref();
         let Some(held) = held.and_then(|held| held.after_seeing(&self.session.borrow(), open)) else {
             return false;
         };
-        let mut room = room.clone();
-        room.held = Some(held);
-        self.panels.classroom = Some(Rc::new(room));
+        let mut classroom = classroom.clone();
+        classroom.held = Some(held);
+        self.panels.classroom = Some(Rc::new(classroom));
         true
     }
 }

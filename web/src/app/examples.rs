@@ -69,9 +69,8 @@ impl Position {
 
 impl Examples {
     pub(crate) fn library(&self, lang: Lang) -> Option<&Rc<Library>> {
-        self.libraries
-            .iter()
-            .find_map(|(other, library)| (*other == lang).then_some(library))
+        let (_, library) = self.libraries.iter().find(|(other, _)| *other == lang)?;
+        Some(library)
     }
 
     /// Whether a file has to be loaded now.
@@ -84,11 +83,7 @@ impl Examples {
     }
 
     pub(crate) fn arrived(&mut self, lang: Lang, library: Option<Library>) {
-        self.state = if library.is_some() {
-            Loading::Idle
-        } else {
-            Loading::Failed
-        };
+        self.state = library.as_ref().map_or(Loading::Failed, |_| Loading::Idle);
         self.libraries.extend(library.map(|library| (lang, Rc::new(library))));
     }
 

@@ -81,14 +81,14 @@ impl App {
                 host.notify("share", &["trace", &trace::write(&recording, until)]);
             }
             Intent::Share(kind) => {
-                self.panels.shared = ShareStatus::Nothing;
+                self.panels.share_status = ShareStatus::Nothing;
                 host.notify("share", &[kind, &self.example_address()]);
             }
             // A trace cannot be partitioned.
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
             Intent::Draw(draw) => {
                 let before = self.partitioning;
-                if let Some(action) = self.partitioning.draw(draw, self.drawing.scene.servers.len()) {
+                if let Some(action) = self.partitioning.update(draw, self.drawing.scene.servers.len()) {
                     self.ui.send(action);
                 }
                 return before != self.partitioning;
@@ -107,7 +107,7 @@ impl App {
                 let seen = story::Viewport::of(&list);
                 return std::mem::replace(&mut self.panels.lines, seen) != seen;
             }
-            Intent::Point(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
+            Intent::PointAtLogIndex(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
             Intent::PointAtClause(clause) => self.panels.clause = clause,
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
@@ -144,7 +144,7 @@ impl App {
             return false;
         }
         // The "Copied" message refers to the previous state.
-        self.panels.shared = ShareStatus::Nothing;
+        self.panels.share_status = ShareStatus::Nothing;
         let pace = match action {
             Action::SeekTo { .. } => Pace::Seeking,
             _ => Pace::Whole,

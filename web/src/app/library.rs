@@ -9,7 +9,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::drawing::Pace;
-use super::examples::{self, Loading};
+use super::examples::{self, Loading, Position, UserScenario};
 use super::{App, Msg, practice, script};
 use crate::ui::Intent;
 
@@ -62,39 +62,26 @@ impl App {
         self.panels.shows_class = true;
     }
 
-    pub(super) fn play_scenario(
-        &mut self,
-        ctx: &Context<App>,
-        scenario: examples::UserScenario,
-        position: Option<examples::Position>,
-    ) {
-        spawn_local(script::play(
-            scenario,
-            self.ui.lang,
-            position,
-            self.job.begin(ctx.link()),
-        ));
+    fn play_scenario(&self, ctx: &Context<App>, scenario: UserScenario, position: Option<Position>) {
+        let runner = self.job.begin(ctx.link());
+        spawn_local(script::play(scenario, self.ui.lang, position, runner));
     }
 
     /// Translates the open example once the current language's library has loaded.
-    pub(super) fn translate_example(&mut self, ctx: &Context<App>) {
-        let open = self
-            .drawing
-            .scene
-            .example
-            .as_ref()
-            .map(|open| Rc::clone(&open.example.id));
-        if let Some(scenario) = open.and_then(|id| self.examples.scenario_to_translate(&id, self.ui.lang)) {
+    fn translate_example(&mut self, ctx: &Context<App>) {
+        let Some(open) = &self.drawing.scene.example else {
+            return;
+        };
+        if let Some(scenario) = self.examples.scenario_to_translate(&open.example.id, self.ui.lang) {
             return self.play_scenario(ctx, scenario, None);
         }
-        let (Some(open), Some(library)) = (&self.drawing.scene.example, self.examples.library(self.ui.lang)) else {
+        let Some(library) = self.examples.library(self.ui.lang) else {
             return;
         };
         let found = practice::find(library, &open.example.id);
-        let versions = found
-            .iter()
-            .chain(found.iter().filter_map(|example| example.with_rule.as_ref()));
-        let translated = versions.into_iter().find(|example| example.code == open.example.code);
+        let variant = found.as_ref().and_then(|example| example.with_rule.as_ref());
+        let mut versions = found.iter().chain(variant);
+        let translated = versions.find(|example| example.code == open.example.code);
         if let Some(example) = translated.filter(|example| **example != open.example) {
             let action = Action::TranslateExample(Rc::clone(example));
             self.session.get_mut().update(action);
@@ -102,7 +89,7 @@ impl App {
     }
 }
 
-fn open_example(ctx: &Context<App>, example: Rc<Example>, position: examples::Position) {
+fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
     let open = Action::OpenExample {
         example,
         stop: position.stop,

@@ -48,7 +48,7 @@ use crate::app::job::Job;
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
 use crate::menus::share::ShareStatus;
-use crate::page::options::{Options, Show, Theme};
+use crate::page::options::{Options, PartSet, Theme};
 use crate::page::painter::{Now, Painter};
 use crate::page::state::{Appearance, Panels};
 use crate::page::{Page, frame};
@@ -59,7 +59,7 @@ use crate::ring::ring_canvas::RingCanvas;
 use crate::ui::{Intent, Tab, Ui, dom};
 
 #[derive(Properties, Clone)]
-pub(crate) struct Settings {
+pub(crate) struct AppProps {
     pub(crate) options: Options,
     /// The width and height of the mount point.
     pub(crate) size: (f64, f64),
@@ -69,8 +69,8 @@ pub(crate) struct Settings {
 }
 
 /// Settings never change during a playground's lifetime.
-impl PartialEq for Settings {
-    fn eq(&self, other: &Settings) -> bool {
+impl PartialEq for AppProps {
+    fn eq(&self, other: &AppProps) -> bool {
         self.handle == other.handle
     }
 }
@@ -133,7 +133,7 @@ pub(crate) enum AttributeChange {
     Applied,
     Lang(Lang),
     Theme(Theme),
-    Show(Show),
+    Show(PartSet),
     Readonly(bool),
     /// The value is invalid.
     Problem(Text),
@@ -167,10 +167,10 @@ pub(crate) struct App {
 
 impl Component for App {
     type Message = Msg;
-    type Properties = Settings;
+    type Properties = AppProps;
 
     fn create(ctx: &Context<App>) -> App {
-        let Settings { options, size, .. } = ctx.props();
+        let AppProps { options, size, .. } = ctx.props();
         let link = ctx.link();
         ctx.props().handle.started(link);
         let reduced_motion = dom::media("(prefers-reduced-motion: reduce)");
@@ -190,11 +190,8 @@ impl Component for App {
         let problem = opened.and_then(|opened| opened.problem);
         let problems = options.problems.iter().cloned().chain(problem).collect();
         // With reduced motion, nothing moves until the user presses play.
-        session.update(if options.autoplay && !reduced_motion && !starts_paused {
-            Action::Play
-        } else {
-            Action::Pause
-        });
+        let plays = options.autoplay && !reduced_motion && !starts_paused;
+        session.update(if plays { Action::Play } else { Action::Pause });
         let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
         let canvas = RingCanvas::new(Rc::clone(&scene), ctx.props().renderer.clone());
         let ui = Ui::new(options.lang, link.callback(Msg::User));
@@ -393,7 +390,7 @@ impl App {
                 host.notify("opened", &"recording");
             }
             Msg::Failed(problem) => self.report_problems(ctx, Rc::new([problem])),
-            Msg::Shared(shared) => self.panels.shared = shared,
+            Msg::Shared(status) => self.panels.share_status = status,
             Msg::Outdated => self.is_outdated = true,
         }
         self.refresh(ctx, Pace::Whole);

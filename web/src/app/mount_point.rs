@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::app::{App, Msg, Settings};
+use crate::app::{App, AppProps, Msg};
 
 /// Sends messages to one playground.
 #[derive(Clone, Default)]
@@ -63,7 +63,7 @@ impl PlaygroundHandle {
 #[derive(Clone, Default, PartialEq, Properties)]
 pub(crate) struct Props {
     /// `None` if no playground is running.
-    pub(crate) settings: Option<Settings>,
+    pub(crate) settings: Option<AppProps>,
     /// Counts the playgrounds started here, so that each gets a new component.
     pub(crate) generation: u64,
 }

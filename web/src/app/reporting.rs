@@ -42,13 +42,8 @@ impl App {
         }
         // One event is enough to make the host page refresh.
         let is_worth_reporting = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
-        for change in changes(before, scene, has_jumped.then_some(now_us))
-            .into_iter()
-            .filter(is_worth_reporting)
-        {
-            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));
-        }
-        if let Some(change) = wait {
+        let changes = changes(before, scene, has_jumped.then_some(now_us));
+        for change in changes.into_iter().filter(is_worth_reporting).chain(wait) {
             host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));
         }
         let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);

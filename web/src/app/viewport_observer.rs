@@ -105,7 +105,6 @@ impl ViewportObserver {
     /// Observes the parts that currently exist: the logs and the event list come and go with their tabs.
     pub(crate) fn observe_parts(&mut self, root: &Element) {
         let Some(sizes) = &self.sizes else { return };
-
         let parts = [".picture", ".story .scroller", logs::SCROLLER].map(|selector| dom::find(root, selector));
         let parts: Vec<Element> = std::iter::once(root.clone())
             .chain(parts.into_iter().flatten())

@@ -16,26 +16,26 @@ const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
 
 impl App {
     /// The script opens the link's moment itself.
-    pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, room: &mut Classroom, link: &str) {
+    pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, classroom: &mut Classroom, link: &str) {
         match Lesson::in_link(link).map(|lesson| lesson.map(Held::new)) {
-            Some(Ok(Some(held))) => self.hold(ctx, room, held),
+            Some(Ok(Some(held))) => self.hold(ctx, classroom, held),
             Some(Ok(None)) => {}
             Some(Err(error)) => {
-                room.held = None;
+                classroom.held = None;
                 self.report_problems(ctx, Rc::new([error.problem()]));
             }
             // Homework is tied to its cluster, but a lesson can be left for a link and resumed.
-            None => drop(room.held.take_if(|held| held.lesson().is_homework())),
+            None => drop(classroom.held.take_if(|held| held.lesson().is_homework())),
         }
     }
 
-    pub(super) fn store_visit(&mut self, room: &Classroom) {
+    pub(super) fn store_visit(&mut self, classroom: &Classroom) {
         let scene = self.player().scene();
         let visit = Visit {
             shows_first_steps: self.panels.tab == Tab::Start,
             is_lecture: self.appearance.is_lecture,
-            is_pointing: room.is_pointing,
-            held: room.held.clone(),
+            is_pointing: classroom.is_pointing,
+            held: classroom.held.clone(),
             ..Visit::of(self.session.get_mut(), &scene)
         };
         // If the write fails, an older visit must not be restored instead.
@@ -44,7 +44,7 @@ impl App {
         }
     }
 
-    pub(super) fn restore_visit(&mut self, ctx: &Context<App>, room: &mut Classroom) -> Option<Navigation> {
+    pub(super) fn restore_visit(&mut self, ctx: &Context<App>, classroom: &mut Classroom) -> Option<Navigation> {
         let visit = Visit::read(&VISIT.read()?)?;
         let session = self.session.get_mut();
         session.restore_first_steps(visit.first_steps);
@@ -55,14 +55,15 @@ impl App {
         if visit.asks_questions {
             session.update(Action::Reply(Reply::ToggleQuestions));
         }
-        (room.is_pointing, room.awaits_own_attempt) = (visit.is_pointing, visit.is_own_attempt);
-        (self.appearance.is_lecture, room.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);
+        (classroom.is_pointing, classroom.awaits_own_attempt) = (visit.is_pointing, visit.is_own_attempt);
+        (self.appearance.is_lecture, classroom.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);
         ctx.link().send_message(Msg::Resized);
         if let Some(held) = visit.held {
-            self.hold(ctx, room, held);
+            self.hold(ctx, classroom, held);
         }
         let example = visit.place.as_ref().and_then(Place::example);
-        room.experiment = (example.zip(visit.experiment)).map(|((id, _), code)| (id.clone(), code, visit.is_playing));
+        classroom.experiment =
+            (example.zip(visit.experiment)).map(|((id, _), code)| (id.clone(), code, visit.is_playing));
         let scene = self.player().scene();
         let step = match visit.place {
             Some(Place::Recording(code)) => {
@@ -70,7 +71,7 @@ impl App {
                 visit.is_playing.then_some(Navigation::Act(Action::Play))
             }
             // The address may already have opened the example.
-            Some(_) if room.experiment.is_some() && scene.example.is_some() => None,
+            Some(_) if classroom.experiment.is_some() && scene.example.is_some() => None,
             place => place.map(|place| Navigation::to(place, scene.example.as_ref())),
         };
         if visit.shows_first_steps {

@@ -11,9 +11,9 @@ use yew::{AppHandle, Renderer};
 use crate::app::host::Host;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
-use crate::app::{App, AttributeChange, Msg, Settings, examples};
+use crate::app::{App, AppProps, AttributeChange, Msg, examples};
 use crate::menus::share::ShareStatus;
-use crate::page::options::{self, Attributes, Show, random_seed};
+use crate::page::options::{self, Attributes, PartSet, random_seed};
 use crate::ui::lesson_intent::LessonIntent;
 
 const SOME_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";
@@ -89,7 +89,7 @@ impl Playground {
         let area = self.root.get_bounding_client_rect();
         self.app = mount_point::PlaygroundHandle::default();
         self.generation += 1;
-        let settings = Settings {
+        let settings = AppProps {
             options: Attributes(attributes).parse(),
             size: (area.width(), area.height()),
             host: Host(notify),
@@ -269,7 +269,7 @@ impl Playground {
             })),
             "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
             "at" => options::parse_time(value).map(|us| done(Action::SeekTo { us })),
-            "show" => Show::parse(value).map(AttributeChange::Show),
+            "show" => PartSet::parse(value).map(AttributeChange::Show),
             "readonly" => Ok(AttributeChange::Readonly(value == "true")),
             "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),
             "speed" => options::parse_speed(value).map(|milli| done(Action::SetSlowdown { milli })),

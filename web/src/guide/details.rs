@@ -116,10 +116,10 @@ fn heading(props: &Props, title: Html, buttons: Html) -> Html {
 pub(crate) fn panel_heading(can_go_back: bool, title: Html, buttons: Html, ui: &Ui) -> Html {
     html! {
         <div class="heading">
-            if can_go_back { { ui.icon_button(&controls::back(), "icon plain back", "←", Action::Back) } }
+            if can_go_back { { ui.icon_button(&controls::back(), "icon plain back", "←", Action::Back.into()) } }
             <h2>{ title }</h2>
             { buttons }
-            { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Select(Selection::Nothing)) }
+            { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Select(Selection::Nothing).into()) }
         </div>
     }
 }

@@ -56,7 +56,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 } else if !open.is_tour() && !open.has_left {
                     <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
                 }
-                { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample) }
+                { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
             </div>
             <div class={classes!("said", open.stop().map(|_| "told"), is_compared(open).then_some("compared"))}>
                 <h2>{ example.title.to_string() }if open.kind == Kind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>

@@ -22,7 +22,7 @@ const UNREAD_PX_MIN: i32 = 12;
 pub(crate) struct Props {
     pub(crate) held: Held,
     pub(crate) library: Option<Rc<Library>>,
-    pub(crate) shared: ShareStatus,
+    pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
 
@@ -48,10 +48,10 @@ pub(crate) fn view(props: &Props) -> Html {
             <div class="head">
                 <div aria-live="polite"><b>{ label.text(ui.lang) }</b><h2 lang={lang.clone()}>{ title }</h2></div>
                 if !is_homework {
-                    { ui.icon_button(&words::backward(), "icon", "‹", LessonIntent::Backward) }
-                    { ui.icon_button(&words::forward(), "icon", "›", LessonIntent::Forward) }
+                    { ui.icon_button(&words::backward(), "icon", "‹", LessonIntent::Backward.into()) }
+                    { ui.icon_button(&words::forward(), "icon", "›", LessonIntent::Forward.into()) }
                 }
-                { ui.icon_button(&close, "icon", "✕", LessonIntent::Close) }
+                { ui.icon_button(&close, "icon", "✕", LessonIntent::Close.into()) }
             </div>
             <p class="words-of-author scroller" {lang} aria-live="polite" tabindex={(!moment.note.is_empty()).then_some("0")}
                 hidden={moment.note.is_empty()}>{ moment.note.to_string() }</p>
@@ -95,7 +95,7 @@ fn hand_in(props: &Props) -> Html {
         <div class="foot">
             <button class="plain" onclick={ui.click(Intent::Share("link"))}>{ words::hand_in().text(ui.lang) }</button>
             <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>{ words::start_again().text(ui.lang) }</button>
-            <div class="shared lesson-status" role="status">{ share::result(&props.shared, ui) }</div>
+            <div class="shared lesson-status" role="status">{ share::result(&props.share_status, ui) }</div>
         </div>
     }
 }

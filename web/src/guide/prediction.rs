@@ -37,7 +37,7 @@ pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
             <div class="heading">
                 <h2>{ words::what_next().text(ui.lang) }</h2>
                 <button class="plain" onclick={ui.click(Action::Reply(Reply::ToggleQuestions))}>{ words::stop_asking().text(ui.lang) }</button>
-                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(Reply::Dismiss)) }
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(Reply::Dismiss).into()) }
             </div>
             <p class="question">{ question }</p>
             <div aria-live="polite">

@@ -23,7 +23,7 @@ pub(crate) struct Props {
     pub(crate) percents: Vec<u8>,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) solved: Solved,
-    pub(crate) shared: ShareStatus,
+    pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn view(props: &Props) -> Html {
             <div class="progress">
                 <span class="number">{ number(props).text(lang) }</span>
                 if let Outcome::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
-                { ui.icon_button(&examples::close(), "icon close", "✕", Action::CloseExample) }
+                { ui.icon_button(&examples::close(), "icon close", "✕", Action::CloseExample.into()) }
             </div>
             <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
                 <h2>{ example.title.to_string() }</h2>
@@ -90,7 +90,9 @@ fn feedback(props: &Props) -> Html {
         (Some(why), _) => ("refusal", Some(why.clone())),
         (_, Outcome::Void(why)) if attempt.is_from_link => ("refusal", Some(words::link_does_not_count(why.clone()))),
         (_, Outcome::Void(why)) => ("refusal", Some(words::does_not_count(why.clone()))),
-        (_, Outcome::Solved { .. }) if props.shared != ShareStatus::Nothing => return share::result(&props.shared, ui),
+        (_, Outcome::Solved { .. }) if props.share_status != ShareStatus::Nothing => {
+            return share::result(&props.share_status, ui);
+        }
         (_, Outcome::Solved { .. }) => (
             "task",
             (props.library.is_some() && is_complete(props)).then(words::all_solved),

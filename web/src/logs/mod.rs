@@ -74,10 +74,10 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             <div class={classes!("scroller", width)} tabindex="0" role="group"
                 aria-label={controls::logs().text(ui.lang)} onscroll={ui.on(|_: Event| Intent::LogsScrolled)}
-                onpointerover={ui.on(|event: PointerEvent| Intent::Point(index_under(&event)))}
-                onpointerleave={ui.on(|_: PointerEvent| Intent::Point(None))}
+                onpointerover={ui.on(|event: PointerEvent| Intent::PointAtLogIndex(index_under(&event)))}
+                onpointerleave={ui.on(|_: PointerEvent| Intent::PointAtLogIndex(None))}
                 onfocusin={ui.on(|event: FocusEvent| Intent::LogsFocused(index_under(&event)))}
-                onfocusout={ui.on(|_: FocusEvent| Intent::Point(None))}>
+                onfocusout={ui.on(|_: FocusEvent| Intent::PointAtLogIndex(None))}>
                 <table>
                     <thead>
                         <tr>

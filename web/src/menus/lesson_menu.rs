@@ -21,7 +21,7 @@ pub(crate) struct Props {
     pub(crate) last: Option<Held>,
     pub(crate) can_undo: bool,
     pub(crate) problem: Option<Text>,
-    pub(crate) shared: ShareStatus,
+    pub(crate) share_status: ShareStatus,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) is_pointing: bool,
     pub(crate) ui: Ui,
@@ -91,7 +91,7 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
                 maxlength={NOTE_MAX.to_string()} value={moment.note.to_string()} onkeydown={stop_shortcuts}
                 oninput={on_input(ui, move |note| Edit::Note(nth, note))} />
             <div class="ways">
-                { button(ui, Some("plain"), &words::show(), LessonIntent::Show(nth)) }
+                { button(ui, Some("plain"), &words::show(), LessonIntent::ShowMoment(nth)) }
                 { button(ui, Some("plain"), &words::homework_link(), LessonIntent::CopyHomework(nth)) }
                 { icon("↑", words::earlier(), nth.checked_sub(1).map(|to| Edit::Swap(nth, to))) }
                 { icon("↓", words::later(), (nth + 1 < count).then_some(Edit::Swap(nth, nth + 1))) }
@@ -104,8 +104,8 @@ fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
 fn status(props: &Props) -> Html {
     let ui = &props.ui;
     match &props.problem {
-        _ if props.shared != ShareStatus::Nothing => {
-            share::result_or_save(&props.shared, LessonIntent::Save.into(), ui)
+        _ if props.share_status != ShareStatus::Nothing => {
+            share::result_or_save(&props.share_status, LessonIntent::Save.into(), ui)
         }
         Some(problem) => html! { <p class="bad">{ problem.text(ui.lang) }</p> },
         None if props.can_undo => html! {

@@ -18,40 +18,34 @@ use crate::ui::{Ui, dom, popover};
 /// The distance of the menu from the edges of the playground and of the window, in pixels.
 const MARGIN: f64 = 8.0;
 
-#[derive(PartialEq)]
-pub(crate) struct Props {
-    pub(crate) menu: Option<Rc<ServerMenu>>,
-    pub(crate) ui: Ui,
-}
-
 /// The menu of the marked server; nothing if none is.
-pub(crate) fn view(props: &Props) -> Html {
-    let Some(ServerMenu { server: id, rows }) = props.menu.as_deref() else {
+pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
+    let Some(ServerMenu { server: id, rows }) = menu.as_deref() else {
         return Html::default();
     };
     let mut items = rows.iter().flat_map(|row| &row.items);
     let is_limited = items.any(|item| item.forbidden.is_some());
     html! {
-        <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(props.ui.lang)}
+        <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(ui.lang)}
             onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
             // Shown once rather than per item, which would double the menu's length.
-            if is_limited { <div role="none">{ note(&practice::not_in_puzzle(), props.ui.lang) }</div> }
-            { for rows.iter().map(|row| self::row(row, props)) }
+            if is_limited { <div role="none">{ note(&practice::not_in_puzzle(), ui.lang) }</div> }
+            { for rows.iter().map(|row| self::row(row, ui)) }
         </div>
     }
 }
 
-fn row(row: &Row, props: &Props) -> Html {
+fn row(row: &Row, ui: &Ui) -> Html {
     // Touch screens have no tooltips.
     let allowed = row.items.iter().filter(|item| item.forbidden.is_none());
     let why_not = allowed.filter_map(|item| item.why_not.as_ref());
-    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(props.ui.lang) }</small> });
-    let items = row.items.iter().map(|item| self::item(item, props)).chain(why_not);
+    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(ui.lang) }</small> });
+    let items = row.items.iter().map(|item| self::item(item, ui)).chain(why_not);
     let class = classes!("row", row.begins_group.then_some("begins"));
     match &row.name {
         None => html! { <div {class} role="none">{ for items }</div> },
         Some(name) => {
-            let name = name.text(props.ui.lang);
+            let name = name.text(ui.lang);
             html! {
                 <div {class} role="group" aria-label={name.clone()}>
                     <span aria-hidden="true">{ name }</span>
@@ -62,9 +56,9 @@ fn row(row: &Row, props: &Props) -> Html {
     }
 }
 
-fn item(item: &Item, props: &Props) -> Html {
-    let lang = props.ui.lang;
-    let (action, ui) = (item.action.clone(), props.ui.clone());
+fn item(item: &Item, ui: &Ui) -> Html {
+    let lang = ui.lang;
+    let (action, ui) = (item.action.clone(), ui.clone());
     let why_not = item.forbidden.as_ref().or(item.why_not.as_ref());
     let is_off = why_not.is_some();
     let on_click = move |event: MouseEvent| {

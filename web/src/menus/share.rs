@@ -14,7 +14,7 @@ const LINK_LEN_MAX: usize = 2_000;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) shared: ShareStatus,
+    pub(crate) share_status: ShareStatus,
     /// In read-only mode, no file may replace the cluster.
     pub(crate) is_readonly: bool,
     pub(crate) ui: Ui,
@@ -68,19 +68,19 @@ pub(crate) fn menu(props: &Props) -> Html {
                 { item("trace", words::trace(), words::trace_hint()) }
                 if !props.is_readonly { { item("open", words::open(), words::open_hint()) } }
             </ul>
-            <div class="shared" role="status">{ result(&props.shared, ui) }</div>
+            <div class="shared" role="status">{ result(&props.share_status, ui) }</div>
         </>
     }
 }
 
 /// The outcome of the last share action.
-pub(crate) fn result(shared: &ShareStatus, ui: &Ui) -> Html {
-    result_or_save(shared, Intent::Share("save"), ui)
+pub(crate) fn result(share_status: &ShareStatus, ui: &Ui) -> Html {
+    result_or_save(share_status, Intent::Share("save"), ui)
 }
 
 /// Like [`result`], with the intent that saves a file if the link is too long.
-pub(crate) fn result_or_save(shared: &ShareStatus, save: Intent, ui: &Ui) -> Html {
-    match shared {
+pub(crate) fn result_or_save(share_status: &ShareStatus, save: Intent, ui: &Ui) -> Html {
+    match share_status {
         ShareStatus::Nothing => Html::default(),
         ShareStatus::Copied { length } if *length > LINK_LEN_MAX => html! {
             <>

@@ -2,23 +2,23 @@
 
 use yew::prelude::*;
 
-use super::options::Show;
+use super::options::PartSet;
 use super::{Page, parts};
 use crate::ui::Tab;
 
 /// The classes by which the style sheet arranges the parts.
-pub(crate) fn classes(show: Show) -> Classes {
+pub(crate) fn classes(show: PartSet) -> Classes {
     classes!(
         "article",
-        show.has(Show::RING).then_some("has-ring"),
-        show.has(Show::GUIDE).then_some("has-guide"),
-        show.has(Show::TIME).then_some("has-time")
+        show.has(PartSet::RING).then_some("has-ring"),
+        show.has(PartSet::GUIDE).then_some("has-guide"),
+        show.has(PartSet::TIME).then_some("has-time")
     )
 }
 
 pub(crate) fn view(page: &Page) -> Html {
     let (scene, show) = (page.scene, page.appearance.show);
-    let has_controls = show.has(Show::CONTROLS);
+    let has_controls = show.has(PartSet::CONTROLS);
     let tab = if scene.example.is_some() || scene.trace.is_some() {
         Tab::Example
     } else {
@@ -26,17 +26,17 @@ pub(crate) fn view(page: &Page) -> Html {
     };
     html! {
         <>
-            if show.has(Show::RING) { { page.stage(Html::default()) } }
+            if show.has(PartSet::RING) { { page.stage(Html::default()) } }
             // Readers who can switch a rule off must see what breaks.
-            if show.has(Show::GUARANTEES) || show.has(Show::RULES) {
+            if show.has(PartSet::GUARANTEES) || show.has(PartSet::RULES) {
                 <div class="tabs">{ parts::verdict(page).html() }</div>
             }
-            if show.has(Show::GUIDE) { { page.guide(tab).html() } }
-            if show.has(Show::RULES) { { page.guide(Tab::Rules).html() } }
+            if show.has(PartSet::GUIDE) { { page.guide(tab).html() } }
+            if show.has(PartSet::RULES) { { page.guide(Tab::Rules).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }
-            if show.has(Show::LOGS) { { parts::logs(page).html() } }
+            if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
             { page.open_panels(tab) }
-            if has_controls || show.has(Show::TIME) { { page.transport().html() } }
+            if has_controls || show.has(PartSet::TIME) { { page.transport().html() } }
         </>
     }
 }

@@ -91,8 +91,7 @@ pub(crate) fn set_full_screen(root: &Element, fills: bool) {
         // Older browsers return no promise.
         let request = Reflect::get(root, &"requestFullscreen".into()).ok();
         let request = request.and_then(|request| request.dyn_into::<Function>().ok());
-        let answer = request.and_then(|request| request.call0(root).ok()?.dyn_into::<Promise>().ok());
-        if let Some(answer) = answer {
+        if let Some(answer) = request.and_then(|request| request.call0(root).ok()?.dyn_into::<Promise>().ok()) {
             // Lecture mode is useful even if full screen is refused.
             spawn_local(async {
                 let _ = JsFuture::from(answer).await;

@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::guide::{first_steps, goals, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
-use crate::page::options::Show;
+use crate::page::options::PartSet;
 use crate::page::state::{Appearance, Panels};
 use crate::ring;
 use crate::ring::partition_line::Partitioning;
@@ -49,7 +49,7 @@ pub(crate) struct Page<'a> {
 impl Page<'_> {
     pub(crate) fn classes(&self) -> Classes {
         let Appearance { show, frame, .. } = self.appearance;
-        let arrangement = if show == Show::ALL {
+        let arrangement = if show == PartSet::ALL {
             classes!(
                 if frame.is_wide { "wide" } else { "tall" },
                 frame.is_low.then_some("low"),
@@ -73,12 +73,12 @@ impl Page<'_> {
         let (show, is_full_page) = (self.appearance.show, self.appearance.is_full_page);
         html! {
             <>
-                if show == Show::ALL { { self.header().html() } }
+                if show == PartSet::ALL { { self.header().html() } }
                 { notes }
                 // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
                 // removed at once.
                 <div key={show.0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
-                    if show == Show::ALL { { self.whole() } } else { { article::view(self) } }
+                    if show == PartSet::ALL { { self.whole() } } else { { article::view(self) } }
                 </div>
                 { parts::server_menu(self).html() }
                 <div class="popover" id="signs" popover="auto">{ parts::legend(self).html() }</div>
@@ -227,7 +227,7 @@ impl Page<'_> {
             branches: scene.branches,
             shows_branches: scene.branch_list.is_some(),
             shows_diagram: scene.diagram.is_some(),
-            is_in_article: self.appearance.show != Show::ALL,
+            is_in_article: self.appearance.show != PartSet::ALL,
             ui: self.ui.clone(),
         };
         Part::new(transport::view, props)

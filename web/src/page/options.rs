@@ -25,7 +25,7 @@ pub(crate) struct Options {
     pub(crate) theme: Theme,
     pub(crate) lang: Lang,
     pub(crate) autoplay: bool,
-    pub(crate) show: Show,
+    pub(crate) show: PartSet,
     /// Whether the user can only watch.
     pub(crate) readonly: bool,
     /// Whether the playground is the whole page, not embedded in another one.
@@ -50,44 +50,43 @@ pub(crate) enum Theme {
 
 /// Which parts of a playground are shown. Each is a bit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Show(pub(crate) u8);
+pub(crate) struct PartSet(pub(crate) u8);
 
-impl Show {
-    pub(crate) const RING: Show = Show(1);
-    pub(crate) const LOGS: Show = Show(2);
-    pub(crate) const GUIDE: Show = Show(4);
-    pub(crate) const GUARANTEES: Show = Show(8);
-    pub(crate) const TIME: Show = Show(16);
-    pub(crate) const CONTROLS: Show = Show(32);
-    pub(crate) const RULES: Show = Show(64);
+impl PartSet {
+    pub(crate) const RING: PartSet = PartSet(1);
+    pub(crate) const LOGS: PartSet = PartSet(2);
+    pub(crate) const GUIDE: PartSet = PartSet(4);
+    pub(crate) const GUARANTEES: PartSet = PartSet(8);
+    pub(crate) const TIME: PartSet = PartSet(16);
+    pub(crate) const CONTROLS: PartSet = PartSet(32);
+    pub(crate) const RULES: PartSet = PartSet(64);
     /// The whole page, with its menus.
-    pub(crate) const ALL: Show = Show(255);
+    pub(crate) const ALL: PartSet = PartSet(255);
     /// The default for an embed.
-    pub(crate) const ARTICLE: Show = Show(Show::RING.0 | Show::GUIDE.0 | Show::CONTROLS.0);
-
-    const NAMES: [(&str, Show); 8] = [
-        ("ring", Show::RING),
-        ("logs", Show::LOGS),
-        ("guide", Show::GUIDE),
-        ("rules", Show::RULES),
-        ("guarantees", Show::GUARANTEES),
-        ("time", Show::TIME),
-        ("controls", Show::CONTROLS),
-        ("all", Show::ALL),
+    pub(crate) const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::GUIDE.0 | PartSet::CONTROLS.0);
+    const NAMES: [(&str, PartSet); 8] = [
+        ("ring", PartSet::RING),
+        ("logs", PartSet::LOGS),
+        ("guide", PartSet::GUIDE),
+        ("rules", PartSet::RULES),
+        ("guarantees", PartSet::GUARANTEES),
+        ("time", PartSet::TIME),
+        ("controls", PartSet::CONTROLS),
+        ("all", PartSet::ALL),
     ];
 
-    pub(crate) fn has(self, part: Show) -> bool {
+    pub(crate) fn has(self, part: PartSet) -> bool {
         self.0 & part.0 == part.0
     }
 
     /// Parses the names of parts, with spaces between them.
-    pub(crate) fn parse(text: &str) -> Result<Show, Text> {
-        let mut shown = Show(0);
+    pub(crate) fn parse(text: &str) -> Result<PartSet, Text> {
+        let mut shown = PartSet(0);
         for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
-            let known = Show::NAMES.into_iter().find(|(name, _)| *name == word);
+            let known = PartSet::NAMES.into_iter().find(|(name, _)| *name == word);
             shown.0 |= known.ok_or_else(|| problems::bad_part(word))?.1.0;
         }
-        Ok(if shown.0 == 0 { Show::ARTICLE } else { shown })
+        Ok(if shown.0 == 0 { PartSet::ARTICLE } else { shown })
     }
 }
 
@@ -130,10 +129,12 @@ impl Attributes<'_> {
         let theme = theme.map_err(|problem| problems.push(problem)).unwrap_or(Theme::Auto);
         let full_page = self.get("fullPage").is_truthy();
         let show = match full_page {
-            true => Ok(Show::ALL),
-            false => Show::parse(&self.text("show").unwrap_or_default()),
+            true => Ok(PartSet::ALL),
+            false => PartSet::parse(&self.text("show").unwrap_or_default()),
         };
-        let show = show.map_err(|problem| problems.push(problem)).unwrap_or(Show::ARTICLE);
+        let show = show
+            .map_err(|problem| problems.push(problem))
+            .unwrap_or(PartSet::ARTICLE);
         Options {
             state: self.text("state").map(|code| code.trim().into()),
             seed,

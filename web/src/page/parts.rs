@@ -9,10 +9,11 @@ use raft_playground::model::practice::{Hint, Outcome, Subject};
 use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
 
 use super::Page;
-use super::options::Show;
-use crate::guide::first_steps;
+use super::options::PartSet;
 use crate::guide::panel_focus::has_details;
-use crate::guide::{class, details, example, figure, guarantees, lesson, prediction, progress, puzzle, story, tabs};
+use crate::guide::{
+    class, details, example, figure, first_steps, guarantees, lesson, prediction, progress, puzzle, story, tabs,
+};
 use crate::logs;
 use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share};
 use crate::ring::{clients, legend, partition_line, pointer};
@@ -22,11 +23,8 @@ use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
 
 pub(super) fn branches(page: &Page) -> Option<Part> {
-    let props = branches::Props {
-        branches: page.scene.branch_list.clone()?,
-        ui: page.ui.clone(),
-    };
-    Some(Part::new(branches::view, props))
+    let branches = page.scene.branch_list.clone()?;
+    Some(Part::new(branches::view, (branches, page.ui.clone())))
 }
 
 pub(super) fn class(page: &Page) -> Option<Part> {
@@ -86,7 +84,7 @@ pub(super) fn figure(page: &Page) -> Option<Part> {
         pointed: page.panels.clause,
         refusal: practice.and_then(|practice| practice.no_switches.clone()),
         is_readonly: page.appearance.is_readonly,
-        is_in_tab: page.appearance.show == Show::ALL,
+        is_in_tab: page.appearance.show == PartSet::ALL,
         ui: page.ui.clone(),
     };
     Some(Part::new(figure::view, props))
@@ -130,7 +128,7 @@ pub(super) fn lesson(page: &Page) -> Option<Part> {
     let props = lesson::Props {
         held: page.panels.current_lesson()?.clone(),
         library: page.library.cloned(),
-        shared: page.panels.shared.clone(),
+        share_status: page.panels.share_status.clone(),
         ui: page.ui.clone(),
     };
     Some(Part::new(lesson::view, props))
@@ -157,11 +155,7 @@ pub(super) fn marks(page: &Page) -> Part {
 }
 
 pub(super) fn server_menu(page: &Page) -> Part {
-    let props = menu::Props {
-        menu: page.scene.menu.clone(),
-        ui: page.ui.clone(),
-    };
-    Part::new(menu::view, props)
+    Part::new(menu::view, (page.scene.menu.clone(), page.ui.clone()))
 }
 
 pub(super) fn more_actions(page: &Page) -> Part {
@@ -205,7 +199,7 @@ pub(super) fn settings_menu(page: &Page) -> Part {
 
 pub(super) fn share_menu(page: &Page) -> Part {
     let props = share::Props {
-        shared: page.panels.shared.clone(),
+        share_status: page.panels.share_status.clone(),
         is_readonly: page.appearance.is_readonly,
         ui: page.ui.clone(),
     };
@@ -260,7 +254,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
                 percents: practice.goals,
                 library,
                 solved: solved(page),
-                shared: page.panels.shared.clone(),
+                share_status: page.panels.share_status.clone(),
                 ui,
             };
             Part::new(puzzle::view, props)
@@ -269,15 +263,15 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn lesson_menu(page: &Page) -> Part {
-    let room = page.panels.classroom.as_deref().cloned().unwrap_or_default();
+    let classroom = page.panels.classroom.as_deref().cloned().unwrap_or_default();
     let props = lesson_menu::Props {
-        mine: page.appearance.is_full_page.then_some(room.mine),
-        last: room.last,
-        can_undo: room.before_removal.is_some(),
-        problem: room.problem,
-        shared: page.panels.shared.clone(),
+        mine: page.appearance.is_full_page.then_some(classroom.mine),
+        last: classroom.last,
+        can_undo: classroom.before_removal.is_some(),
+        problem: classroom.problem,
+        share_status: page.panels.share_status.clone(),
         library: page.library.cloned(),
-        is_pointing: room.is_pointing,
+        is_pointing: classroom.is_pointing,
         ui: page.ui.clone(),
     };
     Part::new(lesson_menu::view, props)

@@ -13,7 +13,7 @@ use web_sys::Element;
 
 use super::classroom::Classroom;
 use super::frame;
-use super::options::{Options, Show, Theme};
+use super::options::{Options, PartSet, Theme};
 use crate::guide::panel_focus::PanelFocus;
 use crate::guide::{details, story};
 use crate::logs::log_scroll::LogScroll;
@@ -28,7 +28,7 @@ pub(crate) struct Appearance {
     pub(crate) theme: Theme,
     /// The language to switch to as soon as its texts are loaded, and whether the user has chosen it.
     pub(crate) next_lang: Option<(Lang, bool)>,
-    pub(crate) show: Show,
+    pub(crate) show: PartSet,
     pub(crate) is_full_page: bool,
     /// Whether the user can only watch.
     pub(crate) is_readonly: bool,
@@ -71,12 +71,12 @@ impl Appearance {
 
     /// Whether the figure of the rules is visible while this tab is selected.
     pub(crate) fn shows_figure(&self, tab: Tab) -> bool {
-        self.show.has(Show::RULES) && (self.show != Show::ALL || tab == Tab::Rules)
+        self.show.has(PartSet::RULES) && (self.show != PartSet::ALL || tab == Tab::Rules)
     }
 
     /// Whether the logs are beside the guide.
     pub(super) fn shows_logs(&self) -> bool {
-        self.show.has(Show::LOGS) && (self.show != Show::ALL || self.frame.has_logs)
+        self.show.has(PartSet::LOGS) && (self.show != PartSet::ALL || self.frame.has_logs)
     }
 }
 
@@ -90,7 +90,7 @@ pub(crate) struct Panels {
     pub(crate) signs: Rc<[Sign]>,
     /// What is typed into the search for examples.
     pub(crate) query: Rc<str>,
-    pub(crate) shared: ShareStatus,
+    pub(crate) share_status: ShareStatus,
     /// Whether the page that checks the solutions of a class is open.
     pub(crate) shows_class: bool,
     /// `None` until lessons are first used.

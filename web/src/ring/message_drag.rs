@@ -37,7 +37,7 @@ pub(crate) struct MessageDrag {
     root: Cell<Option<EventTarget>>,
 }
 
-struct Pointers {
+struct DragState {
     canvas: Rc<RefCell<RingCanvas>>,
     ui: Ui,
     pressed: Option<PressedMessage>,
@@ -58,7 +58,7 @@ struct PressedMessage {
 
 impl MessageDrag {
     pub(crate) fn new(canvas: Rc<RefCell<RingCanvas>>, ui: Ui) -> MessageDrag {
-        let mut pointers = Pointers {
+        let mut state = DragState {
             canvas,
             ui,
             pressed: None,
@@ -66,7 +66,7 @@ impl MessageDrag {
             pressed_button: None,
         };
         MessageDrag {
-            listener: Closure::new(move |event: Event| pointers.on_event(&event)),
+            listener: Closure::new(move |event: Event| state.on_event(&event)),
             root: Cell::default(),
         }
     }
@@ -93,7 +93,7 @@ impl Drop for MessageDrag {
     }
 }
 
-impl Pointers {
+impl DragState {
     fn on_event(&mut self, event: &Event) {
         let target = dom::target(event);
         let is_in = |selector| dom::closest(event, selector).is_some();
@@ -102,7 +102,6 @@ impl Pointers {
         let is_consumed = match event.type_().as_str() {
             "pointerdown" => {
                 self.pressed_button = pressed_element(event.unchecked_ref()).as_ref().and_then(button_of);
-
                 self.took_press = is_over_background() && self.press(event.unchecked_ref());
                 self.took_press
             }

@@ -36,10 +36,11 @@ pub(crate) struct Partitioning {
 
 impl Partitioning {
     /// Updates the line. At its end, returns the action that partitions the cluster.
-    pub(crate) fn draw(&mut self, draw: Draw, servers: usize) -> Option<Action> {
+    pub(crate) fn update(&mut self, gesture: Draw, servers: usize) -> Option<Action> {
         let current = &mut self.line;
-        self.is_drawing_mode &= !(matches!(draw, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
-        match draw {
+        self.is_drawing_mode &=
+            !(matches!(gesture, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
+        match gesture {
             Draw::Begin(at) => {
                 *current = Some(PartitionLine {
                     from: at,

@@ -11,26 +11,18 @@ use yew::prelude::*;
 
 use crate::ui::{Ui, dom};
 
-#[derive(PartialEq)]
-pub(crate) struct Props {
-    pub(crate) branches: Rc<Branches>,
-    pub(crate) ui: Ui,
-}
-
-pub(crate) fn view(props: &Props) -> Html {
-    let Props { branches, ui, .. } = props;
+pub(crate) fn view((branches, ui): &(Rc<Branches>, Ui)) -> Html {
     let lang = ui.lang;
     let hint = if branches.others.is_empty() {
         time::no_branches()
     } else {
         time::branches_hint()
     };
-
     html! {
         <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(lang)}>
             <div class="heading">
                 <h2>{ controls::branches(branches.others.len() as u64 + 1).text(lang) }</h2>
-                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::TogglePanel(TimePanel::Branches)) }
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::TogglePanel(TimePanel::Branches).into()) }
             </div>
             <p class="hint">{ hint.text(lang) }</p>
             <ul role="list">
@@ -39,7 +31,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <span>{ time::shown_now().text(lang) }</span>
                     <span class="reach">{ end_of(branches.end_us, branches.leader, lang) }</span>
                 </li>
-                { for branches.others.iter().map(|branch| item(branch, props)) }
+                { for branches.others.iter().map(|branch| item(branch, branches, ui)) }
             </ul>
             { for branches.comparison.iter().map(|comparison| comparison_table(comparison, lang)) }
         </section>
@@ -63,8 +55,7 @@ fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
     time::reaches(end_us, leader).text(lang)
 }
 
-fn item(branch: &Branch, props: &Props) -> Html {
-    let Props { branches, ui } = props;
+fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     let (lang, index) = (ui.lang, branch.place);
     let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {

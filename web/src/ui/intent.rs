@@ -35,7 +35,7 @@ pub(crate) enum Intent {
     /// The event list was scrolled or resized.
     StoryScrolled(Element),
     /// The hovered or focused log index.
-    Point(Option<u64>),
+    PointAtLogIndex(Option<u64>),
     /// The hovered or focused clause in the figure of the rules.
     PointAtClause(Option<Clause>),
     LoadExamples,

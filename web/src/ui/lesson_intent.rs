@@ -22,7 +22,7 @@ pub(crate) enum LessonIntent {
     Edit(Edit),
     /// Restores the last removal.
     Undo,
-    Show(usize),
+    ShowMoment(usize),
     CopyLink,
     CopyHomework(usize),
     Save,

@@ -41,13 +41,7 @@ impl Ui {
     }
 
     /// A button that shows one character, with `name` as its tooltip and accessible name.
-    pub(crate) fn icon_button(
-        &self,
-        name: &Text,
-        class: &'static str,
-        sign: &'static str,
-        intent: impl Into<Intent>,
-    ) -> Html {
+    pub(crate) fn icon_button(&self, name: &Text, class: &'static str, sign: &'static str, intent: Intent) -> Html {
         let name = name.text(self.lang);
         html! { <button {class} aria-label={name.clone()} title={name} onclick={self.click(intent)}>{ sign }</button> }
     }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::ring::glyph;
+use crate::ui::Intent;
 use crate::ui::limited::limited;
 
 const DELAYS_MS: [u64; 2] = [5, 50];
@@ -17,7 +18,8 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     let button = |class: &'static str, text: String, action: Action| {
         html! { <button {class} onclick={props.ui.click(action)}>{ text }</button> }
     };
-    let arrow = |name: Text, sign, back| props.ui.icon_button(&name, "icon", sign, Action::NextMessage { back });
+    let step = |back| Intent::Act(Action::NextMessage { back });
+    let arrow = |name: Text, sign, back| props.ui.icon_button(&name, "icon", sign, step(back));
     let (id, sent) = (MessageId(message.id), details.sent);
     let (from, to) = message.ends();
     let title = details.title.text(lang);
