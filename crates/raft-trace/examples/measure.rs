@@ -78,7 +78,7 @@ fn write(events: usize, file: &std::path::Path) {
     });
 }
 
-/// In megabytes; zero where the system does not tell.
+/// In megabytes; zero where the system does not report it.
 fn memory_mb(field: &str) -> usize {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find(|line| line.starts_with(field));

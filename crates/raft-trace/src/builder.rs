@@ -1,11 +1,11 @@
-//! Works out the history of a run from what its lines say.
+//! Builds a run's history from the facts in its lines.
 //!
-//! What follows from Raft is inferred: a new term begins without a vote, and without a leader. If the trace does not have
-//! the logs, the messages tell what is in them. Everything else stays open.
+//! Whatever Raft implies is inferred: a new term begins with no vote and no leader. If the trace has no logs, they are
+//! inferred from the messages. Everything else stays unknown.
 
+mod implicit_snapshots;
 mod inference;
 mod logs;
-mod unsaid;
 
 use std::collections::{HashMap, VecDeque};
 
@@ -16,10 +16,11 @@ use crate::history::{
 };
 use crate::order::Order;
 use crate::statement::{Fact, Statements};
+use crate::time::leading_digits;
+use implicit_snapshots::ImplicitSnapshots;
 use inference::Inference;
-use unsaid::UnsaidSnapshots;
 
-/// What programs write for no vote. Each is a name only if a server of that name takes part.
+/// Spellings of "no vote". Each counts as a name only if a server with that name takes part.
 const NOBODY: [&str; 10] = [
     "0",
     "none",
@@ -43,26 +44,26 @@ pub(crate) struct Builder {
     done: usize,
     history: History,
     state: State,
-    /// From the numbers of the file to those of the run.
+    /// Map the file's IDs to the run's IDs.
     servers: Vec<Option<ServerId>>,
     entries: Vec<u32>,
     members: HashMap<u32, u32>,
     notes: HashMap<u32, u32>,
-    /// Whether no line has the entries of a log, a vote, or a term. Then the messages must tell.
+    /// Whether logs, votes or terms must be inferred from messages because no line reports them.
     infers_logs: bool,
     infers_votes: bool,
     infers_terms: bool,
-    /// The servers whose logs the trace has told, be they empty.
+    /// For each server, whether the trace has reported its log, even an empty one.
     has_log: Vec<bool>,
     /// The messages that have not arrived yet, by their key, oldest first.
-    open: HashMap<u64, VecDeque<MessageId>>,
+    in_flight: HashMap<u64, VecDeque<MessageId>>,
     /// The event in which each server last started.
     started_at: Vec<u32>,
-    /// Whether an entry of term 0 at the start of a log stands before entry 1.
+    /// Whether a leading entry of term 0 is a placeholder before entry 1.
     has_placeholder: bool,
     inference: Inference,
-    /// None if the run writes its snapshots.
-    unsaid: Option<UnsaidSnapshots>,
+    /// `None` if the run reports its snapshots.
+    implicit_snapshots: Option<ImplicitSnapshots>,
 }
 
 /// The names of the servers of a run in natural order, and the new number of each server of the file.
@@ -79,7 +80,7 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
                     let Members { voters, old_voters } = &from.members[members as usize];
                     voters.iter().chain(old_voters).copied().for_each(&mut use_server);
                 }
-                Fact::Cut(place) => from.cuts[place as usize].iter().copied().for_each(&mut use_server),
+                Fact::Cut(slot) => from.cuts[slot as usize].iter().copied().for_each(&mut use_server),
                 Fact::Sent(id) | Fact::Received(id) | Fact::Lost(id) => {
                     let message = &from.messages[id as usize].message;
                     message.from.into_iter().chain(message.to).for_each(&mut use_server);
@@ -89,10 +90,10 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
         }
     }
     let mut used: Vec<usize> = (0..is_used.len()).filter(|&server| is_used[server]).collect();
-    used.sort_by_cached_key(|&server| natural(&from.servers[server]));
+    used.sort_by_cached_key(|&server| natural_key(&from.servers[server]));
     let mut numbers = vec![None; is_used.len()];
-    for (place, &server) in used.iter().enumerate() {
-        numbers[server] = Some(ServerId(place as u16));
+    for (slot, &server) in used.iter().enumerate() {
+        numbers[server] = Some(ServerId(slot as u16));
     }
     let names = used.into_iter().map(|server| from.servers[server].clone());
     (names.collect(), numbers)
@@ -101,25 +102,22 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
 /// Whether a line has a log that, counted from index 1, ends before its snapshot.
 fn lacks_log_start(from: &Statements, record: usize) -> bool {
     from.facts_of(record).windows(2).any(|pair| match *pair {
-        [Fact::Snapshot(index), Fact::Log(place)] => {
-            let log = from.logs[place as usize];
+        [Fact::Snapshot(index), Fact::Log(slot)] => {
+            let log = from.logs[slot as usize];
             log.after == 0 && u64::from(log.len) < index
         }
         _ => false,
     })
 }
 
-/// Compares numbers in names by their value.
-fn natural(name: &str) -> Vec<(u128, String)> {
+/// A sort key that compares the numbers in names by value.
+fn natural_key(name: &str) -> Vec<(u128, String)> {
     let mut parts = Vec::new();
     let mut rest = name;
     while !rest.is_empty() {
         let text_len = rest.find(|letter: char| letter.is_ascii_digit()).unwrap_or(rest.len());
         let (text, after) = rest.split_at(text_len);
-        let digits_len = after
-            .find(|letter: char| !letter.is_ascii_digit())
-            .unwrap_or(after.len());
-        let (digits, after) = after.split_at(digits_len);
+        let (digits, after) = leading_digits(after);
         // Text before the number, so the text must decide first.
         parts.push((0, text.to_string()));
         parts.push((digits.parse().unwrap_or(0), String::new()));
@@ -129,20 +127,20 @@ fn natural(name: &str) -> Vec<(u128, String)> {
 }
 
 impl Builder {
-    pub(crate) fn new(from: &Statements, order: Order, stray_line: Option<u32>) -> Builder {
+    pub(crate) fn new(from: &Statements, order: Order, killed_instance_line: Option<u32>) -> Builder {
         let (names, servers) = servers(from, &order);
-        let says = |is_it: fn(&Fact) -> bool| {
+        let has_fact = |matches: fn(&Fact) -> bool| {
             let mut records = order.iter();
-            records.any(|(record, _)| from.facts_of(*record as usize).iter().any(is_it))
+            records.any(|(record, _)| from.facts_of(*record as usize).iter().any(matches))
         };
-        let infers_logs = !says(|fact| matches!(fact, Fact::Log(_)));
+        let infers_logs = !has_fact(|fact| matches!(fact, Fact::Log(_)));
         let inference = Inference::new(from, &order, names.len());
-        let unsaid = (!says(|fact| matches!(fact, Fact::Snapshot(_))))
-            .then(|| UnsaidSnapshots::new(names.len(), says(|fact| matches!(fact, Fact::Commit(_)))));
+        let implicit_snapshots = (!has_fact(|fact| matches!(fact, Fact::Snapshot(_))))
+            .then(|| ImplicitSnapshots::new(names.len(), has_fact(|fact| matches!(fact, Fact::Commit(_)))));
         let has_placeholder = first_entry::is_placeholder(from, &order);
         let mut history = History {
             sends_are_queued: from.is_etcd,
-            stray_line,
+            killed_instance_line,
             logs_in_doubt: match has_placeholder {
                 _ if order.iter().any(|&(record, _)| lacks_log_start(from, record as usize)) => Some(Doubt::LogStart),
                 None => Some(Doubt::FirstEntry),
@@ -163,21 +161,21 @@ impl Builder {
             members: HashMap::new(),
             notes: HashMap::new(),
             infers_logs,
-            infers_votes: !says(|fact| matches!(fact, Fact::Vote(_))),
-            infers_terms: !says(|fact| matches!(fact, Fact::Term(_))),
-            open: HashMap::new(),
+            infers_votes: !has_fact(|fact| matches!(fact, Fact::Vote(_))),
+            infers_terms: !has_fact(|fact| matches!(fact, Fact::Term(_))),
+            in_flight: HashMap::new(),
             has_placeholder: has_placeholder.unwrap_or(true),
             inference,
-            unsaid,
+            implicit_snapshots,
             order,
         }
     }
 
-    /// Adds the next events, at most so many. Returns whether there are more.
+    /// Adds the next events, up to `events` of them. Returns whether there are more.
     pub(crate) fn advance(&mut self, from: &Statements, events: usize) -> bool {
         let end = self.order.len().min(self.done.saturating_add(events));
-        for place in self.done..end {
-            let (record, at_us) = self.order[place];
+        for slot in self.done..end {
+            let (record, at_us) = self.order[slot];
             self.add(from, record as usize, at_us);
         }
         self.done = end;
@@ -201,24 +199,24 @@ impl Builder {
         let line = from.records[record].line;
         let server = self.server(from.records[record].server);
         let facts = from.facts_of(record);
-        let stated = from.stated(record);
-        let (has_role, has_vote) = (stated.role.is_some(), stated.vote.is_some());
+        let reported = from.reported(record);
+        let (has_role, has_vote) = (reported.role.is_some(), reported.vote.is_some());
         let before = self.state.server(server);
         let led = before.term.filter(|_| before.role == Role::Leader);
         self.history.begin_event(&mut self.state);
-        self.allow_for_snapshot(server, &stated, line);
+        self.allow_for_snapshot(server, &reported, line);
         let mut is_inferred = !self.infers_logs;
         for &fact in facts {
-            // After the line's arrival and term, and before all that rests on the log.
+            // Infer after the line's arrival and term, but before any fact that depends on the log.
             if !is_inferred && matches!(fact, Fact::LastIndex(_) | Fact::Commit(_) | Fact::Sent(_)) {
                 is_inferred = true;
-                self.infer_from_state(server, &stated);
+                self.infer_from_state(server, &reported);
             }
             match fact {
                 Fact::Started => {
                     self.started_at[usize::from(server.0)] = self.history.events.len() as u32;
                     self.history.restates_votes |= has_vote;
-                    self.infer_from_start(server, &stated);
+                    self.infer_from_start(server, &reported);
                     self.change(server, Change::Started);
                 }
                 Fact::Stopped => self.set_role(server, Role::Down),
@@ -233,8 +231,8 @@ impl Builder {
                         self.change(server, Change::Commit(index));
                     }
                 }
-                Fact::Log(place) => {
-                    let log = from.logs[place as usize];
+                Fact::Log(slot) => {
+                    let log = from.logs[slot as usize];
                     let is_placeholder = self.has_placeholder && first_entry::has_term_0(from, log);
                     let entries = &from.items_of(log)[usize::from(is_placeholder)..];
                     let entries: Vec<EntryId> = entries.iter().map(|&id| self.entry(from, id)).collect();
@@ -252,27 +250,27 @@ impl Builder {
                         self.change(server, Change::Snapshot(index));
                     }
                     // A server starts with its snapshot committed, and the later one was not saved.
-                    if stated.starts && index < before {
+                    if reported.starts && index < before {
                         self.change(server, Change::Commit(index));
                     }
                 }
-                Fact::Members(place) => {
-                    let members = self.members(from, place);
+                Fact::Members(slot) => {
+                    let members = self.members(from, slot);
                     if self.state.server(server).members != Some(members) {
                         self.change(server, Change::Members(members));
                     }
                 }
-                Fact::Cut(place) => self.set_cut(server, &from.cuts[place as usize]),
+                Fact::Cut(slot) => self.set_cut(server, &from.cuts[slot as usize]),
                 Fact::Sent(id) => self.send(from, server, id, has_role, has_vote),
                 Fact::Received(id) => self.end_flight(from, server, id, true),
                 Fact::Lost(id) => self.end_flight(from, server, id, false),
                 Fact::Noted(note) => {
                     let next = self.history.notes.len() as u32;
-                    let place = *self.notes.entry(note).or_insert(next);
-                    if place == next {
+                    let slot = *self.notes.entry(note).or_insert(next);
+                    if slot == next {
                         self.history.notes.push(from.notes[note as usize].clone());
                     }
-                    self.change(server, Change::Noted(place));
+                    self.change(server, Change::Noted(slot));
                 }
             }
         }
@@ -301,7 +299,7 @@ impl Builder {
         others.retain(|&other| other != server);
         others.sort_unstable();
         let before = self.state.server(server).cut;
-        if before.map_or(&[][..], |place| self.history.cut(place)) != others {
+        if before.map_or(&[][..], |slot| self.history.cut(slot)) != others {
             self.history.cuts.push(others);
             self.change(server, Change::Cut(self.history.cuts.len() as u32 - 1));
         }
@@ -327,11 +325,11 @@ impl Builder {
     }
 
     fn entry(&mut self, from: &Statements, id: EntryId) -> EntryId {
-        let place = id.0 as usize;
-        if self.entries[place] == NOT_MAPPED {
-            self.entries[place] = self.new_entry(from.entries[place].clone()).0;
+        let slot = id.0 as usize;
+        if self.entries[slot] == NOT_MAPPED {
+            self.entries[slot] = self.new_entry(from.entries[slot].clone()).0;
         }
-        EntryId(self.entries[place])
+        EntryId(self.entries[slot])
     }
 
     fn new_entry(&mut self, entry: Entry) -> EntryId {
@@ -339,8 +337,8 @@ impl Builder {
         EntryId(self.history.entries.len() as u32 - 1)
     }
 
-    fn members(&mut self, from: &Statements, place: u32) -> u32 {
-        if let Some(&known) = self.members.get(&place) {
+    fn members(&mut self, from: &Statements, slot: u32) -> u32 {
+        if let Some(&known) = self.members.get(&slot) {
             return known;
         }
         let translate = |servers: &[ServerId]| {
@@ -348,14 +346,14 @@ impl Builder {
             servers.sort_unstable();
             servers
         };
-        let Members { voters, old_voters } = &from.members[place as usize];
+        let Members { voters, old_voters } = &from.members[slot as usize];
         let members = Members {
             voters: translate(voters),
             old_voters: translate(old_voters),
         };
         self.history.members.push(members);
         let new = self.history.members.len() as u32 - 1;
-        self.members.insert(place, new);
+        self.members.insert(slot, new);
         new
     }
 }
@@ -363,11 +361,11 @@ impl Builder {
 /// Messages.
 impl Builder {
     fn new_flight(&mut self, from: &Statements, id: u32, sent: Option<u32>) -> MessageId {
-        let stated = &from.messages[id as usize];
+        let reported = &from.messages[id as usize];
         let message = Message {
-            from: stated.message.from.map(|id| self.server(id)),
-            to: stated.message.to.map(|id| self.server(id)),
-            ..stated.message
+            from: reported.message.from.map(|id| self.server(id)),
+            to: reported.message.to.map(|id| self.server(id)),
+            ..reported.message
         };
         let now = self.history.events.len() as u32;
         self.history.messages.push(Flight {
@@ -377,7 +375,7 @@ impl Builder {
             arrived: false,
         });
         if self.infers_logs {
-            self.note_entries(from, stated);
+            self.note_entries(from, reported);
         }
         MessageId(self.history.messages.len() as u32 - 1)
     }
@@ -386,7 +384,7 @@ impl Builder {
         let now = self.history.events.len() as u32;
         let sent = self.new_flight(from, id, Some(now));
         let key = from.messages[id as usize].key;
-        let equal = self.open.entry(key).or_default();
+        let equal = self.in_flight.entry(key).or_default();
         // An equal message from before a restart may never have left, so an arrival does not count for it.
         let started_at = Some(self.started_at[usize::from(server.0)]);
         if equal
@@ -421,9 +419,9 @@ impl Builder {
     /// A message arrives or is lost.
     fn end_flight(&mut self, from: &Statements, server: ServerId, id: u32, arrived: bool) {
         let key = from.messages[id as usize].key;
-        let waiting = self.open.get_mut(&key).and_then(VecDeque::pop_front);
-        if self.open.get(&key).is_some_and(VecDeque::is_empty) {
-            self.open.remove(&key);
+        let waiting = self.in_flight.get_mut(&key).and_then(VecDeque::pop_front);
+        if self.in_flight.get(&key).is_some_and(VecDeque::is_empty) {
+            self.in_flight.remove(&key);
         }
         let ended = waiting.unwrap_or_else(|| self.new_flight(from, id, None));
         let flight = &mut self.history.messages[ended.0 as usize];
@@ -431,17 +429,11 @@ impl Builder {
         if arrived && self.infers_logs {
             self.infer_from_arrival(server, ended, key);
         }
-        self.change(
-            server,
-            if arrived {
-                Change::Received(ended)
-            } else {
-                Change::Lost(ended)
-            },
-        );
+        let change = if arrived { Change::Received } else { Change::Lost };
+        self.change(server, change(ended));
     }
 
-    /// The trace does not tell when the other messages were lost. They disappear when most others have arrived.
+    /// The trace does not say when the remaining messages were lost, so they end after the 90th percentile of delays.
     fn end_lost_flights(&mut self) {
         let history = &self.history;
         let at = |event: u32| history.events[event as usize].at_us;
@@ -449,19 +441,19 @@ impl Builder {
         let mut delays: Vec<u64> = arrived
             .filter_map(|flight| Some(at(flight.ended) - at(flight.sent?)))
             .collect();
-        let place = delays.len() * 9 / 10;
-        let typical_us = (!delays.is_empty()).then(|| *delays.select_nth_unstable(place).1);
+        let slot = delays.len() * 9 / 10;
+        let typical_us = (!delays.is_empty()).then(|| *delays.select_nth_unstable(slot).1);
         let mut ends = Vec::new();
-        for (place, flight) in history.messages.iter().enumerate() {
+        for (slot, flight) in history.messages.iter().enumerate() {
             if let Some(sent) = flight.sent
                 && flight.ended == u32::MAX
             {
                 let gone = typical_us.map_or(0, |typical| history.position_at(at(sent) + typical) as u32);
-                ends.push((place, sent.max(gone.saturating_sub(1))));
+                ends.push((slot, sent.max(gone.saturating_sub(1))));
             }
         }
-        for (place, end) in ends {
-            self.history.messages[place].ended = end;
+        for (slot, end) in ends {
+            self.history.messages[slot].ended = end;
         }
     }
 }

@@ -1,25 +1,20 @@
-//! Finds what led to a violation, and the rule of Raft that usually is to blame.
+//! Finds what led to a violation, and the Raft rule that is usually to blame.
 //!
-//! The rules are looked for in an order: first those that leave clear traces, such as a server that voted twice.
+//! Rules that leave clear evidence, such as a double vote, are tried first.
 
 use raft_core::Rule;
 
-use crate::check::{Fact, Guarantee, Step, Violation, are_same};
+use crate::check::{Fact, Guarantee, Step, Violation};
 use crate::history::{Change, EntryId, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 
 pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     // After a snapshot, logs can differ although no follower has appended without comparing.
-    let has_snapshot = |event: u32| {
-        history
-            .changes(event as usize)
-            .iter()
-            .any(|it| matches!(it, Change::Snapshot(_)))
-    };
+    let has_snapshot = |event: u32| installs_snapshot(history.changes(event as usize));
     let logs_differ = violations
         .iter()
         .any(|it| it.guarantee == Guarantee::LogMatching && !has_snapshot(it.event));
-    for place in 0..violations.len() {
-        let (earlier, rest) = violations.split_at_mut(place);
+    for slot in 0..violations.len() {
+        let (earlier, rest) = violations.split_at_mut(slot);
         let violation = &mut rest[0];
         let (mut led_to, rule) = cause(history, violation, earlier, logs_differ);
         led_to.sort_by_cached_key(|step| step.event);
@@ -38,6 +33,10 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     }
 }
 
+fn installs_snapshot(changes: &[Change]) -> bool {
+    changes.iter().any(|change| matches!(change, Change::Snapshot(_)))
+}
+
 /// Whether one mistake explains both: the same rule is to blame, or the proof of the later guarantee rests on the first.
 fn leads_to(first: &Violation, later: &Violation) -> bool {
     let spoils_logs = first.guarantee == Guarantee::ElectionSafety || first.guarantee.is_about_logs();
@@ -48,7 +47,7 @@ fn leads_to(first: &Violation, later: &Violation) -> bool {
 /// The event in which a server wrote an entry that it has.
 fn written_at(history: &History, has: &Step) -> Option<u32> {
     let Fact::Has { index, .. } = has.fact else { return None };
-    let writes = |change: &Change| matches!(*change, Change::Log(place) if history.log_change(place).0.keeps < index);
+    let writes = |change: &Change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index);
     (0..=has.event).rev().find(|&event| {
         let event = event as usize;
         history.events()[event].server == has.server && history.changes(event).iter().any(writes)
@@ -98,16 +97,13 @@ fn removed_committed(history: &History, fell: &Step) -> Option<Rule> {
     let changes = history.changes(fell.event as usize);
     changes
         .iter()
-        .find(|it| matches!(**it, Change::Log(place) if history.log_change(place).0.removes_from.is_some()))?;
+        .find(|it| matches!(**it, Change::Log(slot) if history.log_change(slot).0.removes_from.is_some()))?;
     let is_received = |it: &&Flight| it.arrived && it.message.to == Some(fell.server) && it.ended <= fell.event;
-    let request = history
-        .messages()
-        .iter()
-        .filter(is_received)
-        .max_by_key(|flight| flight.ended);
+    let received = history.messages().iter().filter(is_received);
+    let request = received.max_by_key(|flight| flight.ended);
     match request.map(|flight| (flight.message.kind, flight.message.index)) {
         Some((MessageKind::InstallSnapshot, _)) => Some(Rule::KeepMatchingSuffix),
-        _ if changes.iter().any(|it| matches!(it, Change::Snapshot(_))) => Some(Rule::KeepMatchingSuffix),
+        _ if installs_snapshot(changes) => Some(Rule::KeepMatchingSuffix),
         Some((_, None)) => None,
         _ => Some(Rule::TruncateOnlyOnConflict),
     }
@@ -117,10 +113,8 @@ fn removed_committed(history: &History, fell: &Step) -> Option<Rule> {
 fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> Option<Step> {
     let mut events = (after..=until).rev();
     let event = events.find(|&event| {
-        let is_here = history
-            .events()
-            .get(event as usize)
-            .is_some_and(|event| event.server == server);
+        let happened = history.events().get(event as usize);
+        let is_here = happened.is_some_and(|event| event.server == server);
         is_here && history.changes(event as usize).contains(&Change::Started)
     })?;
     // The first start is no restart.
@@ -134,21 +128,16 @@ fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> 
 }
 
 fn voted_twice(history: &History, first: &Step, second: &Step) -> Cause {
-    let restart = last_restart(history, first.server, first.event + 1, second.event);
-    // A restart after which the server still knows its vote is not to blame.
-    let restart = restart.filter(|restart| {
-        let Fact::Restarted {
-            term: Some(term),
-            vote: Vote::For(candidate),
-        } = restart.fact
-        else {
-            return true;
-        };
-        first.fact != Fact::Voted { term, candidate } || !history.restates_votes
-    });
     let Fact::Voted { term, candidate } = first.fact else {
         return (Vec::new(), None);
     };
+    // A restart after which the server still knows its vote is not to blame.
+    let kept = Fact::Restarted {
+        term: Some(term),
+        vote: Vote::For(candidate),
+    };
+    let restart = last_restart(history, first.server, first.event + 1, second.event);
+    let restart = restart.filter(|restart| restart.fact != kept || !history.restates_votes);
     let state = history.state(first.event as usize + 1);
     let then = state.server(first.server);
     // A candidate that asks for votes has voted for itself, whether it remembers that or not.
@@ -163,7 +152,7 @@ fn voted_twice(history: &History, first: &Step, second: &Step) -> Cause {
     (steps.into_iter().flatten().collect(), Some(rule))
 }
 
-/// What the voters did in one term.
+/// The votes of one term.
 #[derive(Default)]
 struct Election {
     /// Each vote once, in order.
@@ -201,6 +190,10 @@ impl Election {
         }
     }
 
+    fn vote_of(&self, voter: ServerId, candidate: ServerId) -> Option<&Step> {
+        self.for_candidate(candidate).find(|vote| vote.server == voter)
+    }
+
     fn for_candidate(&self, leader: ServerId) -> impl Iterator<Item = &Step> {
         let is_for = move |vote: &&Step| matches!(vote.fact, Fact::Voted { candidate, .. } if candidate == leader);
         self.votes.iter().filter(is_for)
@@ -220,9 +213,7 @@ fn vote_in(message: &Message, term: u64) -> Option<ServerId> {
 fn voters(history: &History, server: &Server) -> Vec<ServerId> {
     match server.members {
         Some(members) => history.members()[members as usize].voters.clone(),
-        None => (0..history.servers().len())
-            .map(|place| ServerId(place as u16))
-            .collect(),
+        None => (0..history.servers().len()).map(|slot| ServerId(slot as u16)).collect(),
     }
 }
 
@@ -237,10 +228,7 @@ fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Caus
         }
     }
     for vote in election.for_candidate(first.server) {
-        if let Some(other) = election
-            .for_candidate(second.server)
-            .find(|other| other.server == vote.server)
-        {
+        if let Some(other) = election.vote_of(vote.server, second.server) {
             let (earlier, later) = if vote.event <= other.event {
                 (vote, other)
             } else {
@@ -251,10 +239,7 @@ fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Caus
     }
     // A candidate that voted for the other one, and counted its own vote nevertheless.
     for (leader, other) in [(first, second), (second, first)] {
-        if let Some(vote) = election
-            .for_candidate(other.server)
-            .find(|vote| vote.server == leader.server)
-        {
+        if let Some(vote) = election.vote_of(leader.server, other.server) {
             return (vec![*vote], Some(Rule::RecordOwnVote));
         }
     }
@@ -270,7 +255,7 @@ fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Caus
     (election.votes, Some(rule))
 }
 
-/// The server became the leader without the votes of a majority, as far as the trace tells of votes.
+/// Explains a leader that was elected without a majority, as far as the trace reports votes.
 fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<Cause> {
     let state = history.state(leader.event as usize + 1);
     let voters = voters(history, state.server(leader.server));
@@ -279,7 +264,7 @@ fn elected_by_minority(history: &History, election: &Election, term: u64, leader
     // Its own vote need not be in the trace.
     let had = 1 + had.filter(|vote| voters.contains(&vote.server)).count();
     let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
-    if (had + silent) * 2 > voters.len() || !tells_of_votes(history) {
+    if (had + silent) * 2 > voters.len() || !reports_votes(history) {
         return None;
     }
     let fact = Fact::Counted {
@@ -310,17 +295,17 @@ fn elected_by_minority(history: &History, election: &Election, term: u64, leader
 }
 
 /// Whether any server is known to have voted for another one.
-fn tells_of_votes(history: &History) -> bool {
+fn reports_votes(history: &History) -> bool {
     let votes_for_another = |event: usize| {
         let server = history.events()[event].server;
-        let is_it = |change: &Change| matches!(change, Change::Vote(Some(candidate)) if *candidate != server);
-        history.changes(event).iter().any(is_it)
+        let is_for_another = |change: &Change| matches!(change, Change::Vote(Some(candidate)) if *candidate != server);
+        history.changes(event).iter().any(is_for_another)
     };
     history.messages().iter().any(|flight| is_grant(&flight.message))
         || (0..history.events().len()).any(votes_for_another)
 }
 
-/// The file of a server can be missing.
+/// Whether the trace says nothing about a server, whose file may be missing.
 fn is_silent(server: &Server) -> bool {
     server.role == Role::Unknown && server.log.last_index() == 0
 }
@@ -371,12 +356,12 @@ fn first_written(history: &History, until: u32, index: u64, entry: EntryId) -> V
     for event in 0..=until {
         let server = usize::from(history.events()[event as usize].server.0);
         for change in history.changes(event as usize) {
-            let Change::Log(place) = *change else { continue };
-            let (change, entries) = history.log_change(place);
+            let Change::Log(slot) = *change else { continue };
+            let (change, entries) = history.log_change(slot);
             let written = index
                 .checked_sub(change.keeps + 1)
                 .and_then(|at| entries.get(at as usize));
-            if first[server].is_none() && written.is_some_and(|&written| are_same(history, written, entry)) {
+            if first[server].is_none() && written.is_some_and(|&written| history.are_same(written, entry)) {
                 first[server] = Some(event);
             }
         }
@@ -386,7 +371,7 @@ fn first_written(history: &History, until: u32, index: u64, entry: EntryId) -> V
 
 fn has(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
     let mine = server.log.get(index);
-    index <= server.log.base() || mine.is_some_and(|mine| are_same(history, mine, entry))
+    index <= server.log.base() || mine.is_some_and(|mine| history.are_same(mine, entry))
 }
 
 /// The entry was committed before a majority had it.
@@ -405,7 +390,7 @@ fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u6
     if let Some(step) = acknowledged_without(history, committed, index, entry) {
         return Some((vec![step, counted], Some(Rule::AcknowledgeOnlyTheRequest)));
     }
-    let mut others = (0..state.servers().len()).map(|place| ServerId(place as u16));
+    let mut others = (0..state.servers().len()).map(|slot| ServerId(slot as u16));
     let has_learner = others.any(|id| {
         let server = state.server(id);
         !voters.contains(&id) && server.log.last_index() > 0 && has(history, server, index, entry)
@@ -420,8 +405,8 @@ fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u6
     Some((vec![counted], Some(rule)))
 }
 
-/// Fewer than a majority have answered since the leader had the entry, other than to acknowledge earlier ones. Without
-/// messages, the other commits tell.
+/// Whether fewer than a majority have replied since the leader had the entry, not counting acknowledgements of earlier
+/// entries. Without messages, the other commits decide.
 fn answered_by_minority(
     history: &History,
     committed: &Step,
@@ -462,16 +447,15 @@ fn often_commits_early(history: &History) -> bool {
             && let Some(entry) = leader.log.get(index)
         {
             let voters = voters(history, leader);
-            let had = voters
-                .iter()
-                .filter(|&&id| has(history, state.server(id), index, entry));
-            (early, all) = (early + u64::from(had.count() * 2 <= voters.len()), all + 1);
+            let has_entry = |id: &&ServerId| has(history, state.server(**id), index, entry);
+            let had = voters.iter().filter(has_entry).count();
+            (early, all) = (early + u64::from(had * 2 <= voters.len()), all + 1);
         }
     }
     early > 1 && early * 4 >= all
 }
 
-/// A server that accepted the committed entry although it knew of a later term than that of the leader who sent it.
+/// Finds a server that accepted the committed entry although it knew a later term than the sending leader's.
 fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> Option<Step> {
     let Fact::Committed { index, entry, in_term } = committed.fact else {
         return None;
@@ -485,7 +469,7 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
         let now = state.server(server);
         let has = now.log.get(index);
         if has != had
-            && has.is_some_and(|has| are_same(history, has, entry))
+            && has.is_some_and(|has| history.are_same(has, entry))
             && now.role != Role::Down
             && now.term > in_term
             && holders.contains(&server)
@@ -521,7 +505,7 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
         let server = history.events()[event].server;
         let before = state.server(server);
         let (role, term, last) = (before.role, before.term, before.log.last_index());
-        let had = before.log.get(index).is_some_and(|mine| are_same(history, mine, entry));
+        let had = before.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
         state.advance(history);
         let mut has_started = false;
         for change in history.changes(event) {
@@ -534,7 +518,7 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
             }
         }
         let now = state.server(server);
-        let has = now.log.get(index).is_some_and(|mine| are_same(history, mine, entry));
+        let has = now.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
         if !had || has || index <= now.log.base().max(now.snapshot) || !holders.contains(&server) {
             continue;
         }
@@ -560,7 +544,7 @@ fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32
         } else if now.log.get(index).is_none() {
             Rule::TruncateOnlyOnConflict
         } else {
-            // Another leader's entry is in its place: that leader was elected without it.
+            // Another leader's entry replaced it, so that leader was elected without it.
             continue;
         };
         return Some((vec![removed], Some(rule)));
@@ -587,7 +571,7 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
         };
         let state = history.state(event as usize + 1);
         let log = &state.server(server).log;
-        if index > log.base() && !log.get(index).is_some_and(|mine| are_same(history, mine, entry)) {
+        if index > log.base() && !log.get(index).is_some_and(|mine| history.are_same(mine, entry)) {
             let fact = Fact::AcknowledgedWithout { index };
             return Some(Step { event, server, fact });
         }
@@ -653,11 +637,9 @@ fn votes_for_shorter_log(history: &History) -> bool {
         let event = state.position() - 1;
         let voter = state.server(history.events()[event].server);
         let last_term = |server: &Server| history.entry(server.log.get(server.log.last_index())?).term;
+        let is_new_vote = |change: &Change| matches!(change, Change::Vote(_) | Change::Term(_));
         if let Vote::For(id) = voter.vote
-            && history
-                .changes(event)
-                .iter()
-                .any(|it| matches!(it, Change::Vote(_) | Change::Term(_)))
+            && history.changes(event).iter().any(is_new_vote)
             && let candidate = state.server(id)
             && (candidate.role, candidate.term) == (Role::Candidate, voter.term)
             && candidate.log.last_index() < voter.log.last_index()

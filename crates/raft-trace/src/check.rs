@@ -1,6 +1,6 @@
 //! Checks Raft's guarantees on a history.
 //!
-//! It knows only what the trace tells. Where that is not enough, it assumes that the guarantee holds.
+//! The checker knows only what the trace reports. Where that is not enough, it assumes that the guarantee holds.
 
 mod votes;
 
@@ -10,8 +10,8 @@ use raft_core::Rule;
 
 use crate::cause;
 use crate::doubt::Doubt;
-use crate::history::{Change, EntryId, History, LogChange, MessageKind, Role, ServerId, State, Vote};
-use votes::{Cast, Promises};
+use crate::history::{Change, EntryId, History, MessageKind, Role, ServerId, State, Vote};
+use votes::{CastVote, Promises};
 
 macro_rules! guarantees {
     ($($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
@@ -67,9 +67,9 @@ impl Guarantee {
 /// Something that happened, and where in the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The event.
+    /// The event's index in the history.
     pub event: u32,
-    /// The server.
+    /// The server on which it happened.
     pub server: ServerId,
     /// What happened there.
     pub fact: Fact,
@@ -126,7 +126,7 @@ pub enum Fact {
     AcknowledgedWithout {
         index: u64,
     },
-    /// Of so many voters, so many had the entry when it was committed, or granted their vote.
+    /// `had` of the `voters` had the entry when it was committed, or granted their vote.
     Counted {
         had: u32,
         voters: u32,
@@ -136,7 +136,7 @@ pub enum Fact {
 /// A broken guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The guarantee.
+    /// The guarantee that is broken.
     pub guarantee: Guarantee,
     /// The event after which it no longer held.
     pub event: u32,
@@ -183,42 +183,42 @@ pub fn verdict(history: &History) -> Verdict {
     checker.verdict(history)
 }
 
-/// Checks a history piece by piece, so that a page can answer in between.
+/// Checks a history incrementally, so that a page can stay responsive.
 #[derive(Debug)]
 pub struct Checker {
     state: State,
     /// The first leader of each term, and the event of its election.
     leaders: HashMap<u64, (ServerId, u32)>,
-    votes: HashMap<(ServerId, u64), Cast>,
+    votes: HashMap<(ServerId, u64), CastVote>,
     /// Whether the trace has the messages of elections. Otherwise the state of a server must show what it has promised.
     has_vote_messages: bool,
-    servers: Vec<Memory>,
+    servers: Vec<ServerRecord>,
     /// The entries that any server has committed, after `committed_base`.
     committed: Vec<EntryId>,
     committed_base: u64,
-    /// Who was the first to commit, from this index on until the next item.
+    /// The first commit of each range of entries, by the range's first index.
     first_committed: Vec<(u64, Step)>,
     found: Vec<Violation>,
     /// Each kind of doubt with its first event.
     doubts: Vec<(Doubt, u32)>,
 }
 
-/// What a server may forget.
+/// What the checker tracks for each server.
 #[derive(Clone, Copy, Debug, Default)]
-struct Memory {
+struct ServerRecord {
     promises: Promises,
-    /// Whether the trace has shown it start.
+    /// Whether the trace has reported a start of this server.
     writes_starts: bool,
     /// Whether its last line was written in the middle of a change.
     is_half_changed: bool,
-    /// The last commit index that it has told since it started.
+    /// The last commit index it has reported since it started.
     commit: Option<u64>,
     /// Whether the trace has its log.
     has_log: bool,
     /// The last entry that it has committed since it started.
     applied: u64,
     /// Up to this index its log is known to be equal to the committed entries.
-    agrees: u64,
+    matches_up_to: u64,
 }
 
 impl Checker {
@@ -232,7 +232,7 @@ impl Checker {
             leaders: HashMap::new(),
             votes: HashMap::new(),
             has_vote_messages: messages.any(|flight| is_vote(flight.message.kind)),
-            servers: vec![Memory::default(); history.servers().len()],
+            servers: vec![ServerRecord::default(); history.servers().len()],
             committed: Vec::new(),
             committed_base: 0,
             first_committed: Vec::new(),
@@ -241,7 +241,7 @@ impl Checker {
         }
     }
 
-    /// Checks the next events, at most so many. Returns whether there are more.
+    /// Checks the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, history: &History, events: usize) -> bool {
         for _ in 0..events {
             if !self.check_next(history) {
@@ -263,7 +263,7 @@ impl Checker {
         let mut violations = std::mem::take(&mut self.found);
         if let Some(doubt) = history.logs_in_doubt {
             for violation in violations.extract_if(.., |it| it.guarantee.is_about_logs()) {
-                self.doubt(doubt, violation.event);
+                self.raise_doubt(doubt, violation.event);
             }
         }
         cause::explain(history, &mut violations);
@@ -271,14 +271,12 @@ impl Checker {
             .first()
             .filter(|it| it.rule == Some(Rule::BoundCommitByMatch));
         if let Some(violation) = uncompared.filter(|_| history.messages().is_empty()) {
-            self.doubt(Doubt::WhichCheck, violation.event);
+            self.raise_doubt(Doubt::WhichCheck, violation.event);
         }
-        let doubts = self
-            .doubts
-            .iter()
-            .map(|&(doubt, event)| (doubt, history.events()[event as usize].line));
-        let doubts = doubts.chain(history.stray_line.map(|line| (Doubt::KilledInstance, line)));
-        let doubts = doubts.chain(history.unsaid_snapshot_line.map(|line| (Doubt::Snapshot, line)));
+        let line_of = |event: u32| history.events()[event as usize].line;
+        let doubts = self.doubts.iter().map(|&(doubt, event)| (doubt, line_of(event)));
+        let doubts = doubts.chain(history.killed_instance_line.map(|line| (Doubt::KilledInstance, line)));
+        let doubts = doubts.chain(history.implicit_snapshot_line.map(|line| (Doubt::Snapshot, line)));
         Verdict {
             violations,
             doubts: doubts.collect(),
@@ -297,32 +295,32 @@ impl Checker {
         let event = event as u32;
         let changes = history.changes(event as usize);
         if changes.contains(&Change::Started) || role == Role::Down {
-            let memory = self.memory(id);
-            (memory.commit, memory.applied) = (None, 0);
-            memory.writes_starts = true;
+            let record = self.record(id);
+            (record.commit, record.applied) = (None, 0);
+            record.writes_starts = true;
         }
         let has_new_term = term.is_some() && term < self.state.server(id).term;
         let is_half_changed = has_new_term && votes::is_completed_at_once(history, event);
-        self.memory(id).is_half_changed = is_half_changed;
+        self.record(id).is_half_changed = is_half_changed;
         self.check_term(event, id, term, changes);
-        let had_log = self.memory(id).has_log;
+        let had_log = self.record(id).has_log;
         self.check_log(event, id, changes, (role, term, last), history);
         self.check_votes(event, id, history);
         let now = self.state.server(id);
         if now.role == Role::Leader && role == Role::Leader && is_half_changed {
-            self.doubt(Doubt::HalfChanged, event);
+            self.raise_doubt(Doubt::HalfChanged, event);
         } else if now.role == Role::Leader && (role, term) != (now.role, now.term) {
             self.check_election(event, id, history);
         } else if now.role == Role::Leader && !had_log {
-            // The trace may tell of a log only when its first entry is written.
+            // The trace may report a log only once its first entry is written.
             self.check_completeness(event, id, history);
         }
         if let Some(&Change::Commit(to)) = changes.iter().rfind(|change| matches!(change, Change::Commit(_)))
-            && let Some(from) = self.memory(id).commit.replace(to)
+            && let Some(from) = self.record(id).commit.replace(to)
             && to < from
         {
             if self.may_have_restarted(id, changes, history) {
-                self.doubt(Doubt::Restart, event);
+                self.raise_doubt(Doubt::Restart, event);
             } else {
                 let fact = Fact::CommitFell { from, to };
                 self.report(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
@@ -334,19 +332,19 @@ impl Checker {
 
     /// Whether these changes can be a restart that the server does not announce.
     fn may_have_restarted(&self, id: ServerId, changes: &[Change], history: &History) -> bool {
-        let is_at_work = changes.iter().any(|it| match *it {
-            Change::Log(place) => history.log_change(place).0.removes_from.is_some(),
+        let is_active = changes.iter().any(|it| match *it {
+            Change::Log(slot) => history.log_change(slot).0.removes_from.is_some(),
             Change::Received(_) => true,
             _ => false,
         });
-        !self.servers[usize::from(id.0)].writes_starts && !is_at_work && self.state.server(id).role != Role::Leader
+        !self.servers[usize::from(id.0)].writes_starts && !is_active && self.state.server(id).role != Role::Leader
     }
 
-    fn memory(&mut self, server: ServerId) -> &mut Memory {
+    fn record(&mut self, server: ServerId) -> &mut ServerRecord {
         &mut self.servers[usize::from(server.0)]
     }
 
-    fn doubt(&mut self, doubt: Doubt, event: u32) {
+    fn raise_doubt(&mut self, doubt: Doubt, event: u32) {
         if self.doubts.iter().all(|&(known, _)| known != doubt) {
             self.doubts.push((doubt, event));
         }
@@ -390,46 +388,38 @@ impl Checker {
             return;
         }
         let log = &self.state.server(id).log;
-        let mut agrees = self.servers[usize::from(id.0)].agrees.max(self.committed_base);
-        while let Some(committed) = self.committed_at(agrees + 1) {
-            let is_same = log.get(agrees + 1).map(|mine| are_same(history, mine, committed));
-            if is_same == Some(true) || agrees < log.base() {
-                agrees += 1;
+        let mut matches_up_to = self.servers[usize::from(id.0)].matches_up_to.max(self.committed_base);
+        while let Some(committed) = self.committed_at(matches_up_to + 1) {
+            let is_same = log.get(matches_up_to + 1).map(|mine| history.are_same(mine, committed));
+            if is_same == Some(true) || matches_up_to < log.base() {
+                matches_up_to += 1;
                 continue;
             }
-            self.report_incomplete(event, id, agrees + 1);
+            self.report_incomplete(event, id, matches_up_to + 1);
             break;
         }
-        self.memory(id).agrees = agrees;
+        self.record(id).matches_up_to = matches_up_to;
     }
 
     /// The leader lacks a committed entry. That is allowed if the entry was committed in a later term.
     fn report_incomplete(&mut self, event: u32, leader: ServerId, index: u64) {
         let after = self.first_committed.partition_point(|(from, _)| *from <= index);
-        let Some(&(_, mut first)) = after.checked_sub(1).and_then(|place| self.first_committed.get(place)) else {
+        let Some(&(_, mut first)) = after.checked_sub(1).and_then(|slot| self.first_committed.get(slot)) else {
             return;
         };
-        let Fact::Committed {
-            in_term: Some(in_term), ..
-        } = first.fact
-        else {
+        let (Fact::Committed { in_term, .. }, Some(entry)) = (first.fact, self.committed_at(index)) else {
             return;
         };
-        let Some(entry) = self.committed_at(index) else { return };
-        first.fact = Fact::Committed {
-            index,
-            entry,
-            in_term: Some(in_term),
-        };
-        if self.state.server(leader).term.is_some_and(|term| in_term < term) {
+        first.fact = Fact::Committed { index, entry, in_term };
+        if in_term.is_some() && in_term < self.state.server(leader).term {
             let lacks = step(event, leader, Fact::Lacks { index });
             self.report(Guarantee::LeaderCompleteness, event, vec![first, lacks]);
         }
     }
 
     fn committed_at(&self, index: u64) -> Option<EntryId> {
-        let place = index.checked_sub(self.committed_base + 1)?;
-        self.committed.get(usize::try_from(place).ok()?).copied()
+        let slot = index.checked_sub(self.committed_base + 1)?;
+        self.committed.get(usize::try_from(slot).ok()?).copied()
     }
 
     /// Checks Leader Append-Only and Log Matching.
@@ -442,28 +432,26 @@ impl Checker {
         history: &History,
     ) {
         for change in changes {
-            let LogChange {
-                keeps, removes_from, ..
-            } = match *change {
-                Change::Log(place) => history.log_change(place).0,
+            let log_change = match *change {
+                Change::Log(slot) => history.log_change(slot).0,
                 Change::Snapshot(_) => {
-                    self.memory(id).has_log = true;
+                    self.record(id).has_log = true;
                     continue;
                 }
                 _ => continue,
             };
-            let memory = self.memory(id);
-            memory.has_log = true;
-            memory.agrees = memory.agrees.min(keeps);
+            let record = self.record(id);
+            record.has_log = true;
+            record.matches_up_to = record.matches_up_to.min(log_change.keeps);
             let now = self.state.server(id);
-            if let Some(first) = removes_from
+            if let Some(first) = log_change.removes_from
                 && role == Role::Leader
                 && (role, term) == (now.role, now.term)
             {
                 let removed = step(event, id, Fact::Removed { first, last });
                 self.report(Guarantee::LeaderAppendOnly, event, vec![removed]);
             }
-            self.check_matching(event, id, keeps + 1, history);
+            self.check_matching(event, id, log_change.keeps + 1, history);
         }
     }
 
@@ -473,8 +461,8 @@ impl Checker {
         let term = |entry: Option<EntryId>| entry.and_then(|id| history.entry(id).term);
         let mine = &self.state.server(id).log;
         let mut found = None;
-        'servers: for (place, other) in self.state.servers().iter().enumerate() {
-            let other_id = ServerId(place as u16);
+        'servers: for (slot, other) in self.state.servers().iter().enumerate() {
+            let other_id = ServerId(slot as u16);
             if other_id == id {
                 continue;
             }
@@ -483,7 +471,7 @@ impl Checker {
                 let previous = [mine.get(index - 1), other.log.get(index - 1)];
                 let differ_before = matches!(previous.map(term), [Some(a), Some(b)] if a != b);
                 let has_same_term = term(Some(entry)).is_some() && term(Some(entry)) == term(Some(theirs));
-                if has_same_term && (differ_before || !are_same(history, entry, theirs)) {
+                if has_same_term && (differ_before || !history.are_same(entry, theirs)) {
                     let has = |server, entry, previous| {
                         let fact = Fact::Has { index, entry, previous };
                         step(event, server, fact)
@@ -505,17 +493,17 @@ impl Checker {
         if server.role == Role::Down {
             return;
         }
-        let memory = self.servers[usize::from(id.0)];
+        let record = self.servers[usize::from(id.0)];
         let last = server.commit.unwrap_or(0).min(server.log.last_index());
         let in_term = server.term;
-        let first = memory.applied.max(memory.agrees).max(server.log.base()) + 1;
+        let first = record.applied.max(record.matches_up_to).max(server.log.base()) + 1;
         for index in first..=last {
             let Some(entry) = self.state.server(id).log.get(index) else {
                 break;
             };
             let committed = step(event, id, Fact::Committed { index, entry, in_term });
             match self.committed_at(index) {
-                Some(earlier) if are_same(history, earlier, entry) => self.agree(id, index),
+                Some(earlier) if history.are_same(earlier, entry) => self.extend_match(id, index),
                 Some(earlier) => {
                     let after = self.first_committed.partition_point(|(from, _)| *from <= index);
                     let mut first = self.first_committed[after.saturating_sub(1)].1;
@@ -528,24 +516,24 @@ impl Checker {
                     }
                     self.report(Guarantee::StateMachineSafety, event, vec![first, committed]);
                 }
-                // Somebody's snapshot has replaced it, and the trace does not tell what it was.
+                // A snapshot has replaced the entry, and the trace does not say what it was.
                 None if index <= self.committed_base => (),
                 None => {
                     self.commit(index, committed, entry);
-                    self.agree(id, index);
+                    self.extend_match(id, index);
                     self.check_leaders(event, index, entry, history);
                 }
             }
         }
-        let memory = self.memory(id);
-        memory.applied = memory.applied.max(last);
+        let record = self.record(id);
+        record.applied = record.applied.max(last);
     }
 
-    fn agree(&mut self, id: ServerId, index: u64) {
+    fn extend_match(&mut self, id: ServerId, index: u64) {
         let base = self.committed_base.max(self.state.server(id).log.base());
-        let memory = self.memory(id);
-        if memory.agrees.max(base) + 1 == index {
-            memory.agrees = index;
+        let record = self.record(id);
+        if record.matches_up_to.max(base) + 1 == index {
+            record.matches_up_to = index;
         }
     }
 
@@ -564,20 +552,16 @@ impl Checker {
     }
 
     fn check_leaders(&mut self, event: u32, index: u64, entry: EntryId, history: &History) {
-        for place in 0..self.servers.len() {
-            let server = &self.state.servers()[place];
-            let memory = &self.servers[place];
-            if server.role != Role::Leader || memory.is_half_changed || !memory.has_log || index <= server.log.base() {
+        for slot in 0..self.servers.len() {
+            let server = &self.state.servers()[slot];
+            let record = &self.servers[slot];
+            if server.role != Role::Leader || record.is_half_changed || !record.has_log || index <= server.log.base() {
                 continue;
             }
             let has = server.log.get(index);
-            if !has.is_some_and(|mine| are_same(history, mine, entry)) {
-                self.report_incomplete(event, ServerId(place as u16), index);
+            if !has.is_some_and(|mine| history.are_same(mine, entry)) {
+                self.report_incomplete(event, ServerId(slot as u16), index);
             }
         }
     }
-}
-
-pub(crate) fn are_same(history: &History, a: EntryId, b: EntryId) -> bool {
-    history.are_same(a, b)
 }

@@ -47,6 +47,8 @@ fn command() -> Command {
     let number =
         |name, min: u64, max: u64, help| option(name, "N", help).value_parser(value_parser!(u64).range(min..=max));
     let page = option("page", "ADDRESS", "The page that the link opens").default_value(PAGE);
+    let timeout_help = "A typical election timeout of the program [default: measured]";
+    let jobs_help = "How many seeds to play at once [default: the number of cores]";
     let run = Command::new("run")
         .about("Runs a program as each server of a cluster, in virtual time, with the faults that a seed chooses")
         .after_help(PROTOCOL)
@@ -59,19 +61,9 @@ fn command() -> Command {
                 .action(ArgAction::Append)
                 .value_parser(PossibleValuesParser::new(Fault::ALL.map(Fault::id))),
         )
-        .arg(number(
-            "timeout-ms",
-            1,
-            600_000,
-            "A typical election timeout of the program [default: measured]",
-        ))
+        .arg(number("timeout-ms", 1, 600_000, timeout_help))
         .arg(number("wait", 1, 86_400, "Real seconds to wait for an answer").default_value("10"))
-        .arg(number(
-            "jobs",
-            1,
-            256,
-            "How many seeds to play at once [default: the number of cores]",
-        ))
+        .arg(number("jobs", 1, 256, jobs_help))
         .arg(
             Arg::new("maelstrom")
                 .long("maelstrom")
@@ -103,7 +95,7 @@ fn command() -> Command {
 
 fn run(flags: &ArgMatches) -> Result<ExitCode, String> {
     let number = |name: &str| flags.get_one::<u64>(name).copied();
-    let words: Vec<OsString> = flags.get_many("program").into_iter().flatten().cloned().collect();
+    let argv: Vec<OsString> = flags.get_many("program").into_iter().flatten().cloned().collect();
     let wait = Duration::from_secs(number("wait").unwrap_or_default());
     let named: Vec<&String> = flags.get_many("without").into_iter().flatten().collect();
     let is_named = |fault: &Fault| named.iter().any(|name| *name == fault.id());
@@ -118,7 +110,7 @@ fn run(flags: &ArgMatches) -> Result<ExitCode, String> {
     };
     let node = flags
         .get_flag("maelstrom")
-        .then(|| Maelstrom::command(&words))
+        .then(|| Maelstrom::command(&argv))
         .transpose()?;
     if node.is_some() {
         options.without.extend(Maelstrom::WITHOUT);
@@ -126,7 +118,7 @@ fn run(flags: &ArgMatches) -> Result<ExitCode, String> {
     let make = || -> Box<dyn Server> {
         match &node {
             Some(command) => Box::new(Maelstrom::new(command.clone(), wait)),
-            None => Box::new(Program::new(words.clone(), wait)),
+            None => Box::new(Program::new(argv.clone(), wait)),
         }
     };
     let (began, seeds) = (Instant::now(), options.seeds.end - first);

@@ -7,9 +7,9 @@ use flate2::write::MultiGzDecoder;
 
 use crate::reader::Problem;
 
-/// So many bytes tell what a file is.
+/// How many bytes identify a file's format.
 const START_LEN: usize = 6;
-/// A download can compress a compressed file again. A file that contains itself must end.
+/// A download may compress a compressed file again. The limit stops a file that contains itself.
 const LAYERS_MAX: u8 = 3;
 
 /// The first bytes of formats that have to be unpacked first.
@@ -25,7 +25,7 @@ const ARCHIVES: [(&[u8], &str); 6] = [
 #[derive(Debug, Default)]
 pub(crate) struct Decoder {
     format: Format,
-    /// Bytes that need the next ones to be understood.
+    /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
     layer: u8,
 }

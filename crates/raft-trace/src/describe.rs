@@ -1,11 +1,13 @@
-//! What was found in a trace, in words. The command and the page both use them, each with its own `names` of the servers.
+//! Describes a trace's findings. The command and the page share these texts, each with its own server `names`.
 
 use std::rc::Rc;
 
 use playground_text::{Text, properties, trace as words};
 use raft_core::Rule;
 
-use crate::{Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, other_names};
+use crate::{
+    Doubt, EntryId, Fact, Guarantee, History, Problem, ServerId, Skipped, Step, Violation, Vote, field_aliases,
+};
 
 /// The name of a guarantee, and what it says.
 pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
@@ -57,16 +59,12 @@ pub fn sentence(history: &History, names: &[Rc<str>], step: &Step) -> Text {
         Fact::CommitFell { from, to } => words::commit_went_back(server, from, to),
         Fact::Committed { index, entry, .. } => words::committed(server, index, entry_text(history, entry)),
         Fact::Lacks { index } => words::lacks(server, index),
-        Fact::Has {
-            index,
-            entry,
-            previous: None,
-        } => words::has(server, index, entry_text(history, entry)),
-        Fact::Has {
-            index,
-            entry,
-            previous: Some(previous),
-        } => words::has_after(server, index, entry_text(history, entry), entry_text(history, previous)),
+        Fact::Has { index, entry, previous } => match previous {
+            None => words::has(server, index, entry_text(history, entry)),
+            Some(previous) => {
+                words::has_after(server, index, entry_text(history, entry), entry_text(history, previous))
+            }
+        },
         Fact::Removed { first, last } => removed(server, first, last),
         Fact::AcknowledgedWithout { index } => words::acknowledged_without(server, index),
         Fact::Counted { had, voters } => words::counted(server, had.into(), voters.into()),
@@ -128,7 +126,7 @@ pub fn skipped(skipped: &Skipped) -> Text {
         Problem::Malformed => words::malformed(),
         Problem::Lacks(field) => words::lacks_field(field),
         Problem::TooManyServers => words::too_many_servers(),
-        Problem::UnknownField(field) => match other_names::meant(field) {
+        Problem::UnknownField(field) => match field_aliases::resolve(field) {
             Some(meant) => words::misnamed_field(&plain(field), meant),
             None => words::unknown_field(&plain(field)),
         },
@@ -187,7 +185,7 @@ pub fn all_hold(skipped: &[Skipped]) -> Text {
     }
 }
 
-/// Words from a file, such that they can neither control a terminal nor turn the words beside them.
+/// Escapes text from a file, so that it can neither control a terminal nor change the direction of the text around it.
 pub fn plain(text: &str) -> String {
     let mut plain = String::new();
     for letter in text.chars() {
@@ -222,7 +220,7 @@ pub fn summary(history: &History) -> Text {
     words::summary(servers, events, &seconds(end_us))
 }
 
-/// To the millisecond, if it is short.
+/// Times under ten seconds include milliseconds.
 fn seconds(us: u64) -> String {
     let whole = grouped(us / 1_000_000);
     match us {
@@ -235,8 +233,8 @@ fn seconds(us: u64) -> String {
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (offset, digit) in digits.chars().enumerate() {
+        if offset > 0 && (digits.len() - offset).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);

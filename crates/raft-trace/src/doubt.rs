@@ -1,6 +1,7 @@
-//! What a trace cannot decide. A doubt is no violation: it names the line in question, and what would decide it.
+//! Questions that a trace leaves open. A doubt is not a violation: it names the line in question and what would settle
+//! it.
 
-/// What is left open. Mostly it looks like a violation, and a correct server can write it too.
+/// Something that usually looks like a violation, but that a correct server can also write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Doubt {
     /// A restart lost a term or a vote, and nothing shows that another server had learned of it.

@@ -8,14 +8,14 @@ use crate::json::{self, Malformed, Value};
 use crate::native::read_servers;
 use crate::statement::{Fact, Statements};
 
-/// What the last line said of each server, by its number. Only what is new becomes a fact.
+/// Each server's state in its last line, by ID. Only changes become facts.
 #[derive(Debug, Default)]
-pub(crate) struct Etcd {
-    last: Vec<Option<Last>>,
+pub(crate) struct EtcdReader {
+    last: Vec<Option<Status>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Last {
+struct Status {
     is_loading: bool,
     role: Role,
     term: u64,
@@ -36,7 +36,7 @@ struct Fields<'a> {
     msg: Option<&'a [u8]>,
 }
 
-impl Etcd {
+impl EtcdReader {
     /// Reads the object `event` of a line. Returns false if it is something else.
     pub(crate) fn read(&mut self, event: &[u8], at_ns: i64, line: u32, to: &mut Statements) -> Result<bool, Malformed> {
         let mut fields = Fields::default();
@@ -56,7 +56,7 @@ impl Etcd {
         let Some(server) = fields.nid.as_deref().and_then(|name| to.server(name)) else {
             return Ok(false);
         };
-        let mut now = Last {
+        let mut now = Status {
             role: match fields.role.as_str() {
                 "StateFollower" => Role::Follower,
                 "StatePreCandidate" => Role::PreCandidate,
@@ -65,7 +65,7 @@ impl Etcd {
                 _ => Role::Unknown,
             },
             log: fields.log,
-            ..Last::default()
+            ..Status::default()
         };
         json::fields(fields.state, |key, value| match key {
             "term" => now.term = value.as_u64().unwrap_or_default(),
@@ -80,37 +80,37 @@ impl Etcd {
             voters: lists.next().unwrap_or_default(),
             old_voters: lists.next().unwrap_or_default(),
         };
-        let place = usize::from(server.0);
-        if self.last.len() <= place {
-            self.last.resize(place + 1, None);
+        let slot = usize::from(server.0);
+        if self.last.len() <= slot {
+            self.last.resize(slot + 1, None);
         }
-        let last = self.last[place].take();
+        let last = self.last[slot].take();
         let starts = last.as_ref().is_some_and(|last| last.is_loading);
         to.is_etcd = true;
         now.is_loading = fields.name == "InitState" || starts && fields.name == "ApplyConfChange";
         if now.is_loading {
-            self.last[place] = Some(now);
+            self.last[slot] = Some(now);
             return Ok(true);
         }
         if starts {
             to.facts.push(Fact::Started);
         }
         let last = last.filter(|_| !starts);
-        let is_new = |is_same: &dyn Fn(&Last) -> bool| last.as_ref().is_none_or(|last| !is_same(last));
-        let has_new_term = is_new(&|last: &Last| last.term == now.term);
-        if has_new_term || is_new(&|last: &Last| last.role == now.role) {
+        let is_new = |is_same: &dyn Fn(&Status) -> bool| last.as_ref().is_none_or(|last| !is_same(last));
+        let has_new_term = is_new(&|last: &Status| last.term == now.term);
+        if has_new_term || is_new(&|last: &Status| last.role == now.role) {
             to.facts.push(Fact::Role(now.role));
         }
         if has_new_term {
             to.facts.push(Fact::Term(now.term));
         }
-        if has_new_term || is_new(&|last: &Last| last.vote == now.vote) {
+        if has_new_term || is_new(&|last: &Status| last.vote == now.vote) {
             // The library numbers servers from 1.
             let vote = Some(&now.vote).filter(|vote| *vote != "0");
             let vote = vote.and_then(|name| to.server(name));
             to.facts.push(Fact::Vote(vote));
         }
-        let has_new_log = is_new(&|last: &Last| last.log == now.log);
+        let has_new_log = is_new(&|last: &Status| last.log == now.log);
         let mut log = Some(Fact::LastIndex(now.log)).filter(|_| has_new_log);
         if let Some(text) = fields.msg {
             let (message, is_self) = read_message(text, to)?;
@@ -130,14 +130,14 @@ impl Etcd {
             }
         }
         to.facts.extend(log);
-        if is_new(&|last: &Last| last.commit == now.commit) {
+        if is_new(&|last: &Status| last.commit == now.commit) {
             to.facts.push(Fact::Commit(now.commit));
         }
-        if now.members != Members::default() && is_new(&|last: &Last| last.members == now.members) {
+        if now.members != Members::default() && is_new(&|last: &Status| last.members == now.members) {
             let members = to.members(now.members.clone());
             to.facts.push(Fact::Members(members));
         }
-        self.last[place] = Some(now);
+        self.last[slot] = Some(now);
         to.end_record(at_ns, line, server);
         Ok(true)
     }
@@ -180,7 +180,7 @@ fn read_message(text: &[u8], to: &mut Statements) -> Result<(Message, bool), Mal
     })?;
     match message.kind {
         MessageKind::InstallSnapshot => {
-            // The library puts the snapshot's index in the place of the number of entries.
+            // The library stores the snapshot's index in the field for the number of entries.
             (message.index, message.index_term) = (Some(entries), None);
         }
         // Only the replies to these say whether they accept.

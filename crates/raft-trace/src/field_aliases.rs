@@ -1,10 +1,10 @@
-//! What other programs call the fields of a trace. These names are suggested, and not read: the meaning may differ.
+//! Other programs' names for a trace's fields. They are only suggested, never read, because their meaning may differ.
 
 use crate::json::{self, Value};
 use crate::native::letters;
 
-/// Each field, with its other names in lower case and without signs.
-const NAMES: [(&str, &str); 7] = [
+/// Each field with its aliases, in lower case and without punctuation.
+const ALIASES: [(&str, &str); 7] = [
     ("server", "node nodeid mynodeid serverid peer me id replica"),
     ("t", "hts at clock elapsed"),
     ("role", "state leadership leadershipstate status"),
@@ -14,13 +14,13 @@ const NAMES: [(&str, &str); 7] = [
     ("log", "logs entries lastidx lastindex lastlogindex"),
 ];
 
-/// So deep inside an object fields are looked for.
+/// How deeply nested a field may be.
 const DEPTH_MAX: u8 = 3;
 
 /// The field that a name probably means.
-pub(crate) fn meant(name: &str) -> Option<&'static str> {
+pub(crate) fn resolve(name: &str) -> Option<&'static str> {
     let name = letters(name);
-    let found = NAMES
+    let found = ALIASES
         .iter()
         .find(|(_, others)| others.split(' ').any(|other| other == name));
     found.map(|&(field, _)| field)
@@ -32,19 +32,14 @@ pub(crate) fn find(object: &[u8]) -> Option<String> {
     collect(object, "", DEPTH_MAX, &mut found);
     let first = |field: &str| Some(format!("{} → {field}", found.iter().find(|(it, _)| *it == field)?.1));
     first("server")?;
-    Some(
-        NAMES
-            .iter()
-            .filter_map(|(field, _)| first(field))
-            .collect::<Vec<_>>()
-            .join(", "),
-    )
+    let renames: Vec<String> = ALIASES.iter().filter_map(|(field, _)| first(field)).collect();
+    Some(renames.join(", "))
 }
 
 fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
     // The fields before a mistake are still worth a suggestion.
     let _ = json::fields(object, |key, value| match value {
         Value::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
-        _ => found.extend(meant(key).map(|field| (field, format!("{path}{key}")))),
+        _ => found.extend(resolve(key).map(|field| (field, format!("{path}{key}")))),
     });
 }

@@ -1,24 +1,24 @@
-//! Decides what an entry of term 0 at the start of a log is: a placeholder at index 0, as in most solutions of 6.5840, or
-//! entry 1, as in PySyncObj. The other indexes of the run tell.
+//! Decides whether a leading entry of term 0 is a placeholder at index 0, as in most 6.5840 solutions, or entry 1, as
+//! in PySyncObj. The run's other indexes are the evidence.
 
 use crate::history::{MessageKind, Role};
 use crate::order::Order;
-use crate::statement::{Entries, Fact, Stated, Statements};
+use crate::statement::{Entries, Fact, ReportedState, Statements};
 
 /// Whether these are all entries of a log, and the first one has term 0.
 pub(crate) fn has_term_0(from: &Statements, log: Entries) -> bool {
     log.after == 0 && from.term_in(log, 0) == Some(0)
 }
 
-/// Whether the entry is a placeholder; none if the run does not tell.
+/// Whether the entry is a placeholder, or `None` if the run does not show it.
 pub(crate) fn is_placeholder(from: &Statements, order: &Order) -> Option<bool> {
     // Each counts up for a placeholder, and down for entry 1. The program may have bugs, so no single line decides.
     let (mut proofs, mut hints) = (0_i64, 0_i64);
     let weigh = |placeholder_fits: bool, entry_fits: bool| i64::from(placeholder_fits) - i64::from(entry_fits);
     let mut matters = false;
-    let mut servers = vec![Stated::default(); from.servers.len()];
+    let mut servers = vec![ReportedState::default(); from.servers.len()];
     for record in order.iter().map(|&(record, _)| record as usize) {
-        let new = from.stated(record);
+        let new = from.reported(record);
         let known = &mut servers[usize::from(from.records[record].server.0)];
         let committed = new.commit.filter(|&index| index > known.commit.unwrap_or(0));
         (known.role, known.term) = (new.role.or(known.role), new.term.or(known.term));
@@ -35,7 +35,7 @@ pub(crate) fn is_placeholder(from: &Statements, order: &Order) -> Option<bool> {
             hints += ends_at(index);
             // A leader commits up to an entry of its own term. In term 0, there is no other entry to commit.
             if known.role == Some(Role::Leader) || known.term == Some(0) {
-                let is_own = |place| known.term.is_some() && from.term_in(log, place) == known.term;
+                let is_own = |offset| known.term.is_some() && from.term_in(log, offset) == known.term;
                 proofs += weigh(is_own(index), is_own(index - 1));
             }
         }

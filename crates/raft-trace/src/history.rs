@@ -5,43 +5,43 @@
 use crate::doubt::Doubt;
 use crate::log::Log;
 
-/// Replaying so many events takes less than a millisecond.
+/// Replaying this many events takes less than a millisecond.
 const EVENTS_PER_KEYFRAME: usize = 2_048;
 
-/// A server: its place in [`History::servers`].
+/// A server: its index in [`History::servers`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(pub u16);
 
-/// A log entry: its place in the table of all entries. Two entries can be equal, if the trace does not tell them apart.
+/// A log entry: its index in the table of all entries. Two entries can be equal, if the trace does not distinguish them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EntryId(pub u32);
 
-/// A message: its place in [`History::messages`].
+/// A message: its index in [`History::messages`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u32);
 
 /// What a trace says of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Its term; none: the trace does not tell.
+    /// The entry's term, if the trace reports it.
     pub term: Option<u64>,
-    /// Its content; empty: the trace does not tell.
+    /// The entry's content; empty if the trace does not report it.
     pub value: Box<str>,
 }
 
 /// The role of a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// The trace does not tell.
+    /// The trace does not say.
     #[default]
     Unknown,
-    /// It follows.
+    /// It replicates the leader's log.
     Follower,
     /// It asks whether it would win an election (PreVote).
     PreCandidate,
     /// It requests votes.
     Candidate,
-    /// It leads.
+    /// It has won an election.
     Leader,
     /// It has crashed or was stopped.
     Down,
@@ -50,7 +50,7 @@ pub enum Role {
 /// The voters of a cluster, as a server knows them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
-    /// The voters.
+    /// The current voters; in a joint configuration, the new ones.
     pub voters: Vec<ServerId>,
     /// In a joint configuration the old voters, whose majority is needed too.
     pub old_voters: Vec<ServerId>,
@@ -59,7 +59,7 @@ pub struct Members {
 /// What is known of a vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Vote {
-    /// The trace does not tell.
+    /// The trace does not say.
     #[default]
     Unknown,
     /// The server has not voted in its term.
@@ -71,21 +71,21 @@ pub enum Vote {
 /// A server at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Server {
-    /// Its role.
+    /// The last role that the trace reported or implied.
     pub role: Role,
-    /// Its current term; none: the trace does not tell.
+    /// Its current term, if the trace reports it.
     pub term: Option<u64>,
     /// Its vote in that term.
     pub vote: Vote,
-    /// The index of the last entry that it knows to be committed; none: the trace does not tell.
+    /// Its commit index, if the trace reports it.
     pub commit: Option<u64>,
     /// The index of the last entry that its snapshot replaces. The log can still have it.
     pub snapshot: u64,
-    /// Its log.
+    /// Its log, which may contain entries of unknown term or content.
     pub log: Log,
-    /// Its configuration: a place in [`History::members`].
+    /// Its configuration: an index in [`History::members`].
     pub members: Option<u32>,
-    /// The servers that its messages do not reach: a place for [`History::cut`].
+    /// The servers that its messages do not reach: an index for [`History::cut`].
     pub cut: Option<u32>,
 }
 
@@ -122,18 +122,18 @@ pub enum Change {
     Term(u64),
     Vote(Option<ServerId>),
     Commit(u64),
-    /// The log changed: a place in the table of these changes.
+    /// The log changed: an index in the table of these changes.
     Log(u32),
     /// The entries up to this index were replaced by a snapshot.
     Snapshot(u64),
-    /// A place in [`History::members`].
+    /// An index in [`History::members`].
     Members(u32),
-    /// The links from the server changed: a place for [`History::cut`].
+    /// The links from the server changed: an index for [`History::cut`].
     Cut(u32),
     Sent(MessageId),
     Received(MessageId),
     Lost(MessageId),
-    /// Something else, in the words of the trace: a place in the table of notes.
+    /// Something else, in the words of the trace: an index in the table of notes.
     Noted(u32),
 }
 
@@ -142,10 +142,10 @@ pub enum Change {
 pub struct LogChange {
     /// The last index that it keeps.
     pub keeps: u64,
-    /// The first index whose entry is gone or differs now; none if the change only appends, or tells more or less of the
-    /// same entries.
+    /// The first index whose entry was removed or replaced. `None` if the change only appends, or only changes how much
+    /// is known about the same entries.
     pub removes_from: Option<u64>,
-    /// Where the new entries stand in the table of written entries, and how many they are.
+    /// The range of the new entries in the table of written entries.
     start: u32,
     len: u32,
 }
@@ -167,7 +167,7 @@ pub enum MessageKind {
     Other,
 }
 
-/// A message between two servers. Fields that the trace does not tell are none.
+/// A message between two servers. Fields that the trace does not report are `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Message {
     /// What it is for.
@@ -176,10 +176,10 @@ pub struct Message {
     pub from: Option<ServerId>,
     /// The receiver.
     pub to: Option<ServerId>,
-    /// The term in it.
+    /// The term that the message carries.
     pub term: Option<u64>,
-    /// The index in it: of the entry before the new ones, of a candidate's last entry, of the last entry that a follower
-    /// has, or of the last entry in a snapshot.
+    /// Depending on the kind: the index before the new entries, the candidate's last index, the follower's last index,
+    /// or the snapshot's last index.
     pub index: Option<u64>,
     /// The term of the entry at that index.
     pub index_term: Option<u64>,
@@ -194,13 +194,13 @@ pub struct Message {
 /// A message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// The message.
+    /// The message's content.
     pub message: Message,
-    /// The event in which it was sent; none: only its arrival is in the trace.
+    /// The event in which it was sent, or `None` if only its arrival is in the trace.
     pub sent: Option<u32>,
-    /// The event in which it arrived or was lost. If the trace does not tell, some time after it was sent.
+    /// The event in which it arrived or was lost. If the trace does not say, some time after it was sent.
     pub ended: u32,
-    /// Whether it arrived. If not, it was lost, or the trace does not tell.
+    /// Whether it arrived. If not, it was lost, or the trace does not say.
     pub arrived: bool,
 }
 
@@ -221,12 +221,12 @@ pub struct History {
     pub(crate) keyframes: Vec<State>,
     /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
     pub(crate) sends_are_queued: bool,
-    /// Whether a server tells its vote when it starts.
+    /// Whether servers report their vote when they start.
     pub(crate) restates_votes: bool,
     /// The first line that was left out because a killed instance of its server seems to have written it.
-    pub(crate) stray_line: Option<u32>,
+    pub(crate) killed_instance_line: Option<u32>,
     /// The first line that is correct only if it installs a snapshot, which it does not say.
-    pub(crate) unsaid_snapshot_line: Option<u32>,
+    pub(crate) implicit_snapshot_line: Option<u32>,
     /// Why the logs are too uncertain to accuse a server.
     pub(crate) logs_in_doubt: Option<Doubt>,
 }
@@ -270,7 +270,7 @@ impl History {
         &self.entries[id.0 as usize]
     }
 
-    /// Whether two entries are equal, as far as the trace tells.
+    /// Whether two entries are equal, as far as the trace shows.
     #[must_use]
     pub fn are_same(&self, a: EntryId, b: EntryId) -> bool {
         if a == b {
@@ -284,8 +284,8 @@ impl History {
 
     /// How a log changed, and its new entries.
     #[must_use]
-    pub fn log_change(&self, place: u32) -> (LogChange, &[EntryId]) {
-        let change = self.log_changes[place as usize];
+    pub fn log_change(&self, slot: u32) -> (LogChange, &[EntryId]) {
+        let change = self.log_changes[slot as usize];
         (change, &self.written[change.start as usize..][..change.len as usize])
     }
 
@@ -303,14 +303,14 @@ impl History {
 
     /// The servers to which the links from a server are cut.
     #[must_use]
-    pub fn cut(&self, place: u32) -> &[ServerId] {
-        self.cuts.get(place as usize).map_or(&[], Vec::as_slice)
+    pub fn cut(&self, slot: u32) -> &[ServerId] {
+        self.cuts.get(slot as usize).map_or(&[], Vec::as_slice)
     }
 
     /// What a line said of an event in its own words.
     #[must_use]
-    pub fn note(&self, place: u32) -> &str {
-        self.notes.get(place as usize).map_or("", String::as_str)
+    pub fn note(&self, slot: u32) -> &str {
+        self.notes.get(slot as usize).map_or("", String::as_str)
     }
 
     /// How many events have happened at a time, that time included.
@@ -319,7 +319,7 @@ impl History {
         self.events.partition_point(|event| event.at_us <= at_us)
     }
 
-    /// The cluster after so many events.
+    /// The cluster after `position` events.
     #[must_use]
     pub fn state(&self, position: usize) -> State {
         let position = position.min(self.events.len());
@@ -335,14 +335,13 @@ impl History {
     /// About how many bytes the history takes.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
-        let vec = |len: usize, size: usize| len * size;
-        vec(self.events.capacity(), size_of::<Event>())
-            + vec(self.changes.capacity(), size_of::<Change>())
-            + vec(self.entries.capacity(), size_of::<Entry>())
-            + vec(self.log_changes.capacity(), size_of::<LogChange>())
-            + vec(self.written.capacity(), size_of::<EntryId>())
-            + vec(self.messages.capacity(), size_of::<Flight>())
-            + vec(self.keyframes.len() * self.servers.len(), size_of::<Server>())
+        self.events.capacity() * size_of::<Event>()
+            + self.changes.capacity() * size_of::<Change>()
+            + self.entries.capacity() * size_of::<Entry>()
+            + self.log_changes.capacity() * size_of::<LogChange>()
+            + self.written.capacity() * size_of::<EntryId>()
+            + self.messages.capacity() * size_of::<Flight>()
+            + self.keyframes.len() * self.servers.len() * size_of::<Server>()
     }
 }
 
@@ -371,9 +370,8 @@ impl History {
     pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
         let mut replaced = old.iter_from(keeps + 1);
         let removes_from = replaced.find_map(|(index, old)| {
-            let new = usize::try_from(index - keeps - 1)
-                .ok()
-                .and_then(|place| entries.get(place));
+            let offset = usize::try_from(index - keeps - 1).ok();
+            let new = offset.and_then(|offset| entries.get(offset));
             new.is_none_or(|&new| !self.are_same(old, new)).then_some(index)
         });
         let start = self.written.len() as u32;
@@ -438,14 +436,12 @@ impl State {
 
     /// The messages that have been sent and have not arrived.
     pub fn in_flight<'a>(&'a self, history: &'a History) -> impl Iterator<Item = (MessageId, &'a Flight)> {
-        let flights = self
-            .sent
-            .iter()
-            .filter_map(|&id| Some((id, history.messages.get(id.0 as usize)?)));
+        let flight = |&id: &MessageId| Some((id, history.messages.get(id.0 as usize)?));
+        let flights = self.sent.iter().filter_map(flight);
         flights.filter(|(_, flight)| flight.ended as usize >= self.position)
     }
 
-    /// Carries out the next event. Returns whether there was one.
+    /// Applies the next event. Returns whether there was one.
     pub fn advance(&mut self, history: &History) -> bool {
         let Some(event) = history.events.get(self.position) else {
             return false;
@@ -457,7 +453,7 @@ impl State {
         true
     }
 
-    /// Carries out one change of a server.
+    /// Applies one change of a server.
     pub(crate) fn apply(&mut self, on: ServerId, change: Change, history: &History) {
         let server = &mut self.servers[usize::from(on.0)];
         match change {
@@ -466,8 +462,8 @@ impl State {
             Change::Term(term) => server.term = Some(term),
             Change::Vote(vote) => server.vote = vote.map_or(Vote::None, Vote::For),
             Change::Commit(index) => server.commit = Some(index),
-            Change::Log(place) => {
-                let (change, entries) = history.log_change(place);
+            Change::Log(slot) => {
+                let (change, entries) = history.log_change(slot);
                 if change.keeps < server.log.base() {
                     server.log.reset(change.keeps);
                 }
@@ -482,8 +478,8 @@ impl State {
                     server.log.begin_after(index);
                 }
             }
-            Change::Members(place) => server.members = Some(place),
-            Change::Cut(place) => server.cut = Some(place),
+            Change::Members(slot) => server.members = Some(slot),
+            Change::Cut(slot) => server.cut = Some(slot),
             Change::Sent(message) => self.sent.push(message),
             Change::Received(_) | Change::Lost(_) | Change::Noted(_) => (),
         }

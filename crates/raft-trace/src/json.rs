@@ -1,7 +1,7 @@
 //! Reads one line of JSON without copying it.
 //!
-//! A trace has a million short lines, of which the reader needs a few fields each. Nested values stay text until somebody
-//! asks for their parts. That takes less than half the time that `serde_json` needs for its `Value`: 92 MB a second instead
+//! A trace has a million short lines, of which the reader needs a few fields each. Nested values stay text until their
+//! parts are needed. That takes less than half the time that `serde_json` needs for its `Value`: 92 MB a second instead
 //! of 40.
 
 use std::borrow::Cow;
@@ -28,7 +28,7 @@ pub(crate) enum Value<'a> {
     Object(&'a [u8]),
 }
 
-/// Terms and indexes are lower, so that it is safe to count on from them.
+/// Terms and indexes must be lower, so that incrementing them cannot overflow.
 const NUMBER_MAX: u64 = 1 << 62;
 
 impl Value<'_> {
@@ -70,7 +70,7 @@ pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, Value<'a>)) 
     let mut scanner = Scanner { text, at: 0 };
     scanner.expect(b'{')?;
     loop {
-        // Also after a comma, which a loop around `printf` leaves there.
+        // A trailing comma is allowed, because a `printf` loop leaves one.
         if scanner.next_is(b'}') {
             return Ok(scanner.at);
         }
@@ -112,10 +112,10 @@ pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
     Ok((scanner.string()?, scanner.at))
 }
 
-/// Values that lie deeper stay as they are written.
+/// More deeply nested values are left as written.
 const DEPTH_MAX: u8 = 8;
 
-/// One text for equal values, whatever their spaces and the order of their fields.
+/// A canonical text for a value, independent of whitespace and field order.
 pub(crate) fn canonical(value: &Value<'_>, depth: u8) -> String {
     let mut parts = Vec::new();
     let inner = |value| canonical(&value, depth + 1);
@@ -206,7 +206,7 @@ impl<'a> Scanner<'a> {
         Value::Number(std::str::from_utf8(&self.text[start..self.at]).unwrap_or_default())
     }
 
-    /// The text of a list or an object. What is inside is looked at only when somebody asks for it.
+    /// The text of a list or an object. Its content is parsed only on demand.
     fn nested(&mut self) -> Result<&'a [u8], Malformed> {
         let start = self.at;
         let mut depth = 0_usize;
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_is_cut_off_is_told_from_one_that_is_wrong() {
+    fn truncated_differs_from_malformed() {
         let whole = r#"{"a":1,"b":[true,{"c":"d\""}],"e":null}"#;
         for end in 0..whole.len() {
             assert_eq!(read(&whole[..end]), Err(Malformed::CutOff), "{}", &whole[..end]);
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_may_be_written_as_text_or_with_a_fraction() {
+    fn numbers_as_strings_or_decimals() {
         for (value, expected) in [
             (Value::Number("7"), Some(7)),
             (Value::Number("7.0"), Some(7)),

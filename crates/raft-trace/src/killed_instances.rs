@@ -4,43 +4,41 @@
 //! can still time out: it then writes a candidacy with the log and the commit index that it had.
 
 use crate::history::{Role, ServerId};
-use crate::statement::{Stated, Statements};
+use crate::statement::{ReportedState, Statements};
 
-/// So many earlier instances of each server are remembered.
+/// How many earlier instances of each server are remembered.
 const KILLED_MAX: usize = 16;
-/// A candidacy is compared with so many lines that its server writes next.
-const AHEAD_MAX: usize = 16;
+/// How many of a server's following lines a candidacy is compared with.
+const LOOKAHEAD_MAX: usize = 16;
 
 /// For each record, whether it continues a killed instance and contradicts the running one.
 pub(crate) fn find(from: &Statements) -> Vec<bool> {
-    let mut is_stray = vec![false; from.records.len()];
+    let mut is_from_killed = vec![false; from.records.len()];
     let mut by_server = vec![Vec::new(); from.servers.len()];
-    for (place, record) in from.records.iter().enumerate() {
-        by_server[usize::from(record.server.0)].push(place);
+    for (position, record) in from.records.iter().enumerate() {
+        by_server[usize::from(record.server.0)].push(position);
     }
     for (server, records) in (0..).map(ServerId).zip(by_server) {
-        let mut running = Stated::default();
-        let mut killed: Vec<Stated> = Vec::new();
-        for (place, &record) in records.iter().enumerate() {
-            let line = from.stated(record);
+        let mut running = ReportedState::default();
+        let mut killed: Vec<ReportedState> = Vec::new();
+        for (position, &record) in records.iter().enumerate() {
+            let line = from.reported(record);
             if line.starts {
                 killed.truncate(KILLED_MAX - 1);
                 killed.insert(0, std::mem::take(&mut running));
             }
             running.stops |= line.stops;
-            if !is_whole(&line) {
+            if !has_full_state(&line) {
                 continue;
             }
             if line.role == Some(Role::Candidate) && !line.starts && !killed.is_empty() {
-                let later = records[place + 1..]
-                    .iter()
-                    .take(AHEAD_MAX)
-                    .map(|&next| from.stated(next));
-                let later: Vec<Stated> = later.take_while(|next| !next.starts).filter(is_whole).collect();
+                let later = records[position + 1..].iter().take(LOOKAHEAD_MAX);
+                let later = later.map(|&next| from.reported(next));
+                let later: Vec<ReportedState> = later.take_while(|next| !next.starts).filter(has_full_state).collect();
                 let next = later
                     .iter()
                     .find(|next| next.role != line.role || goes_back(&line, next));
-                let has_other_log = is_whole(&running) && !have_same_log(from, &running, &line);
+                let has_other_log = has_full_state(&running) && !have_same_log(from, &running, &line);
                 let cannot_be_running =
                     has_other_log || goes_back(&running, &line) || next.is_some_and(|next| goes_back(&line, next));
                 let votes_twice = later.iter().chain([&running]).any(|other| {
@@ -48,32 +46,32 @@ pub(crate) fn find(from: &Statements) -> Vec<bool> {
                     is_follower && other.vote.flatten().is_some_and(|vote| vote != server)
                 });
                 let is_odd = votes_twice || running.role == Some(Role::Leader);
-                is_stray[record] = killed.iter().any(|old| {
+                is_from_killed[record] = killed.iter().any(|old| {
                     let continues =
                         old.commit == line.commit && old.term <= line.term && have_same_log(from, old, &line);
-                    // An instance that has announced its end is no excuse for what a bug could explain too.
+                    // An instance that reported its own stop cannot excuse what a bug would also explain.
                     let times_out = !old.stops && old.term.map(|term| term + 1) == line.term;
                     continues && (cannot_be_running || is_odd && times_out)
                 });
             }
-            if !is_stray[record] {
+            if !is_from_killed[record] {
                 running = line;
             }
         }
     }
-    is_stray
+    is_from_killed
 }
 
-/// Only a line with the whole state tells one instance from another.
-fn is_whole(line: &Stated) -> bool {
+/// Only a line with the full state can distinguish two instances.
+fn has_full_state(line: &ReportedState) -> bool {
     line.term.is_some() && line.commit.is_some() && line.log.is_some()
 }
 
-fn goes_back(earlier: &Stated, later: &Stated) -> bool {
+fn goes_back(earlier: &ReportedState, later: &ReportedState) -> bool {
     later.term < earlier.term || later.commit < earlier.commit
 }
 
-fn have_same_log(from: &Statements, one: &Stated, other: &Stated) -> bool {
-    let log = |line: &Stated| line.log.map(|log| (log.after, from.items_of(log)));
+fn have_same_log(from: &Statements, one: &ReportedState, other: &ReportedState) -> bool {
+    let log = |line: &ReportedState| line.log.map(|log| (log.after, from.items_of(log)));
     log(one) == log(other)
 }

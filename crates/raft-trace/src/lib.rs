@@ -7,10 +7,12 @@ mod decode;
 pub mod describe;
 mod doubt;
 mod etcd;
+mod field_aliases;
 mod file;
 mod first_entry;
 mod history;
 mod json;
+mod killed_instances;
 mod lines;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod link;
@@ -18,14 +20,12 @@ mod log;
 mod native;
 mod objects;
 mod order;
-mod other_names;
 mod reader;
 mod report;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod run;
 mod runs;
 mod statement;
-mod strays;
 mod time;
 
 pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};

@@ -1,4 +1,5 @@
-//! Cuts a text into lines, whatever their ends are, and removes colours. JSON that is spread over lines becomes one.
+//! Splits text into lines with any line ending, and strips colour codes. JSON spread over several lines is joined into
+//! one.
 
 use std::borrow::Cow;
 use std::mem;
@@ -6,7 +7,7 @@ use std::mem;
 const ESCAPE: u8 = 0x1b;
 
 /// Receives each line that is not empty, with its number.
-type Out<'a> = &'a mut dyn FnMut(&[u8], u32);
+type LineSink<'a> = &'a mut dyn FnMut(&[u8], u32);
 
 #[derive(Debug, Default)]
 pub(crate) struct Lines {
@@ -17,19 +18,19 @@ pub(crate) struct Lines {
     /// In a file with line feeds, editors do not count a carriage return as the end of a line.
     has_line_feeds: bool,
     follows_return: bool,
-    open: Option<Open>,
+    open: Option<OpenObject>,
 }
 
-/// A JSON object that goes on in the next line.
+/// A JSON object that continues on the next line.
 #[derive(Debug)]
-struct Open {
+struct OpenObject {
     text: Vec<u8>,
     line: u32,
     depth: i64,
 }
 
 impl Lines {
-    pub(crate) fn push(&mut self, mut bytes: &[u8], out: Out<'_>) {
+    pub(crate) fn push(&mut self, mut bytes: &[u8], out: LineSink<'_>) {
         while let Some(end) = bytes
             .iter()
             .position(|&byte| byte == b'\n' || byte == b'\r' && !self.has_line_feeds)
@@ -49,7 +50,7 @@ impl Lines {
         self.rest.extend_from_slice(bytes);
     }
 
-    pub(crate) fn finish(&mut self, out: Out<'_>) {
+    pub(crate) fn finish(&mut self, out: LineSink<'_>) {
         let rest = mem::take(&mut self.rest);
         if !rest.is_empty() {
             self.end_line(&rest, out);
@@ -59,30 +60,30 @@ impl Lines {
         }
     }
 
-    fn end_line(&mut self, line: &[u8], out: Out<'_>) {
+    fn end_line(&mut self, line: &[u8], out: LineSink<'_>) {
         self.count = self.count.saturating_add(1);
         let line = without_colours(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
         let line = line.trim_ascii();
         if let Some(mut open) = self.open.take() {
-            let goes_on = open.goes_on_with(line);
-            if goes_on {
+            let continues = open.continues_with(line);
+            if continues {
                 open.text.push(b'\n');
                 open.text.extend_from_slice(line);
                 open.depth += depth(line);
             }
-            if goes_on && open.depth > 0 {
+            if continues && open.depth > 0 {
                 self.open = Some(open);
             } else {
                 out(&open.text, open.line);
             }
-            if goes_on {
+            if continues {
                 return;
             }
         }
         match line.last() {
             None => (),
             Some(b'{' | b'[' | b',') if depth(line) > 0 => {
-                self.open = Some(Open {
+                self.open = Some(OpenObject {
                     text: line.to_vec(),
                     line: self.count,
                     depth: depth(line),
@@ -93,9 +94,9 @@ impl Lines {
     }
 }
 
-impl Open {
+impl OpenObject {
     /// A line that was cut off must not swallow the next ones.
-    fn goes_on_with(&self, line: &[u8]) -> bool {
+    fn continues_with(&self, line: &[u8]) -> bool {
         let text = self.text.trim_ascii_end();
         match line.first() {
             None | Some(b'"' | b'}' | b']') => true,

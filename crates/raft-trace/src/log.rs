@@ -37,8 +37,8 @@ impl Log {
     /// The entry at an index.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<EntryId> {
-        let place = usize::try_from(index.checked_sub(self.base + 1)?).ok()?;
-        self.chunks.get(place / CHUNK)?.get(place % CHUNK).copied()
+        let offset = usize::try_from(index.checked_sub(self.base + 1)?).ok()?;
+        self.chunks.get(offset / CHUNK)?.get(offset % CHUNK).copied()
     }
 
     /// The entries from an index on, each with its index.
@@ -87,9 +87,9 @@ impl Log {
 mod tests {
     use super::*;
 
-    /// Beside a plain vector, with lengths around the size of a chunk.
+    /// Compares with a plain vector, at lengths around the chunk size.
     #[test]
-    fn a_log_is_like_a_vector() {
+    fn log_matches_a_vector() {
         let mut log = Log::default();
         let mut plain: Vec<u32> = Vec::new();
         let mut copies = Vec::new();
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_after_a_snapshot_begins_later() {
+    fn log_starts_after_snapshot() {
         let mut log = Log::default();
         log.push(EntryId(1));
         log.reset(10);

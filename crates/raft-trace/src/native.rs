@@ -22,7 +22,7 @@ pub(crate) enum Line {
     Unread(Problem),
 }
 
-/// The fields of a line. Its order does not matter.
+/// A line's fields, in any order.
 #[derive(Default)]
 struct Fields<'a> {
     at_ns: Option<i64>,
@@ -71,11 +71,7 @@ pub(crate) fn read(
         }
     })?;
     let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
-    let has_wrong_time = || {
-        ["t", "ms", "us", "ns"]
-            .iter()
-            .any(|field| unread.contains(&wrong(field)))
-    };
+    let has_wrong_time = || ["t", "ms", "us", "ns"].iter().any(|it| unread.contains(&wrong(it)));
     let line = match (fields.server.as_ref().map(Value::as_name), at_ns) {
         (None, _) => fields
             .end
@@ -89,7 +85,7 @@ pub(crate) fn read(
             None => Line::Unread(Problem::TooManyServers),
             Some(server) => {
                 unread.extend(fields.other_unit.map(Problem::OtherUnit));
-                fields.state(server, to, unread);
+                fields.add_facts(server, to, unread);
                 to.end_record(at_ns, line, server);
                 Line::Statement(run)
             }
@@ -103,7 +99,7 @@ fn wrong(field: &str) -> Problem {
 }
 
 impl<'a> Fields<'a> {
-    /// None: there is no such field. False: it has no value that can be read.
+    /// Returns `None` for an unknown field and `Some(false)` for an unreadable value.
     fn set(&mut self, key: &str, value: Value<'a>) -> Option<bool> {
         fn put<T>(field: &mut Option<T>, value: Option<T>) -> Option<bool> {
             if value.is_some() {
@@ -117,6 +113,7 @@ impl<'a> Fields<'a> {
             _ => None,
         };
         let name = |value: &Value<'a>| value.as_name().map(str::to_string);
+        let is_list = matches!(value, Value::List(_));
         match &*lower_case(key) {
             "t" => {
                 let (at_ns, unit) = time::in_any_unit(&value).unzip();
@@ -135,18 +132,12 @@ impl<'a> Fields<'a> {
             "term" => put(&mut self.term, value.as_u64()),
             "vote" => put(&mut self.vote, Some(value)),
             "commit" => put(&mut self.commit, value.as_u64()),
-            "log" => put(
-                &mut self.log,
-                Some(value).filter(|value| matches!(value, Value::List(_)) || value.as_u64().is_some()),
-            ),
+            "log" => put(&mut self.log, (is_list || value.as_u64().is_some()).then_some(value)),
             "after" => put(&mut self.after, value.as_u64()),
             "snapshot" => put(&mut self.snapshot, value.as_u64()),
             "members" => put(&mut self.members, Some(value)),
             "old_members" => put(&mut self.old_members, Some(value)),
-            "cut" => put(
-                &mut self.cut,
-                Some(value).filter(|value| matches!(value, Value::List(_))),
-            ),
+            "cut" => put(&mut self.cut, is_list.then_some(value)),
             "send" => put(&mut self.send, object(&value)),
             "receive" => put(&mut self.receive, object(&value)),
             "lose" => put(&mut self.lose, object(&value)),
@@ -155,7 +146,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Adds what the line says, in the order in which it happens.
-    fn state(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
+    fn add_facts(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
             Some("start" | "restart") => to.facts.push(Fact::Started),
             Some("crash" | "stop") => to.facts.push(Fact::Stopped),
@@ -216,7 +207,7 @@ impl<'a> Fields<'a> {
     }
 }
 
-/// `null`, an empty text and -1 stand for nobody. Servers can be numbered from zero.
+/// `null`, an empty string and -1 mean no vote. Zero does not, because servers can be numbered from it.
 fn is_nobody(vote: &Value<'_>) -> bool {
     *vote == Value::Null || matches!(vote.as_name(), Some("" | "-1"))
 }
@@ -391,7 +382,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn kinds_of_messages_are_known_by_all_usual_names() {
+    fn message_kinds_have_aliases() {
         for (names, expected) in [
             (
                 "RequestVote requestVoteArgs request_vote vote",
@@ -417,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_may_lack_everything_but_time_and_server() {
+    fn line_needs_only_time_and_server() {
         let line = |text: &str| {
             let (mut to, mut unread) = (Statements::default(), Vec::new());
             let (line, _) = read(text.as_bytes(), None, 1, &mut to, &mut unread).unwrap();

@@ -2,31 +2,31 @@
 
 use std::mem;
 
-use crate::etcd::Etcd;
+use crate::etcd::EtcdReader;
 use crate::json::{self, Malformed, Value};
 use crate::native::{self, Line};
 use crate::reader::{Problem, Skipped};
-use crate::runs::Marks;
+use crate::runs::RunMarkers;
 use crate::statement::Statements;
-use crate::{other_names, time};
+use crate::{field_aliases, time};
 
-/// For each kind of problem, so many of its lines are named.
+/// How many lines are listed for each kind of problem.
 const NAMED_MAX: usize = 5;
-/// So many kinds of problems are told apart. A file of something else can have any number of unknown fields.
+/// How many kinds of problems are distinguished. A file in another format can have any number of unknown fields.
 const PROBLEMS_MAX: usize = 50;
-/// Events are looked for inside so many other objects.
+/// How deeply events may be nested in other objects.
 const WRAPPERS_MAX: u8 = 3;
-/// The name of the first field of an event ends within so many bytes.
+/// An event's first field name ends within this many bytes.
 const FIELD_LEN_MAX: usize = 32;
 
 #[derive(Debug, Default)]
 pub(crate) struct Objects {
     pub(crate) statements: Statements,
-    pub(crate) marks: Marks,
+    pub(crate) marks: RunMarkers,
     pub(crate) skipped: Vec<Skipped>,
     /// One for each run, because tests can write in turns.
-    etcd: Vec<Etcd>,
-    /// The fields of the current object that say nothing.
+    etcd: Vec<EtcdReader>,
+    /// The current object's unreadable fields.
     unread: Vec<Problem>,
 }
 
@@ -41,92 +41,82 @@ struct Origin {
 
 impl Objects {
     pub(crate) fn read_line(&mut self, text: &[u8], line: u32) {
-        self.read_text(
-            text,
-            Origin {
-                line,
-                ..Origin::default()
-            },
-        );
+        let (wrappers, at_ns) = (0, None);
+        self.read_text(text, Origin { line, wrappers, at_ns });
     }
 
-    fn read_text(&mut self, text: &[u8], mut place: Origin) {
+    fn read_text(&mut self, text: &[u8], mut origin: Origin) {
         if object_start(text).is_none() {
-            if !self.read_quoted(text, place) {
-                self.read_other_output(&String::from_utf8_lossy(text), place.line);
+            if !self.read_quoted(text, origin) {
+                self.read_other_output(&String::from_utf8_lossy(text), origin.line);
             }
             return;
         }
         if str::from_utf8(text).is_err_and(|error| error.error_len().is_some()) {
-            self.skip(Problem::NotUtf8, place.line);
+            self.skip(Problem::NotUtf8, origin.line);
         }
         let (mut at, mut counted, mut is_torn) = (0, 0, false);
         while let Some(start) = object_start(&text[at..]).map(|start| at + start) {
-            place.at_ns = time::logged(&text[at..start]).or(place.at_ns);
-            place.line = place
+            origin.at_ns = time::logged(&text[at..start]).or(origin.at_ns);
+            origin.line = origin
                 .line
                 .saturating_add(line_feeds(&text[mem::replace(&mut counted, start)..start]));
             let facts = self.statements.facts.len();
-            let len = self.read_object(&text[start..], place).or_else(|mistake| {
+            let len = self.read_object(&text[start..], origin).or_else(|error| {
                 // What the object says before the mistake does not count.
                 self.statements.facts.truncate(facts);
-                match mistake {
-                    Malformed::CutOff => self.skip(Problem::CutOff, place.line),
-                    Malformed::At(_) => self.skip(Problem::Malformed, place.line),
+                match error {
+                    Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
+                    Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
                 }
-                // Once in a line, because each attempt can read to its end.
-                json::len(&text[start..]).or_else(|mistake| match mem::replace(&mut is_torn, true) {
-                    false => torn_len(&text[start..]).ok_or(mistake),
-                    true => Err(mistake),
+                // Only once per line, because each attempt may scan to the end of it.
+                json::len(&text[start..]).or_else(|error| match mem::replace(&mut is_torn, true) {
+                    false => torn_len(&text[start..]).ok_or(error),
+                    true => Err(error),
                 })
             });
             at = match len {
                 Ok(len) => start + len,
                 // The lines after a broken one may be whole.
-                Err(_) if place.wrappers == 0 => return self.read_singly(&text[start..], place),
+                Err(_) if origin.wrappers == 0 => return self.read_singly(&text[start..], origin),
                 Err(_) => return,
             };
         }
     }
 
     /// Reads events that a logger has put in quotation marks, as in `msg="{\"t\":…}"`. Returns whether there are any.
-    fn read_quoted(&mut self, mut text: &[u8], mut place: Origin) -> bool {
+    fn read_quoted(&mut self, mut text: &[u8], mut origin: Origin) -> bool {
         let mut has_events = false;
-        place.wrappers += 1;
-        while place.wrappers <= WRAPPERS_MAX
+        origin.wrappers += 1;
+        while origin.wrappers <= WRAPPERS_MAX
             && let Some(start) = find(text, br#""{\""#)
         {
             has_events = true;
             let Ok((inner, len)) = json::string(&text[start..]) else {
-                self.skip(Problem::CutOff, place.line);
+                self.skip(Problem::CutOff, origin.line);
                 break;
             };
-            place.at_ns = time::logged(&text[..start]).or(place.at_ns);
-            self.read_text(inner.as_bytes().trim_ascii(), place);
+            origin.at_ns = time::logged(&text[..start]).or(origin.at_ns);
+            self.read_text(inner.as_bytes().trim_ascii(), origin);
             text = &text[start + len..];
         }
         has_events
     }
 
-    fn read_singly(&mut self, text: &[u8], place: Origin) {
-        for (text, line) in text.split(|&byte| byte == b'\n').zip(place.line..=u32::MAX).skip(1) {
+    fn read_singly(&mut self, text: &[u8], origin: Origin) {
+        for (text, line) in text.split(|&byte| byte == b'\n').zip(origin.line..=u32::MAX).skip(1) {
             self.read_line(text, line);
         }
     }
 
     /// Reads the object at the start of a text, and returns its length.
-    fn read_object(&mut self, text: &[u8], place: Origin) -> Result<usize, Malformed> {
+    fn read_object(&mut self, text: &[u8], origin: Origin) -> Result<usize, Malformed> {
         let (records, facts) = (self.statements.records.len(), self.statements.facts.len());
         self.unread.clear();
-        let (line, len) = match self
-            .statements
-            .is_etcd
-            .then(|| self.read_etcd(text, place))
-            .transpose()?
-            .flatten()
-        {
+        let etcd_len = self.statements.is_etcd.then(|| self.read_etcd(text, origin));
+        let (line, len) = match etcd_len.transpose()?.flatten() {
             Some(len) => (Line::Statement(None), len),
-            None => native::read(text, place.at_ns, place.line, &mut self.statements, &mut self.unread)?,
+            None => native::read(text, origin.at_ns, origin.line, &mut self.statements, &mut self.unread)?,
         };
         match line {
             Line::Statement(run) => {
@@ -136,28 +126,28 @@ impl Objects {
                 if self.marks.has_ended() {
                     self.statements.records.truncate(records);
                     self.statements.facts.truncate(facts);
-                    self.skip(Problem::AfterEnd, place.line);
+                    self.skip(Problem::AfterEnd, origin.line);
                 }
                 for problem in mem::take(&mut self.unread) {
-                    self.skip(problem, place.line);
+                    self.skip(problem, origin.line);
                 }
             }
             Line::Run(name) => {
                 self.marks.begin(records, &name);
                 let unread = mem::take(&mut self.unread);
-                if !unread.is_empty() && !self.read_wrapped(text, place)? {
+                if !unread.is_empty() && !self.read_wrapped(text, origin)? {
                     for problem in unread {
-                        self.skip(problem, place.line);
+                        self.skip(problem, origin.line);
                     }
                 }
             }
             Line::End(name) => self.marks.end(&name),
-            Line::Unread(problem) => self.skip(problem, place.line),
+            Line::Unread(problem) => self.skip(problem, origin.line),
             Line::Foreign(at_ns) => {
-                let place = Origin { at_ns, ..place };
-                if self.read_etcd(text, place)?.is_none() && !self.read_wrapped(text, place)? {
-                    let problem = other_names::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
-                    self.skip(problem, place.line);
+                let origin = Origin { at_ns, ..origin };
+                if self.read_etcd(text, origin)?.is_none() && !self.read_wrapped(text, origin)? {
+                    let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
+                    self.skip(problem, origin.line);
                 }
             }
         }
@@ -165,8 +155,8 @@ impl Objects {
     }
 
     /// Returns the length of the object, if it is one of etcd's.
-    fn read_etcd(&mut self, text: &[u8], place: Origin) -> Result<Option<usize>, Malformed> {
-        let (mut event, mut at_ns) = (None, place.at_ns);
+    fn read_etcd(&mut self, text: &[u8], origin: Origin) -> Result<Option<usize>, Malformed> {
+        let (mut event, mut at_ns) = (None, origin.at_ns);
         let len = json::fields(text, |key, value| match (key, value) {
             ("event", Value::Object(text)) => event = Some(text),
             ("nid", _) => event = event.or(Some(text)),
@@ -177,13 +167,13 @@ impl Objects {
             return Ok(None);
         };
         let run = self.marks.current().map_or(0, |run| run + 1);
-        self.etcd.resize_with(self.etcd.len().max(run + 1), Etcd::default);
-        let is_read = self.etcd[run].read(event, at_ns, place.line, &mut self.statements)?;
+        self.etcd.resize_with(self.etcd.len().max(run + 1), EtcdReader::default);
+        let is_read = self.etcd[run].read(event, at_ns, origin.line, &mut self.statements)?;
         Ok(is_read.then_some(len))
     }
 
     /// Reads events inside another object: `{"events":[…]}`, Docker's log files, `go test -json`. Returns whether it has any.
-    fn read_wrapped(&mut self, text: &[u8], place: Origin) -> Result<bool, Malformed> {
+    fn read_wrapped(&mut self, text: &[u8], origin: Origin) -> Result<bool, Malformed> {
         let mut has_events = false;
         json::fields(text, |_, value| {
             let (inner, offset) = match &value {
@@ -195,17 +185,11 @@ impl Objects {
             let is_ours = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "]
                 .into_iter()
                 .any(has);
-            if is_ours && place.wrappers < WRAPPERS_MAX {
+            if is_ours && origin.wrappers < WRAPPERS_MAX {
                 has_events = true;
-                let line = place.line.saturating_add(line_feeds(&text[..offset]));
-                self.read_text(
-                    inner.trim_ascii(),
-                    Origin {
-                        line,
-                        wrappers: place.wrappers + 1,
-                        ..place
-                    },
-                );
+                let line = origin.line.saturating_add(line_feeds(&text[..offset]));
+                let (wrappers, at_ns) = (origin.wrappers + 1, origin.at_ns);
+                self.read_text(inner.trim_ascii(), Origin { line, wrappers, at_ns });
             }
         })?;
         Ok(has_events)
@@ -219,7 +203,7 @@ impl Objects {
             Some(("CONT" | "NAME", name)) => self.marks.resume(record, name.trim()),
             Some(("PAUSE", _)) => (),
             _ if text.starts_with("Test (") => self.marks.begin(record, text.trim_end_matches([' ', '.'])),
-            // What stands around the items of an array.
+            // The punctuation around the items of an array.
             _ if text.bytes().all(|byte| b"[], ".contains(&byte)) => (),
             _ if text.contains("{'") || text.contains("{“") => self.skip(Problem::OtherQuotes, line),
             _ if text == "{" => self.skip(Problem::CutOff, line),
@@ -260,7 +244,7 @@ fn object_start(text: &[u8]) -> Option<usize> {
     (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
 }
 
-/// A program that is killed leaves half a line, and its next line goes on there. That begins with the same field.
+/// A killed program leaves half a line, and its next line continues right there, starting with the same field.
 fn torn_len(text: &[u8]) -> Option<usize> {
     let line = text.split(|&byte| byte == b'\n').next()?;
     let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;

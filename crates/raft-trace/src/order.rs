@@ -11,14 +11,14 @@ use crate::statement::{Fact, Record, Statements};
 /// The records of a run in order, each with its time in microseconds since the first.
 pub(crate) type Order = Vec<(u32, u64)>;
 
-/// A line can be written so much later than its time says.
+/// How much later than its timestamp a line may be written.
 const LATE_NS: i64 = 100_000_000;
 
-/// So many steps back show that the lines of one server are reversed, whatever those of the others are.
+/// This many backward steps show that one server's lines are reversed, whatever the order of the others.
 const BACKWARDS_MIN: u64 = 8;
 
-/// If the newest line comes first, the first line that is older than the one before it. A clock that is set back, or
-/// begins anew in a restart, still goes forward most of the time.
+/// If the file is in reverse order, returns the first line that is older than its predecessor. A clock that is set back
+/// or reset by a restart still moves forward most of the time.
 pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
     #[derive(Clone, Default)]
     struct Clock {
@@ -28,17 +28,17 @@ pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
         first_fall: Option<u32>,
     }
     let mut clocks = vec![Clock::default(); statements.servers.len()];
-    for (place, record) in statements.records.iter().enumerate() {
+    for (position, record) in statements.records.iter().enumerate() {
         let clock = &mut clocks[usize::from(record.server.0)];
         let before = clock.at_ns.replace(record.at_ns).unwrap_or(record.at_ns);
         clock.rises += u64::from(record.at_ns > before);
-        if record.at_ns < before && !statements.stated(place).starts {
+        if record.at_ns < before && !statements.reported(position).starts {
             clock.falls += 1;
             clock.first_fall.get_or_insert(record.line);
         }
     }
-    // One step back says little, unless it takes the term with it.
-    let term = |place: usize| statements.stated(place).term;
+    // One backward step means little, unless the term falls too.
+    let term = |position: usize| statements.reported(position).term;
     let term_falls =
         || matches!((term(0), term(statements.records.len() - 1)), (Some(first), Some(last)) if last < first);
     let falls: u64 = clocks.iter().map(|it| it.falls).sum();
@@ -47,17 +47,20 @@ pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
     clocks.iter().filter_map(|it| it.first_fall).min()
 }
 
-pub(crate) fn order(statements: &Statements, places: &[u32]) -> Order {
-    let records: &Vec<Record> = &places.iter().map(|&place| statements.records[place as usize]).collect();
+pub(crate) fn order(statements: &Statements, positions: &[u32]) -> Order {
+    let records: &Vec<Record> = &positions
+        .iter()
+        .map(|&position| statements.records[position as usize])
+        .collect();
     let servers = statements.servers.len();
-    let mut times = on_one_clock(records, places, &offsets_by_neighbours(records, servers));
+    let mut times = on_one_clock(records, positions, &offsets_by_neighbours(records, servers));
     let mut latest = i64::MIN;
     let is_late = |(_, at_ns): &&(u32, i64)| {
         latest = latest.max(*at_ns);
         latest.saturating_sub(*at_ns) > LATE_NS
     };
     if times.iter().filter(is_late).count() * 100 > times.len() {
-        times = on_one_clock(records, places, &offsets_by_messages(statements, places));
+        times = on_one_clock(records, positions, &offsets_by_messages(statements, positions));
         times.sort_by_cached_key(|(_, at_ns)| *at_ns);
     }
     let first = times.iter().map(|(_, at_ns)| *at_ns).min().unwrap_or(0);
@@ -69,13 +72,13 @@ pub(crate) fn order(statements: &Statements, places: &[u32]) -> Order {
     in_order.collect()
 }
 
-/// The clock of a server never goes back, or its own events would change places.
-fn on_one_clock(records: &[Record], places: &[u32], offsets: &[i64]) -> Vec<(u32, i64)> {
+/// Keeps each server's clock monotonic, so that its own events stay in order.
+fn on_one_clock(records: &[Record], positions: &[u32], offsets: &[i64]) -> Vec<(u32, i64)> {
     let mut last = vec![i64::MIN; offsets.len()];
-    let times = records.iter().zip(places).map(|(record, &place)| {
+    let times = records.iter().zip(positions).map(|(record, &position)| {
         let server = usize::from(record.server.0);
         last[server] = record.at_ns.saturating_sub(offsets[server]).max(last[server]);
-        (place, last[server])
+        (position, last[server])
     });
     times.collect()
 }
@@ -125,22 +128,22 @@ fn offset_between(low: i64, high: i64) -> i64 {
 }
 
 /// By how much each clock is ahead of the first server's. No message arrives before it was sent.
-fn offsets_by_messages(statements: &Statements, places: &[u32]) -> Vec<i64> {
+fn offsets_by_messages(statements: &Statements, positions: &[u32]) -> Vec<i64> {
     let servers = statements.servers.len();
     let mut sent: HashMap<u64, Vec<i64>> = HashMap::new();
     let mut received: Vec<(u64, ServerId, ServerId, i64)> = Vec::new();
-    for place in places.iter().map(|&place| place as usize) {
-        let at_ns = statements.records[place].at_ns;
-        for fact in statements.facts_of(place) {
+    for position in positions.iter().map(|&position| position as usize) {
+        let at_ns = statements.records[position].at_ns;
+        for fact in statements.facts_of(position) {
             match *fact {
                 Fact::Sent(id) => sent
                     .entry(statements.messages[id as usize].key)
                     .or_default()
                     .push(at_ns),
                 Fact::Received(id) => {
-                    let stated = &statements.messages[id as usize];
-                    if let (Some(from), Some(to)) = (stated.message.from, stated.message.to) {
-                        received.push((stated.key, from, to, at_ns));
+                    let reported = &statements.messages[id as usize];
+                    if let (Some(from), Some(to)) = (reported.message.from, reported.message.to) {
+                        received.push((reported.key, from, to, at_ns));
                     }
                 }
                 _ => (),

@@ -6,7 +6,7 @@ use crate::history::History;
 use crate::lines::Lines;
 use crate::objects::Objects;
 use crate::order;
-use crate::runs::{self, Part};
+use crate::runs::{self, RunLines};
 use crate::statement::Statements;
 
 /// Why a line, or a part of it, was not read.
@@ -49,9 +49,9 @@ pub enum Problem {
 /// A problem, and where it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Skipped {
-    /// The problem.
+    /// Why the lines were skipped.
     pub problem: Problem,
-    /// In how many lines.
+    /// How many lines have the problem.
     pub count: u64,
     /// The first of these lines, from 1.
     pub lines: Vec<u32>,
@@ -82,10 +82,10 @@ pub struct Trace {
 /// One run of a cluster: a test, for example.
 #[derive(Debug, Default)]
 pub struct Run {
-    /// Its name, if the file tells.
+    /// Its name, if the file has one.
     pub name: Option<String>,
-    /// The line at which all servers started again with empty logs, if only that tells that a run begins. Perhaps the
-    /// servers should have kept their state.
+    /// The line at which all servers restarted with empty logs, if that is the only sign of a new run. The servers may
+    /// instead have lost state that they should have kept.
     pub guessed_at: Option<u32>,
     /// What happened.
     pub history: History,
@@ -128,7 +128,7 @@ impl Reader {
         loading.finish()
     }
 
-    /// Ends the file. The result works out what happened in it, piece by piece, so that a page can answer in between.
+    /// Ends the file. The result builds the runs incrementally, so that a page can stay responsive.
     #[must_use]
     pub fn load(mut self) -> Loading {
         let mut read = |text: &[u8], line| self.objects.read_line(text, line);
@@ -138,17 +138,13 @@ impl Reader {
             self.objects.skip(problem, self.lines.count.max(1));
         }
         if let Some(line) = order::runs_backwards(&self.objects.statements) {
-            // Turning the records around would not do: marks of runs and etcd's lines were read by what came before them.
+            // Reversing the records would not help: run markers and etcd's lines were interpreted using the lines
+            // before them.
             self.objects.skip(Problem::NewestFirst, line);
             self.objects.statements = Statements::default();
         }
-        let Objects {
-            statements,
-            marks,
-            skipped,
-            ..
-        } = self.objects;
-        let mut parts = runs::split(&statements, marks);
+        let (statements, skipped) = (self.objects.statements, self.objects.skipped);
+        let mut parts = runs::split(&statements, self.objects.marks);
         parts.reverse();
         Loading {
             statements,
@@ -169,14 +165,14 @@ impl Reader {
 pub struct Loading {
     statements: Statements,
     /// The runs that have not begun, the last one first.
-    parts: Vec<Part>,
+    parts: Vec<RunLines>,
     current: Option<(Run, Builder)>,
     done: usize,
     trace: Trace,
 }
 
 impl Loading {
-    /// Works out the next events, at most so many. Returns whether there are more.
+    /// Works out the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, events: usize) -> bool {
         if let Some((_, builder)) = &mut self.current {
             let before = builder.done();
@@ -193,7 +189,7 @@ impl Loading {
                 guessed_at: part.guessed_at,
                 history: History::default(),
             };
-            self.current = Some((run, Builder::new(&self.statements, order, part.stray_line)));
+            self.current = Some((run, Builder::new(&self.statements, order, part.killed_instance_line)));
         }
         self.current.is_some() || !self.parts.is_empty()
     }

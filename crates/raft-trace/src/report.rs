@@ -9,7 +9,7 @@ use crate::{History, Problem, Trace, Violation, describe};
 /// The result of a check, as a text.
 #[derive(Debug, Default)]
 pub struct Report {
-    /// The text.
+    /// The report for a terminal, in English.
     pub text: String,
     /// How many guarantees are broken, in all runs together.
     pub violations: usize,
@@ -69,19 +69,15 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     }
     for later in all.iter().filter(|it| it.follows_from == Some(violation.guarantee)) {
         let guarantee = en(&describe::guarantee(later.guarantee)[0]);
-        let (headline, line) = (
-            en(&describe::headline(&names, later)),
-            history.events()[later.event as usize].line,
-        );
-        lines.push(format!(
-            "{}: {guarantee}. {headline}, line {line}",
-            indented(&words::consequences())
-        ));
+        let headline = en(&describe::headline(&names, later));
+        let line = history.events()[later.event as usize].line;
+        let label = indented(&words::consequences());
+        lines.push(format!("{label}: {guarantee}. {headline}, line {line}"));
     }
     lines.push(String::new());
 }
 
-/// The names of the servers. A mere number gets a word before it.
+/// The servers' names. A bare number is prefixed with "server".
 fn names(history: &History) -> Vec<Rc<str>> {
     let name = |name: &String| match name.bytes().all(|byte| byte.is_ascii_digit()) {
         true => format!("server {name}").into(),

@@ -3,36 +3,36 @@
 //! Usually a line announces each run. Otherwise a run begins where all servers start again and have forgotten everything.
 
 use crate::history::Role;
+use crate::killed_instances;
 use crate::statement::Statements;
-use crate::strays;
 
-/// A clock that goes back so far was started again. Less can be two threads that write at the same time.
+/// A clock that jumps back this far was restarted. Smaller jumps can come from two threads writing at once.
 const CLOCK_RESET_NS: i64 = 1_000_000_000;
 
-/// A server that runs writes something before the others have written so many lines each.
+/// A running server writes something before the others have each written this many lines.
 const END_RECORDS: usize = 20;
 
-/// A run, before anything is known of it but where it is.
+/// The records that belong to one run.
 #[derive(Debug, Default, PartialEq)]
-pub(crate) struct Part {
+pub(crate) struct RunLines {
     pub(crate) records: Vec<u32>,
     pub(crate) name: Option<String>,
-    /// The line where it begins, if only the servers' memory tells that it does.
+    /// The run's first line, if it was inferred from servers losing their state.
     pub(crate) guessed_at: Option<u32>,
     /// The first line that is left out because a killed server wrote it.
-    pub(crate) stray_line: Option<u32>,
+    pub(crate) killed_instance_line: Option<u32>,
 }
 
 /// The runs that a file announces.
 #[derive(Debug, Default)]
-pub(crate) struct Marks {
+pub(crate) struct RunMarkers {
     /// The name of each run, and whether it has ended.
     runs: Vec<(String, bool)>,
-    /// From which record on the lines belong to which run.
+    /// Each switch between runs: its first record, and the run.
     turns: Vec<(usize, usize)>,
 }
 
-impl Marks {
+impl RunMarkers {
     pub(crate) fn begin(&mut self, record: usize, name: &str) {
         self.turns.push((record, self.runs.len()));
         self.runs.push((name.to_string(), false));
@@ -66,25 +66,25 @@ impl Marks {
     }
 }
 
-pub(crate) fn split(statements: &Statements, Marks { runs, mut turns }: Marks) -> Vec<Part> {
+pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: RunMarkers) -> Vec<RunLines> {
     let records = &statements.records;
     // Tests that run in turns have several servers of the same name alive.
-    let is_stray = match turns.is_sorted_by_key(|&(_, run)| run) {
-        true => strays::find(statements),
+    let is_from_killed = match turns.is_sorted_by_key(|&(_, run)| run) {
+        true => killed_instances::find(statements),
         false => vec![false; records.len()],
     };
     // The first part has what comes before any mark.
-    let mut parts = vec![Part::default()];
-    parts.extend(runs.into_iter().map(|(name, _)| Part {
+    let mut parts = vec![RunLines::default()];
+    parts.extend(runs.into_iter().map(|(name, _)| RunLines {
         name: Some(name),
-        ..Part::default()
+        ..RunLines::default()
     }));
     if turns.is_empty() {
-        for (run, first) in new_clusters(statements, &is_stray).into_iter().enumerate() {
+        for (run, first) in new_clusters(statements, &is_from_killed).into_iter().enumerate() {
             turns.push((first, run));
-            parts.push(Part {
+            parts.push(RunLines {
                 guessed_at: Some(records[first].line),
-                ..Part::default()
+                ..RunLines::default()
             });
         }
     }
@@ -92,20 +92,20 @@ pub(crate) fn split(statements: &Statements, Marks { runs, mut turns }: Marks) -
     // For each server the part in which it last started, if it has done nothing but campaign in others since.
     let mut started_in = vec![None; statements.servers.len()];
     let mut is_new_cluster = vec![false; parts.len()];
-    for (place, record) in records.iter().enumerate() {
-        while let Some((_, run)) = turns.next_if(|&(first, _)| first <= place) {
+    for (position, record) in records.iter().enumerate() {
+        while let Some((_, run)) = turns.next_if(|&(first, _)| first <= position) {
             part = run + 1;
         }
-        let line = statements.stated(place);
+        let line = statements.reported(position);
         let started_in = &mut started_in[usize::from(record.server.0)];
         is_new_cluster[part] |= line.starts && line.term == Some(0);
         if line.starts || started_in.is_some() && line.role != Some(Role::Candidate) {
             *started_in = Some(part).max(*started_in);
         }
-        if is_stray[place] || is_new_cluster[part] && started_in.is_some_and(|earlier| earlier < part) {
-            parts[part].stray_line.get_or_insert(record.line);
+        if is_from_killed[position] || is_new_cluster[part] && started_in.is_some_and(|earlier| earlier < part) {
+            parts[part].killed_instance_line.get_or_insert(record.line);
         } else {
-            parts[part].records.push(place as u32);
+            parts[part].records.push(position as u32);
         }
     }
     // A test without events is no run, and a test of 6.5840 is announced twice: by Go, and by itself.
@@ -113,35 +113,37 @@ pub(crate) fn split(statements: &Statements, Marks { runs, mut turns }: Marks) -
     parts
 }
 
-/// The records at which all servers start again with less than they had, or other servers take their place.
-fn new_clusters(statements: &Statements, is_stray: &[bool]) -> Vec<usize> {
+/// The records at which all servers restart with less state than they had, or are replaced by other servers.
+fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
-    let server_of = |place: usize| usize::from(records[place].server.0);
+    let server_of = |position: usize| usize::from(records[position].server.0);
     let (mut first, mut last) = (
         vec![usize::MAX; statements.servers.len()],
         vec![0; statements.servers.len()],
     );
-    for place in 0..records.len() {
-        first[server_of(place)] = place.min(first[server_of(place)]);
-        last[server_of(place)] = place;
+    for position in 0..records.len() {
+        first[server_of(position)] = position.min(first[server_of(position)]);
+        last[server_of(position)] = position;
     }
     let mut found = other_servers(statements, &first, &last);
     // What the next record of each server is, looking from the end: none if there is none.
     let mut next_is_forgetful: Vec<Option<bool>> = vec![None; statements.servers.len()];
-    let mut forgetful = forgetful_starts(statements, is_stray);
-    for place in (forgetful.first().copied().unwrap_or(records.len())..records.len()).rev() {
-        let is_forgetful = forgetful.pop_if(|start| *start == place).is_some();
+    let mut forgetful = forgetful_starts(statements, is_from_killed);
+    for position in (forgetful.first().copied().unwrap_or(records.len())..records.len()).rev() {
+        let is_forgetful = forgetful.pop_if(|start| *start == position).is_some();
         // A candidacy does not show that the old cluster lives: a killed server can write one.
-        if is_forgetful || statements.stated(place).role != Some(Role::Candidate) {
-            next_is_forgetful[server_of(place)] = Some(is_forgetful);
+        if is_forgetful || statements.reported(position).role != Some(Role::Candidate) {
+            next_is_forgetful[server_of(position)] = Some(is_forgetful);
         }
         if is_forgetful {
             // The new servers of a larger cluster can be the first to start.
             let is_new = |&earlier: &usize| {
                 let server = server_of(earlier);
-                first[server] == earlier && statements.stated(earlier).starts && next_is_forgetful[server] != Some(true)
+                first[server] == earlier
+                    && statements.reported(earlier).starts
+                    && next_is_forgetful[server] != Some(true)
             };
-            let start = (0..place).rev().take_while(is_new).last().unwrap_or(place);
+            let start = (0..position).rev().take_while(is_new).last().unwrap_or(position);
             let old = || {
                 next_is_forgetful
                     .iter()
@@ -151,7 +153,7 @@ fn new_clusters(statements: &Statements, is_stray: &[bool]) -> Vec<usize> {
             };
             let returning = old().flatten().count();
             // At the end of a file, a few servers can start again and the others have nothing more to say.
-            let is_end = returning * 2 <= old().count() && records.len() - place < END_RECORDS * returning;
+            let is_end = returning * 2 <= old().count() && records.len() - position < END_RECORDS * returning;
             if returning >= 2 && !is_end && old().all(|next| next != Some(false)) {
                 found.push(start);
                 // Each run is judged by its own servers.
@@ -172,8 +174,8 @@ fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Ve
         // The files of single servers, one after the other, do not overlap.
         let has_peer = spans().any(|(first, _)| start < first && first < end);
         let is_later = || statements.records[start - 1].at_ns <= statements.records[start].at_ns;
-        let is_new = || matches!(statements.stated(start), line if line.starts && line.term == Some(0));
-        let had_term = || statements.stated(start - 1).term != Some(0) && !statements.stated(start - 1).starts;
+        let is_new = || matches!(statements.reported(start), line if line.starts && line.term == Some(0));
+        let had_term = || statements.reported(start - 1).term != Some(0) && !statements.reported(start - 1).starts;
         start > 0 && are_all_gone && has_peer && is_later() && is_new() && had_term()
     };
     spans().filter(begins_cluster).map(|(start, _)| start).collect()
@@ -181,38 +183,38 @@ fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Ve
 
 /// The records at which a server that has run before starts in a lower term. A trace without starts still shows that a
 /// clock begins anew, or that a server is in term 0 again.
-fn forgetful_starts(statements: &Statements, is_stray: &[bool]) -> Vec<usize> {
+fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
     let servers = statements.servers.len();
-    let term_in = |place: usize| statements.stated(place).term.filter(|_| !is_stray[place]);
-    // Each with the first term that would be no surprise.
+    let term_in = |position: usize| statements.reported(position).term.filter(|_| !is_from_killed[position]);
+    // Each start, with the lowest term that the server should have afterwards.
     let mut starts: Vec<(usize, u64)> = Vec::new();
     let mut last_at = vec![i64::MIN; servers];
     let mut term = vec![None; servers];
-    for (place, record) in records.iter().enumerate() {
+    for (position, record) in records.iter().enumerate() {
         let server = usize::from(record.server.0);
         let is_reset = record.at_ns.saturating_add(CLOCK_RESET_NS) < last_at[server];
         let has_run = last_at[server] != i64::MIN;
         // Only a new server is in term 0.
-        let is_new = term[server] > Some(0) && term_in(place) == Some(0);
-        if has_run && (is_reset || is_new || statements.stated(place).starts) {
+        let is_new = term[server] > Some(0) && term_in(position) == Some(0);
+        if has_run && (is_reset || is_new || statements.reported(position).starts) {
             // In term 0 a server has nothing to forget.
             let term = term[server].unwrap_or(0);
-            starts.push((place, (term + u64::from(is_reset)).max(1)));
+            starts.push((position, (term + u64::from(is_reset)).max(1)));
         }
         last_at[server] = record.at_ns;
-        term[server] = term_in(place).or(term[server]);
+        term[server] = term_in(position).or(term[server]);
     }
     let mut found = Vec::new();
     let mut next_term = vec![None; servers];
-    // The term can be told some lines after the start.
-    for place in (starts.first().map_or(records.len(), |(place, _)| *place)..records.len()).rev() {
-        let server = usize::from(records[place].server.0);
-        next_term[server] = term_in(place).or(next_term[server]);
-        if let Some((_, expected)) = starts.pop_if(|(start, _)| *start == place)
+    // The term may be reported a few lines after the start.
+    for position in (starts.first().map_or(records.len(), |(position, _)| *position)..records.len()).rev() {
+        let server = usize::from(records[position].server.0);
+        next_term[server] = term_in(position).or(next_term[server]);
+        if let Some((_, expected)) = starts.pop_if(|(start, _)| *start == position)
             && next_term[server].is_some_and(|next| next < expected)
         {
-            found.push(place);
+            found.push(position);
         }
     }
     found.reverse();

@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::history::{Entry, EntryId, Members, Message, Role, ServerId};
 
-/// More servers than this are a mistake, such as a time in the place of a name.
+/// More servers than this indicate a mistake, such as a timestamp in the name field.
 const SERVERS_MAX: usize = 1_000;
 
 /// What one line says.
@@ -27,15 +27,15 @@ pub(crate) enum Fact {
     Term(u64),
     Vote(Option<ServerId>),
     Commit(u64),
-    /// A place in [`Statements::logs`].
+    /// An index in [`Statements::logs`].
     Log(u32),
     /// Only the length of the log.
     LastIndex(u64),
     Snapshot(u64),
     Members(u32),
-    /// A place in [`Statements::cuts`].
+    /// An index in [`Statements::cuts`].
     Cut(u32),
-    /// Places in [`Statements::messages`].
+    /// Indexes in [`Statements::messages`].
     Sent(u32),
     Received(u32),
     Lost(u32),
@@ -53,9 +53,9 @@ pub(crate) struct Entries {
     pub(crate) first_index: Option<u64>,
 }
 
-/// The state of its server, as far as one line says it.
+/// The server state that one line reports.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Stated {
+pub(crate) struct ReportedState {
     pub(crate) starts: bool,
     pub(crate) stops: bool,
     pub(crate) role: Option<Role>,
@@ -67,11 +67,11 @@ pub(crate) struct Stated {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct StatedMessage {
+pub(crate) struct ReportedMessage {
     pub(crate) message: Message,
-    /// The same for the message when it is sent and when it arrives.
+    /// Identifies the message: equal in the lines that send and receive it.
     pub(crate) key: u64,
-    /// The entries, if the line says more than how many they are.
+    /// The entries, if the line lists them rather than counting them.
     pub(crate) entries: Option<Entries>,
 }
 
@@ -84,7 +84,7 @@ pub(crate) struct Statements {
     pub(crate) entries: Vec<Entry>,
     pub(crate) logs: Vec<Entries>,
     pub(crate) items: Vec<EntryId>,
-    pub(crate) messages: Vec<StatedMessage>,
+    pub(crate) messages: Vec<ReportedMessage>,
     pub(crate) members: Vec<Members>,
     pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
@@ -92,7 +92,7 @@ pub(crate) struct Statements {
     pub(crate) is_etcd: bool,
     server_ids: HashMap<String, ServerId>,
     entry_ids: HashMap<Entry, EntryId>,
-    /// The entries of the latest terms without a content: most traces have only these.
+    /// A cache of recent entries without content, the only kind in most traces.
     plain: Vec<(u64, EntryId)>,
     member_ids: HashMap<Members, u32>,
     note_ids: HashMap<String, u32>,
@@ -113,22 +113,22 @@ impl Statements {
         &self.facts[start as usize..self.records[record].facts_end as usize]
     }
 
-    pub(crate) fn stated(&self, record: usize) -> Stated {
-        let mut stated = Stated::default();
+    pub(crate) fn reported(&self, record: usize) -> ReportedState {
+        let mut reported = ReportedState::default();
         for &fact in self.facts_of(record) {
             match fact {
-                Fact::Started => stated.starts = true,
-                Fact::Stopped => stated.stops = true,
-                Fact::Role(role) => stated.role = Some(role),
-                Fact::Term(term) => stated.term = Some(term),
-                Fact::Vote(vote) => stated.vote = Some(vote),
-                Fact::Commit(index) => stated.commit = Some(index),
-                Fact::Log(place) => stated.log = Some(self.logs[place as usize]),
-                Fact::LastIndex(index) => stated.last_index = Some(index),
+                Fact::Started => reported.starts = true,
+                Fact::Stopped => reported.stops = true,
+                Fact::Role(role) => reported.role = Some(role),
+                Fact::Term(term) => reported.term = Some(term),
+                Fact::Vote(vote) => reported.vote = Some(vote),
+                Fact::Commit(index) => reported.commit = Some(index),
+                Fact::Log(slot) => reported.log = Some(self.logs[slot as usize]),
+                Fact::LastIndex(index) => reported.last_index = Some(index),
                 _ => (),
             }
         }
-        stated
+        reported
     }
 
     pub(crate) fn items_of(&self, entries: Entries) -> &[EntryId] {
@@ -136,12 +136,12 @@ impl Statements {
     }
 
     /// The term of one of these entries, counted from 0.
-    pub(crate) fn term_in(&self, entries: Entries, place: u64) -> Option<u64> {
-        let entry = self.items_of(entries).get(usize::try_from(place).ok()?)?;
+    pub(crate) fn term_in(&self, entries: Entries, slot: u64) -> Option<u64> {
+        let entry = self.items_of(entries).get(usize::try_from(slot).ok()?)?;
         self.entries[entry.0 as usize].term
     }
 
-    /// Takes the place of an entry that cannot be read, so that those after it keep their indexes.
+    /// A placeholder for an unreadable entry, so that later entries keep their indexes.
     pub(crate) fn unknown_entry(&mut self) -> EntryId {
         self.entries.push(Entry {
             term: None,
@@ -205,14 +205,14 @@ impl Statements {
         id
     }
 
-    /// `id` is what the trace calls the message; without it, its content must do.
+    /// `id` is the trace's ID for the message. Without one, messages are matched by content.
     pub(crate) fn message(&mut self, message: Message, id: Option<&str>, entries: Option<Entries>) -> u32 {
         let mut hasher = DefaultHasher::new();
         match id {
             Some(id) => (message.from, message.to, id).hash(&mut hasher),
             None => message.hash(&mut hasher),
         }
-        self.messages.push(StatedMessage {
+        self.messages.push(ReportedMessage {
             message,
             key: hasher.finish(),
             entries,

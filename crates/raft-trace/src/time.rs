@@ -13,7 +13,8 @@ pub(crate) fn read(value: &Value<'_>, unit_ns: i64) -> Option<i64> {
     }
 }
 
-/// A time that should be in seconds, and the unit that it has. A count since 1970 in a finer one would be after 2262.
+/// Reads a time that should be in seconds, and returns the unit it actually has. A Unix time in a finer unit, read as
+/// seconds, would be after 2262.
 pub(crate) fn in_any_unit(value: &Value<'_>) -> Option<(i64, &'static str)> {
     let units = [(NS_PER_S, "s"), (1_000_000, "ms"), (1_000, "us"), (1, "ns")];
     units
@@ -24,7 +25,7 @@ pub(crate) fn in_any_unit(value: &Value<'_>) -> Option<(i64, &'static str)> {
 /// The date, or else the time of day, that a logger has written anywhere before the JSON.
 pub(crate) fn logged(before: &[u8]) -> Option<i64> {
     let texts = before.utf8_chunks().map(|chunk| chunk.valid());
-    // Where a time would begin whose first colon comes after so many bytes.
+    // Candidate starts of a time whose first colon is `len` bytes in.
     let starts = |len: usize| {
         let texts = texts.clone();
         texts.flat_map(move |text| {
@@ -47,22 +48,17 @@ fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
         [b'e' | b'E', ..] => rest[1..].parse().ok()?,
         _ => return None,
     };
-    // So many digits are before the point when it counts nanoseconds.
-    let places = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.into());
+    // The number of digits before the point once the value is in nanoseconds.
+    let whole_digits = (whole.len() + unit_ns.ilog10() as usize).saturating_add_signed(exponent.into());
+    let digits = whole.bytes().chain(fraction.bytes()).chain(std::iter::repeat(b'0'));
     let mut ns = 0_i64;
-    for place in 0..places {
-        let digit = whole
-            .as_bytes()
-            .get(place)
-            .or_else(|| fraction.as_bytes().get(place - whole.len()));
-        ns = ns
-            .checked_mul(10)?
-            .checked_add(digit.map_or(0, |digit| i64::from(digit - b'0')))?;
+    for digit in digits.take(whole_digits) {
+        ns = ns.checked_mul(10)?.checked_add(i64::from(digit - b'0'))?;
     }
     Some(sign * ns)
 }
 
-fn leading_digits(text: &str) -> (&str, &str) {
+pub(crate) fn leading_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
@@ -72,12 +68,8 @@ fn date(text: &str) -> Option<i64> {
     let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
     let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
     let is_date = (1..=12).contains(&month) && (1..=31).contains(&day) && (0..=9999).contains(&year);
-    if !is_date
-        || text.get(16..17) != Some(":")
-        || !(0..24).contains(&hour)
-        || !(0..60).contains(&minute)
-        || !(0..=60).contains(&second)
-    {
+    let is_time = (0..24).contains(&hour) && (0..60).contains(&minute) && (0..=60).contains(&second);
+    if !is_date || !is_time || text.get(16..17) != Some(":") {
         return None;
     }
     let rest = text.get(19..)?;
@@ -90,11 +82,7 @@ fn date(text: &str) -> Option<i64> {
     let zone_s = match zone.as_bytes().first() {
         Some(sign @ (b'+' | b'-')) => {
             let digits: String = zone[1..].chars().filter(char::is_ascii_digit).collect();
-            let part = |from: usize| {
-                digits
-                    .get(from..from + 2)
-                    .map_or(Some(0), |part| part.parse::<i64>().ok())
-            };
+            let part = |from: usize| digits.get(from..from + 2).unwrap_or("0").parse::<i64>().ok();
             (part(0)? * 3600 + part(2)? * 60) * if *sign == b'-' { -1 } else { 1 }
         }
         _ => 0,
@@ -136,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn dates_are_understood_with_their_zone() {
+    fn dates_with_time_zones() {
         let day = |text: &str| read(&Value::Text(text.into()), NS_PER_S);
         assert_eq!(day("1970-01-01T00:00:00Z"), Some(0));
         assert_eq!(day("2024-02-29T12:00:00.25Z"), Some(1_709_208_000_250_000_000));

@@ -49,7 +49,7 @@ fn blamed(violations: &[Violation]) -> Option<&'static str> {
 }
 
 #[test]
-fn the_rule_that_is_off_gets_the_blame() {
+fn disabled_rule_is_blamed() {
     let mut checked = 0;
     for included in included::all().filter(|included| included.chapter == "rules") {
         let expected = match included.name {
@@ -57,7 +57,7 @@ fn the_rule_that_is_off_gets_the_blame() {
             "write-term-with-entries" => "persist-vote",
             name => name,
         };
-        // Other rules are about answers to clients, or about liveness, of which a trace does not tell.
+        // Other rules are about answers to clients, or about liveness, which a trace does not show.
         if let Some(rule) = blamed(&check(&written(included.name))) {
             assert_eq!(rule, expected, "{}", included.name);
             checked += 1;
@@ -67,7 +67,7 @@ fn the_rule_that_is_off_gets_the_blame() {
 }
 
 #[test]
-fn without_messages_the_state_is_enough_for_typical_bugs() {
+fn typical_bugs_are_found_without_messages() {
     for rule in [
         "one-vote-per-term",
         "persist-vote",
@@ -131,7 +131,7 @@ fn a_log_that_stays_empty_is_known() {
 }
 
 #[test]
-fn logs_that_differ_are_named_where_each_was_written() {
+fn log_mismatch_names_both_writes() {
     let violations = check(
         r#"{"t":1,"server":"a","log":[{"term":1,"value":"x"}]}
         {"t":2,"server":"c","log":[]}
@@ -159,7 +159,7 @@ fn a_leader_elected_by_a_minority_lacks_entries_too() {
 
 /// The leader needs no other server for this mistake.
 #[test]
-fn a_leader_that_writes_over_its_own_entries_has_accepted_nothing() {
+fn leader_overwrites_its_own_entries() {
     let violations = check(&states(
         "a leader    1 a  1,1  0
          a follower  2 -  1,1  0
@@ -171,7 +171,7 @@ fn a_leader_that_writes_over_its_own_entries_has_accepted_nothing() {
 }
 
 #[test]
-fn a_follower_that_compares_nothing_commits_too_much_before_logs_differ() {
+fn follower_without_consistency_check_overcommits() {
     let violations = check(&states(
         "a leader    1 a  1      0
          b leader    2 b  2      0
@@ -187,7 +187,7 @@ fn a_follower_that_compares_nothing_commits_too_much_before_logs_differ() {
 }
 
 #[test]
-fn only_what_the_first_mistake_explains_is_its_consequence() {
+fn consequences_need_a_common_cause() {
     let causes = |text: &str| check(text).iter().map(|it| it.follows_from).collect::<Vec<_>>();
     assert_eq!(
         causes(&written("persist-vote"))[..2],

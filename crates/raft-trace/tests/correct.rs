@@ -56,7 +56,7 @@ fn a_snapshot_replaces_entries_that_conflict_with_it() {
 }
 
 #[test]
-fn after_alone_may_stand_for_a_snapshot() {
+fn after_may_imply_a_snapshot() {
     let start = "a leader 1 a [1,1,1] 1 \n b leader 2 b [1,2,2,2] 4 \n a follower 2 -";
     let doubt = (Doubt::Snapshot, 3);
     for rest in ["[] 3 after=3", "[] 4 after=4", "[2] 3 after=2", "[2] 1 after=2"] {
@@ -76,14 +76,14 @@ fn after_alone_may_stand_for_a_snapshot() {
 }
 
 #[test]
-fn who_writes_only_changes_appends_without_a_snapshot() {
+fn incremental_logs_imply_no_snapshot() {
     let start = "a leader 1 a [1,1] 1 \n b leader 2 b [1,2,2] 2 \n b leader 2 b [2] 2 after=3 \n a follower 2 -";
     check(&format!("{start} [2] 1 after=2"), &[Guarantee::LogMatching], &[]);
     check(&format!("{start} [] 2 after=2"), &[], &[(Doubt::Snapshot, 4)]);
 }
 
 #[test]
-fn the_next_run_can_have_more_servers_or_other_ones() {
+fn next_run_may_change_servers() {
     let run = |servers: &str| {
         let starts = servers.chars().map(|name| format!("{name} follower 0 - [] 0 start\n"));
         let (leader, other) = (&servers[..1], &servers[1..2]);
@@ -97,7 +97,7 @@ fn the_next_run_can_have_more_servers_or_other_ones() {
 }
 
 #[test]
-fn the_indexes_tell_what_an_entry_of_term_0_is() {
+fn term_0_entry_is_decided_by_indexes() {
     let rest = "a leader 1 a [0,1,1,1,1] 2 \n b leader 2 b [0,1] 0";
     check(&format!("a follower 0 - [0] 1 \n {rest}"), &[], &[]);
     check(
@@ -110,7 +110,7 @@ fn the_indexes_tell_what_an_entry_of_term_0_is() {
 }
 
 #[test]
-fn a_line_in_the_middle_of_a_change_accuses_nobody() {
+fn half_changed_state_is_no_violation() {
     check(
         "a follower 1 b [] 0 \n a candidate 2 b [] 0 \n +a candidate 2 a [] 0",
         &[],
@@ -139,7 +139,7 @@ fn a_killed_instance_can_time_out() {
 }
 
 #[test]
-fn a_restart_may_lose_a_candidacy_that_nobody_knew() {
+fn restart_may_lose_unsent_candidacy() {
     let (before, after) = (
         "a follower 1 - [] 0 \n a candidate 2 a [] 0",
         "a follower 1 - [] 0 start",
@@ -153,7 +153,7 @@ fn a_restart_may_lose_a_candidacy_that_nobody_knew() {
 }
 
 #[test]
-fn the_length_of_a_log_shows_missing_entries_but_not_replaced_ones() {
+fn log_length_shows_only_missing_entries() {
     let table = "a leader 1 a 0 0 \n a leader 1 a 2 0 \n b leader 2 b 0 0 \n b leader 2 b 2 2 \n a follower 2 - 2 2";
     check(table, &[], &[]);
     check(
@@ -164,7 +164,7 @@ fn the_length_of_a_log_shows_missing_entries_but_not_replaced_ones() {
 }
 
 #[test]
-fn a_commit_index_may_fall_in_a_restart_that_no_line_announces() {
+fn unreported_restart_may_lower_commit_index() {
     let table = "a leader 1 a [1] 1 \n a follower 1 a [1] 0";
     check(table, &[], &[(Doubt::Restart, 2)]);
     let lengths = "a leader 1 a 0 0 \n a leader 1 a 2 1 \n a follower 1 a 2 0";
@@ -182,7 +182,7 @@ fn a_commit_index_may_fall_in_a_restart_that_no_line_announces() {
 }
 
 #[test]
-fn a_log_need_not_say_after_which_index_it_begins() {
+fn log_start_is_optional() {
     let table = |rest: &str| format!("a leader 2 a [1,1,2] 3 \n a leader 2 a {rest}");
     check(&table(r#"[{"term":2,"index":3}] 3"#), &[], &[]);
     check(&table("[2] 3 snapshot=2"), &[], &[(Doubt::LogStart, 2)]);
@@ -222,7 +222,7 @@ fn arrivals_alone_do_not_show_what_a_follower_has() {
 }
 
 #[test]
-fn without_commit_indexes_the_reply_shows_that_a_snapshot_is_installed() {
+fn snapshot_install_is_inferred_from_reply() {
     let text = r#"{"t":1,"server":"a","receive":{"type":"InstallSnapshot","term":2,"index":7,"index_term":2}}
         {"t":2,"server":"a","send":{"type":"InstallSnapshotReply","term":2}}"#;
     let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;

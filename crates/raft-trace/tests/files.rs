@@ -139,7 +139,7 @@ fn with_wrong_clock(text: &str, server: &str, ahead_s: u64) -> String {
 }
 
 #[test]
-fn wrong_clocks_change_nothing_that_matters() {
+fn clock_skew_is_harmless() {
     for name in ["persist-vote", "commit-own-term-only"] {
         let text = written(name, false);
         let expected = read(text.as_bytes());
@@ -185,7 +185,7 @@ fn text_of(text: &str, server: u32) -> String {
 }
 
 #[test]
-fn many_servers_with_any_names_are_in_natural_order() {
+fn server_names_sort_naturally() {
     let names = ["node-10", "node-9", "数据库", "node-1", "7"];
     let lines = names.iter().map(|name| format!("{{\"ms\":5,\"server\":\"{name}\"}}\n"));
     let trace = read(lines.collect::<String>().as_bytes());
@@ -203,9 +203,9 @@ fn etcd(name: &str, server: u32, (role, term, vote): (&str, u32, u32), commit: u
     ) + "\n"
 }
 
-/// The library tells only how long logs are.
+/// The library reports only the length of each log.
 #[test]
-fn terms_in_logs_of_etcd_follow_from_messages() {
+fn etcd_entry_terms_are_inferred() {
     let message = |kind: &str, from: u32, to: u32, index: u32, entries: u32| {
         format!(
             r#","msg":{{"type":"{kind}","term":3,"from":"{from}","to":"{to}","entries":{entries},"logTerm":1,"index":{index},"commit":0,"reject":false}}"#
@@ -243,7 +243,7 @@ fn terms_in_logs_of_etcd_follow_from_messages() {
 
 /// Server 1 has three entries of term 1, and server 2 leads term 2 with other ones from index 2 on.
 #[test]
-fn a_follower_of_etcd_keeps_its_entries_until_they_are_replaced() {
+fn etcd_follower_keeps_entries_until_replaced() {
     let (leader, follower) = (("Leader", 2, 2), ("Follower", 2, 0));
     let message = |kind: &str, (from, to): (u32, u32), index: u32, entries: u32, rejects: bool| {
         format!(
@@ -315,7 +315,7 @@ impl Random {
 }
 
 #[test]
-fn no_edit_of_a_file_causes_a_panic() {
+fn edited_files_never_panic() {
     let mut random = Random(7);
     let original = written("keep-matching-suffix", false);
     let lines: Vec<&str> = original.lines().take(400).collect();

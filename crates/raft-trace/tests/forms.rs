@@ -52,7 +52,7 @@ fn objects_are_found_in_any_layout() {
 }
 
 #[test]
-fn compression_and_utf_16_need_no_announcement() {
+fn gzip_and_utf_16_are_detected() {
     let text = format!("{ONE}\n{TWO}\n");
     let utf_16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
     check(&utf_16, [1, 2]);
@@ -61,7 +61,7 @@ fn compression_and_utf_16_need_no_announcement() {
 }
 
 #[test]
-fn times_are_found_as_languages_and_loggers_write_them() {
+fn timestamps_in_common_formats() {
     for start in [
         r#"{"t":#000e-03,"#,
         r#"{"t":1.76632000#E9,"#,
@@ -80,7 +80,7 @@ fn times_are_found_as_languages_and_loggers_write_them() {
 }
 
 #[test]
-fn what_is_not_read_has_its_real_cause() {
+fn skipped_lines_name_their_cause() {
     let compressed = gzip(format!("{ONE}\n"));
     for (bytes, cause) in [
         (&b"PK\x03\x04\x14\0\0\0"[..], "This is a ZIP archive: unpack it"),
@@ -102,7 +102,7 @@ fn what_is_not_read_has_its_real_cause() {
 }
 
 #[test]
-fn a_line_that_is_cut_off_takes_no_other_with_it() {
+fn truncated_line_spares_the_next() {
     let whole = r#"{"t":0,"server":"a","send":{"to":"b"},"log":[{"term":1},{"term":1}]}"#;
     for end in 1..whole.len() {
         let trace = read(format!("{}\n{ONE}\n{TWO}", &whole[..end]));
@@ -115,7 +115,7 @@ fn a_line_that_is_cut_off_takes_no_other_with_it() {
 }
 
 #[test]
-fn tests_that_write_in_turns_are_separate_runs() {
+fn interleaved_tests_are_separate_runs() {
     let named = |line: &str, run: &str| line.replace('{', &format!("{{\"run\":\"{run}\","));
     for text in [
         format!("=== RUN   A\n=== PAUSE A\n=== RUN   B\n=== CONT  A\n{ONE}\n=== NAME  B\n{TWO}\n=== NAME  A\n{ONE}"),
@@ -136,7 +136,7 @@ fn tests_that_write_in_turns_are_separate_runs() {
 }
 
 #[test]
-fn nobody_is_a_server_only_if_it_takes_part() {
+fn no_vote_spellings_can_be_server_names() {
     for nobody in ["0", "\"None\"", "\"<nil>\""] {
         let text = format!("{}\n{TWO}\n", ONE.replace("\"b\"", nobody));
         assert_eq!(report(&read(&text)).violations, 0);
@@ -170,7 +170,7 @@ fn names_stay_text() {
 
 #[cfg(unix)]
 #[test]
-fn the_command_takes_any_file_name_and_needs_no_manual() {
+fn command_file_names_and_usage() {
     use std::os::unix::ffi::OsStrExt as _;
     let run = |word: &[u8]| {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_raft-trace"));
@@ -182,14 +182,14 @@ fn the_command_takes_any_file_name_and_needs_no_manual() {
 }
 
 #[test]
-fn events_are_found_in_quotation_marks_and_inside_their_run() {
+fn quoted_and_nested_events() {
     check(format!("level=INFO msg={ONE:?}\nlevel=INFO msg={TWO:?}"), [1, 2]);
     check(format!("[{ONE:?},{TWO:?}]"), [1, 1]);
     check(format!(r#"{{"run":"x","events":[{ONE},{TWO}]}}"#), [1, 1]);
 }
 
 #[test]
-fn half_a_line_does_not_take_the_next_one_with_it() {
+fn torn_line_spares_the_next() {
     for len in r#"{"t":"#.len()..ONE.len() {
         let trace = read(format!("{ONE}\n{}{TWO}", &ONE[..len]));
         assert_eq!((trace.skipped.len(), report(&trace).violations), (1, 1), "{len}");
@@ -197,7 +197,7 @@ fn half_a_line_does_not_take_the_next_one_with_it() {
 }
 
 #[test]
-fn the_verdict_admits_events_that_were_not_read() {
+fn verdict_mentions_skipped_events() {
     let utf_16: String = TWO.chars().flat_map(|letter| [letter, '\0']).collect();
     for lost in [&utf_16, &TWO[1..], r#"{"run":"x","node":"a"}"#] {
         let text = report(&read(format!("{ONE}\n {lost}"))).text;
@@ -206,7 +206,7 @@ fn the_verdict_admits_events_that_were_not_read() {
 }
 
 #[test]
-fn a_file_with_the_newest_line_first_is_not_judged() {
+fn reversed_file_is_not_checked() {
     let lines = |server: &str, times: &[u32]| {
         let line = |t| format!("{{\"t\":{t},\"server\":\"{server}\"}}\n");
         times.iter().map(line).collect::<Vec<_>>().concat()

@@ -32,7 +32,7 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-/// Runs a program that writes so many events. In the second one, server 7 leads term 3.
+/// Runs a program that writes the given number of events. In the second one, server 7 leads term 3.
 fn check(folder: &Path, words: &[&str], events: usize) {
     let file = folder.join("trace.jsonl");
     fs::write(&file, "").unwrap();

@@ -37,7 +37,7 @@ fn correct_runs_raise_no_doubt() {
 
 /// Each true log is the number of a line in the trace, the first and the last index, and the terms.
 #[test]
-fn inferred_logs_are_those_that_etcd_had() {
+fn inferred_logs_match_etcd() {
     let history = history("etcd-random");
     let (mut state, mut known, mut all) = (history.state(0), 0, 0);
     for truth in read_to_string(flate2::read::GzDecoder::new(open("etcd-random.logs.gz")))
@@ -68,7 +68,7 @@ fn inferred_logs_are_those_that_etcd_had() {
 
 /// A follower takes the leader's commit index from the first part of a snapshot, while it still has its own entries.
 #[test]
-fn a_commit_of_entries_that_were_never_compared_leads() {
+fn unchecked_commit_is_reported_first() {
     let history = history("pysyncobj-stale-commit");
     let violations = raft_trace::check(&history);
     let first = &violations[0];

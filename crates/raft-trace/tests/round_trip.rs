@@ -9,7 +9,7 @@ use raft_scenario::{Play, Scenario};
 use raft_sim::{World, kv};
 use raft_trace::{Guarantee, History, Reader, Role, ServerId, State, Violation, Vote};
 
-/// A server of the simulation, as far as a trace tells.
+/// A server of the simulation, as far as a trace shows it.
 struct Seen {
     role: Role,
     term: Option<u64>,
@@ -138,7 +138,7 @@ fn check(name: &str, scenario: &Scenario) -> Vec<String> {
 }
 
 #[test]
-fn every_scenario_reads_back_as_it_was() {
+fn scenarios_round_trip() {
     let mut problems = Vec::new();
     for included in included::all() {
         let scenario = Scenario::parse(included.source).expect("it is included");

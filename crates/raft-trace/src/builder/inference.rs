@@ -10,9 +10,9 @@ use super::Builder;
 use super::logs::UNKNOWN_MAX;
 use crate::history::{Change, EntryId, Message, MessageId, MessageKind, Role, ServerId};
 use crate::order::Order;
-use crate::statement::{Fact, Stated, StatedMessage, Statements};
+use crate::statement::{Fact, ReportedMessage, ReportedState, Statements};
 
-/// So many unanswered requests of each server are remembered.
+/// How many unanswered requests are remembered per server.
 const PENDING_MAX: usize = 256;
 
 #[derive(Debug, Default)]
@@ -22,9 +22,9 @@ pub(super) struct Inference {
     /// Whether the trace has requests with their indexes, arrivals, and replies.
     has_replication: bool,
     /// Whether followers write the replies that they send.
-    has_answers: bool,
-    /// Where the entries of each request stand in `carried`, by its key. It can arrive more than once.
-    loads: HashMap<u64, Range<usize>>,
+    has_replies: bool,
+    /// Each request's range in `carried`, by message key. A request can arrive more than once.
+    payloads: HashMap<u64, Range<usize>>,
     carried: Vec<EntryId>,
     followers: Vec<Follower>,
 }
@@ -41,7 +41,7 @@ struct Follower {
 struct Overwrite {
     event: u32,
     after: u64,
-    /// The server's term, and the index of its snapshot before.
+    /// The server's term and snapshot index before the overwrite.
     term: Option<u64>,
     snapshot: u64,
 }
@@ -57,7 +57,7 @@ impl Inference {
         };
         let is_reply = |id: u32| from.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
         Inference {
-            has_answers: facts().any(|fact| matches!(*fact, Fact::Sent(id) if is_reply(id))),
+            has_replies: facts().any(|fact| matches!(*fact, Fact::Sent(id) if is_reply(id))),
             has_commits: facts().any(|fact| matches!(fact, Fact::Commit(_))),
             has_lengths: facts().any(|fact| matches!(fact, Fact::LastIndex(_))),
             has_replication: facts().any(|fact| matches!(fact, Fact::Received(_)))
@@ -70,17 +70,17 @@ impl Inference {
 
     /// Whether the trace shows each time that a log grows.
     pub(super) fn can_follow_logs(&self) -> bool {
-        self.has_lengths || self.has_replication && self.has_answers
+        self.has_lengths || self.has_replication && self.has_replies
     }
 
-    fn load(&mut self, key: u64, entries: &[EntryId]) {
-        self.loads
+    fn store_payload(&mut self, key: u64, entries: &[EntryId]) {
+        self.payloads
             .insert(key, self.carried.len()..self.carried.len() + entries.len());
         self.carried.extend(entries);
     }
 
     fn entries(&self, key: u64) -> Option<Vec<EntryId>> {
-        Some(self.carried[self.loads.get(&key)?.clone()].to_vec())
+        Some(self.carried[self.payloads.get(&key)?.clone()].to_vec())
     }
 }
 
@@ -91,14 +91,14 @@ fn end_of(request: &Message) -> Option<u64> {
 
 impl Builder {
     /// Keeps the entries of a new message, if its line lists them.
-    pub(super) fn note_entries(&mut self, from: &Statements, stated: &StatedMessage) {
-        if let Some(entries) = stated.entries {
+    pub(super) fn note_entries(&mut self, from: &Statements, reported: &ReportedMessage) {
+        if let Some(entries) = reported.entries {
             let entries: Vec<EntryId> = from.items_of(entries).iter().map(|&id| self.entry(from, id)).collect();
-            self.inference.load(stated.key, &entries);
+            self.inference.store_payload(reported.key, &entries);
         }
     }
 
-    pub(super) fn infer_from_start(&mut self, server: ServerId, line: &Stated) {
+    pub(super) fn infer_from_start(&mut self, server: ServerId, line: &ReportedState) {
         self.accept_fitting(server, usize::MAX);
         let mut unsaved = std::mem::take(&mut self.follower(server).unsaved);
         // Writes are saved in order.
@@ -114,7 +114,7 @@ impl Builder {
     }
 
     /// A higher commit index or the length of its log shows that the server has accepted requests, before it answers them.
-    pub(super) fn infer_from_state(&mut self, server: ServerId, line: &Stated) {
+    pub(super) fn infer_from_state(&mut self, server: ServerId, line: &ReportedState) {
         let now = self.state.server(server);
         let (commits, last) = (line.commit > now.commit, now.log.last_index());
         let new_last = line.last_index.unwrap_or(last);
@@ -128,7 +128,7 @@ impl Builder {
             for (request, key) in std::mem::take(&mut self.follower(server).pending) {
                 // No reply will take a rejected request away, and it must not explain the entries of a later term.
                 let is_old = request.term.is_some() && request.term < self.state.server(server).term;
-                let is_over = is_old && !self.inference.has_answers;
+                let is_over = is_old && !self.inference.has_replies;
                 if !self.accept_if_it_fits(server, &request, key, new_last) && !is_over {
                     self.follower(server).pending.push((request, key));
                 }
@@ -168,7 +168,7 @@ impl Builder {
         }
     }
 
-    /// What a message tells of the log of its sender.
+    /// Infers what a message reveals about its sender's log.
     pub(super) fn infer_from_send(&mut self, server: ServerId, id: MessageId, key: u64) {
         let message = self.history.messages[id.0 as usize].message;
         match (message.kind, message.index) {
@@ -181,16 +181,18 @@ impl Builder {
                 if self.conflicts(server, &message) {
                     self.forget_uncommitted(server);
                 }
-                self.learn(server, last, message.index_term);
+                self.learn_term(server, last, message.index_term);
             }
-            (MessageKind::AppendEntriesReply, _) => self.answer(server, &message),
+            (MessageKind::AppendEntriesReply, _) => self.infer_from_reply(server, &message),
             // Otherwise the commit index shows when a snapshot is installed.
-            (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => self.answer(server, &message),
+            (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => {
+                self.infer_from_reply(server, &message);
+            }
             _ => (),
         }
     }
 
-    /// A leader sends entries: it has them.
+    /// A leader must have the entries that it sends.
     fn replicate(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
         let end = after + u64::from(request.entries);
         let now = self.state.server(server);
@@ -198,7 +200,7 @@ impl Builder {
             .term
             .filter(|_| now.role == Role::Leader && self.has_log[usize::from(server.0)]);
         self.fill(server, after, own_term);
-        self.learn(server, after, request.index_term);
+        self.learn_term(server, after, request.index_term);
         if let Some(entries) = self.inference.entries(key).filter(|_| !self.history.sends_are_queued) {
             self.append(server, after, &entries);
         } else if end > after {
@@ -208,12 +210,12 @@ impl Builder {
                 .map(|index| log.get(index))
                 .collect::<Option<Vec<_>>>()
             {
-                self.inference.load(key, &entries);
+                self.inference.store_payload(key, &entries);
             }
         }
     }
 
-    fn answer(&mut self, server: ServerId, reply: &Message) {
+    fn infer_from_reply(&mut self, server: ServerId, reply: &Message) {
         let (rejects, answers_at_once) = (reply.accepts == Some(false), self.history.sends_are_queued);
         let is_answered = |(request, _): &(Message, u64)| {
             let is_about_it = rejects || reply.index.is_none() || reply.index == end_of(request);
@@ -226,12 +228,12 @@ impl Builder {
                 && (reply.to.is_none() || request.from.is_none() || request.from == reply.to)
         };
         let pending = &mut self.follower(server).pending;
-        let Some(place) = pending.iter().rposition(is_answered) else {
+        let Some(slot) = pending.iter().rposition(is_answered) else {
             return;
         };
-        let (request, key) = pending.remove(place);
+        let (request, key) = pending.remove(slot);
         if !rejects {
-            self.accept_fitting(server, place);
+            self.accept_fitting(server, slot);
             if request.kind == MessageKind::AppendEntries {
                 self.accept(server, &request, key);
             } else if !self.inference.has_lengths {
@@ -240,7 +242,7 @@ impl Builder {
         }
     }
 
-    /// Of so many unanswered requests, the server has accepted those that follow on its log.
+    /// Of the first `count` unanswered requests, accepts those that fit the server's log.
     fn accept_fitting(&mut self, server: ServerId, count: usize) {
         let pending = &mut self.follower(server).pending;
         let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
@@ -279,7 +281,7 @@ impl Builder {
 
     fn accept(&mut self, server: ServerId, request: &Message, key: u64) {
         let Some(after) = request.index else { return };
-        self.learn(server, after, request.index_term);
+        self.learn_term(server, after, request.index_term);
         let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
         let entries = self.inference.entries(key);
         let entries = entries.unwrap_or_else(|| unknown.map(|_| self.unknown_entry(None)).collect());
@@ -301,7 +303,7 @@ impl Builder {
         self.change(server, Change::Snapshot(index));
     }
 
-    /// Whether the server has another entry than the one that the message names.
+    /// Whether the server's entry conflicts with the one that the message names.
     fn conflicts(&self, server: ServerId, message: &Message) -> bool {
         let mine = message.index.and_then(|index| self.term_at(server, index));
         mine.zip(message.index_term)

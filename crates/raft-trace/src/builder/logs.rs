@@ -3,18 +3,16 @@
 use super::Builder;
 use crate::history::{Change, Entry, EntryId, Role, ServerId};
 
-/// A log that grows by more unknown entries at once began before the trace did: they are left out.
+/// A log that grows by more unknown entries at once predates the trace, and those entries are left out.
 pub(super) const UNKNOWN_MAX: u64 = 1_000;
 
 impl Builder {
-    /// The log is now `entries` after an index. Writes only what differs, and what is told for the first time.
+    /// Sets the log after an index to `entries`. Records only differences, and a log's first report.
     pub(super) fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
         self.fill(server, after, None);
         let log = &self.state.server(server).log;
-        let same = entries.iter().zip(after + 1..);
-        let same = same
-            .take_while(|&(&entry, index)| log.get(index) == Some(entry))
-            .count();
+        let is_same = |&(&entry, index): &(&EntryId, u64)| log.get(index) == Some(entry);
+        let same = entries.iter().zip(after + 1..).take_while(is_same).count();
         let keeps = after + same as u64;
         let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
         if is_new || same < entries.len() || keeps < log.last_index() {
@@ -50,7 +48,7 @@ impl Builder {
         }
     }
 
-    /// The entries after an index may be other ones now.
+    /// Marks the entries after an index as unknown, because they may have been replaced.
     pub(super) fn forget_after(&mut self, server: ServerId, index: u64) {
         let log = &self.state.server(server).log;
         let (keeps, last) = (index.max(log.base()), log.last_index());
@@ -86,8 +84,9 @@ impl Builder {
         overwrites.then_some(keeps)
     }
 
-    /// A message tells the term of an entry. Terms never fall along a log, so the entries before it can follow from that.
-    pub(super) fn learn(&mut self, server: ServerId, index: u64, term: Option<u64>) {
+    /// Learns an entry's term from a message. Terms never decrease along a log, which can determine earlier entries
+    /// too.
+    pub(super) fn learn_term(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let log = &self.state.server(server).log;
         let is_unknown = |entry: &EntryId| self.history.entry(*entry).term.is_none();
         let unknown = (1..=index)
@@ -121,9 +120,8 @@ impl Builder {
     }
 
     pub(super) fn write(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
-        let change = self
-            .history
-            .add_log_change(&self.state.server(server).log, keeps, entries);
+        let log = &self.state.server(server).log;
+        let change = self.history.add_log_change(log, keeps, entries);
         self.change(server, change);
     }
 }

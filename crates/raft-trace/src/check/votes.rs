@@ -1,21 +1,20 @@
-//! Checks terms and votes. A restart may lose those that the server has promised to no other one.
+//! Checks terms and votes. A restart may lose a term or vote that no other server has been told about.
 
 use super::{Checker, Fact, Guarantee, step};
 use crate::doubt::Doubt;
 use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, Vote};
 
-/// Two lines that a server writes without releasing its lock are at most so far apart.
+/// The longest time between two lines that a server writes without releasing its lock.
 const AT_ONCE_US: u64 = 2_000;
-/// And the other servers write at most so many lines in between.
+/// The most lines that other servers write between those two.
 const AT_ONCE_EVENTS: usize = 32;
 
-/// A vote that a server has cast.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Cast {
+pub(super) struct CastVote {
     candidate: ServerId,
     event: u32,
     /// Whether another server relies on it.
-    is_told: bool,
+    is_promised: bool,
     /// Why it may not count.
     doubt: Option<Doubt>,
 }
@@ -27,19 +26,15 @@ pub(super) struct Promises {
     term: u64,
     /// The last vote that it has granted.
     granted: Option<(u64, ServerId)>,
-    /// Whether it has started and not told another term since.
+    /// Whether it has started and not reported a different term since.
     has_started: bool,
 }
 
 /// Whether the server changes its role or its vote right after this event, without any reason from outside.
 pub(super) fn is_completed_at_once(history: &History, event: u32) -> bool {
     let this = history.events()[event as usize];
-    let later = history
-        .events()
-        .iter()
-        .enumerate()
-        .skip(event as usize + 1)
-        .take(AT_ONCE_EVENTS);
+    let events = history.events().iter().enumerate();
+    let later = events.skip(event as usize + 1).take(AT_ONCE_EVENTS);
     let mut soon = later.take_while(|(_, next)| next.at_us - this.at_us <= AT_ONCE_US);
     soon.find(|(_, next)| next.server == this.server)
         .is_some_and(|(next, _)| {
@@ -54,8 +49,8 @@ impl Checker {
     /// After a start, the term may be lower than before if nobody was told of the higher one.
     pub(super) fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>, changes: &[Change]) {
         if changes.contains(&Change::Started) {
-            self.memory(id).promises.has_started = true;
-            self.forget_untold_votes(id, changes);
+            self.record(id).promises.has_started = true;
+            self.forget_unpromised_votes(id, changes);
         }
         let (Some(from), Some(to)) = (before, self.state.server(id).term) else {
             return;
@@ -63,7 +58,7 @@ impl Checker {
         if from == to {
             return;
         }
-        let promises = &mut self.memory(id).promises;
+        let promises = &mut self.record(id).promises;
         let least = if std::mem::take(&mut promises.has_started) {
             promises.term
         } else {
@@ -76,17 +71,17 @@ impl Checker {
             };
             self.report(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
         } else if to < from && !self.has_vote_messages {
-            self.doubt(Doubt::Unsaved, event);
+            self.raise_doubt(Doubt::Unsaved, event);
         }
     }
 
-    fn forget_untold_votes(&mut self, id: ServerId, changes: &[Change]) {
+    fn forget_unpromised_votes(&mut self, id: ServerId, changes: &[Change]) {
         let now = self.state.server(id);
         let saved_term = now.term.filter(|_| changes.contains(&Change::Vote(None)));
         self.votes.retain(|&(server, term), cast| {
             // A candidate saves its new term together with its own vote.
             let was_saved = cast.candidate == id && saved_term == Some(term);
-            if server != id || cast.is_told || was_saved {
+            if server != id || cast.is_promised || was_saved {
                 return true;
             }
             cast.doubt = Some(Doubt::Unsaved);
@@ -101,24 +96,20 @@ impl Checker {
                 Change::Sent(message) => {
                     self.remember_promise(event, id, &history.messages()[message.0 as usize], history);
                 }
-                // Without messages, a server has told of the term in which it leads or accepts entries.
+                // Without messages, a server has promised any term in which it leads or accepts entries.
                 Change::Log(_) | Change::Role(Role::Leader) if !self.has_vote_messages => {
                     let now = self.state.server(id);
-                    if let Some(term) = now
-                        .term
-                        .filter(|_| now.role != Role::Down && !changes.contains(&Change::Started))
-                    {
+                    let is_running = now.role != Role::Down && !changes.contains(&Change::Started);
+                    if let Some(term) = now.term.filter(|_| is_running) {
                         self.promise(id, term);
                     }
                 }
                 _ => (),
             }
         }
-        if changes
-            .iter()
-            .any(|change| matches!(change, Change::Term(_) | Change::Vote(_)))
-        {
-            self.check_stated_vote(event, id, changes);
+        let affects_vote = |change: &Change| matches!(change, Change::Term(_) | Change::Vote(_));
+        if changes.iter().any(affects_vote) {
+            self.check_reported_vote(event, id, changes);
         }
     }
 
@@ -139,7 +130,7 @@ impl Checker {
                 Some(term).filter(|_| !history.sends_are_queued)
             }
             (MessageKind::RequestVoteReply, Some(candidate)) if accepts => {
-                self.memory(id).promises.granted = Some((term, candidate));
+                self.record(id).promises.granted = Some((term, candidate));
                 self.cast_vote(event, id, (term, candidate), None);
                 Some(term)
             }
@@ -157,37 +148,32 @@ impl Checker {
 
     /// Another server relies on this term of the server, and on its vote there.
     fn promise(&mut self, id: ServerId, term: u64) {
-        let promises = &mut self.memory(id).promises;
+        let promises = &mut self.record(id).promises;
         promises.term = promises.term.max(term);
         if let Some(cast) = self.votes.get_mut(&(id, term)) {
-            cast.is_told = true;
+            cast.is_promised = true;
         }
     }
 
-    fn check_stated_vote(&mut self, event: u32, id: ServerId, changes: &[Change]) {
-        let (server, memory) = (self.state.server(id), self.servers[usize::from(id.0)]);
+    fn check_reported_vote(&mut self, event: u32, id: ServerId, changes: &[Change]) {
+        let (server, record) = (self.state.server(id), self.servers[usize::from(id.0)]);
         let (Vote::For(candidate), Some(term)) = (server.vote, server.term) else {
             return;
         };
-        // It can forget to adopt the term in which it votes.
-        if memory
-            .promises
-            .granted
-            .is_some_and(|(in_term, to)| to == candidate && in_term > term)
-        {
+        // A buggy server may vote without adopting the candidate's term.
+        let granted = record.promises.granted;
+        if granted.is_some_and(|(in_term, to)| to == candidate && in_term > term) {
             return;
         }
         let is_of_last_term = !changes.contains(&Change::Vote(Some(candidate)));
         let campaigns = matches!(server.role, Role::Candidate | Role::Unknown);
         let candidate_term = self.state.server(candidate).term;
         let is_unasked = match candidate == id {
-            true => !campaigns && memory.is_half_changed,
+            true => !campaigns && record.is_half_changed,
             false => {
-                let is_candidate = self
-                    .votes
-                    .get(&(candidate, term))
-                    .is_some_and(|it| it.candidate == candidate);
-                server.role == Role::Candidate || memory.is_half_changed && !is_candidate
+                let own_vote = self.votes.get(&(candidate, term));
+                let is_candidate = own_vote.is_some_and(|it| it.candidate == candidate);
+                server.role == Role::Candidate || record.is_half_changed && !is_candidate
             }
         };
         let doubt = (is_of_last_term && is_unasked).then_some(Doubt::HalfChanged);
@@ -201,10 +187,10 @@ impl Checker {
     }
 
     fn cast_vote(&mut self, event: u32, id: ServerId, (term, candidate): (u64, ServerId), doubt: Option<Doubt>) {
-        let new = Cast {
+        let new = CastVote {
             candidate,
             event,
-            is_told: false,
+            is_promised: false,
             doubt,
         };
         let known = self.votes.entry((id, term)).or_insert(new);
@@ -216,10 +202,10 @@ impl Checker {
             return;
         }
         match first.doubt {
-            Some(Doubt::HalfChanged) => self.doubt(Doubt::HalfChanged, first.event),
-            Some(doubt) => self.doubt(doubt, event),
+            Some(Doubt::HalfChanged) => self.raise_doubt(Doubt::HalfChanged, first.event),
+            Some(doubt) => self.raise_doubt(doubt, event),
             None => {
-                let voted = |Cast { event, candidate, .. }| step(event, id, Fact::Voted { term, candidate });
+                let voted = |CastVote { event, candidate, .. }| step(event, id, Fact::Voted { term, candidate });
                 self.report(Guarantee::OneVotePerTerm, event, vec![voted(first), voted(new)]);
             }
         }

@@ -13,7 +13,7 @@ use super::server::{Reply, name};
 #[derive(Default)]
 pub(super) struct Clients {
     requests: Vec<Request>,
-    /// The place of each request when it is made, and again when it gets its reply.
+    /// The history: each request's index when it is made (`false`) and when it is answered (`true`).
     order: Vec<(usize, bool)>,
 }
 
@@ -49,8 +49,8 @@ impl Clients {
 
     /// Returns a note for the trace, unless the request has a reply already.
     pub(super) fn reply(&mut self, at_us: u64, Reply { id, value }: Reply) -> Result<Option<String>, String> {
-        let place = (id as usize).wrapping_sub(1);
-        let Some(request) = self.requests.get_mut(place) else {
+        let index = (id as usize).wrapping_sub(1);
+        let Some(request) = self.requests.get_mut(index) else {
             return Err(format!(
                 "replied to request {id}, which no client has made. Does `start` forget everything?"
             ));
@@ -59,8 +59,8 @@ impl Clients {
             return Ok(None);
         }
         request.reply = Some((at_us, value.filter(|_| !request.is_write)));
-        self.order.push((place, true));
-        Ok(Some(self.outcome(place)))
+        self.order.push((index, true));
+        Ok(Some(self.outcome(index)))
     }
 
     pub(super) fn replies(&self) -> u64 {
@@ -83,8 +83,8 @@ impl Clients {
                 .iter()
                 .any(|it| it.reply.is_some_and(|(_, value)| value == Some(id)))
         };
-        for &(place, is_reply) in &self.order {
-            let (request, id) = (&self.requests[place], place as u64 + 1);
+        for &(index, is_reply) in &self.order {
+            let (request, id) = (&self.requests[index], index as u64 + 1);
             let client = ClientId(id);
             if is_reply {
                 let value = request.reply.and_then(|(_, value)| value);
@@ -94,59 +94,46 @@ impl Clients {
                     Answer::Value(value.map(text))
                 };
                 if let Err(wrong) = checker.returned(client, Serial(1), &answer) {
-                    return Some(self.explain(place, wrong));
+                    return Some(self.explain(index, wrong));
                 }
             // A request without a reply, whose value nobody read, explains nothing. Many would exceed the checker's bounds.
-            } else if request.is_write && (request.reply.is_some() || is_read(id)) {
-                checker.called(
-                    client,
-                    Serial(1),
-                    &Operation::Write(Write::Put {
-                        key: key.clone(),
-                        value: text(id),
-                    }),
-                );
-            } else if request.reply.is_some() {
-                checker.called(
-                    client,
-                    Serial(1),
-                    &Operation::Read {
-                        key: key.clone(),
-                        mode: ReadMode::ReadIndex,
-                    },
-                );
+            } else if request.reply.is_some() || request.is_write && is_read(id) {
+                let (key, mode) = (key.clone(), ReadMode::ReadIndex);
+                let operation = match request.is_write {
+                    true => Operation::Write(Write::Put { key, value: text(id) }),
+                    false => Operation::Read { key, mode },
+                };
+                checker.called(client, Serial(1), &operation);
             }
         }
         None
     }
 
-    fn explain(&self, place: usize, wrong: NotLinearizable) -> Contradiction {
+    fn explain(&self, index: usize, wrong: NotLinearizable) -> Contradiction {
         let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
         let mut facts = Vec::new();
-        for place in other.into_iter().chain([place]) {
-            let request = &self.requests[place];
+        for index in other.into_iter().chain([index]) {
+            let request = &self.requests[index];
             let kind = if request.is_write { "write" } else { "read" };
-            facts.push((
-                request.at_us,
-                format!("{} got {kind} {}", name(request.server), place + 1),
-            ));
-            facts.extend(request.reply.map(|(at_us, _)| (at_us, self.outcome(place))));
+            let (server, id) = (name(request.server), index + 1);
+            facts.push((request.at_us, format!("{server} got {kind} {id}")));
+            facts.extend(request.reply.map(|(at_us, _)| (at_us, self.outcome(index))));
         }
         facts.sort_by_key(|&(at_us, _)| at_us);
         let reason = other.map_or("which no order of the writes explains".to_string(), |other| {
             format!("although {} before", self.outcome(other))
         });
-        let request = &self.requests[place];
+        let request = &self.requests[index];
         Contradiction {
             at_us: request.reply.map_or(request.at_us, |(at_us, _)| at_us),
             server: request.server,
-            headline: format!("{}, {reason}", self.outcome(place)),
+            headline: format!("{}, {reason}", self.outcome(index)),
             facts,
         }
     }
 
-    fn outcome(&self, place: usize) -> String {
-        let (request, id) = (&self.requests[place], place + 1);
+    fn outcome(&self, index: usize) -> String {
+        let (request, id) = (&self.requests[index], index + 1);
         match request.reply {
             _ if request.is_write => format!("write {id} succeeded"),
             Some((_, Some(value))) => format!("read {id} returned {value}"),

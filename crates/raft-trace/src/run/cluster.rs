@@ -1,4 +1,4 @@
-//! The servers under test. They are made when they are first called, and serve for one seed after the other.
+//! The servers under test. Each is created on its first call and reused across seeds.
 
 use std::panic::{self, AssertUnwindSafe};
 
@@ -16,7 +16,7 @@ pub(super) type Make<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 pub(super) struct Cluster<'a> {
     make: Make<'a>,
     servers: Vec<Option<Box<dyn Server>>>,
-    /// All calls, while somebody wants them.
+    /// Records every call while it is `Some`.
     pub(super) calls: Option<Vec<Call>>,
 }
 
@@ -65,7 +65,7 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// Says what is wrong with a server, and with which input that showed.
+/// An error that names the server, its problem and the input that exposed it.
 pub(super) fn error(server: usize, now_us: u64, input: &Input, problem: &str) -> Error {
     Error(format!(
         "{} {problem}\n  input: {}",

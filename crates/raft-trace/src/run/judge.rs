@@ -1,4 +1,4 @@
-//! Finds the first thing that is wrong in a run, and words it.
+//! Finds and describes the first problem in a run.
 
 use serde_json::json;
 
@@ -29,20 +29,20 @@ pub(super) struct Verdict {
     pub(super) finding: Finding,
     pub(super) at_us: u64,
     pub(super) text: String,
-    /// The server at which the trace gets a note, if a reader would not find this by itself.
+    /// The server that gets a note in the trace, if the trace alone would not show the finding.
     pub(super) noted_at: Option<usize>,
 }
 
 /// A follower has no reason to remove an entry of its current term. If it does, the leader never sends it again.
-fn needless_cut(history: &History) -> Option<String> {
+fn needless_truncation(history: &History) -> Option<String> {
     let mut events = history.events().iter().enumerate().rev();
-    events.find_map(|(place, event)| {
-        let changes = history.changes(place);
+    events.find_map(|(number, event)| {
+        let changes = history.changes(number);
         let from = changes.iter().find_map(|change| match *change {
             Change::Log(change) => history.log_change(change).0.removes_from,
             _ => None,
         })?;
-        let [before, after] = [place, place + 1].map(|position| history.state(position));
+        let [before, after] = [number, number + 1].map(|position| history.state(position));
         let [before, after] = [&before, &after].map(|state| state.server(event.server));
         let last = before.log.last_index();
         let is_current = history.entry(before.log.get(last)?).term == after.term;
@@ -93,7 +93,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
         Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
         Some(Halt::Flood(server, text)) => (Finding::Flood, *server, text.clone()),
         Some(Halt::Stuck(stuck)) => {
-            let cut = trace.runs.first().and_then(|run| needless_cut(&run.history));
+            let cut = trace.runs.first().and_then(|run| needless_truncation(&run.history));
             let (finding, cause) = match (stuck.has_leader, &cut) {
                 (true, Some(cut)) => (Finding::NoProgress, cut.as_str()),
                 (true, None) => (

@@ -57,18 +57,18 @@ impl Maelstrom {
         let found = words
             .iter()
             .enumerate()
-            .find_map(|(place, word)| Some((place, shim(word)?)));
-        let (place, (usual, shim)) = found.ok_or(
+            .find_map(|(index, word)| Some((index, shim(word)?)));
+        let (index, (usual, shim)) = found.ok_or(
             "--maelstrom needs a file that ends in .py or .js: only there can the clock be replaced. A node in another \
              language must speak the protocol of `raft-trace run --help`.",
         )?;
-        let mut command = if place == 0 {
+        let mut command = if index == 0 {
             vec![usual.into()]
         } else {
-            words[..place].to_vec()
+            words[..index].to_vec()
         };
         command.extend(shim.into_iter().map(OsString::from));
-        command.extend_from_slice(&words[place..]);
+        command.extend_from_slice(&words[index..]);
         Ok(command)
     }
 
@@ -85,7 +85,7 @@ impl Maelstrom {
     }
 
     /// Adds a line that the node has written to the answer.
-    fn take(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
+    fn add_line(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
         let (dest, body) = (line["dest"].as_str().unwrap_or_default(), &line["body"]);
         if let Some(number) = dest.strip_prefix('n') {
             let mut message = translate(body);
@@ -164,7 +164,7 @@ impl Server for Maelstrom {
         };
         for line in done["lines"].as_array().into_iter().flatten().filter_map(Value::as_str) {
             let not_json = |_| Failure::Unusable(format!("wrote a line that is not JSON: {}", short(line)));
-            self.take(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
+            self.add_line(serde_json::from_str(line).map_err(not_json)?, &mut answer)?;
         }
         Ok(answer)
     }

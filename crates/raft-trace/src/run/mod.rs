@@ -1,4 +1,4 @@
-//! Runs somebody's server as a cluster in virtual time, with the faults that a seed chooses: `docs/your-own-raft.md`.
+//! Runs a user's server as a cluster in virtual time, with the faults that a seed chooses: `docs/your-own-raft.md`.
 //!
 //! A seed gives a script of faults and requests (`swarm`). The `world` plays it and writes a trace, and `judge` checks
 //! that. `shrink` removes the steps that a finding does not need. Before all this, `probe` measures the election timeout

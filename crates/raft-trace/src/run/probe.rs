@@ -1,4 +1,4 @@
-//! Gets to know a server before the search: its election timeout, and whether it is deterministic.
+//! Probes a server before the search: measures its election timeout and checks that it is deterministic.
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -14,7 +14,7 @@ use crate::Role;
 
 const TIMEOUT_US_MAX: u64 = 600_000_000;
 const ALARMS_MAX: usize = 20_000;
-const NAP: Duration = Duration::from_millis(300);
+const SLEEP: Duration = Duration::from_millis(300);
 
 /// The median of the times after which a server that hears nothing starts an election.
 pub(super) fn timeout_us(cluster: &mut Cluster<'_>) -> Result<u64, Error> {
@@ -108,31 +108,31 @@ pub(super) fn in_seed(seed: u64, error: &Error) -> Error {
     Error(format!("Seed {seed}: {error}"))
 }
 
-/// Lets real time pass while virtual time stands still, and says so if the server notices. This takes seconds, so it only
-/// explains a problem that has shown already.
+/// Sleeps while virtual time is frozen, and reports if the server notices. This takes seconds, so it only runs to
+/// explain a problem that has already appeared.
 fn real_clock(cluster: &mut Cluster<'_>) -> Option<Error> {
-    let mut follows_naps = true;
+    let mut follows_sleep = true;
     for _ in 0..2 {
         let began = Instant::now();
         let before = call(cluster, 0, &start(1)).ok()?.wake_us;
-        thread::sleep(NAP);
+        thread::sleep(SLEEP);
         let later = call(cluster, 0, &start(1)).ok()?.wake_us;
         let shift = Duration::from_micros(later.unwrap_or(0).saturating_sub(before.unwrap_or(0)));
-        follows_naps &= (NAP * 9 / 10..began.elapsed() * 11 / 10).contains(&shift);
-        if !follows_naps {
+        follows_sleep &= (SLEEP * 9 / 10..began.elapsed() * 11 / 10).contains(&shift);
+        if !follows_sleep {
             break;
         }
     }
-    let mut campaigns_after = |nap: Duration| {
+    let mut campaigns_after = |sleep: Duration| {
         call(cluster, 0, &start(1)).ok()?;
         let mut answers = (1..=4).map_while(|now_us| {
-            thread::sleep(nap);
+            thread::sleep(sleep);
             call(cluster, now_us, &Input::Time).ok()
         });
         Some(answers.any(|answer| campaigns(&answer)))
     };
     // A server that counts its alarms campaigns without naps too.
-    let notices = follows_naps || !campaigns_after(Duration::ZERO)? && campaigns_after(NAP)?;
+    let notices = follows_sleep || !campaigns_after(Duration::ZERO)? && campaigns_after(SLEEP)?;
     notices.then(|| {
         Error(format!(
             "S1 reads the real clock: its answers change when real time passes. {USE_VIRTUAL_TIME}"

@@ -23,14 +23,13 @@ pub(super) struct Process {
     child: Child,
     /// A thread writes and reads, because either can block for ever.
     inputs: Sender<String>,
-    answers: Receiver<Result<Vec<u8>, Silence>>,
-    output: Output,
+    answers: Receiver<Result<Vec<u8>, NoAnswer>>,
+    output: RecentOutput,
     errors: JoinHandle<()>,
     wait: Duration,
 }
 
-/// Why there is no answer.
-enum Silence {
+enum NoAnswer {
     Ended,
     Endless,
     TwoAnswers,
@@ -38,17 +37,15 @@ enum Silence {
 
 /// The last lines that the program wrote beside its answers.
 #[derive(Clone, Default)]
-struct Output(Arc<Mutex<VecDeque<Vec<u8>>>>);
+struct RecentOutput(Arc<Mutex<VecDeque<Vec<u8>>>>);
 
 impl Process {
     /// `wait` is how long an answer may take.
-    pub(super) fn start(words: &[OsString], wait: Duration) -> Result<Process, Failure> {
-        let program = words.first().cloned().unwrap_or_default();
-        Process::spawn(Command::new(&program).args(words.iter().skip(1)), wait).map_err(|error| {
-            Failure::Unusable(format!(
-                "cannot be started as `{}`: {error}",
-                short(&program.to_string_lossy())
-            ))
+    pub(super) fn start(argv: &[OsString], wait: Duration) -> Result<Process, Failure> {
+        let program = argv.first().cloned().unwrap_or_default();
+        Process::spawn(Command::new(&program).args(argv.iter().skip(1)), wait).map_err(|error| {
+            let program = short(&program.to_string_lossy());
+            Failure::Unusable(format!("cannot be started as `{program}`: {error}"))
         })
     }
 
@@ -67,7 +64,7 @@ impl Process {
             return Err(io::ErrorKind::BrokenPipe.into());
         };
         let ((inputs, next_input), (answered, answers)) = (mpsc::channel::<String>(), mpsc::channel());
-        let output = Output::default();
+        let output = RecentOutput::default();
         let (mut stdout, kept) = (BufReader::new(stdout), output.clone());
         thread::Builder::new().spawn(move || {
             for input in next_input {
@@ -100,9 +97,9 @@ impl Process {
                     format!("answered with a line that is not JSON: {error}.\n  answer: {line}")
                 }
             },
-            Ok(Err(Silence::Ended)) | Err(RecvTimeoutError::Disconnected) => return Err(self.ended()),
-            Ok(Err(Silence::Endless)) => "writes without end, and never completes its answer.".to_string(),
-            Ok(Err(Silence::TwoAnswers)) => {
+            Ok(Err(NoAnswer::Ended)) | Err(RecvTimeoutError::Disconnected) => return Err(self.ended()),
+            Ok(Err(NoAnswer::Endless)) => "writes without end, and never completes its answer.".to_string(),
+            Ok(Err(NoAnswer::TwoAnswers)) => {
                 "answered with more than one line of JSON. Put all messages into the `send` of one answer.".to_string()
             }
             Err(RecvTimeoutError::Timeout) => format!(
@@ -115,7 +112,7 @@ impl Process {
     }
 
     fn ended(&mut self) -> Failure {
-        // Its last words and its exit code come a moment after it has closed its output.
+        // Its final output and exit code arrive a moment after it closes stdout.
         let deadline = Instant::now() + Duration::from_secs(2);
         let mut status = None;
         while (status.is_none() || !self.errors.is_finished()) && Instant::now() < deadline {
@@ -139,25 +136,25 @@ fn exchange(
     input: &str,
     stdin: &mut ChildStdin,
     stdout: &mut BufReader<ChildStdout>,
-    output: &Output,
-) -> Result<Vec<u8>, Silence> {
+    output: &RecentOutput,
+) -> Result<Vec<u8>, NoAnswer> {
     // If the program has ended, what it wrote before tells more than this error.
     let _ = stdin.write_all(input.as_bytes());
     for _ in 0..OTHER_LINES_MAX {
-        let line = read_line(stdout).ok_or(Silence::Ended)?;
+        let line = read_line(stdout).ok_or(NoAnswer::Ended)?;
         if line.len() as u64 == LINE_BYTES_MAX {
             break;
         }
         if line.trim_ascii_start().starts_with(b"{") {
             return if stdout.buffer().starts_with(b"{") {
-                Err(Silence::TwoAnswers)
+                Err(NoAnswer::TwoAnswers)
             } else {
                 Ok(line)
             };
         }
         output.keep(line);
     }
-    Err(Silence::Endless)
+    Err(NoAnswer::Endless)
 }
 
 fn read_line(from: &mut impl BufRead) -> Option<Vec<u8>> {
@@ -166,7 +163,7 @@ fn read_line(from: &mut impl BufRead) -> Option<Vec<u8>> {
     (len > 0).then_some(line)
 }
 
-impl Output {
+impl RecentOutput {
     fn keep(&self, line: Vec<u8>) {
         let mut lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if lines.len() == LAST_LINES {
@@ -179,10 +176,8 @@ impl Output {
     fn text(&self) -> String {
         let lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let indented = |line: &Vec<u8>| {
-            format!(
-                "\n  | {}",
-                short(String::from_utf8_lossy(line).replace('\t', "    ").trim_end())
-            )
+            let line = String::from_utf8_lossy(line).replace('\t', "    ");
+            format!("\n  | {}", short(line.trim_end()))
         };
         lines.iter().map(indented).collect()
     }

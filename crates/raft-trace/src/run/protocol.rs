@@ -171,7 +171,7 @@ pub(super) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String
     Some((field, [first, second].map(|value| short(&value.to_string()))))
 }
 
-/// Words of a program, as much of them as fits into a message.
+/// Escapes a program's output and truncates it to fit in a message.
 pub(super) fn short(text: &str) -> String {
     match text.char_indices().nth(300) {
         Some((end, _)) => plain(&text[..end]) + "…",

@@ -1,4 +1,4 @@
-//! Writes the trace of a run. A server may tell its whole state in each answer; the trace gets what is new.
+//! Writes a run's trace. A server may report its whole state in every answer; only changes are written.
 
 use std::fmt::{self, Write as _};
 
@@ -11,12 +11,12 @@ use crate::Role;
 
 pub(super) struct Recorder {
     pub(super) text: String,
-    pub(super) servers: Vec<Shown>,
+    pub(super) servers: Vec<TracedState>,
 }
 
 /// What the trace says of a server so far.
 #[derive(Clone, Default)]
-pub(super) struct Shown {
+pub(super) struct TracedState {
     pub(super) role: Role,
     pub(super) term: Option<u64>,
     pub(super) commit: Option<u64>,
@@ -29,7 +29,7 @@ impl Recorder {
     pub(super) fn new(seed: u64, servers: usize) -> Recorder {
         Recorder {
             text: format!("{{\"run\":\"seed {seed}\"}}\n"),
-            servers: vec![Shown::default(); servers],
+            servers: vec![TracedState::default(); servers],
         }
     }
 
@@ -45,46 +45,46 @@ impl Recorder {
     /// Until it starts again, only its log is remembered.
     pub(super) fn crash(&mut self, at_us: u64, server: usize) {
         let log = self.servers[server].log.take();
-        self.servers[server] = Shown {
+        self.servers[server] = TracedState {
             role: Role::Down,
             log,
-            ..Shown::default()
+            ..TracedState::default()
         };
         self.note(at_us, server, "crash");
     }
 
-    /// Writes the state in an answer, after the fields that tell its cause. Returns what the server has done.
+    /// Writes an answer's state after the fields that give its cause. Returns the triggers that the server has fired.
     pub(super) fn state(&mut self, at_us: u64, server: usize, mut line: String, answer: &Answer) -> Vec<Trigger> {
-        let (shown, mut done) = (&mut self.servers[server], Vec::new());
+        let (traced, mut done) = (&mut self.servers[server], Vec::new());
         let mut add = |key: &str, value: Value| _ = write!(line, r#","{key}":{value}"#);
-        let starts = shown.role == Role::Down;
+        let starts = traced.role == Role::Down;
         if starts {
-            shown.role = Role::Follower;
+            traced.role = Role::Follower;
         }
-        let has_new_term = renew(&mut shown.term, answer.term.as_ref());
-        // A reader takes a new term without a role or a vote for that of a follower that has not voted.
-        if let Some(role) = answer.role.filter(|&role| role != shown.role || has_new_term) {
-            shown.role = role;
+        let has_new_term = update(&mut traced.term, answer.term.as_ref());
+        // A reader treats a new term without a role or vote as a follower that has not voted.
+        if let Some(role) = answer.role.filter(|&role| role != traced.role || has_new_term) {
+            traced.role = role;
             add("role", json!(role_name(role)));
             done.extend((role == Role::Leader).then_some(Trigger::Elected));
-        } else if has_new_term && shown.role == Role::Leader {
-            shown.role = Role::Follower;
+        } else if has_new_term && traced.role == Role::Leader {
+            traced.role = Role::Follower;
         }
         if has_new_term {
-            shown.vote = None;
-            add("term", json!(shown.term));
+            traced.vote = None;
+            add("term", json!(traced.term));
         }
-        if renew(&mut shown.vote, answer.vote.as_ref()) {
-            add("vote", json!(shown.vote));
-            let is_for_another = shown.vote.iter().flatten().any(|vote| *vote != name(server));
+        if update(&mut traced.vote, answer.vote.as_ref()) {
+            add("vote", json!(traced.vote));
+            let is_for_another = traced.vote.iter().flatten().any(|vote| *vote != name(server));
             done.extend(is_for_another.then_some(Trigger::Voted));
         }
-        let has_new_snapshot = renew(&mut shown.snapshot, answer.snapshot.as_ref());
+        let has_new_snapshot = update(&mut traced.snapshot, answer.snapshot.as_ref());
         if has_new_snapshot {
-            add("snapshot", json!(shown.snapshot));
+            add("snapshot", json!(traced.snapshot));
         }
         if let Some(log) = &answer.log
-            && let Some((after, entries)) = shown.take_log(log, starts || has_new_snapshot)
+            && let Some((after, entries)) = traced.take_log(log, starts || has_new_snapshot)
         {
             add("after", json!(after));
             let mut entries = write_entries(entries);
@@ -92,12 +92,12 @@ impl Recorder {
                 entries[0] = json!({ "term": 0, "index": 1, "value": log.entries[0].value });
             }
             add("log", entries);
-            done.extend((shown.role != Role::Leader).then_some(Trigger::Appended));
+            done.extend((traced.role != Role::Leader).then_some(Trigger::Appended));
         }
-        let commit = shown.commit.unwrap_or(0);
-        if renew(&mut shown.commit, answer.commit.as_ref()) {
-            add("commit", json!(shown.commit));
-            done.extend((shown.role == Role::Leader && shown.commit > Some(commit)).then_some(Trigger::Committed));
+        let commit = traced.commit.unwrap_or(0);
+        if update(&mut traced.commit, answer.commit.as_ref()) {
+            add("commit", json!(traced.commit));
+            done.extend((traced.role == Role::Leader && traced.commit > Some(commit)).then_some(Trigger::Committed));
         }
         if !line.is_empty() {
             self.line(at_us, server, line);
@@ -135,17 +135,17 @@ pub(super) fn arrival(key: &str, from: usize, id: u64) -> String {
     format!(r#","{key}":{{"from":"S{}","id":{id}}}"#, from + 1)
 }
 
-/// Takes a value if there is one. Returns whether it is new.
-fn renew<T: Clone + PartialEq>(shown: &mut Option<T>, value: Option<&T>) -> bool {
-    let is_new = value.is_some() && value != shown.as_ref();
+/// Stores the value, if any. Returns whether it has changed.
+fn update<T: Clone + PartialEq>(traced: &mut Option<T>, value: Option<&T>) -> bool {
+    let is_new = value.is_some() && value != traced.as_ref();
     if is_new {
-        *shown = value.cloned();
+        *traced = value.cloned();
     }
     is_new
 }
 
-impl Shown {
-    /// None if the server does not tell its log.
+impl TracedState {
+    /// `None` if the server does not report its log.
     pub(super) fn last_index(&self) -> Option<u64> {
         self.log
             .as_ref()
@@ -153,26 +153,26 @@ impl Shown {
     }
 
     /// Returns the entries that the trace lacks, and the index before them; none if the log is unchanged.
-    fn take_log<'a>(&mut self, told: &'a Log, is_told_anew: bool) -> Option<(u64, &'a [Entry])> {
-        let place = |log: &Log| {
-            usize::try_from(told.after.checked_sub(log.after)?)
+    fn take_log<'a>(&mut self, reported: &'a Log, must_rewrite: bool) -> Option<(u64, &'a [Entry])> {
+        let offset = |log: &Log| {
+            usize::try_from(reported.after.checked_sub(log.after)?)
                 .ok()
                 .filter(|&at| at <= log.entries.len())
         };
-        let (Some(place), Some(log), false) = (self.log.as_ref().and_then(place), &mut self.log, is_told_anew) else {
-            self.log = Some(told.clone());
-            return Some((told.after, &told.entries));
+        let (Some(offset), Some(log), false) = (self.log.as_ref().and_then(offset), &mut self.log, must_rewrite) else {
+            self.log = Some(reported.clone());
+            return Some((reported.after, &reported.entries));
         };
-        let same = log.entries[place..]
+        let same = log.entries[offset..]
             .iter()
-            .zip(&told.entries)
+            .zip(&reported.entries)
             .take_while(|(a, b)| a == b)
             .count();
-        if place + same == log.entries.len() && same == told.entries.len() {
+        if offset + same == log.entries.len() && same == reported.entries.len() {
             return None;
         }
-        log.entries.truncate(place + same);
-        log.entries.extend_from_slice(&told.entries[same..]);
-        Some((told.after.saturating_add(same as u64), &told.entries[same..]))
+        log.entries.truncate(offset + same);
+        log.entries.extend_from_slice(&reported.entries[same..]);
+        Some((reported.after.saturating_add(same as u64), &reported.entries[same..]))
     }
 }

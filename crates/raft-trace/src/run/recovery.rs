@@ -2,29 +2,29 @@
 
 use super::clients::Clients;
 use super::protocol::role_name;
-use super::recorder::Shown;
+use super::recorder::TracedState;
 use super::server::name;
 use crate::Role;
 
 /// How many election timeouts a cluster has for this. A leader that goes back one entry per heartbeat needs about 30.
 pub(super) const TIMEOUTS_MAX: u64 = 100;
-/// A request can fail, so clients try again after so many looks.
-const RETRY_LOOKS: u64 = 10;
+/// A request can fail, so clients retry after this many checks.
+const CHECKS_PER_RETRY: u64 = 10;
 
-/// It looks at the cluster once per election timeout.
+/// Checks the cluster once per election timeout.
 pub(super) struct Recovery {
     healed_us: u64,
-    looks: u64,
+    checks: u64,
     /// The leader and its term.
     leader: Option<(usize, Option<u64>)>,
     /// The last index of its log after the write.
     goal: Option<u64>,
 }
 
-pub(super) enum Next {
+pub(super) enum RecoveryStep {
     Wait,
     /// A client reads from this server and writes: a leader commits earlier entries only with one of its own term.
-    Ask(usize),
+    SendRequests(usize),
     Done,
     Stuck(Stuck),
 }
@@ -40,30 +40,25 @@ impl Recovery {
     pub(super) fn new(healed_us: u64) -> Recovery {
         Recovery {
             healed_us,
-            looks: 0,
+            checks: 0,
             leader: None,
             goal: None,
         }
     }
 
-    pub(super) fn look(&mut self, servers: &[Shown], clients: &Clients) -> Next {
-        self.looks += 1;
+    pub(super) fn check(&mut self, servers: &[TracedState], clients: &Clients) -> RecoveryStep {
+        self.checks += 1;
         let mut leaders = (0..servers.len()).filter(|&server| servers[server].role == Role::Leader);
         let leader = leaders.next().filter(|_| leaders.next().is_none());
         let known = leader.map(|server| (server, servers[server].term));
         let is_new = std::mem::replace(&mut self.leader, known) != known;
-        self.goal = if is_new {
-            None
-        } else {
-            self.goal.or(leader.and_then(|server| servers[server].last_index()))
-        };
-        // A program that never tells its role shows by its replies that it works.
-        let tells_roles = servers
-            .iter()
-            .any(|server| !matches!(server.role, Role::Unknown | Role::Follower))
-            || clients.replies() == 0;
+        let last_index = leader.and_then(|server| servers[server].last_index());
+        self.goal = self.goal.or(last_index).filter(|_| !is_new);
+        // A program that never reports its role shows through its replies that it works.
+        let has_role = |server: &TracedState| !matches!(server.role, Role::Unknown | Role::Follower);
+        let reports_roles = servers.iter().any(has_role) || clients.replies() == 0;
         let problem = match leader {
-            None if tells_roles => Some("there is no single leader".to_string()),
+            None if reports_roles => Some("there is no single leader".to_string()),
             Some(_) if is_new => Some("the leader still changes".to_string()),
             _ => self.lagging(servers).or_else(|| {
                 let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
@@ -71,21 +66,25 @@ impl Recovery {
             }),
         };
         match (problem, leader) {
-            (None, _) => Next::Done,
-            (Some(headline), _) if self.looks >= TIMEOUTS_MAX => Next::Stuck(Stuck {
+            (None, _) => RecoveryStep::Done,
+            (Some(headline), _) if self.checks >= TIMEOUTS_MAX => RecoveryStep::Stuck(Stuck {
                 has_leader: leader.is_some() && !is_new,
                 headline,
                 servers: servers.iter().enumerate().map(describe).collect(),
             }),
-            (_, Some(leader)) if is_new || self.looks.is_multiple_of(RETRY_LOOKS) => Next::Ask(leader),
-            (_, None) if self.looks.is_multiple_of(2) => Next::Ask(self.looks as usize / 2 % servers.len()),
-            _ => Next::Wait,
+            (_, Some(leader)) if is_new || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
+                RecoveryStep::SendRequests(leader)
+            }
+            (_, None) if self.checks.is_multiple_of(2) => {
+                RecoveryStep::SendRequests(self.checks as usize / 2 % servers.len())
+            }
+            _ => RecoveryStep::Wait,
         }
     }
 
-    fn lagging(&self, servers: &[Shown]) -> Option<String> {
+    fn lagging(&self, servers: &[TracedState]) -> Option<String> {
         let goal = self.goal?;
-        let first = |is_behind: &dyn Fn(&Shown) -> bool| servers.iter().position(is_behind).map(name);
+        let first = |is_behind: &dyn Fn(&TracedState) -> bool| servers.iter().position(is_behind).map(name);
         let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
         let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
         let lacks = lacks.map(|server| format!("{server} still lacks entry {goal}"));
@@ -93,7 +92,7 @@ impl Recovery {
     }
 }
 
-fn describe((place, server): (usize, &Shown)) -> String {
+fn describe((index, server): (usize, &TracedState)) -> String {
     let numbers = [
         ("term", server.term),
         ("last index", server.last_index()),
@@ -102,10 +101,6 @@ fn describe((place, server): (usize, &Shown)) -> String {
     let numbers = numbers
         .iter()
         .filter_map(|(what, number)| Some(format!(", {what} {}", (*number)?)));
-    format!(
-        "{}: {}{}",
-        name(place),
-        role_name(server.role),
-        numbers.collect::<String>()
-    )
+    let numbers: String = numbers.collect();
+    format!("{}: {}{numbers}", name(index), role_name(server.role))
 }

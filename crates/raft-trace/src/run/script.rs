@@ -20,7 +20,7 @@ pub(super) struct Script {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Network {
     pub(super) latency_us: u64,
-    /// A message takes up to so much longer, which reorders messages.
+    /// The most extra delay per message, which reorders messages.
     pub(super) jitter_us: u64,
     pub(super) loss_percent: u64,
     pub(super) repeat_percent: u64,
@@ -31,18 +31,18 @@ pub(super) struct Network {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct ScriptStep {
     pub(super) at_us: u64,
-    pub(super) who: Who,
+    pub(super) target: Target,
     pub(super) action: Action,
 }
 
 /// A set of servers, one bit for each.
 pub(super) type Group = u64;
 
-/// To whom a step happens. A role outlasts the removal of other steps better than a name does.
+/// The servers that a step affects. A role survives shrinking better than a name does.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Who {
+pub(super) enum Target {
     Servers(Group),
-    /// Each server that says it leads; if there is none, these servers.
+    /// Every server that claims to lead, or these servers if none does.
     Leaders(Group),
     /// The next server that does this, at that moment.
     Next(Trigger),
@@ -75,7 +75,7 @@ pub(super) enum Action {
     },
     /// Cuts them off from the others, and restores all other links.
     Isolate,
-    /// The same, and they get a write that they cannot replicate.
+    /// Like `Isolate`, and also sends them a write that they cannot replicate.
     IsolateWithWrite,
     /// Cuts the links from them to these servers, in that direction only.
     Cut(Group),

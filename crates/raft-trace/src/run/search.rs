@@ -18,7 +18,7 @@ use crate::describe::grouped;
 /// What to try.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The seeds.
+    /// The seeds to play.
     pub seeds: Range<u64>,
     /// The size of the cluster, from 2 to 9; none: each seed chooses 3, 4 or 5.
     pub servers: Option<usize>,
@@ -42,21 +42,21 @@ impl Default for Options {
     }
 }
 
-/// How far a search is.
+/// A search's progress.
 #[derive(Clone, Copy, Debug)]
 pub enum Progress {
-    /// So many seeds have passed.
+    /// The number of seeds that have passed.
     Played(u64),
     /// A seed has a finding.
     Shrinking {
-        /// The seed.
+        /// The seed that failed.
         seed: u64,
         /// How many steps are left of its script.
         steps: usize,
     },
 }
 
-/// What came of a search.
+/// A search's result.
 #[derive(Clone, Debug)]
 pub enum Outcome {
     /// No seed has a finding.
@@ -85,7 +85,7 @@ pub struct Totals {
 /// A finding, after shrinking. It is displayed as a report for a person.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// The seed.
+    /// The seed that failed.
     pub seed: u64,
     /// What is wrong.
     pub finding: Finding,
@@ -96,15 +96,15 @@ pub struct Found {
     report: String,
 }
 
-/// What the jobs share.
-struct Ledger {
-    /// Those that no job has taken. They end at the first seed that has failed.
+/// The state that the jobs share.
+struct SharedState {
+    /// The seeds that no job has taken yet. The range ends at the first seed that failed.
     seeds: Range<u64>,
     totals: Totals,
     failed: Option<Result<Case, Error>>,
 }
 
-/// Tests the servers that `make` returns. Each serves for many seeds.
+/// Tests the servers that `make` returns. Each is reused for many seeds.
 ///
 /// # Errors
 ///
@@ -133,7 +133,7 @@ pub fn search(
         without: &options.without,
     };
     probe::check_determinism(&swarm.draw(options.seeds.start), &mut cluster, make)?;
-    let ledger = Mutex::new(Ledger {
+    let shared = Mutex::new(SharedState {
         seeds: options.seeds.clone(),
         totals: Totals::default(),
         failed: None,
@@ -142,11 +142,11 @@ pub fn search(
         for _ in 1..options.jobs {
             // If the system has no more threads, the others play these seeds.
             let _ =
-                thread::Builder::new().spawn_scoped(scope, || work(&swarm, &mut Cluster::new(make), &ledger, progress));
+                thread::Builder::new().spawn_scoped(scope, || work(&swarm, &mut Cluster::new(make), &shared, progress));
         }
-        work(&swarm, &mut cluster, &ledger, progress);
+        work(&swarm, &mut cluster, &shared, progress);
     });
-    let Ledger { totals, failed, .. } = ledger.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let SharedState { totals, failed, .. } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
     let Some(case) = failed.transpose()? else {
         return Ok(Outcome::Passed(totals));
     };
@@ -169,34 +169,39 @@ pub fn search(
         trace: case.verdict.trace(&case.played),
         report: format!(
             "{}\n{}\n{}\n",
-            setting(&case.script),
+            describe_conditions(&case.script),
             timed(&case.played.story),
             case.verdict.text
         ),
     }))
 }
 
-fn work(swarm: &Swarm<'_>, cluster: &mut Cluster<'_>, ledger: &Mutex<Ledger>, progress: &(dyn Fn(Progress) + Sync)) {
-    let lock = || ledger.lock().unwrap_or_else(PoisonError::into_inner);
+fn work(
+    swarm: &Swarm<'_>,
+    cluster: &mut Cluster<'_>,
+    shared: &Mutex<SharedState>,
+    progress: &(dyn Fn(Progress) + Sync),
+) {
+    let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
     loop {
         let Some(seed) = lock().seeds.next() else { return };
         let script = swarm.draw(seed);
         let played = play(&script, cluster);
         let verdict = judge(&played).transpose();
-        let mut ledger = lock();
+        let mut shared = lock();
         match verdict {
             None => {
-                ledger.totals.add(&played);
-                progress(Progress::Played(ledger.totals.seeds));
+                shared.totals.add(&played);
+                progress(Progress::Played(shared.totals.seeds));
             }
-            Some(verdict) if seed < ledger.seeds.end => {
-                ledger.seeds.end = seed;
+            Some(verdict) if seed < shared.seeds.end => {
+                shared.seeds.end = seed;
                 let case = verdict.map(|verdict| Case {
                     script,
                     played,
                     verdict,
                 });
-                ledger.failed = Some(case.map_err(|error| in_seed(seed, &error)));
+                shared.failed = Some(case.map_err(|error| in_seed(seed, &error)));
             }
             Some(_) => (),
         }
@@ -204,26 +209,16 @@ fn work(swarm: &Swarm<'_>, cluster: &mut Cluster<'_>, ledger: &Mutex<Ledger>, pr
 }
 
 /// The size of the cluster, and the faults that last for the whole script.
-fn setting(script: &Script) -> String {
+fn describe_conditions(script: &Script) -> String {
     let network = script.network;
+    let share = |percent: u64, fate: &str| (percent, format!("{percent} % of the messages {fate}"));
+    let disk_ms = script.disk_us.div_ceil(1_000);
     let facts = [
-        (
-            network.loss_percent,
-            format!("{} % of the messages are lost", network.loss_percent),
-        ),
-        (
-            network.repeat_percent,
-            format!("{} % of the messages arrive twice", network.repeat_percent),
-        ),
-        (
-            network.late_percent,
-            format!("{} % of the messages are late", network.late_percent),
-        ),
+        share(network.loss_percent, "are lost"),
+        share(network.repeat_percent, "arrive twice"),
+        share(network.late_percent, "are late"),
         (network.jitter_us, "messages can overtake each other".to_string()),
-        (
-            script.disk_us,
-            format!("saving takes {} ms", script.disk_us.div_ceil(1_000)),
-        ),
+        (script.disk_us, format!("saving takes {disk_ms} ms")),
     ];
     let facts = facts.iter().filter(|(amount, _)| *amount > 0);
     format!("{} servers", script.servers) + &facts.map(|(_, fact)| format!("; {fact}")).collect::<String>()

@@ -1,4 +1,4 @@
-//! What a server is to the world: inputs and answers.
+//! A server's interface: its inputs and answers.
 
 use std::fmt;
 
@@ -40,10 +40,10 @@ pub enum Input {
     Read(u64),
 }
 
-/// What a server does, and its state afterwards. A field that is none stays as it was.
+/// A server's output and its new state. A field that is `None` is unchanged.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// Its role.
+    /// The server's role after this input.
     pub role: Option<Role>,
     /// Its current term.
     pub term: Option<u64>,
@@ -72,14 +72,14 @@ pub struct Answer {
 pub struct Log {
     /// The index before the first of them.
     pub after: u64,
-    /// The entries.
+    /// The entries after that index.
     pub entries: Vec<Entry>,
 }
 
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// Its term.
+    /// The term in which the entry was created.
     pub term: u64,
     /// Its content, or null.
     pub value: Value,
@@ -97,7 +97,7 @@ pub struct Reply {
 /// Why a server has no answer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Failure {
-    /// It ended, with these last words. That is a finding, and is shrunk.
+    /// It exited with this output. That counts as a finding, and is shrunk.
     Stopped(String),
     /// It cannot be tested. The text continues a sentence that begins with its name.
     Unusable(String),
@@ -115,13 +115,13 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// The name of the server at this place.
+/// The name of the server with this index.
 pub(super) fn name(server: usize) -> String {
     format!("S{}", server + 1)
 }
 
-/// The place of the server with this name.
-pub(super) fn place(name: &str) -> Option<usize> {
-    let place = name.strip_prefix('S')?.parse::<usize>().ok()?.checked_sub(1)?;
-    (self::name(place) == name).then_some(place)
+/// The index of the server with this name.
+pub(super) fn index_of(name: &str) -> Option<usize> {
+    let index = name.strip_prefix('S')?.parse::<usize>().ok()?.checked_sub(1)?;
+    (self::name(index) == name).then_some(index)
 }

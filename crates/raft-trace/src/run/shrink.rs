@@ -27,7 +27,7 @@ struct Shrinker<'a, 'b> {
     progress: &'a dyn Fn(usize),
 }
 
-/// The cluster can shrink to so many servers.
+/// `servers` is the smallest cluster size to try.
 pub(super) fn shrink(case: Case, servers: usize, cluster: &mut Cluster<'_>, progress: &dyn Fn(usize)) -> Case {
     let mut shrinker = Shrinker {
         best: case,

@@ -5,14 +5,14 @@
 
 use raft_core::Random;
 
-use super::script::{Action, Group, Network, Script, ScriptStep, Trigger, Who};
+use super::script::{Action, Group, Network, Script, ScriptStep, Target, Trigger};
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// Servers crash, and restart with what they saved.
     Crashes,
-    /// Servers stand still for a while.
+    /// Servers pause for a while.
     Pauses,
     /// Links are cut, in both directions or in one.
     Partitions,
@@ -27,7 +27,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// All of them.
+    /// Every kind of fault.
     pub const ALL: [Fault; 7] = [
         Fault::Crashes,
         Fault::Pauses,
@@ -60,57 +60,52 @@ pub(super) struct Swarm<'a> {
     pub(super) without: &'a [Fault],
 }
 
-type Draw = fn(&mut Dice) -> (Who, Action);
+type Draw = fn(&mut Sampler) -> (Target, Action);
 
 /// The kinds of steps.
 const KINDS: &[(Fault, Draw)] = &[
-    (Fault::Crashes, |dice| (Who::Servers(dice.one()), dice.crash())),
-    (Fault::Crashes, |dice| (Who::Leaders(0), dice.crash())),
-    (Fault::Crashes, |dice| (Who::Servers(dice.some()), dice.restart())),
-    (Fault::Crashes, |dice| (Who::Servers(Group::MAX), dice.restart())),
-    (Fault::Crashes, |dice| (Who::Next(Trigger::Voted), dice.restart())),
-    (Fault::Crashes, |dice| (Who::Next(Trigger::Appended), dice.restart())),
-    (Fault::Crashes, |dice| (Who::Next(Trigger::Committed), dice.crash())),
+    (Fault::Crashes, |rng| (Target::Servers(rng.one()), rng.crash())),
+    (Fault::Crashes, |rng| (Target::Leaders(0), rng.crash())),
+    (Fault::Crashes, |rng| (Target::Servers(rng.some()), rng.restart())),
+    (Fault::Crashes, |rng| (Target::Servers(Group::MAX), rng.restart())),
+    (Fault::Crashes, |rng| (Target::Next(Trigger::Voted), rng.restart())),
+    (Fault::Crashes, |rng| (Target::Next(Trigger::Appended), rng.restart())),
+    (Fault::Crashes, |rng| (Target::Next(Trigger::Committed), rng.crash())),
     // Servers that resume together time out together, and compete for the same term.
-    (Fault::Pauses, |dice| (Who::Servers(dice.some()), dice.pause())),
-    (Fault::Pauses, |dice| (Who::Leaders(0), dice.pause())),
-    (Fault::SlowDisks, |dice| {
-        (
-            Who::Servers(dice.one()),
-            Action::SlowDisk {
-                write_us: dice.up_to(50),
-            },
-        )
+    (Fault::Pauses, |rng| (Target::Servers(rng.some()), rng.pause())),
+    (Fault::Pauses, |rng| (Target::Leaders(0), rng.pause())),
+    (Fault::SlowDisks, |rng| (Target::Servers(rng.one()), rng.slow_disk())),
+    (Fault::Partitions, |rng| (Target::Servers(rng.some()), Action::Isolate)),
+    (Fault::Partitions, |_| (Target::Leaders(0), Action::Isolate)),
+    (Fault::Partitions, |rng| {
+        (Target::Servers(rng.one()), Action::Cut(rng.some()))
     }),
-    (Fault::Partitions, |dice| (Who::Servers(dice.some()), Action::Isolate)),
-    (Fault::Partitions, |_| (Who::Leaders(0), Action::Isolate)),
-    (Fault::Partitions, |dice| {
-        (Who::Servers(dice.one()), Action::Cut(dice.some()))
-    }),
-    (Fault::Partitions, |_| (Who::Servers(0), Action::Heal)),
+    (Fault::Partitions, |_| (Target::Servers(0), Action::Heal)),
     (Fault::Partitions, |_| {
-        (Who::Next(Trigger::Elected), Action::IsolateWithWrite)
+        (Target::Next(Trigger::Elected), Action::IsolateWithWrite)
     }),
-    (Fault::Partitions, |_| (Who::Next(Trigger::Committed), Action::Isolate)),
+    (Fault::Partitions, |_| {
+        (Target::Next(Trigger::Committed), Action::Isolate)
+    }),
 ];
 
 impl Swarm<'_> {
     pub(super) fn draw(&self, seed: u64) -> Script {
-        let mut dice = Dice {
+        let mut rng = Sampler {
             random: Random::new(seed),
             servers: 0,
             timeout_us: self.timeout_us,
         };
-        // An even number tells half from a majority.
-        dice.servers = self.servers.unwrap_or(dice.pick([3, 3, 3, 4, 5, 5]));
-        let end_us = self.timeout_us * dice.random.between(8, 24);
-        let (mut steps, request_percent) = match dice.pick([false, false, false, true]) && self.has(Fault::Partitions) {
-            true => (leader_changes(&mut dice, end_us), dice.pick([300, 2_000])),
-            false => (self.faults(&mut dice, end_us), dice.pick([30, 60, 150, 400])),
+        // An even cluster size distinguishes half from a majority.
+        rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, 4, 5, 5]));
+        let end_us = self.timeout_us * rng.random.between(8, 24);
+        let (mut steps, request_percent) = match rng.pick([false, false, false, true]) && self.has(Fault::Partitions) {
+            true => (leader_changes(&mut rng, end_us), rng.pick([300, 2_000])),
+            false => (self.faults(&mut rng, end_us), rng.pick([30, 60, 150, 400])),
         };
-        steps.extend(requests(&mut dice, request_percent, end_us));
+        steps.extend(requests(&mut rng, request_percent, end_us));
         steps.sort_by_key(|step| step.at_us);
-        let mut some = |fault, values: [u64; 4]| dice.pick(values) * u64::from(self.has(fault));
+        let mut some = |fault, values: [u64; 4]| rng.pick(values) * u64::from(self.has(fault));
         let network = Network {
             latency_us: self.timeout_us / 50 + 1,
             jitter_us: self.timeout_us * some(Fault::Reordering, [1, 3, 10, 25]) / 100,
@@ -120,10 +115,10 @@ impl Swarm<'_> {
         };
         Script {
             seed,
-            servers: dice.servers,
+            servers: rng.servers,
             timeout_us: self.timeout_us,
             network,
-            disk_us: self.timeout_us * dice.pick([0, 0, 1, 5]) / 100 * u64::from(self.has(Fault::SlowDisks)),
+            disk_us: self.timeout_us * rng.pick([0, 0, 1, 5]) / 100 * u64::from(self.has(Fault::SlowDisks)),
             steps,
             end_us,
             heals: true,
@@ -134,22 +129,22 @@ impl Swarm<'_> {
         !self.without.contains(&fault)
     }
 
-    fn faults(&self, dice: &mut Dice, end_us: u64) -> Vec<ScriptStep> {
+    fn faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
         // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
-        let one_in = dice.pick([2, 5]);
-        let mut urn: Vec<Draw> = Vec::new();
+        let one_in = rng.pick([2, 5]);
+        let mut weighted: Vec<Draw> = Vec::new();
         for &(fault, draw) in KINDS {
-            let (is_in, weight) = (dice.random.between(1, one_in) == 1, dice.random.between(1, 8));
+            let (is_in, weight) = (rng.random.between(1, one_in) == 1, rng.random.between(1, 8));
             if is_in && self.has(fault) {
-                urn.extend((0..weight).map(|_| draw));
+                weighted.extend((0..weight).map(|_| draw));
             }
         }
-        let pause_percent = dice.pick([50, 100, 200, 400]);
-        let times = dice.times(pause_percent, end_us);
+        let pause_percent = rng.pick([50, 100, 200, 400]);
+        let times = rng.times(pause_percent, end_us);
         let step = |at_us| {
-            let place = dice.random.between(0, urn.len().checked_sub(1)? as u64);
-            let (who, action) = urn[place as usize](dice);
-            Some(ScriptStep { at_us, who, action })
+            let index = rng.random.between(0, weighted.len().checked_sub(1)? as u64);
+            let (target, action) = weighted[index as usize](rng);
+            Some(ScriptStep { at_us, target, action })
         };
         times.into_iter().filter_map(step).collect()
     }
@@ -157,10 +152,10 @@ impl Swarm<'_> {
 
 /// One leader after the other is cut off, before it has replicated anything or just after a commit. The logs then
 /// conflict as in figures 7 and 8 of the paper.
-fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<ScriptStep> {
-    let times = dice.times(250, end_us);
+fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+    let times = rng.times(250, end_us);
     let step = |at_us| {
-        let (trigger, action) = dice.pick([
+        let (trigger, action) = rng.pick([
             (Trigger::Elected, Action::IsolateWithWrite),
             (Trigger::Elected, Action::IsolateWithWrite),
             (Trigger::Committed, Action::Isolate),
@@ -168,36 +163,36 @@ fn leader_changes(dice: &mut Dice, end_us: u64) -> Vec<ScriptStep> {
         ]);
         ScriptStep {
             at_us,
-            who: Who::Next(trigger),
+            target: Target::Next(trigger),
             action,
         }
     };
     times.into_iter().map(step).collect()
 }
 
-fn requests(dice: &mut Dice, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
-    let times = dice.times(pause_percent, end_us);
+fn requests(rng: &mut Sampler, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
+    let times = rng.times(pause_percent, end_us);
     let step = |at_us| {
-        let (any, action) = (dice.one(), dice.pick([Action::Write, Action::Write, Action::Read]));
-        let who = dice.pick([
-            Who::Leaders(any),
-            Who::Leaders(any),
-            Who::Leaders(any),
-            Who::Servers(any),
+        let (any, action) = (rng.one(), rng.pick([Action::Write, Action::Write, Action::Read]));
+        let target = rng.pick([
+            Target::Leaders(any),
+            Target::Leaders(any),
+            Target::Leaders(any),
+            Target::Servers(any),
         ]);
-        ScriptStep { at_us, who, action }
+        ScriptStep { at_us, target, action }
     };
     times.into_iter().map(step).collect()
 }
 
 /// Random choices. Times are in percent of the election timeout.
-struct Dice {
+struct Sampler {
     random: Random,
     servers: usize,
     timeout_us: u64,
 }
 
-impl Dice {
+impl Sampler {
     fn pick<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
         items[self.random.between(0, N as u64 - 1) as usize]
     }
@@ -231,6 +226,11 @@ impl Dice {
         Action::Crash {
             down_us: self.up_to(2) / 4,
         }
+    }
+
+    fn slow_disk(&mut self) -> Action {
+        let write_us = self.up_to(50);
+        Action::SlowDisk { write_us }
     }
 
     fn pause(&mut self) -> Action {

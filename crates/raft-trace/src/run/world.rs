@@ -11,13 +11,13 @@ use raft_core::Random;
 use super::clients::Clients;
 use super::cluster::Cluster;
 use super::recorder::Recorder;
-use super::recovery::{Next, Recovery, Stuck};
+use super::recovery::{Recovery, RecoveryStep, Stuck};
 use super::script::{Action, Group, Network, Script, Trigger};
 use super::server::Error;
 use hosts::Host;
 use network::Packet;
 
-/// What came of a script.
+/// The result of playing a script.
 pub(super) struct Played {
     pub(super) trace: String,
     pub(super) end_us: u64,
@@ -38,7 +38,7 @@ pub(super) struct Counts {
 }
 
 pub(super) enum Halt {
-    /// A server ended, with these last words.
+    /// A server exited with this output.
     Stopped(usize, String),
     /// A server sends without end.
     Flood(usize, String),
@@ -53,7 +53,7 @@ enum Event {
     Arrive(Packet),
     /// The server's alarm is due, or its pause is over.
     Wake(usize),
-    /// The number tells the server's crashes so far: after another one, the event is obsolete.
+    /// The number is the server's crash count when the event was scheduled: a later crash makes the event obsolete.
     Saved(usize, u64),
     Start(usize, u64),
     Heal,
@@ -113,15 +113,15 @@ impl World<'_, '_> {
         for server in 0..self.script.servers {
             self.schedule(0, Event::Start(server, 0));
         }
-        for (place, step) in self.script.steps.iter().enumerate() {
-            self.schedule(step.at_us, Event::ScriptStep(place));
+        for (index, step) in self.script.steps.iter().enumerate() {
+            self.schedule(step.at_us, Event::ScriptStep(index));
         }
         self.schedule(self.script.end_us, Event::Heal);
         let mut recovery = Recovery::new(self.script.end_us);
         while let Some(((at_us, _), event)) = self.queue.pop_first() {
             self.now_us = at_us;
             match event {
-                Event::ScriptStep(place) => self.step(self.script.steps[place])?,
+                Event::ScriptStep(index) => self.step(self.script.steps[index])?,
                 Event::TriggeredFault(server, action) => self.act(1 << server, action)?,
                 Event::Arrive(packet) => self.arrive(packet)?,
                 Event::Wake(server) => self.work(server)?,
@@ -134,14 +134,14 @@ impl World<'_, '_> {
                     self.schedule(self.script.timeout_us, Event::CheckRecovery);
                 }
                 Event::CheckRecovery => {
-                    match recovery.look(&self.recorder.servers, &self.clients) {
-                        Next::Done => break,
-                        Next::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
-                        Next::Ask(server) => {
+                    match recovery.check(&self.recorder.servers, &self.clients) {
+                        RecoveryStep::Done => break,
+                        RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
+                        RecoveryStep::SendRequests(server) => {
                             self.request(server, false)?;
                             self.request(server, true)?;
                         }
-                        Next::Wait => (),
+                        RecoveryStep::Wait => (),
                     }
                     self.schedule(self.script.timeout_us, Event::CheckRecovery);
                 }

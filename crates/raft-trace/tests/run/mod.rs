@@ -6,7 +6,7 @@ mod server;
 
 use std::ops::Range;
 
-/// The seeds that were asked for, or else so many.
+/// The seeds that were asked for, or else the given number.
 fn seeds(usual: u64) -> Range<u64> {
     let Ok(asked) = std::env::var("RAFT_SEEDS") else {
         return 1..usual + 1;

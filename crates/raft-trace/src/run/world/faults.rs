@@ -1,20 +1,20 @@
-//! Carries out the steps of a script, and tells what they did.
+//! Applies a script's steps and describes their effects.
 
 use serde_json::Value;
 
 use super::hosts::Task;
 use super::{Event, Halt, World};
 use crate::Role;
-use crate::run::script::{Action, Group, Network, ScriptStep, Who, members};
+use crate::run::script::{Action, Group, Network, ScriptStep, Target, members};
 use crate::run::server::{Input, name};
 
 impl World<'_, '_> {
-    pub(super) fn step(&mut self, ScriptStep { who, action, .. }: ScriptStep) -> Result<(), Halt> {
-        let leaders = self.those(|server| self.recorder.servers[server].role == Role::Leader);
-        match who {
-            Who::Leaders(_) if leaders != 0 => self.act(leaders, action),
-            Who::Servers(group) | Who::Leaders(group) => self.act(group, action),
-            Who::Next(trigger) => {
+    pub(super) fn step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
+        let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
+        match target {
+            Target::Leaders(_) if leaders != 0 => self.act(leaders, action),
+            Target::Servers(group) | Target::Leaders(group) => self.act(group, action),
+            Target::Next(trigger) => {
                 self.waiting.push((trigger, action));
                 Ok(())
             }
@@ -22,8 +22,11 @@ impl World<'_, '_> {
     }
 
     pub(super) fn act(&mut self, group: Group, action: Action) -> Result<(), Halt> {
-        let (servers, all) = (self.script.servers, self.those(|_| true));
-        let (group, up) = (group & all, group & self.those(|server| self.hosts[server].is_up));
+        let (servers, all) = (self.script.servers, self.servers_where(|_| true));
+        let (group, up) = (
+            group & all,
+            group & self.servers_where(|server| self.hosts[server].is_up),
+        );
         match action {
             Action::Write | Action::Read => {
                 for server in members(up, servers) {
@@ -31,14 +34,14 @@ impl World<'_, '_> {
                 }
             }
             Action::Crash { down_us } => {
-                self.tell(up, |who| format!("crash of {who} for {}", duration(down_us)));
+                self.narrate(up, |target| format!("crash of {target} for {}", duration(down_us)));
                 for server in members(up, servers) {
                     self.crash(server);
                     self.schedule(down_us, Event::Start(server, self.hosts[server].crashes));
                 }
             }
             Action::Pause { us } => {
-                self.tell(up, |who| format!("pause of {who} for {}", duration(us)));
+                self.narrate(up, |target| format!("pause of {target} for {}", duration(us)));
                 for server in members(up, servers) {
                     self.hosts[server].paused_until_us = self.now_us + us;
                     self.recorder
@@ -47,15 +50,15 @@ impl World<'_, '_> {
                 }
             }
             Action::SlowDisk { write_us } => {
-                self.tell(group, |who| {
-                    format!("the disk of {who} takes {} for a write", duration(write_us))
+                self.narrate(group, |target| {
+                    format!("the disk of {target} takes {} for a write", duration(write_us))
                 });
                 members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
             }
             Action::Isolate | Action::IsolateWithWrite if group != 0 && group != all => {
                 if self.set_links(|server, _| if group >> server & 1 == 1 { all & !group } else { group }) {
                     let others = self.names(all & !group).join(", ");
-                    self.tell(group, |who| format!("partition: {who} | {others}"));
+                    self.narrate(group, |target| format!("partition: {target} | {others}"));
                 }
                 if action == Action::IsolateWithWrite {
                     self.act(group, Action::Write)?;
@@ -66,7 +69,9 @@ impl World<'_, '_> {
                 let others = others & all & !group;
                 if self.set_links(|server, cut| if group >> server & 1 == 1 { cut | others } else { cut }) {
                     let others = self.names(others).join(", ");
-                    self.tell(group, |who| format!("messages from {who} no longer reach {others}"));
+                    self.narrate(group, |target| {
+                        format!("messages from {target} no longer reach {others}")
+                    });
                 }
             }
             Action::Heal => {
@@ -86,7 +91,7 @@ impl World<'_, '_> {
             ("read", Input::Read(id))
         };
         if self.now_us <= self.script.end_us {
-            self.tell(1 << server, |who| format!("{kind} {id} to {who}"));
+            self.narrate(1 << server, |target| format!("{kind} {id} to {target}"));
         }
         self.deliver(server, Task { input, message: None })
     }
@@ -127,9 +132,9 @@ impl World<'_, '_> {
         has_changed
     }
 
-    fn those(&self, is_it: impl Fn(usize) -> bool) -> Group {
+    fn servers_where(&self, predicate: impl Fn(usize) -> bool) -> Group {
         (0..self.script.servers)
-            .filter(|&server| is_it(server))
+            .filter(|&server| predicate(server))
             .map(|server| 1 << server)
             .sum()
     }
@@ -138,9 +143,9 @@ impl World<'_, '_> {
         members(group, self.script.servers).map(name).collect()
     }
 
-    fn tell(&mut self, group: Group, words: impl FnOnce(&str) -> String) {
+    fn narrate(&mut self, group: Group, describe: impl FnOnce(&str) -> String) {
         if group != 0 {
-            self.story.push((self.now_us, words(&self.names(group).join(", "))));
+            self.story.push((self.now_us, describe(&self.names(group).join(", "))));
         }
     }
 }

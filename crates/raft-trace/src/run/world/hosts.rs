@@ -11,9 +11,9 @@ use crate::run::cluster::{USE_VIRTUAL_TIME, error};
 use crate::run::protocol::short;
 use crate::run::recorder::arrival;
 use crate::run::script::{Script, Trigger};
-use crate::run::server::{Answer, Failure, Input, name, place};
+use crate::run::server::{Answer, Failure, Input, index_of, name};
 
-/// So many alarms in a row, each less than [`BUSY_US`] after the one before, are a loop.
+/// This many alarms in a row, each less than [`BUSY_US`] after the last, count as a busy loop.
 const BUSY_ALARMS_MAX: u64 = 1_000;
 const BUSY_US: u64 = 10;
 
@@ -30,7 +30,7 @@ pub(super) struct Host {
     busy_alarms: u64,
     inbox: VecDeque<Task>,
     /// The answer whose `save` the disk is writing.
-    saving: Option<Saving>,
+    saving: Option<PendingSave>,
 }
 
 pub(super) struct Task {
@@ -39,7 +39,7 @@ pub(super) struct Task {
     pub(super) message: Option<(usize, u64)>,
 }
 
-struct Saving {
+struct PendingSave {
     task: Task,
     answer: Answer,
     is_recorded: bool,
@@ -60,14 +60,12 @@ impl World<'_, '_> {
         if std::mem::replace(&mut self.hosts[server].is_up, true) {
             return Ok(());
         }
+        let key = [server as u64, u64::MAX, self.hosts[server].crashes];
         let input = Input::Start {
             server: name(server),
             servers: (0..self.script.servers).map(name).collect(),
             // Every language can hold 31 bits.
-            seed: self
-                .rng_for([server as u64, u64::MAX, self.hosts[server].crashes])
-                .next_u64()
-                >> 33,
+            seed: self.rng_for(key).next_u64() >> 33,
             saved: self.hosts[server].disk.clone(),
         };
         self.call(server, Task { input, message: None })
@@ -125,13 +123,11 @@ impl World<'_, '_> {
         let mut answer = match self.cluster.call(server, now_us, &task.input) {
             Ok(answer) => answer,
             Err(Failure::Unusable(problem)) => return Err(unusable(&problem)),
-            Err(Failure::Stopped(words)) => {
+            Err(Failure::Stopped(output)) => {
                 self.recorder.state(now_us, server, cause(&task), &Answer::default());
                 self.recorder.crash(now_us, server);
-                return Err(Halt::Stopped(
-                    server,
-                    error(server, now_us, &task.input, &format!("stopped: {words}")).0,
-                ));
+                let error = error(server, now_us, &task.input, &format!("stopped: {output}"));
+                return Err(Halt::Stopped(server, error.0));
             }
         };
         self.check_names(&answer).map_err(|problem| unusable(&problem))?;
@@ -144,7 +140,7 @@ impl World<'_, '_> {
         } else {
             0
         };
-        let mut saving = Saving {
+        let mut saving = PendingSave {
             task,
             answer,
             is_recorded: false,
@@ -169,9 +165,9 @@ impl World<'_, '_> {
         self.work(server)
     }
 
-    fn complete(&mut self, server: usize, mut saving: Saving) -> Result<(), Halt> {
+    fn complete(&mut self, server: usize, mut saving: PendingSave) -> Result<(), Halt> {
         self.record(server, &mut saving);
-        let Saving { task, answer, .. } = saving;
+        let PendingSave { task, answer, .. } = saving;
         if let Some(save) = answer.save {
             self.hosts[server].disk = save;
         }
@@ -185,28 +181,26 @@ impl World<'_, '_> {
         self.send_all(server, answer.send)
     }
 
-    fn record(&mut self, server: usize, saving: &mut Saving) {
+    fn record(&mut self, server: usize, saving: &mut PendingSave) {
         if std::mem::replace(&mut saving.is_recorded, true) {
             return;
         }
         if matches!(saving.task.input, Input::Start { .. }) {
             self.recorder.servers[server].role = Role::Down;
         }
-        for trigger in self
-            .recorder
-            .state(self.now_us, server, cause(&saving.task), &saving.answer)
-        {
+        let cause = cause(&saving.task);
+        for trigger in self.recorder.state(self.now_us, server, cause, &saving.answer) {
             self.counts.elections += u64::from(trigger == Trigger::Elected);
             self.counts.commits += u64::from(trigger == Trigger::Committed);
-            if let Some(place) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
-                let (_, action) = self.waiting.remove(place);
+            if let Some(index) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
+                let (_, action) = self.waiting.remove(index);
                 self.schedule(0, Event::TriggeredFault(server, action));
             }
         }
     }
 
     fn check_names(&self, answer: &Answer) -> Result<(), String> {
-        let is_server = |name: &str| place(name).is_some_and(|place| place < self.script.servers);
+        let is_server = |name: &str| index_of(name).is_some_and(|index| index < self.script.servers);
         let mut messages = answer.send.iter().chain(&answer.send_early);
         if let Some(message) = messages.find(|message| !message["to"].as_str().is_some_and(is_server)) {
             return Err(format!(

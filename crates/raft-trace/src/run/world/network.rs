@@ -7,7 +7,7 @@ use super::{Event, Halt, World};
 use crate::describe::grouped;
 use crate::run::protocol::short;
 use crate::run::recorder::arrival;
-use crate::run::server::{Input, name, place};
+use crate::run::server::{Input, index_of, name};
 
 /// A run of a usual server has about 1,000 messages, and 30 at a time.
 const MESSAGES_MAX: u64 = 200_000;
@@ -24,53 +24,36 @@ pub(super) struct Packet {
 impl World<'_, '_> {
     pub(super) fn send_all(&mut self, from: usize, messages: Vec<Value>) -> Result<(), Halt> {
         for mut message in messages {
-            let Some(to) = message["to"].as_str().and_then(place) else {
+            let Some(to) = message["to"].as_str().and_then(index_of) else {
                 continue;
             };
             self.check_flood(from, &message)?;
             message["from"] = name(from).into();
             self.hosts[from].sent[to] += 1;
-            let (mut rng, network) = (
-                self.rng_for([from as u64, to as u64, self.hosts[from].sent[to]]),
-                self.network,
-            );
+            let mut rng = self.rng_for([from as u64, to as u64, self.hosts[from].sent[to]]);
+            let network = self.network;
             let [is_lost, is_repeated, is_late] = [network.loss_percent, network.repeat_percent, network.late_percent]
                 .map(|percent| rng.between(1, 100) <= percent);
             let usual_us = network.latency_us + rng.between(0, network.jitter_us);
             // Short delays are as likely as long ones: each finds other bugs.
             let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
             if is_repeated {
-                self.launch(
-                    [from, to],
-                    message.clone(),
-                    false,
-                    if network.jitter_us == 0 { usual_us } else { late_us },
-                );
+                let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
+                self.launch([from, to], message.clone(), false, delay_us);
             }
-            self.launch(
-                [from, to],
-                message,
-                is_lost,
-                if is_late && !is_lost { late_us } else { usual_us },
-            );
+            let delay_us = if is_late && !is_lost { late_us } else { usual_us };
+            self.launch([from, to], message, is_lost, delay_us);
         }
         Ok(())
     }
 
-    fn launch(&mut self, [from, to]: [usize; 2], message: Value, is_lost: bool, takes_us: u64) {
+    fn launch(&mut self, [from, to]: [usize; 2], message: Value, is_lost: bool, delay_us: u64) {
         self.counts.messages += 1;
         self.in_flight += 1;
         let id = self.counts.messages;
         self.recorder.send(self.now_us, [from, to], id, &message);
-        self.schedule(
-            takes_us,
-            Event::Arrive(Packet {
-                from,
-                to,
-                id,
-                message: (!is_lost).then_some(message),
-            }),
-        );
+        let message = (!is_lost).then_some(message);
+        self.schedule(delay_us, Event::Arrive(Packet { from, to, id, message }));
     }
 
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
@@ -91,13 +74,10 @@ impl World<'_, '_> {
     pub(super) fn arrive(&mut self, Packet { from, to, id, message }: Packet) -> Result<(), Halt> {
         self.in_flight -= 1;
         match message.filter(|_| self.hosts[to].is_up && self.cut[from] >> to & 1 == 0) {
-            Some(message) => self.deliver(
-                to,
-                Task {
-                    input: Input::Receive(message),
-                    message: Some((from, id)),
-                },
-            ),
+            Some(message) => {
+                let (input, message) = (Input::Receive(message), Some((from, id)));
+                self.deliver(to, Task { input, message })
+            }
             None => {
                 self.recorder.line(self.now_us, to, arrival("lose", from, id));
                 Ok(())
