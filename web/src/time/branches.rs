@@ -9,30 +9,20 @@ use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::ui::Ui;
+use crate::ui::{Ui, dom};
 
-#[derive(PartialEq)]
-pub(crate) struct Props {
-    pub(crate) branches: Rc<Branches>,
-    pub(crate) ui: Ui,
-}
-
-/// The panel, over the guide.
-pub(crate) fn view(props: &Props) -> Html {
-    let Props { branches, ui, .. } = props;
+pub(crate) fn view((branches, ui): &(Rc<Branches>, Ui)) -> Html {
     let lang = ui.lang;
     let hint = if branches.others.is_empty() {
         time::no_branches()
     } else {
         time::branches_hint()
     };
-    let close = controls::close().text(lang);
-    let on_close = ui.click(Action::TogglePanel(TimePanel::Branches));
     html! {
         <section class="panel branches" role="group" aria-label={controls::branches(branches.others.len() as u64 + 1).text(lang)}>
             <div class="heading">
                 <h2>{ controls::branches(branches.others.len() as u64 + 1).text(lang) }</h2>
-                <button class="icon plain close" aria-label={close.clone()} title={close} onclick={on_close}>{ "×" }</button>
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::TogglePanel(TimePanel::Branches).into()) }
             </div>
             <p class="hint">{ hint.text(lang) }</p>
             <ul role="list">
@@ -41,7 +31,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <span>{ time::shown_now().text(lang) }</span>
                     <span class="reach">{ end_of(branches.end_us, branches.leader, lang) }</span>
                 </li>
-                { for branches.others.iter().map(|branch| item(branch, props)) }
+                { for branches.others.iter().map(|branch| item(branch, branches, ui)) }
             </ul>
             { for branches.comparison.iter().map(|comparison| comparison_table(comparison, lang)) }
         </section>
@@ -50,7 +40,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Scrolls to the comparison, which can be out of sight below the list.
 pub(crate) fn show_comparison(root: &Element) {
-    let find = |selector| root.query_selector(selector).ok().flatten();
+    let find = |selector| dom::find(root, selector);
     if let (Some(comparison), Some(panel), Some(heading)) =
         (find(".comparison"), find(".branches"), find(".branches > .heading"))
     {
@@ -65,10 +55,9 @@ fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
     time::reaches(end_us, leader).text(lang)
 }
 
-fn item(branch: &Branch, props: &Props) -> Html {
-    let Props { branches, ui } = props;
-    let (lang, place) = (ui.lang, branch.place);
-    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == place);
+fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
+    let (lang, index) = (ui.lang, branch.place);
+    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
         html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(lang) }</button> }
     };
@@ -79,7 +68,7 @@ fn item(branch: &Branch, props: &Props) -> Html {
     };
     let done = branch.done.as_ref().map_or_else(time::nothing_done, action_text);
     html! {
-        <li key={place} role="group" aria-label={time::branch(branch.number).text(lang)}>
+        <li key={index} role="group" aria-label={time::branch(branch.number).text(lang)}>
             <b>{ time::branch(branch.number).text(lang) }</b>
             <span>
                 { time::begins_at().text(lang) }{ " " }
@@ -94,16 +83,16 @@ fn item(branch: &Branch, props: &Props) -> Html {
                 if is_compared {
                     { button(Action::Compare(None), time::stop_comparing(), Some("true")) }
                 } else {
-                    { button(Action::Compare(Some(place)), time::compare(), Some("false")) }
+                    { button(Action::Compare(Some(index)), time::compare(), Some("false")) }
                 }
-                { button(Action::SwitchBranch(place), time::switch(), None) }
+                { button(Action::SwitchBranch(index), time::switch(), None) }
             </span>
         </li>
     }
 }
 
 fn comparison_table(comparison: &Comparison, lang: Lang) -> Html {
-    let first = |place: usize| match &comparison.first[place] {
+    let first = |index: usize| match &comparison.first[index] {
         Some((us, what)) => time::turn(*us, what.clone()).text(lang),
         None => time::nothing_until_now().text(lang),
     };
