@@ -94,7 +94,7 @@ export async function openFile(file, opener) {
 export function attachFileListeners(opener, asked) {
   /** @type {<Name extends keyof WindowEventMap>(name: Name, act: (event: WindowEventMap[Name]) => unknown, isFirst?: boolean) => void} */
   const on = (name, act, isFirst) => addEventListener(name, (event) => opener.isInPage() && act(event), isFirst);
-  const openClass = () => location.hash === "#class" && opener.goTo({ id: "#class", step: 1 });
+  const openClass = () => location.hash === "#class" && opener.openClass();
   on("hashchange", openClass);
   openClass();
   on("dragover", (event) => {

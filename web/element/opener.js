@@ -122,6 +122,10 @@ export class Opener {
     this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${restored(link)}`));
   }
 
+  openClass() {
+    this.#instance.playground?.openClass();
+  }
+
   /** @param {string} code */
   code(code) {
     this.#instance.whenReady(() => this.#instance.playground?.change("state", code));

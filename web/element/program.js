@@ -28,8 +28,9 @@ export function loadProgram() {
 async function start() {
   /** @type {[Web, Response, { default: string }]} */
   const [web, wasm, styles] = await Promise.all([loadScript("bindings.js"), fetchWasm("web_bg.wasm"), loadScript("styles.js")]);
-  await web.default({ module_or_path: wasm });
+  // The browser parses the rules while the program is still arriving.
   setRules(styles.default);
+  await web.default({ module_or_path: wasm });
   // All elements share the memory that the panic has left in disorder.
   web.onPanic((reason) => {
     stopped = reason;

@@ -56,6 +56,7 @@ export class Playground {
   /** Has a worker of `canvas-worker.js` draw what moves in the ring. */
   renderInWorker(worker: Worker): void;
   openLesson(link: string): void;
+  openClass(): void;
   storeVisit(): void;
   restoreVisit(): void;
   /** Offers to reload the page. */

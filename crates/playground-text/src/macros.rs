@@ -43,12 +43,12 @@ macro_rules! texts {
         )*
     ) => {
         #[allow(non_camel_case_types, dead_code, reason = "a place is called like its text, and a topic can be empty")]
-        enum Place { $( $name, )* }
+        enum TextIndex { $( $name, )* }
 
         const _: $crate::Topic = $crate::Topic::$topic;
 
         pub(crate) const COUNT: u16 = {
-            const PLACES: &[u16] = &[ $( Place::$name as u16, )* ];
+            const PLACES: &[u16] = &[ $( TextIndex::$name as u16, )* ];
             PLACES.len() as u16
         };
 
@@ -57,7 +57,7 @@ macro_rules! texts {
             #[doc = concat!("\n\n“", $en, "”")]
             #[must_use]
             pub fn $name( $( $( $arg: $crate::macros::texts!(@type $( $type )?) ),+ )? ) -> $crate::Text {
-                const NUMBER: u16 = $crate::Topic::$topic.start() + Place::$name as u16;
+                const NUMBER: u16 = $crate::Topic::$topic.start() + TextIndex::$name as u16;
                 $crate::Text::new(NUMBER, [ $( $( $crate::Arg::from($arg) ),+ )? ])
             }
         )*

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use playground_text::Lang;
-use raft_playground::lesson::{Lesson, Place};
+use raft_playground::lesson::{Lesson, LinkTarget};
 use raft_playground::model::practice::Outcome;
 use raft_playground::session::{Action, CheckedLink, ClassList, Player, Session, read_options};
 use raft_playground::trace::Opening;
@@ -56,15 +56,15 @@ fn places_are_written_as_the_page_reads_them() {
     for case in rows(&table("places")) {
         let (example, puzzle) = (&case["example"], &case["puzzle"]);
         let place = if let Some(code) = case["code"].as_str() {
-            Place::Recording(code.into())
+            LinkTarget::Recording(code.into())
         } else if let Some(step) = example["step"].as_u64() {
-            Place::Example {
+            LinkTarget::Example {
                 id: text(&example["id"]).into(),
                 step: step as usize,
                 us: example["at"].as_u64(),
             }
         } else {
-            Place::Puzzle {
+            LinkTarget::Puzzle {
                 id: text(&puzzle["id"]).into(),
                 proof: puzzle["proof"].as_str().map(Rc::from),
             }

@@ -3,9 +3,9 @@
 use playground_text::Lang;
 use playground_text::details as words;
 use raft_playground::model::details::{ClientDetails, Details, MessageDetails};
-use raft_playground::model::{Answer, MessageKind, Scene, Selection, TimePanel, Who};
+use raft_playground::model::{Actor, Answer, MessageKind, Scene, Selection, TimePanel};
 use raft_playground::session::{Action, Command, Links, MessageId, Session};
-use raft_playground::view::{DrawScheduler, Turn};
+use raft_playground::view::{DrawReason, DrawScheduler};
 
 use crate::limit::Limit;
 
@@ -218,7 +218,7 @@ fn requests_and_answers_are_shown_in_flight() {
     let scene = session.scene();
     assert_eq!(scene.requests.len(), 1);
     let leader = scene.leader.unwrap();
-    assert_eq!(scene.requests[0].ends(), (Who::Client(1), Who::Server(leader)));
+    assert_eq!(scene.requests[0].ends(), (Actor::Client(1), Actor::Server(leader)));
     assert_eq!(
         scene.requests[0].text.text(Lang::En),
         format!("Client 1 asked S{leader} to write x=1")
@@ -230,7 +230,7 @@ fn requests_and_answers_are_shown_in_flight() {
         scene.requests.iter().any(|message| message.kind == MessageKind::Answer)
     });
     let scene = session.scene();
-    assert_eq!(scene.requests[0].ends(), (Who::Server(leader), Who::Client(1)));
+    assert_eq!(scene.requests[0].ends(), (Actor::Server(leader), Actor::Client(1)));
     session.update(Action::Select(Selection::Message(scene.requests[0].id)));
     assert_eq!(message(&mut session).title, words::client_answer());
 
@@ -373,7 +373,7 @@ fn panels_take_turns_while_playing() {
     for _ in 0..600 {
         session.tick(16_000);
         let latest = session.scene_while_playing();
-        let next = turns.next_scene(Turn::Playing, &shown, &latest);
+        let next = turns.next_scene(DrawReason::Playing, &shown, &latest);
         assert_eq!(
             next.in_flight().count(),
             session.world().in_flight().count(),
@@ -393,5 +393,9 @@ fn panels_take_turns_while_playing() {
     );
     session.update(Action::Pause);
     let latest = session.scene_while_playing();
-    assert_eq!(turns.next_scene(Turn::Playing, &shown, &latest), latest, "time stands");
+    assert_eq!(
+        turns.next_scene(DrawReason::Playing, &shown, &latest),
+        latest,
+        "time stands"
+    );
 }

@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use playground_text::{Text, cluster, reasons, rules, server as words, story};
 use raft_playground::model::cluster::Switch;
-use raft_playground::model::details::{Details, FieldName, ServerDetails, Stage};
+use raft_playground::model::details::{Details, FieldName, RoleState, ServerDetails};
 use raft_playground::model::menu::{Item, Row};
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::model::{Role, Section, Selection};
@@ -122,13 +122,19 @@ fn leadership_is_handed_over() {
     run(&mut session, 300_000);
     assert_eq!(session.world().leader(), Some(NodeId(heir)));
     let diagram = details(&mut session, heir).diagram;
-    assert_eq!(diagram.now, Some(Stage::Leader));
+    assert_eq!(diagram.now, Some(RoleState::Leader));
     let last = diagram.last.unwrap();
-    assert_eq!((last.from, last.to), (Some(Stage::Candidate), Some(Stage::Leader)));
+    assert_eq!(
+        (last.from, last.to),
+        (Some(RoleState::Candidate), Some(RoleState::Leader))
+    );
     assert_eq!(last.why, words::won(3, 3));
     let diagram = details(&mut session, leader).diagram;
     let last = diagram.last.unwrap();
-    assert_eq!((last.from, last.to), (Some(Stage::Leader), Some(Stage::Follower)));
+    assert_eq!(
+        (last.from, last.to),
+        (Some(RoleState::Leader), Some(RoleState::Follower))
+    );
     assert!(last.why.is_like(&reasons::higher_term(0, 0, 0)), "{last:?}");
 }
 
@@ -141,16 +147,16 @@ fn the_first_turn_of_a_server_is_that_of_a_follower() {
         for server in 1..=5 {
             let diagram = details(&mut session, server).diagram;
             match (diagram.now, diagram.last) {
-                (Some(Stage::Candidate), Some(last)) => {
+                (Some(RoleState::Candidate), Some(last)) => {
                     assert_eq!(
                         (last.from, last.to),
-                        (Some(Stage::Follower), Some(Stage::Candidate)),
+                        (Some(RoleState::Follower), Some(RoleState::Candidate)),
                         "{last:?}"
                     );
                     seen.0 = true;
                 }
                 // Adopting a term is not a role change for a follower.
-                (Some(Stage::Follower), last) => {
+                (Some(RoleState::Follower), last) => {
                     assert_eq!(last, None, "S{server} after {us}");
                     seen.1 |= session
                         .world()
@@ -287,7 +293,7 @@ fn predicted_crash_losses_match_the_crash() {
     let diagram = details(&mut session, leader).diagram;
     assert_eq!(
         (diagram.now, diagram.last.unwrap().why),
-        (Some(Stage::Follower), words::started())
+        (Some(RoleState::Follower), words::started())
     );
 }
 
@@ -326,16 +332,19 @@ fn the_diagram_has_the_stages_of_the_settings() {
     let (mut session, leader) = led();
     let follower = leader % 5 + 1;
     let stages = |session: &mut Session| details(session, follower).diagram.stages;
-    assert_eq!(stages(&mut session), [Stage::Follower, Stage::Candidate, Stage::Leader]);
+    assert_eq!(
+        stages(&mut session),
+        [RoleState::Follower, RoleState::Candidate, RoleState::Leader]
+    );
     session.update(Action::ToggleSwitch(Switch::TwoStage));
-    assert!(stages(&mut session).contains(&Stage::Waiting));
+    assert!(stages(&mut session).contains(&RoleState::Waiting));
     choose(&mut session, leader, &words::crash());
     let mut seen = Vec::new();
     for _ in 0..400 {
         run(&mut session, 2_000);
         let diagram = details(&mut session, follower).diagram;
         // Until its first role change, it is the follower that it started as.
-        let now = diagram.last.as_ref().map_or(Some(Stage::Follower), |last| last.to);
+        let now = diagram.last.as_ref().map_or(Some(RoleState::Follower), |last| last.to);
         assert_eq!(now, diagram.now, "{:?}", diagram.last);
         seen.extend(diagram.last.map(|last| last.why));
     }
@@ -411,7 +420,7 @@ fn rules_are_switched_and_all_come_back() {
 
 #[test]
 fn a_forced_timeout_is_explained_as_forced() {
-    for (pre_vote, stage) in [(false, Stage::Candidate), (true, Stage::PreCandidate)] {
+    for (pre_vote, stage) in [(false, RoleState::Candidate), (true, RoleState::PreCandidate)] {
         let (mut session, leader) = led();
         if pre_vote {
             session.update(Action::ToggleSwitch(Switch::PreVote));
@@ -534,14 +543,14 @@ fn forced_timeouts_are_explained_in_every_role() {
         choose(&mut session, leader, &words::time_out());
         session.update(Action::StepForward);
         last = details(&mut session, leader).diagram.last;
-        if details(&mut session, leader).diagram.now != Some(Stage::Leader) {
+        if details(&mut session, leader).diagram.now != Some(RoleState::Leader) {
             break;
         }
     }
     let last = last.expect("it has stepped down");
     assert_eq!(
         (last.to, last.why),
-        (Some(Stage::Follower), reasons::made_to_time_out())
+        (Some(RoleState::Follower), reasons::made_to_time_out())
     );
     assert_eq!(last.section, Some(Section::Dissertation("6.2")));
     let scene = session.scene();

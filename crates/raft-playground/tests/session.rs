@@ -6,7 +6,9 @@ use std::rc::Rc;
 use playground_text::Lang;
 use playground_text::{Text, reasons, story};
 use raft_core::{ElectionStyle, NodeId, Settings};
-use raft_playground::model::{LogRow, MarkKind, MessageKind, Role, Scene, Selection, Story, TimerKind, VoteState, Who};
+use raft_playground::model::{
+    Actor, LogRow, MarkKind, MessageKind, Role, Scene, Selection, Story, TimerKind, VoteState,
+};
 use raft_playground::session::{Action, Notice, Replay, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, Session};
 use raft_sim::{Code, Command, Config, DiskConfig, NetworkConfig, Operation, Workload, kv};
 
@@ -607,13 +609,13 @@ fn the_reader_writes_as_a_client_of_their_own() {
         session.update(Action::SeekTo { us: SECOND_US });
         session.update(Action::WriteNext);
         let known = story::client_received(reader, 1, story::written(""));
-        let knows = |line: &Story| line.who == Who::Client(reader) && line.what.is_like(&known);
+        let knows = |line: &Story| line.who == Actor::Client(reader) && line.what.is_like(&known);
         play_until(&mut session, |scene| scene.story.iter().any(&knows));
         session.update(Action::SeekTo { us: 2 * SECOND_US });
         let scene = session.scene();
         assert_eq!(scene.clients.len() as u64, reader);
         // The workload's writes get no lines in the story, but they fill the logs.
-        assert!(scene.story.iter().all(|line| line.who != Who::Client(1)));
+        assert!(scene.story.iter().all(|line| line.who != Actor::Client(1)));
         let entries = scene.logs[0].commit_index;
         assert!(
             (writes / 8..2 * writes).contains(&entries),
@@ -777,7 +779,7 @@ fn notices_come_once_and_only_going_forward() {
         kinds(&notices),
         [MarkKind::Committed, MarkKind::Crashed, MarkKind::Restarted]
     );
-    assert!(notices.iter().all(|notice| notice.who == Who::Server(first)));
+    assert!(notices.iter().all(|notice| notice.who == Actor::Server(first)));
 
     session.update(Action::SeekTo {
         us: elected_at - 20_000,

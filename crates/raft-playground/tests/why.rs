@@ -8,7 +8,7 @@ use raft_playground::model::details::{Details, EventDetails, RootCause, Statemen
 use raft_playground::model::diagram::Fate;
 use raft_playground::model::network::Preset;
 use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{MessageKind, Role, Scene, Selection, Story, StoryKind, TimePanel, VoteState, Who};
+use raft_playground::model::{Actor, MessageKind, Role, Scene, Selection, Story, StoryKind, TimePanel, VoteState};
 use raft_playground::session::{Action, Command, Links, Session};
 use raft_sim::{ClientId, Event, EventKind, InFlight, Milestone, MilestoneKind, Packet};
 
@@ -1096,7 +1096,7 @@ fn story_kinds_single_out_the_election() {
             let scene = session.scene();
             let server = scene.leader.expect("a leader");
             let turn = latest_key_event(&scene).map(|turn| (turn.kind, turn.who));
-            let expected = (StoryKind::Elected, Who::Server(server));
+            let expected = (StoryKind::Elected, Actor::Server(server));
             assert_eq!(turn, Some(expected), "{switch:?}, seed {seed}");
             session.update(Action::Crash { server });
             let scene = session.scene();

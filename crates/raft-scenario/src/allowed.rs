@@ -6,7 +6,7 @@ use raft_core::{Change, NodeId};
 
 use crate::error::ParseError;
 use crate::line::Line;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Links, Moment, Operation};
 
 /// A kind of command.
@@ -203,9 +203,9 @@ impl Permit {
         if line.accept_any(&["except", "but not"]) {
             let _is_optional = line.accept("those of");
             let start = *line;
-            except = match Who::parse_joined(line)? {
-                Who::Server(id) => vec![id],
-                Who::List(ids) => ids,
+            except = match ServerSelector::parse_joined(line)? {
+                ServerSelector::Server(id) => vec![id],
+                ServerSelector::List(ids) => ids,
                 _ => return Err(start.expected("a list of servers")),
             };
         }

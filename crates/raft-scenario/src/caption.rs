@@ -14,8 +14,8 @@ use crate::LocalizedText;
 use crate::error::ParseError;
 use crate::failure::FailureKind;
 use crate::line::Line;
+use crate::server_selector::ServerSelector;
 use crate::task::{Choice, Task};
-use crate::who::Who;
 use raft_sim::{Moment, World};
 
 /// The narration of one moment.
@@ -37,7 +37,7 @@ pub struct Caption {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Highlight {
     /// Servers.
-    Servers(Who),
+    Servers(ServerSelector),
     /// An entry, in all logs.
     Entry(Index),
     /// A client.
@@ -124,7 +124,7 @@ impl CaptionLine {
 }
 
 fn asks_server(mut line: Line<'_>) -> bool {
-    line.optional(Who::parse).is_some() && line.accept("to")
+    line.optional(ServerSelector::parse).is_some() && line.accept("to")
 }
 
 impl Highlight {
@@ -134,7 +134,7 @@ impl Highlight {
         } else if line.is_at_name('c') {
             line.client().map(Highlight::Client)
         } else {
-            Who::parse(line).map(Highlight::Servers)
+            ServerSelector::parse(line).map(Highlight::Servers)
         }
     }
 }

@@ -10,8 +10,8 @@ use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
 use crate::message_filter::MessageFilter;
+use crate::server_selector::ServerSelector;
 use crate::times::Times;
-use crate::who::Who;
 use raft_sim::Property;
 
 /// A condition. It is true or false at a given moment.
@@ -20,19 +20,19 @@ pub enum Condition {
     /// The condition is false.
     Not(Box<Condition>),
     /// A state of a server. If several servers are named, it must be true for each of them.
-    Server(Who, ServerState),
+    Server(ServerSelector, ServerState),
     /// At least one of these groups is true. A group is true if all its conditions are.
     Either(Vec<Vec<Condition>>),
     /// An event on a server.
-    Happened(Who, EventFilter),
+    Happened(ServerSelector, EventFilter),
     /// An event on a server, a given number of times.
-    HappenedTimes(Who, EventFilter, Times),
+    HappenedTimes(ServerSelector, EventFilter, Times),
     /// A state of a client, or an event.
     Client(ClientId, ClientState),
     /// An event at a client, a given number of times.
     ClientTimes(ClientId, ClientState, Times),
     /// The membership of a server.
-    Member(Who, Membership),
+    Member(ServerSelector, Membership),
     /// The cluster has exactly these members.
     Members(Members),
     /// A matching message is in flight and will not be lost.
@@ -83,7 +83,7 @@ pub enum ServerState {
     /// It is a candidate, in this term if one is named.
     IsCandidate(Option<Term>),
     /// It is a follower, of this leader if one is named.
-    Follows(Option<Who>),
+    Follows(Option<ServerSelector>),
     /// Two-stage elections: it has raised its term, and waits before it becomes a candidate.
     Waits,
     /// It is down.
@@ -115,7 +115,7 @@ pub enum ServerState {
     /// What it believes about others.
     Believes(Belief),
     /// The links from it to these servers are intact; false: they are cut.
-    Reaches(Who, bool),
+    Reaches(ServerSelector, bool),
     /// All its links are cut.
     IsIsolated,
     /// It is in this term.
@@ -123,7 +123,7 @@ pub enum ServerState {
     /// It is in a later term than this.
     PastTerm(Term),
     /// It voted for this server in its term; `None` if it has not voted.
-    VotedFor(Option<Who>),
+    VotedFor(Option<ServerSelector>),
     /// Its log has this many entries.
     Entries(u64),
     /// It has an entry at this index.
@@ -145,7 +145,7 @@ pub enum ServerState {
     /// Its log has entries of exactly these terms.
     Log(Vec<Term>),
     /// Its log is the same as this server's.
-    SameLog(Who),
+    SameLog(ServerSelector),
     /// Its log has an entry that puts this value.
     Logged(Arc<str>, Arc<str>),
     /// Its log has an entry with a write.
@@ -166,20 +166,20 @@ pub enum Belief {
     /// The members are these.
     Members(Members),
     /// These servers are members of this kind.
-    Member(Who, Membership),
+    Member(ServerSelector, Membership),
     /// This server leads its term; `None` if no server does.
-    Leader(Option<Who>),
+    Leader(Option<ServerSelector>),
     /// It leads itself.
     LeadsItself,
     /// As a leader: these servers have its entries up to this one.
-    HasEntry(Who, Index),
+    HasEntry(ServerSelector, Index),
 }
 
 /// The events on a server that a condition counts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventFilter {
     /// Events of this kind. The selector restricts the other server, for kinds that involve one.
-    Event(ServerEvent, Option<Who>),
+    Event(ServerEvent, Option<ServerSelector>),
     /// Matching messages that the server sent, received or missed.
     Message(MessageFate, MessageFilter),
 }
@@ -288,13 +288,13 @@ pub enum ClientState {
     /// It is waiting for an answer.
     Waits,
     /// It believes that this server leads; `None` if it knows no leader.
-    Believes(Option<Who>),
+    Believes(Option<ServerSelector>),
     /// A server refused its request, and named the leader if `to` is set.
     TurnedAway {
         /// The server that refused.
-        by: Option<Who>,
+        by: Option<ServerSelector>,
         /// The leader that it named.
-        to: Option<Who>,
+        to: Option<ServerSelector>,
     },
     /// It timed out, and asked another server.
     AskedAgain,

@@ -3,8 +3,8 @@
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
 use crate::condition::{Belief, ClientState, Condition, Members, Membership, ServerState};
+use crate::server_selector::ServerSelector;
 use crate::tally::{Epoch, EventTally};
-use crate::who::Who;
 use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
 
 /// What conditions are evaluated against.
@@ -43,7 +43,7 @@ impl Condition {
             Condition::HappenedTimes(who, event, times) => {
                 let count = |id| tally.times(event, id, since, world);
                 match who {
-                    Who::Anybody => times.fit(who.ids(world).into_iter().map(count).sum()),
+                    ServerSelector::Anybody => times.fit(who.ids(world).into_iter().map(count).sum()),
                     who => who.holds_for(world, |id| times.fit(count(id))),
                 }
             }
@@ -104,7 +104,7 @@ pub(crate) fn configuration(world: &World) -> Configuration {
 }
 
 /// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.
-fn refers_to(who: Option<&Who>, meant: Option<NodeId>, world: &World) -> bool {
+fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World) -> bool {
     match (who, meant) {
         (None, meant) => meant.is_none(),
         (Some(who), Some(id)) => who.ids(world).contains(&id),

@@ -9,8 +9,8 @@ use raft_core::Rule;
 use raft_core::session::ClientId;
 
 use crate::message_filter::MessageFilter;
+use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
-use crate::who::Who;
 use raft_sim::{DiskConfig, Operation};
 
 pub use request::Request;
@@ -23,15 +23,15 @@ pub(crate) use request::members;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instruction {
     /// An action on servers.
-    To(ServerAction, Who),
+    To(ServerAction, ServerSelector),
     /// Sets how long the disks of these servers take for a write.
-    Disk(Who, DiskConfig),
+    Disk(ServerSelector, DiskConfig),
     /// Sets how long all disks take for a write, also those of servers that are added later.
     Disks(DiskConfig),
     /// Sets the clock drift of these servers, in parts per million: positive is fast, negative is slow.
-    Drift(Who, i64),
+    Drift(ServerSelector, i64),
     /// Sets the clocks of these servers forward by this many microseconds; a negative value sets it back.
-    Clock(Who, i64),
+    Clock(ServerSelector, i64),
     /// Cuts or restores links.
     Links {
         /// Whether to cut them.
@@ -50,13 +50,13 @@ pub enum Instruction {
     /// Stops dropping, delaying and duplicating messages.
     LeaveMessages,
     /// A client makes a call, to this server if one is named.
-    Ask(ClientId, Option<Who>, Operation),
+    Ask(ClientId, Option<ServerSelector>, Operation),
     /// Asks the leader for something that it may refuse.
     Request {
         /// What it is to do.
         request: Request,
         /// The server to ask instead of the leader.
-        at: Option<Who>,
+        at: Option<ServerSelector>,
         /// Whether the script goes on without a failure if the server refuses.
         may_be_refused: bool,
     },
@@ -65,16 +65,16 @@ pub enum Instruction {
     /// Changes a setting of all servers.
     Set(Setting),
     /// Changes a setting of these servers only.
-    SetOf(Who, Setting),
+    SetOf(ServerSelector, Setting),
 }
 
 /// The links between servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkEnds {
     /// The senders.
-    pub from: Who,
+    pub from: ServerSelector,
     /// The receivers.
-    pub to: Who,
+    pub to: ServerSelector,
     /// Whether it includes the links in the other direction.
     pub both_ways: bool,
 }
@@ -83,7 +83,7 @@ pub struct LinkEnds {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Group {
     /// These servers.
-    Servers(Vec<Who>),
+    Servers(Vec<ServerSelector>),
     /// All servers that no other group names.
     Rest,
 }

@@ -99,13 +99,13 @@ mod puzzle;
 mod refusal;
 #[cfg(not(target_family = "wasm"))]
 mod search;
+mod server_selector;
 mod setting;
 mod situation;
 mod spelling;
 mod tally;
 mod task;
 mod times;
-mod who;
 
 use raft_core::{Instant, Rules};
 
@@ -127,10 +127,10 @@ pub use play::{Play, PlayProgress, Playing};
 pub use puzzle::Puzzle;
 #[cfg(not(target_family = "wasm"))]
 pub use search::{Findings, Solution};
+pub use server_selector::ServerSelector;
 pub use setting::Setting;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
-pub use who::Who;
 
 use raft_sim::{Config, Property};
 

@@ -7,14 +7,14 @@ use raft_core::{Body, Index, Payload, Term};
 
 use crate::error::ParseError;
 use crate::line::Line;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, Operation, Packet, World, kv};
 
 /// The sender or the receiver of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Endpoint {
     /// One of these servers.
-    Server(Who),
+    Server(ServerSelector),
     /// A client.
     Client(ClientId),
 }
@@ -23,7 +23,7 @@ impl Endpoint {
     fn parse(line: &mut Line<'_>) -> Result<Endpoint, ParseError> {
         match line.optional(Line::client) {
             Some(client) => Ok(Endpoint::Client(client)),
-            None => Who::parse(line).map(Endpoint::Server),
+            None => ServerSelector::parse(line).map(Endpoint::Server),
         }
     }
 }
@@ -157,14 +157,14 @@ impl MessageFilter {
     }
 
     /// Restricts the filter to messages that these servers send.
-    pub(crate) fn sent_by(self, who: Who) -> MessageFilter {
+    pub(crate) fn sent_by(self, who: ServerSelector) -> MessageFilter {
         MessageFilter {
             from: Some(Endpoint::Server(who)),
             ..self
         }
     }
 
-    pub(crate) fn received_by(self, who: Who) -> MessageFilter {
+    pub(crate) fn received_by(self, who: ServerSelector) -> MessageFilter {
         MessageFilter {
             to: Some(Endpoint::Server(who)),
             ..self
@@ -174,7 +174,7 @@ impl MessageFilter {
     /// Replaces roles by the numbers of the servers that have them now.
     pub(crate) fn settled(self, world: &World) -> MessageFilter {
         let settle = |end| match end {
-            Endpoint::Server(who) => Endpoint::Server(Who::List(who.ids(world))),
+            Endpoint::Server(who) => Endpoint::Server(ServerSelector::List(who.ids(world))),
             Endpoint::Client(client) => Endpoint::Client(client),
         };
         MessageFilter {
@@ -190,7 +190,7 @@ impl MessageFilter {
         let packet = &in_flight.packet;
         let (from, to) = ends(packet);
         let is = |end: &Endpoint, actual: &Endpoint| match (end, actual) {
-            (Endpoint::Server(who), Endpoint::Server(Who::Server(id))) => who.ids(world).contains(id),
+            (Endpoint::Server(who), Endpoint::Server(ServerSelector::Server(id))) => who.ids(world).contains(id),
             (end, actual) => end == actual,
         };
         let has_term = |term: Term| matches!(packet, Packet::Raft(message) if message.term == term);
@@ -230,7 +230,7 @@ fn has_write(packet: &Packet, (key, value): &(Arc<str>, Arc<str>)) -> bool {
 }
 
 fn ends(packet: &Packet) -> (Endpoint, Endpoint) {
-    let server = |id| Endpoint::Server(Who::Server(id));
+    let server = |id| Endpoint::Server(ServerSelector::Server(id));
     match packet {
         Packet::Raft(message) => (server(message.from), server(message.to)),
         Packet::Request(request) => (Endpoint::Client(request.client), server(request.to)),

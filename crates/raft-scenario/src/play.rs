@@ -16,10 +16,10 @@ use crate::instruction::{Instruction, MessageFault, MessageScope};
 use crate::limits::Limits;
 use crate::message_filter::MessageFilter;
 use crate::refusal::{expected_refusers, refusal};
+use crate::server_selector::ServerSelector;
 use crate::situation::situation;
 use crate::tally::{Epoch, EventTally, Latest};
 use crate::task::Choice;
-use crate::who::Who;
 use crate::{Action, Puzzle, Scenario, ScriptStep, When};
 use raft_sim::{
     Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World,
@@ -154,7 +154,7 @@ struct ScriptRunner {
     /// Where the last `when` began to wait.
     since_wait: Epoch,
     /// The servers that the script expects to refuse something.
-    may_refuse: Vec<Who>,
+    may_refuse: Vec<ServerSelector>,
     /// Servers whose links were changed before they were added, each with the line of the instruction and its text.
     future_servers: Vec<(usize, String, NodeId)>,
     stops: Vec<Stop>,
@@ -343,7 +343,7 @@ impl ScriptRunner {
         let situation = match kind {
             FailureKind::NoServer(_) => {
                 let ids = self.world.servers().iter().map(Server::id);
-                format!("there are {}", Who::List(ids.collect()))
+                format!("there are {}", ServerSelector::List(ids.collect()))
             }
             _ => situation(self.context(Epoch::FIRST), conditions),
         };

@@ -4,7 +4,7 @@ use raft_core::{Change, Configuration, Index, Node, NodeId, Refusal};
 
 use crate::condition::{Condition, EventFilter, ServerEvent};
 use crate::failure::FailureKind;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};
 
 /// The failure if a command was refused. `events` are those of the command.
@@ -80,15 +80,15 @@ pub(crate) fn describe_request(command: &Command) -> Option<String> {
 
 /// "S1, S2 and learner S4".
 fn members(configuration: &Configuration) -> String {
-    let voters = Who::List(configuration.voters().to_vec()).to_string();
+    let voters = ServerSelector::List(configuration.voters().to_vec()).to_string();
     match configuration.learners() {
         [] => voters,
-        learners => format!("{voters} and learner {}", Who::List(learners.to_vec())),
+        learners => format!("{voters} and learner {}", ServerSelector::List(learners.to_vec())),
     }
 }
 
 /// The servers that a script expects to refuse something.
-pub(crate) fn expected_refusers<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<Who> {
+pub(crate) fn expected_refusers<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<ServerSelector> {
     let mut rest: Vec<&Condition> = conditions.collect();
     let mut expected = Vec::new();
     while let Some(condition) = rest.pop() {

@@ -5,7 +5,7 @@ use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{disk, rule};
 use crate::line::Line;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Config, DiskConfig, Workload};
 
 /// A setting and its value.
@@ -66,7 +66,7 @@ pub enum Setting {
 impl Setting {
     /// Parses a setting, and the servers that it is for if it is not for all: "options of S2: pre-vote". `None` if the
     /// line does not begin with a setting.
-    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Setting, Option<Who>)>, ParseError> {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Setting, Option<ServerSelector>)>, ParseError> {
         let start = *line;
         Setting::parse_after(&start, line)
     }
@@ -76,7 +76,7 @@ impl Setting {
     pub(crate) fn parse_after(
         beginning: &Line<'_>,
         line: &mut Line<'_>,
-    ) -> Result<Option<(Setting, Option<Who>)>, ParseError> {
+    ) -> Result<Option<(Setting, Option<ServerSelector>)>, ParseError> {
         let start = *line;
         // The name after which a colon is missing; the longest, if one is the beginning of another.
         let mut no_colon: Option<Line<'_>> = None;
@@ -90,7 +90,7 @@ impl Setting {
                 if !line.accept("for") {
                     line.expect("of")?;
                 }
-                Who::parse_joined(line)
+                ServerSelector::parse_joined(line)
             };
             let of = ahead.optional(of);
             if ahead.accept_sign(":") {

@@ -8,7 +8,7 @@ use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
 use crate::evaluate::{Context, configuration};
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Config, Server, World, kv};
 
 /// What a condition asks about.
@@ -126,7 +126,7 @@ impl Aspect {
                     Some(("believes", rest)) => format!("believe {rest}"),
                     _ => state,
                 };
-                format!("{} and S{last} {state}", Who::List(others.to_vec()))
+                format!("{} and S{last} {state}", ServerSelector::List(others.to_vec()))
             }
             [] => state,
         });
@@ -226,7 +226,7 @@ fn describe_members(members: &Configuration) -> String {
     let joint = if members.is_joint() { ", in joint consensus" } else { "" };
     format!(
         "the members are {}{joint}{learners}",
-        Who::List(members.members().collect())
+        ServerSelector::List(members.members().collect())
     )
 }
 

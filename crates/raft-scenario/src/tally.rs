@@ -15,7 +15,7 @@ use raft_core::{EntriesRejection, Index, Node, NodeId, Payload, Reason, Refusal,
 use crate::condition::{ClientState, Condition, DenialReason, EventFilter, MessageFate, ServerEvent, ServerState};
 use crate::message_filter::MessageFilter;
 use crate::refusal::refused_request;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, Server, World, kv};
 
 /// What a condition about events asks for, apart from the servers.
@@ -388,10 +388,10 @@ impl EventTally {
             let filter = messages.filter.clone();
             let filter = from
                 .into_iter()
-                .fold(filter, |filter, id| filter.sent_by(Who::Server(id)));
+                .fold(filter, |filter, id| filter.sent_by(ServerSelector::Server(id)));
             let filter = to
                 .into_iter()
-                .fold(filter, |filter, id| filter.received_by(Who::Server(id)));
+                .fold(filter, |filter, id| filter.received_by(ServerSelector::Server(id)));
             self.work.set(self.work.get() + 1);
             if filter.matches(in_flight, world) {
                 let other = if fate == MessageFate::Sent { to } else { from };
@@ -452,8 +452,8 @@ impl EventTally {
         world: &World,
     ) -> usize {
         let from_here = match fate {
-            MessageFate::Sent => filter.clone().sent_by(Who::Server(id)),
-            MessageFate::Received | MessageFate::Missed => filter.clone().received_by(Who::Server(id)),
+            MessageFate::Sent => filter.clone().sent_by(ServerSelector::Server(id)),
+            MessageFate::Received | MessageFate::Missed => filter.clone().received_by(ServerSelector::Server(id)),
         };
         let counts = self.messages_of(fate, filter).map(|messages| &messages.counts);
         let counts = counts.into_iter().flatten();
@@ -551,7 +551,7 @@ impl CountKey {
 }
 
 /// Whether `who` selects this server. No selector matches anything.
-fn selects(who: Option<&Who>, id: Option<NodeId>, world: &World) -> bool {
+fn selects(who: Option<&ServerSelector>, id: Option<NodeId>, world: &World) -> bool {
     who.is_none_or(|who| id.is_some_and(|id| who.ids(world).contains(&id)))
 }
 

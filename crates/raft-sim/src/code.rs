@@ -31,7 +31,7 @@ use codec::{Codec, Reader, Writer};
 use moments::MomentFormat;
 
 pub use engine::{Conversion, ENGINE};
-pub use error::{CodeError, Place, Problem};
+pub use error::{CodeError, CodeSection, Problem};
 
 /// A recording, a moment to show, and what is needed to notice that a replay differs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -145,15 +145,18 @@ impl Code {
     fn from_bytes(bytes: &[u8]) -> Result<Code, CodeError> {
         let mut r = Reader::new(bytes);
         let (engine, trace, seed) = take_head(&mut r);
-        r.bits.check().map_err(at(Place::Head))?;
+        r.bits.check().map_err(at(CodeSection::Head))?;
         let config = Config::take(&mut r);
-        r.bits.check().map_err(at(Place::Config))?;
-        config.check().map_err(Problem::Config).map_err(at(Place::Config))?;
+        r.bits.check().map_err(at(CodeSection::Config))?;
+        config
+            .check()
+            .map_err(Problem::Config)
+            .map_err(at(CodeSection::Config))?;
         r.server_bits = codec::server_bits(config.servers);
         let commands = take_commands(&mut r)?;
         let moment = take_view_moment(&commands, &mut r);
-        r.bits.check().map_err(at(Place::Moment))?;
-        r.bits.end().map_err(at(Place::End))?;
+        r.bits.check().map_err(at(CodeSection::Moment))?;
+        r.bits.end().map_err(at(CodeSection::End))?;
         Ok(Code {
             recording: Recording { config, seed, commands },
             moment,
@@ -196,7 +199,7 @@ fn first_bits(hash: TraceHash) -> u16 {
     (hash.0 >> 48) as u16
 }
 
-fn at(place: Place) -> impl Fn(Problem) -> CodeError {
+fn at(place: CodeSection) -> impl Fn(Problem) -> CodeError {
     move |problem| CodeError::Wrong { place, problem }
 }
 
@@ -228,7 +231,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     } else {
         MomentFormat::take(r)
     };
-    r.bits.check().map_err(at(Place::Commands))?;
+    r.bits.check().map_err(at(CodeSection::Commands))?;
     for nth in 1..=count {
         let last = moment_before(&commands, commands.len());
         let moment = format.take_moment(last, r);
@@ -237,7 +240,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
             r.bits.fail(Problem::OutOfOrder);
         }
         let command = texts::take_command(r);
-        r.bits.check().map_err(at(Place::Command { nth }))?;
+        r.bits.check().map_err(at(CodeSection::Command { nth }))?;
         commands.push((moment, command));
     }
     Ok(commands)

@@ -55,7 +55,7 @@ mod world;
 
 pub use client::{Call, Client, Operation, Reply, Request};
 pub use clock::Clock;
-pub use code::{Code, CodeError, Conversion, ENGINE, Place, Problem, example_name, example_text, pack, unpack};
+pub use code::{Code, CodeError, CodeSection, Conversion, ENGINE, Problem, example_name, example_text, pack, unpack};
 pub use command::{Command, Links};
 pub use config::{Config, ConfigError, Disk as DiskConfig, Network as NetworkConfig, Workload};
 pub use difference::{ClientDifference, Condition, Difference, DifferingKey, ServerDifference, ServerSummary};

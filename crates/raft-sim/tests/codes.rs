@@ -12,8 +12,8 @@ use proptest::prelude::*;
 use raft_core::session::ClientId;
 use raft_core::{Change, Configuration, ElectionStyle, Random, ReadMode, Rule, Rules, Settings};
 use raft_sim::{
-    Code, CodeError, Command, Config, ConfigError, DiskConfig, ENGINE, Instant, Links, MessageId, Moment,
-    NetworkConfig, NodeId, Operation, Place, Problem, Recording, TraceHash, Workload, kv,
+    Code, CodeError, CodeSection, Command, Config, ConfigError, DiskConfig, ENGINE, Instant, Links, MessageId, Moment,
+    NetworkConfig, NodeId, Operation, Problem, Recording, TraceHash, Workload, kv,
 };
 
 const GOLDEN: &str = include_str!("codes.txt");
@@ -550,7 +550,7 @@ fn repetitive_recordings_are_deflated() {
     assert_eq!(Code::decode(&text), Ok(code));
 }
 
-fn wrong(place: Place, problem: Problem) -> Result<Code, CodeError> {
+fn wrong(place: CodeSection, problem: Problem) -> Result<Code, CodeError> {
     Err(CodeError::Wrong { place, problem })
 }
 
@@ -569,13 +569,13 @@ fn invalid_codes_are_rejected_with_a_reason() {
         Err(CodeError::NotALetter { nth: 6, found: '+' })
     );
     assert_eq!(Code::decode("v1.A"), Err(CodeError::Torn));
-    assert_eq!(Code::decode("v1."), wrong(Place::Head, Problem::EndsEarly));
+    assert_eq!(Code::decode("v1."), wrong(CodeSection::Head, Problem::EndsEarly));
     assert_eq!(Code::decode("v1.AQ"), Err(CodeError::Damaged));
     let bytes = Code::LEN_MAX + 1;
     assert_eq!(Code::decode(&"x".repeat(bytes)), Err(CodeError::TooLong { bytes }));
     let text = a_code().encode();
     let more = format!("{text}AAAA");
-    assert_eq!(Code::decode(&more), wrong(Place::End, Problem::GoesOn));
+    assert_eq!(Code::decode(&more), wrong(CodeSection::End, Problem::GoesOn));
     for end in 4..text.len() {
         let error = Code::decode(&text[..end]).expect_err("it is cut off");
         let is_cut_off = matches!(
@@ -597,8 +597,8 @@ fn codes_that_cannot_be_replayed_are_rejected() {
         change(&mut code);
         Code::decode(&code.encode())
     };
-    let config = |error| wrong(Place::Config, Problem::Config(error));
-    let command = |nth, problem| wrong(Place::Command { nth }, problem);
+    let config = |error| wrong(CodeSection::Config, Problem::Config(error));
+    let command = |nth, problem| wrong(CodeSection::Command { nth }, problem);
     assert_eq!(check(|_| ()), Ok(a_code()));
     assert_eq!(
         check(|c| c.recording.config.servers = 0),
@@ -644,7 +644,7 @@ fn codes_that_cannot_be_replayed_are_rejected() {
     assert_eq!(
         many,
         wrong(
-            Place::Commands,
+            CodeSection::Commands,
             Problem::TooMany {
                 count: 10_001,
                 max: 10_000

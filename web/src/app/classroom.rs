@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::lesson as words;
-use raft_playground::lesson::{Edit, Held, Lesson, Moment, Navigation, Place, Remote};
+use raft_playground::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
 use raft_playground::model::Selection;
 use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
@@ -63,7 +63,7 @@ impl App {
             }
             LessonIntent::AddMoment if scene.trace.is_some() => classroom.problem = Some(words::no_trace()),
             LessonIntent::AddMoment => {
-                let place = Place::of(self.session.get_mut(), open);
+                let place = LinkTarget::of(self.session.get_mut(), open);
                 classroom.edit(Edit::Add(vec![Moment::at(place)]), lang);
             }
             LessonIntent::Edit(edit) => classroom.edit(edit, lang),
@@ -103,19 +103,19 @@ impl App {
         None
     }
 
-    fn lesson_of(&self, classroom: &Classroom, source: LessonSource) -> Option<Held> {
+    fn lesson_of(&self, classroom: &Classroom, source: LessonSource) -> Option<LessonProgress> {
         match source {
-            LessonSource::Mine => Held::new((*classroom.mine).clone()),
+            LessonSource::Mine => LessonProgress::new((*classroom.mine).clone()),
             LessonSource::Last => classroom.last.clone(),
             LessonSource::Course(nth) => {
                 let course = self.examples.library(self.ui.lang)?.courses().nth(nth)?;
-                Held::new(Lesson::of_course(course))
+                LessonProgress::new(Lesson::of_course(course))
             }
         }
     }
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
-    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, held: Held) {
+    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, held: LessonProgress) {
         let has_examples = held.lesson().moments.iter().any(|it| it.place.example().is_some());
         classroom.held = Some(held);
         if self.appearance.is_full_page {
@@ -134,7 +134,7 @@ impl App {
         let scene = self.player().scene();
         let open = scene.example.as_ref();
         let has_audience = is_lecture || classroom.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
-        let has_left = classroom.held.as_ref().is_some_and(Held::has_left);
+        let has_left = classroom.held.as_ref().is_some_and(LessonProgress::has_left);
         if has_audience && (open.is_some() || classroom.held.is_some()) {
             // Menus and details opened for an audience question would cover the next step.
             lesson::close_menus(&root);
@@ -162,11 +162,11 @@ impl App {
         }
     }
 
-    fn open_place(&mut self, ctx: &Context<App>, place: Place) {
+    fn open_place(&mut self, ctx: &Context<App>, place: LinkTarget) {
         let (id, step, us, proof) = match place {
-            Place::Recording(code) => return self.open_recording(ctx, &code),
-            Place::Example { id, step, us } => (id, step, us, None),
-            Place::Puzzle { id, proof } => (id, 1, None, proof),
+            LinkTarget::Recording(code) => return self.open_recording(ctx, &code),
+            LinkTarget::Example { id, step, us } => (id, step, us, None),
+            LinkTarget::Puzzle { id, proof } => (id, 1, None, proof),
         };
         self.problems = Rc::new([]);
         let position = examples::Position::new(step, us.map(|us| us as f64), proof.as_deref().map(str::to_owned));

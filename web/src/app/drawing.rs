@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use raft_playground::model::{Scene, Server};
-use raft_playground::view::{DrawScheduler, Turn};
+use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -133,9 +133,9 @@ impl App {
 
     fn next_scene(&mut self, pace: Pace) -> Rc<Scene> {
         let (turn, latest) = match pace {
-            Pace::Playing => (Turn::Playing, self.player().scene_while_playing()),
-            Pace::Seeking if self.drawing.scheduler.is_some() => (Turn::Seeking, self.player().ring_scene()),
-            Pace::CatchingUp => (Turn::CatchingUp, self.player().scene()),
+            Pace::Playing => (DrawReason::Playing, self.player().scene_while_playing()),
+            Pace::Seeking if self.drawing.scheduler.is_some() => (DrawReason::Seeking, self.player().ring_scene()),
+            Pace::CatchingUp => (DrawReason::CatchingUp, self.player().scene()),
             Pace::Seeking | Pace::Whole => return self.player().scene(),
         };
         match &mut self.drawing.scheduler {

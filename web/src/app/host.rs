@@ -3,7 +3,7 @@
 use playground_text::{Lang, controls};
 use raft_playground::model::MarkKind;
 use raft_playground::session::Notice;
-use raft_playground::view::Change;
+use raft_playground::view::SceneChange;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;
@@ -72,7 +72,7 @@ impl ChangeEvent {
         }
     }
 
-    pub(crate) fn between_scenes(change: &Change, at_us: u64, lang: Lang) -> ChangeEvent {
+    pub(crate) fn between_scenes(change: &SceneChange, at_us: u64, lang: Lang) -> ChangeEvent {
         ChangeEvent {
             kind: change.kind,
             server: change.server,

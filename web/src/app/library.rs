@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::problems;
-use raft_playground::model::example::{CLASS, Example};
+use raft_playground::model::example::Example;
 use raft_playground::session::Action;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -38,7 +38,6 @@ impl App {
                     None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
                 }
             }
-            examples::Msg::Open(id, _) if id == CLASS => self.open_class(),
             examples::Msg::Open(id, position) => {
                 // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);

@@ -83,7 +83,7 @@ pub(crate) enum Msg {
     /// The script has started playback.
     Play,
     /// The script has moved the timeline.
-    Seeked,
+    TimeMoved,
     /// After a seek, there is time to render the next part.
     CatchUp,
     /// The scene is complete, and its next part is due.
@@ -300,7 +300,7 @@ impl App {
             Msg::User(intent) => return self.on_intent(ctx, intent),
             Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
             Msg::Refresh => return self.show(ctx, Pace::Whole),
-            Msg::Seeked => return self.show(ctx, Pace::Seeking),
+            Msg::TimeMoved => return self.show(ctx, Pace::Seeking),
             Msg::CatchUp => {
                 self.catch_up(ctx);
                 return false;

@@ -4,7 +4,7 @@
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
 use raft_playground::session::Wait;
-use raft_playground::view::{Change, changes};
+use raft_playground::view::{SceneChange, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,8 +19,8 @@ impl App {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
         let wait = self.session.get_mut().take_wait().map(|wait| match wait {
-            Wait::Reached => Change::reached(),
-            Wait::Interrupted => Change::interrupted(),
+            Wait::Reached => SceneChange::reached(),
+            Wait::Interrupted => SceneChange::interrupted(),
         });
         let has_lesson_changed = self.follow_scene();
         let has_new_lights = self.update_lights();
@@ -41,7 +41,7 @@ impl App {
             host.notify("change", &ChangeEvent::of(notice, lang));
         }
         // One event is enough to make the host page refresh.
-        let is_worth_reporting = |change: &Change| change.kind != Change::OTHER || notices.is_empty();
+        let is_worth_reporting = |change: &SceneChange| change.kind != SceneChange::OTHER || notices.is_empty();
         let changes = changes(before, scene, has_jumped.then_some(now_us));
         for change in changes.into_iter().filter(is_worth_reporting).chain(wait) {
             host.notify("change", &ChangeEvent::between_scenes(&change, now_us, lang));

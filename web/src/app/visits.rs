@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::lesson::{Held, Lesson, Navigation, Place, Visit};
+use raft_playground::lesson::{Lesson, LessonProgress, LinkTarget, Navigation, Visit};
 use raft_playground::model::practice::Reply;
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
 impl App {
     /// The script opens the link's moment itself.
     pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, classroom: &mut Classroom, link: &str) {
-        match Lesson::in_link(link).map(|lesson| lesson.map(Held::new)) {
+        match Lesson::in_link(link).map(|lesson| lesson.map(LessonProgress::new)) {
             Some(Ok(Some(held))) => self.hold(ctx, classroom, held),
             Some(Ok(None)) => {}
             Some(Err(error)) => {
@@ -61,12 +61,12 @@ impl App {
         if let Some(held) = visit.held {
             self.hold(ctx, classroom, held);
         }
-        let example = visit.place.as_ref().and_then(Place::example);
+        let example = visit.place.as_ref().and_then(LinkTarget::example);
         classroom.experiment =
             (example.zip(visit.experiment)).map(|((id, _), code)| (id.clone(), code, visit.is_playing));
         let scene = self.player().scene();
         let step = match visit.place {
-            Some(Place::Recording(code)) => {
+            Some(LinkTarget::Recording(code)) => {
                 self.open_recording(ctx, &code);
                 visit.is_playing.then_some(Navigation::Act(Action::Play))
             }

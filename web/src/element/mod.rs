@@ -367,6 +367,12 @@ impl Playground {
         self.send(Msg::User(LessonIntent::PageReloaded.into()));
     }
 
+    /// Opens the page that checks the solutions of a class.
+    #[wasm_bindgen(js_name = openClass)]
+    pub fn open_class(&self) {
+        self.send(Msg::User(crate::ui::Intent::OpenClass));
+    }
+
     /// Offers to reload the page, because another build has been published.
     pub fn outdated(&self) {
         self.send(Msg::Outdated);
@@ -397,6 +403,6 @@ impl Playground {
     fn act(&self, action: Action) {
         let is_seek = matches!(action, Action::SeekTo { .. });
         self.with_app(|app| app.act(action));
-        self.send(if is_seek { Msg::Seeked } else { Msg::Refresh });
+        self.send(if is_seek { Msg::TimeMoved } else { Msg::Refresh });
     }
 }

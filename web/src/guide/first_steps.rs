@@ -4,7 +4,7 @@
 use playground_text::{Text, examples as example_words, first_steps as words, practice};
 use raft_playground::model::Scene;
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
-use raft_playground::model::first_steps::{Change, FirstStep, Stage};
+use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
 use raft_playground::model::practice::Hint;
 use raft_playground::session::{Action, TOUR_STEPS};
 use yew::prelude::*;
@@ -123,7 +123,7 @@ fn heading(scene: &Scene) -> Heading {
     let is_violated = scene.properties.iter().any(|property| property.violation.is_some());
     let (heading, next) = match (scene.first_steps[2].stage, &*scene.leaders) {
         _ if is_violated => (words::heading_violated(), words::see_violation()),
-        (Stage::NoMajority(Change::Heal), _) => (words::heading_no_side(), words::heal_to_go_on()),
+        (Stage::NoMajority(Intervention::Heal), _) => (words::heading_no_side(), words::heal_to_go_on()),
         (Stage::NoMajority(_), _) => (words::heading_too_few(), words::restart_to_go_on()),
         (Stage::AwaitSecondLeader(cut), _) => {
             let next = if cut.has_restarted {
@@ -158,9 +158,9 @@ fn progress(FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text
         Stage::WriteToBoth([new, old]) => words::write_to_both(new, old),
         Stage::WriteTo(other) => words::write_to(other),
         Stage::AwaitCommit => words::await_commit(),
-        Stage::ChangePast(Change::Crash(server)) => words::crash_in_past(server),
-        Stage::ChangePast(Change::Heal) => words::heal_in_past(),
-        Stage::ChangePast(Change::Restart) => words::restart_in_past(),
+        Stage::ChangePast(Intervention::Crash(server)) => words::crash_in_past(server),
+        Stage::ChangePast(Intervention::Heal) => words::heal_in_past(),
+        Stage::ChangePast(Intervention::Restart) => words::restart_in_past(),
     })
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::lesson as words;
-use raft_playground::lesson::Held;
+use raft_playground::lesson::LessonProgress;
 use raft_playground::model::example::Library;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -20,7 +20,7 @@ const UNREAD_PX_MIN: i32 = 12;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) held: Held,
+    pub(crate) held: LessonProgress,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,

@@ -1,7 +1,7 @@
 //! The roles of a server and the transitions between them (figure 4 of the paper), with the last one highlighted.
 
 use playground_text::{Text, controls, ring, server};
-use raft_playground::model::details::{RoleChange, RoleDiagram, Stage};
+use raft_playground::model::details::{RoleChange, RoleDiagram, RoleState};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let x = |index: usize| START + index * STEP + HALF_WIDTH + 4;
     let width = x(stages.len() - 1) + HALF_WIDTH + 4;
     let taken = last.as_ref().map(|last| (last.from, last.to));
-    let arrow = |from: Option<Stage>, to: Stage, line: String, head: String| {
+    let arrow = |from: Option<RoleState>, to: RoleState, line: String, head: String| {
         let class = classes!("way", (taken == Some((from, Some(to)))).then_some("lit"));
         html! { <g {class}><path d={line} /><path class="head" d={head} /></g> }
     };
@@ -37,12 +37,12 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let start = {
         let to = x(0) - HALF_WIDTH;
         let head = format!("M{to} {Y}l-8 -4v8z");
-        arrow(None, Stage::Follower, format!("M4 {Y}H{}", to - 6), head)
+        arrow(None, RoleState::Follower, format!("M4 {Y}H{}", to - 6), head)
     };
     // After a leadership transfer, a server skips the stages in between. This arrow is shown only after such a
     // transition.
     let indices = |last: &RoleChange| {
-        let index = |stage: Stage| stages.iter().position(|it| *it == stage);
+        let index = |stage: RoleState| stages.iter().position(|it| *it == stage);
         Some((index(last.from?)?, index(last.to?)?))
     };
     let skipping = last
@@ -70,12 +70,17 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
             to + 8,
             low - 8
         );
-        arrow(Some(stage), Stage::Follower, line, format!("M{to} {bottom}l-4 8h8z"))
+        arrow(
+            Some(stage),
+            RoleState::Follower,
+            line,
+            format!("M{to} {bottom}l-4 8h8z"),
+        )
     });
     let new_election = stages
         .iter()
         .enumerate()
-        .filter(|(_, stage)| matches!(stage, Stage::PreCandidate | Stage::Candidate))
+        .filter(|(_, stage)| matches!(stage, RoleState::PreCandidate | RoleState::Candidate))
         .map(|(index, &stage)| {
             let (from, to) = (x(index) - 12, x(index) + 12);
             let line = format!("M{from} {top}C{from} 4 {to} 4 {to} {}", top - 6);
@@ -123,21 +128,21 @@ fn sentence(last: Option<&RoleChange>, ui: &Ui) -> Html {
     }
 }
 
-fn name(stage: Stage) -> Text {
+fn name(stage: RoleState) -> Text {
     match stage {
-        Stage::Waiting => server::random_wait(),
-        Stage::Follower => ring::follower(),
-        Stage::PreCandidate => ring::pre_candidate(),
-        Stage::Candidate => ring::candidate(),
-        Stage::Leader => ring::leader(),
+        RoleState::Waiting => server::random_wait(),
+        RoleState::Follower => ring::follower(),
+        RoleState::PreCandidate => ring::pre_candidate(),
+        RoleState::Candidate => ring::candidate(),
+        RoleState::Leader => ring::leader(),
     }
 }
 
-fn class(stage: Stage) -> &'static str {
+fn class(stage: RoleState) -> &'static str {
     match stage {
-        Stage::Follower | Stage::Waiting => "follower",
-        Stage::PreCandidate => "pre-candidate",
-        Stage::Candidate => "candidate",
-        Stage::Leader => "leader",
+        RoleState::Follower | RoleState::Waiting => "follower",
+        RoleState::PreCandidate => "pre-candidate",
+        RoleState::Candidate => "candidate",
+        RoleState::Leader => "leader",
     }
 }

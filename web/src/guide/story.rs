@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::controls;
-use raft_playground::model::{Selection, Story, Who};
+use raft_playground::model::{Actor, Selection, Story};
 use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
@@ -118,8 +118,8 @@ fn item(props: &ItemProps) -> Html {
     let (when_label, ask_label) = (format!("{when} {what}"), format!("{ask} {what}"));
     // A sentence begins with the server or client it is about, which is set in bold.
     let [name, rest] = match item.who {
-        Who::Cluster => [String::new(), what],
-        Who::Server(_) | Who::Client(_) => item.what.name_and_rest(ui.lang),
+        Actor::Cluster => [String::new(), what],
+        Actor::Server(_) | Actor::Client(_) => item.what.name_and_rest(ui.lang),
     };
     html! {
         <li>

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, logs, ring};
 use raft_playground::layout;
-use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, Server, Title};
+use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, Server};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use web_sys::Element;
@@ -161,7 +161,7 @@ pub(crate) struct RowProps {
     row: LogRow,
     role: Role,
     name: Text,
-    title: Title,
+    title: Text,
     term: u64,
     columns: Columns,
     /// The last index of the log, if that is out of sight.

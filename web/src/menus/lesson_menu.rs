@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, lesson as words};
-use raft_playground::lesson::{Edit, Held, Lesson, Moment, NOTE_MAX, TITLE_MAX};
+use raft_playground::lesson::{Edit, Lesson, LessonProgress, Moment, NOTE_MAX, TITLE_MAX};
 use raft_playground::model::example::Library;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -18,7 +18,7 @@ use crate::ui::{Ui, dom, popover};
 pub(crate) struct Props {
     /// `None` in an embed, which stores nothing.
     pub(crate) mine: Option<Rc<Lesson>>,
-    pub(crate) last: Option<Held>,
+    pub(crate) last: Option<LessonProgress>,
     pub(crate) can_undo: bool,
     pub(crate) problem: Option<Text>,
     pub(crate) share_status: ShareStatus,

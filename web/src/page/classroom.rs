@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, lesson as words};
-use raft_playground::lesson::{Edit, Held, Lesson, MOMENTS_MAX};
+use raft_playground::lesson::{Edit, Lesson, LessonProgress, MOMENTS_MAX};
 
 use crate::ui::storage::StorageItem;
 
@@ -21,9 +21,9 @@ pub(crate) struct Classroom {
     is_unstored: bool,
     /// Why the last edit was not done, or not stored.
     pub(crate) problem: Option<Text>,
-    pub(crate) held: Option<Held>,
+    pub(crate) held: Option<LessonProgress>,
     /// The lesson most recently taught in this browser.
-    pub(crate) last: Option<Held>,
+    pub(crate) last: Option<LessonProgress>,
     pub(crate) is_pointing: bool,
     /// After a reload: the example being reopened, the code of the user's changes to it, and whether it was playing.
     pub(crate) experiment: Option<(Rc<str>, Rc<str>, bool)>,
@@ -36,7 +36,7 @@ pub(crate) struct Classroom {
 impl Classroom {
     /// Reads what is stored, because another tab may have changed it. Returns whether the lesson may be overwritten.
     pub(crate) fn read_stored(&mut self) -> bool {
-        self.last = LAST.read().and_then(|text| Held::read(&text));
+        self.last = LAST.read().and_then(|text| LessonProgress::read(&text));
         match MINE.read().map(|code| Lesson::decode(&code)) {
             Some(Ok(stored)) if !self.is_unstored && stored != *self.mine => {
                 (self.mine, self.before_removal) = (Rc::new(stored), None);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::lesson::Held;
+use raft_playground::lesson::LessonProgress;
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
 use raft_playground::model::practice::{Hint, Outcome, Subject};
@@ -242,7 +242,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
                 guess: practice.guess,
                 library,
                 logs: hidden_logs(page),
-                lesson_goes_on: page.panels.current_lesson().is_some_and(Held::goes_on),
+                lesson_goes_on: page.panels.current_lesson().is_some_and(LessonProgress::goes_on),
                 ui,
             };
             Part::new(example::view, props)

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::layout::{Frame, RingRoom};
-use raft_playground::lesson::Held;
+use raft_playground::lesson::LessonProgress;
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::{Scene, Sign};
@@ -123,7 +123,7 @@ impl Panels {
         }
     }
 
-    pub(crate) fn current_lesson(&self) -> Option<&Held> {
+    pub(crate) fn current_lesson(&self) -> Option<&LessonProgress> {
         self.classroom.as_ref()?.held.as_ref()
     }
 

@@ -5,7 +5,7 @@ use raft_playground::layout::Point;
 use wasm_bindgen::prelude::*;
 use web_sys::{ImageBitmap, OffscreenCanvas};
 
-use crate::ring::look::{Colour, Look};
+use crate::ring::canvas_style::{CanvasStyle, Colour};
 
 #[wasm_bindgen]
 extern "C" {
@@ -25,9 +25,9 @@ impl CanvasRenderer {
     }
 
     /// Sets the size of the canvas and the colours, and forgets all pictures.
-    pub(crate) fn set_look(&self, look: &Look) {
-        let message = [look.width, look.height].into_iter().map(JsValue::from);
-        let message: Array = message.chain(look.colours().iter().map(JsValue::from)).collect();
+    pub(crate) fn set_style(&self, style: &CanvasStyle) {
+        let message = [style.width, style.height].into_iter().map(JsValue::from);
+        let message: Array = message.chain(style.colours().iter().map(JsValue::from)).collect();
         self.post(&message, &Array::new());
     }
 

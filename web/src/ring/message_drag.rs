@@ -13,7 +13,7 @@ use raft_playground::session::{Action, Command, MessageId};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event, EventTarget, MouseEvent, PointerEvent, ShadowRoot};
 
-use crate::ring::ring_canvas::{Aim, RingCanvas};
+use crate::ring::ring_canvas::{HitTarget, RingCanvas};
 use crate::ui::{Ui, dom};
 
 /// A press becomes a drag after this distance, in the units of the ring.
@@ -162,9 +162,9 @@ impl DragState {
         let canvas = self.canvas.borrow();
         let (x, y) = dom::client_position(event);
         let message = match canvas.aim(x, y) {
-            Aim::Message(message) => message,
-            Aim::Missed => return true,
-            Aim::Elsewhere => return false,
+            HitTarget::Message(message) => message,
+            HitTarget::Missed => return true,
+            HitTarget::Elsewhere => return false,
         };
         let (Some(from), Some(picture)) = (canvas.point(x, y), canvas.picture()) else {
             return false;

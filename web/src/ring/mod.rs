@@ -2,11 +2,11 @@
 //! the words. When something moves in one layer, the browser does not repaint the others.
 
 pub(crate) mod canvas_renderer;
+mod canvas_style;
 pub(crate) mod clients;
 pub(crate) mod glyph;
 pub(crate) mod legend;
 pub(crate) mod links;
-mod look;
 pub(crate) mod message_drag;
 pub(crate) mod partition_line;
 pub(crate) mod pointer;

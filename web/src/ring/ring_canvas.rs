@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
 use crate::ring::canvas_renderer::{CanvasRenderer, Marks};
-use crate::ring::look::{Colour, Look};
+use crate::ring::canvas_style::{CanvasStyle, Colour};
 use crate::ring::server;
 use crate::ring::sprites::{Shape, Sprites};
 
@@ -40,11 +40,11 @@ pub(crate) struct RingCanvas {
     /// In the page at first, and in a worker once that has started.
     renderer: CanvasRenderer,
     /// Read from the style sheet; `None` if it may have changed.
-    look: Option<Look>,
+    style: Option<CanvasStyle>,
     /// The classes and the theme for which it was read.
     styled_by: String,
     sprites: Sprites,
-    shown: Shown,
+    shown: CanvasMoment,
     /// Where a mouse is, in CSS pixels of the window.
     pointer: Option<(f64, f64)>,
     /// The message that it means.
@@ -63,7 +63,7 @@ struct Surface {
 }
 
 /// The moment that is on the canvas.
-struct Shown {
+struct CanvasMoment {
     scene: Rc<Scene>,
     ring: Ring,
     lang: Lang,
@@ -74,14 +74,14 @@ struct Shown {
 
 /// What is being made ready for the renderer.
 struct Draft<'a> {
-    look: &'a Look,
+    style: &'a CanvasStyle,
     renderer: &'a CanvasRenderer,
     sprites: &'a mut Sprites,
     marks: Marks,
 }
 
 /// What a press at some place means.
-pub(crate) enum Aim {
+pub(crate) enum HitTarget {
     Message(Message),
     /// It was meant for a message that has moved on.
     Missed,
@@ -93,10 +93,10 @@ impl RingCanvas {
         let canvas = RingCanvas {
             surface: None,
             renderer,
-            look: None,
+            style: None,
             styled_by: String::new(),
             sprites: Sprites::default(),
-            shown: Shown {
+            shown: CanvasMoment {
                 ring: Ring::new(scene.servers.len()),
                 scene,
                 lang: Lang::default(),
@@ -128,14 +128,14 @@ impl RingCanvas {
         let styled_by = [theme, root.class_name(), picture.class_name()].join(" ");
         if self.styled_by != styled_by {
             self.styled_by = styled_by;
-            self.look = None;
+            self.style = None;
         }
     }
 
     /// Puts up a canvas in this element.
     fn put_up(&mut self, holder: Option<Element>) {
         self.surface = holder.and_then(|holder| Surface::new(holder, &self.renderer));
-        self.look = None;
+        self.style = None;
         if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
             observer.sizes.disconnect();
             observer.sizes.observe(&surface.picture);
@@ -153,10 +153,10 @@ impl RingCanvas {
     pub(crate) fn show(&mut self, scene: &Rc<Scene>, now_us: u64, timers: bool) {
         if self.shown.ring.places.len() != scene.servers.len() {
             self.shown.ring = Ring::new(scene.servers.len());
-            self.look = None;
+            self.style = None;
         }
         if self.shown.scene.clients.is_empty() != scene.clients.is_empty() {
-            self.look = None;
+            self.style = None;
         }
         self.shown.scene = Rc::clone(scene);
         self.shown.now_us = now_us;
@@ -170,21 +170,21 @@ impl RingCanvas {
     pub(crate) fn draw(&mut self) {
         self.update_pointed();
         let Some(surface) = &self.surface else { return };
-        let is_new = self.look.is_none();
+        let is_new = self.style.is_none();
         if is_new {
             // Each pixel costs time in each frame. Clients are in the corners, but most of the time there are none.
             let ring = self.shown.scene.clients.is_empty().then_some(&self.shown.ring);
-            let Some(look) = Look::read(&surface.canvas, &surface.picture, ring) else {
+            let Some(style) = CanvasStyle::read(&surface.canvas, &surface.picture, ring) else {
                 return;
             };
-            surface.resize(&look);
-            self.renderer.set_look(&look);
+            surface.resize(&style);
+            self.renderer.set_style(&style);
             self.sprites.clear();
-            self.look = Some(look);
+            self.style = Some(style);
         }
-        let Some(look) = &self.look else { return };
+        let Some(style) = &self.style else { return };
         let mut draft = Draft {
-            look,
+            style,
             renderer: &self.renderer,
             sprites: &mut self.sprites,
             marks: Marks::default(),
@@ -199,14 +199,14 @@ impl RingCanvas {
     }
 
     /// What a press at this place of the window means.
-    pub(crate) fn aim(&self, x: f64, y: f64) -> Aim {
-        let (Some(surface), Some(look)) = (&self.surface, &self.look) else {
-            return Aim::Elsewhere;
+    pub(crate) fn aim(&self, x: f64, y: f64) -> HitTarget {
+        let (Some(surface), Some(style)) = (&self.surface, &self.style) else {
+            return HitTarget::Elsewhere;
         };
-        let Shown {
+        let CanvasMoment {
             scene, ring, now_us, ..
         } = &self.shown;
-        let reach = look.reach(REACH_PX_MIN);
+        let reach = style.reach(REACH_PX_MIN);
         let moved_us = if scene.playing {
             REACTION_US * 1_000 / scene.slowdown_milli.max(1)
         } else {
@@ -214,9 +214,9 @@ impl RingCanvas {
         };
         let point = surface.point(x, y);
         match ring.nearest_message(scene.in_flight(), *now_us, moved_us, point) {
-            Some((message, distance)) if distance <= reach => Aim::Message(message.clone()),
-            Some((_, distance)) if scene.playing && distance <= reach + MISS_PX / look.css_unit => Aim::Missed,
-            _ => Aim::Elsewhere,
+            Some((message, distance)) if distance <= reach => HitTarget::Message(message.clone()),
+            Some((_, distance)) if scene.playing && distance <= reach + MISS_PX / style.css_unit => HitTarget::Missed,
+            _ => HitTarget::Elsewhere,
         }
     }
 
@@ -246,7 +246,7 @@ impl RingCanvas {
     /// words are the tooltip.
     fn update_pointed(&mut self) {
         let pointed = match self.pointer.map(|(x, y)| self.aim(x, y)) {
-            Some(Aim::Message(message)) => Some(message),
+            Some(HitTarget::Message(message)) => Some(message),
             _ => None,
         };
         let id = pointed.as_ref().map(|message| message.id);
@@ -280,10 +280,10 @@ impl Surface {
     }
 
     /// Makes the canvas so large that each of its pixels covers one of the screen.
-    fn resize(&self, look: &Look) {
-        let style = self.canvas.style();
-        for (name, pixels) in [("width", look.width), ("height", look.height)] {
-            let _ = style.set_property(name, &crate::ui::numbers::px(pixels / look.density / look.zoom));
+    fn resize(&self, style: &CanvasStyle) {
+        let css = self.canvas.style();
+        for (name, pixels) in [("width", style.width), ("height", style.height)] {
+            let _ = css.set_property(name, &crate::ui::numbers::px(pixels / style.density / style.zoom));
         }
     }
 
@@ -294,16 +294,16 @@ impl Surface {
     }
 }
 
-impl Shown {
+impl CanvasMoment {
     /// Everything that moves, from the lowest to the topmost.
     fn draw(&self, draft: &mut Draft<'_>, pointed: Option<u64>) {
-        let Shown { scene, ring, .. } = self;
-        let look = draft.look;
+        let CanvasMoment { scene, ring, .. } = self;
+        let style = draft.style;
         let selected = scene.selected_message();
         if let Some(message) = selected {
             let (from, to) = ring.path(message);
-            let [from, to] = [from, to].map(|end| look.place(end, 1.0));
-            draft.marks.line(from, to, 2.0 * look.unit, Colour::Link);
+            let [from, to] = [from, to].map(|end| style.place(end, 1.0));
+            draft.marks.line(from, to, 2.0 * style.unit, Colour::Link);
         }
         for message in scene.in_flight() {
             let placed = ring.message(message, self.now_us);
@@ -313,7 +313,7 @@ impl Shown {
                 .saturating_mul(scene.slowdown_milli)
                 / 1_000;
             let is_slow = scene.playing && takes_us > SLOW_US;
-            let at = look.place(placed.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
+            let at = style.place(placed.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
             let is_selected = selected.is_some_and(|selected| selected.id == message.id);
             if is_selected || pointed == Some(message.id) {
                 let (colour, width) = if is_selected {
@@ -321,8 +321,8 @@ impl Shown {
                 } else {
                     (Colour::Muted, 1.0)
                 };
-                let radius = look.reach(REACH_PX_MIN) * look.unit;
-                draft.marks.arc(at, [radius, 1.0, width * look.density], colour);
+                let radius = style.reach(REACH_PX_MIN) * style.unit;
+                draft.marks.arc(at, [radius, 1.0, width * style.density], colour);
             }
             if placed.opacity > 0.0 {
                 for shape in Shape::of(message, ring).into_iter().flatten() {
@@ -335,21 +335,21 @@ impl Shown {
         }
         let writing = scene.servers.iter().filter(|server| server.writing);
         for server in writing.filter(|it| server::shows_disk_writes(it)) {
-            let at = look.place(server::disk_badge(server.id, ring), 1.0);
+            let at = style.place(server::disk_badge(server.id, ring), 1.0);
             draft.shape(Shape::DiskWrite, at, 1.0);
         }
     }
 
     fn draw_timer(&self, draft: &mut Draft<'_>, server: &Server) {
         let Some(timer) = &server.timer else { return };
-        let look = draft.look;
-        let radius = server::timer_radius(server, &self.ring) * look.unit;
+        let style = draft.style;
+        let radius = server::timer_radius(server, &self.ring) * style.unit;
         // Whole steps of a pixel, so that a timer that has hardly moved is not drawn again.
         let length = std::f64::consts::TAU * radius;
         let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
         let (width, colour) = timer_stroke(server, timer.kind);
-        let at = look.place(self.ring.place(server.id), STEPS_PER_PIXEL);
-        draft.marks.arc(at, [radius, left, width * look.unit], colour);
+        let at = style.place(self.ring.place(server.id), STEPS_PER_PIXEL);
+        draft.marks.arc(at, [radius, left, width * style.unit], colour);
     }
 }
 
@@ -367,7 +367,7 @@ fn timer_stroke(server: &Server, kind: TimerKind) -> (f64, Colour) {
 
 impl Draft<'_> {
     fn shape(&mut self, shape: Shape, at: Point, opacity: f64) {
-        if let Some((sprite, half)) = self.sprites.get(shape, self.look, self.renderer) {
+        if let Some((sprite, half)) = self.sprites.get(shape, self.style, self.renderer) {
             let (x, y) = (at.x - half, at.y - half);
             self.marks.picture(sprite, Point { x, y }, opacity);
         }
@@ -386,7 +386,7 @@ impl Observer {
         let on_change = Closure::new(move || {
             if let Some(canvas) = canvas.upgrade() {
                 let mut canvas = canvas.borrow_mut();
-                canvas.look = None;
+                canvas.style = None;
                 canvas.draw();
             }
         });

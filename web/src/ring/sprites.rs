@@ -8,8 +8,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ImageBitmap, OffscreenCanvas, OffscreenCanvasRenderingContext2d, Path2d};
 
 use crate::ring::canvas_renderer::CanvasRenderer;
+use crate::ring::canvas_style::{CanvasStyle, Colour};
 use crate::ring::glyph::{self, SIGN_Y};
-use crate::ring::look::{Colour, Look};
 use crate::ring::server;
 use crate::ui::numbers::px;
 
@@ -54,11 +54,11 @@ pub(crate) struct Sprites(Vec<Shape>);
 
 impl Sprites {
     /// The number of the picture of a shape, and the distance from its corner to its middle.
-    pub(crate) fn get(&mut self, shape: Shape, look: &Look, renderer: &CanvasRenderer) -> Option<(usize, f64)> {
-        let half = (HALF * look.unit * look.shapes).ceil();
+    pub(crate) fn get(&mut self, shape: Shape, style: &CanvasStyle, renderer: &CanvasRenderer) -> Option<(usize, f64)> {
+        let half = (HALF * style.unit * style.shapes).ceil();
         let number = self.0.iter().position(|drawn| *drawn == shape).unwrap_or(self.0.len());
         if number == self.0.len() {
-            renderer.add(&draw(shape, look, half)?);
+            renderer.add(&draw(shape, style, half)?);
             self.0.push(shape);
         }
         Some((number, half))
@@ -69,22 +69,22 @@ impl Sprites {
     }
 }
 
-fn draw(shape: Shape, look: &Look, half: f64) -> Option<ImageBitmap> {
+fn draw(shape: Shape, style: &CanvasStyle, half: f64) -> Option<ImageBitmap> {
     let side = 2 * half as u32;
     let canvas = OffscreenCanvas::new(side, side).ok()?;
     let context: OffscreenCanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    let scale = look.unit * look.shapes;
+    let scale = style.unit * style.shapes;
     context.set_transform(scale, 0.0, 0.0, scale, half, half).ok()?;
     context.set_line_cap("round");
     context.set_line_join("round");
-    let pen = Pen { context, look };
+    let pen = Pen { context, style };
     match shape {
         Shape::Message(kind, bearing, servers) => pen.message(kind, bearing, servers)?,
         Shape::Entries(entries) => pen.sign(&entries.to_string(), Colour::Panel)?,
         Shape::DiskWrite => {
             pen.context.begin_path();
             pen.context.arc(0.0, 0.0, 9.0, 0.0, std::f64::consts::TAU).ok()?;
-            pen.context.set_fill_style_str(look.colour(Colour::Stage));
+            pen.context.set_fill_style_str(style.colour(Colour::Stage));
             pen.context.fill();
             pen.path(server::DISK, None, Some((Colour::Muted, 1.5)))?;
         }
@@ -94,7 +94,7 @@ fn draw(shape: Shape, look: &Look, half: f64) -> Option<ImageBitmap> {
 
 struct Pen<'a> {
     context: OffscreenCanvasRenderingContext2d,
-    look: &'a Look,
+    style: &'a CanvasStyle,
 }
 
 impl Pen<'_> {
@@ -138,11 +138,11 @@ impl Pen<'_> {
 
     fn sign(&self, text: &str, colour: Colour) -> Option<()> {
         // As large as the letters beside it, but no larger than the shape.
-        let size = (self.look.letters / self.look.shapes).clamp(10.5, 12.5);
+        let size = (self.style.letters / self.style.shapes).clamp(10.5, 12.5);
         self.context
-            .set_font(&["700 ", &px(size), " ", &self.look.font].concat());
+            .set_font(&["700 ", &px(size), " ", &self.style.font].concat());
         self.context.set_text_align("center");
-        self.context.set_fill_style_str(self.look.colour(colour));
+        self.context.set_fill_style_str(self.style.colour(colour));
         self.context
             .fill_text_with_max_width(text, 0.0, SIGN_Y, SIGN_WIDTH_MAX)
             .ok()
@@ -151,11 +151,11 @@ impl Pen<'_> {
     fn path(&self, d: &str, fill: Option<Colour>, stroke: Option<(Colour, f64)>) -> Option<()> {
         let path = Path2d::new_with_path_string(d).ok()?;
         if let Some(colour) = fill {
-            self.context.set_fill_style_str(self.look.colour(colour));
+            self.context.set_fill_style_str(self.style.colour(colour));
             self.context.fill_with_path_2d(&path);
         }
         if let Some((colour, width)) = stroke {
-            self.context.set_stroke_style_str(self.look.colour(colour));
+            self.context.set_stroke_style_str(self.style.colour(colour));
             self.context.set_line_width(width);
             self.context.stroke_with_path(&path);
         }

@@ -25,7 +25,7 @@ use self::network::notable_message;
 use self::step::StepContext;
 pub(crate) use self::step::is_made_to_time_out;
 use crate::explain::flight;
-use crate::model::{Role, Story, Who};
+use crate::model::{Actor, Role, Story};
 
 const LINES_SHOWN: usize = 50;
 /// When there are more, the older half is dropped. Going back there replays the history.
@@ -180,7 +180,7 @@ impl Narrator {
     }
 
     /// The first line about a step, and about `who` if given.
-    pub(crate) fn line_of_step(&self, step: u64, who: Option<Who>) -> Option<&Line> {
+    pub(crate) fn line_of_step(&self, step: u64, who: Option<Actor>) -> Option<&Line> {
         let first = self.lines.partition_point(|line| line.event.step < step);
         let mut lines = self.lines[first..].iter().take_while(|line| line.event.step == step);
         lines.find(|line| who.is_none_or(|who| line.story.who == who))

@@ -1,7 +1,7 @@
 //! Messages in flight: where each one is, and which one the pointer is on.
 
 use super::{Point, Ring, SERVERS_MAX, client_place, share};
-use crate::model::{Message, Who};
+use crate::model::{Actor, Message};
 
 /// Distance of messages from the line between two servers, so that the two directions do not collide.
 const LANE_OFFSET: f64 = 8.0;
@@ -63,10 +63,10 @@ impl Ring {
         let length = (dx * dx + dy * dy).sqrt().max(1.0);
         let (dx, dy) = (dx / length, dy / length);
         let (from_edge, to_edge) = match message.ends() {
-            (Who::Client(client), Who::Server(server)) => {
+            (Actor::Client(client), Actor::Server(server)) => {
                 self.clear_of_labels((client, from_edge), (server, to_edge), (dx, dy), LANE_OFFSET, length)
             }
-            (Who::Server(server), Who::Client(client)) => {
+            (Actor::Server(server), Actor::Client(client)) => {
                 let ends =
                     self.clear_of_labels((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
                 (ends.1, ends.0)
@@ -102,11 +102,11 @@ impl Ring {
     }
 
     /// The centre of a server or client, and the distance from it at which messages begin and end.
-    fn endpoint(&self, who: Who) -> (Point, f64) {
+    fn endpoint(&self, who: Actor) -> (Point, f64) {
         match who {
-            Who::Client(client) => (client_place(client), CLIENT_EDGE),
-            Who::Server(server) => (self.place(server), self.radius + 14.0),
-            Who::Cluster => unreachable!("messages are from and to somebody"),
+            Actor::Client(client) => (client_place(client), CLIENT_EDGE),
+            Actor::Server(server) => (self.place(server), self.radius + 14.0),
+            Actor::Cluster => unreachable!("messages are from and to somebody"),
         }
     }
 

@@ -7,14 +7,14 @@
 //!
 //! 1. The FNV-1a hash of all other lines, 32 bits, in decimal.
 //! 2. The title, and the tag of the language.
-//! 3. For each moment: its [place](Place), its title and its note.
+//! 3. For each moment: its [target](LinkTarget), its title and its note.
 //!
 //! Later fields of a record are ignored, so that version 1 can get more of them.
 
 use playground_text::{Text, lesson as words, problems};
 use raft_sim::{pack, unpack};
 
-use super::{Lesson, MOMENTS_MAX, Moment, NOTE_MAX, Place, TITLE_MAX, records, truncated};
+use super::{Lesson, LinkTarget, MOMENTS_MAX, Moment, NOTE_MAX, TITLE_MAX, records, truncated};
 
 const VERSION: &str = "l1.";
 const FIELD: &str = "&lesson=";
@@ -90,7 +90,7 @@ fn read(text: &str) -> Option<Lesson> {
     let moment = |record: Vec<String>| {
         let [place, title, note] = record.first_chunk()?;
         Some(Moment {
-            place: Place::read(place)?,
+            place: LinkTarget::read(place)?,
             title: truncated(title, TITLE_MAX),
             note: truncated(note, NOTE_MAX),
         })

@@ -1,13 +1,13 @@
 //! Lessons: lists of moments, each with a title and a note. Homework is a lesson of one moment.
 //!
-//! A [`Lesson`] is prepared with [`Edit`]s and travels in a link. While it is [`Held`], a [`Remote`] with two keys leads
+//! A [`Lesson`] is prepared with [`Edit`]s and travels in a link. While it is [presented](LessonProgress), a [`Remote`] with two keys leads
 //! through it. A [`Visit`] is what a reload must not lose.
 //!
 //! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
 
-mod held;
 mod link;
-mod place;
+mod link_target;
+mod progress;
 mod records;
 mod remote;
 mod visit;
@@ -16,9 +16,9 @@ use std::rc::Rc;
 
 use playground_text::{Lang, lesson as words};
 
-pub use held::Held;
 pub use link::{LinkError, homework_suffix};
-pub use place::Place;
+pub use link_target::LinkTarget;
+pub use progress::LessonProgress;
 pub use remote::{Navigation, Remote};
 pub use visit::Visit;
 
@@ -39,7 +39,7 @@ pub struct Lesson {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    pub place: Place,
+    pub place: LinkTarget,
     /// If empty, the example's title is shown, in the reader's language.
     pub title: Rc<str>,
     /// What the class reads beside the cluster; in homework, the task.
@@ -60,7 +60,7 @@ pub enum Edit {
 }
 
 impl Moment {
-    pub fn at(place: Place) -> Moment {
+    pub fn at(place: LinkTarget) -> Moment {
         Moment {
             place,
             title: Rc::default(),
@@ -78,7 +78,7 @@ impl Moment {
 impl Lesson {
     /// A built-in lesson. It has no text of its own, so it follows the reader's language.
     pub fn of_course(course: &Chapter) -> Lesson {
-        let places = course.examples.iter().map(|example| Place::step(&example.id, 1));
+        let places = course.examples.iter().map(|example| LinkTarget::step(&example.id, 1));
         Lesson {
             moments: places.map(Moment::at).collect(),
             ..Lesson::default()

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::{Held, Place};
+use super::{LessonProgress, LinkTarget};
 use crate::model::Action;
 use crate::model::example::{Example, Kind, Library, OpenExample, TOUR};
 use crate::session::Session;
@@ -24,12 +24,12 @@ pub struct Remote<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Navigation {
     Act(Action),
-    Open(Place),
+    Open(LinkTarget),
 }
 
 impl Navigation {
     /// Navigates to a place. An example that is already open keeps its branches.
-    pub fn to(place: Place, open: Option<&OpenExample>) -> Navigation {
+    pub fn to(place: LinkTarget, open: Option<&OpenExample>) -> Navigation {
         let stop = open.and_then(|open| place.stop_in(open));
         stop.map_or(Navigation::Open(place), |stop| Navigation::Act(Action::GoToStop(stop)))
     }
@@ -47,7 +47,7 @@ impl Navigation {
 
 impl Remote<'_> {
     /// None at the end of a lesson.
-    pub fn forward(&self, held: Option<&mut Held>) -> Option<Navigation> {
+    pub fn forward(&self, held: Option<&mut LessonProgress>) -> Option<Navigation> {
         let Some(held) = held.filter(|_| self.has_audience) else {
             let step = self.next_caption().map(|(_, step)| step);
             let step = step.or_else(|| self.back_to_example()).or_else(|| self.next_example());
@@ -61,7 +61,7 @@ impl Remote<'_> {
         let next = held.lesson().moments.get(held.nth() + 1).map(|it| it.place.clone());
         let open = self.open.filter(|open| held.includes(open));
         let is_next_here = |open: &OpenExample| {
-            !open.is_running && next.as_ref().and_then(Place::example) == Some((&open.example.id, open.reached))
+            !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))
         };
         match self
             .next_caption()
@@ -78,7 +78,7 @@ impl Remote<'_> {
     }
 
     /// None at the start of a lesson.
-    pub fn backward(&self, held: Option<&mut Held>) -> Option<Navigation> {
+    pub fn backward(&self, held: Option<&mut LessonProgress>) -> Option<Navigation> {
         let Some(held) = held.filter(|_| self.has_audience) else {
             let step = self.back_to_example().or_else(|| self.previous_caption(None));
             let step = step.or_else(|| self.previous_example());
@@ -97,7 +97,7 @@ impl Remote<'_> {
         Some(self.to(self.last_caption(&previous, &begin).unwrap_or(previous)))
     }
 
-    fn to(&self, place: Place) -> Navigation {
+    fn to(&self, place: LinkTarget) -> Navigation {
         Navigation::to(place, self.open)
     }
 
@@ -108,13 +108,16 @@ impl Remote<'_> {
     }
 
     /// The next caption of the open example, or the first with its rule on, and the way there.
-    fn next_caption(&self) -> Option<(Place, Navigation)> {
+    fn next_caption(&self) -> Option<(LinkTarget, Navigation)> {
         let OpenExample { example, reached, .. } = self.guided()?;
         if *reached < example.stops.len() {
-            return Some((Place::step(&example.id, reached + 1), Navigation::Act(Action::NextStop)));
+            return Some((
+                LinkTarget::step(&example.id, reached + 1),
+                Navigation::Act(Action::NextStop),
+            ));
         }
         let with_rule = example.with_rule.clone()?;
-        Some((Place::step(&with_rule.id, 1), Navigation::open(with_rule, 0)))
+        Some((LinkTarget::step(&with_rule.id, 1), Navigation::open(with_rule, 0)))
     }
 
     /// The way to the caption before, but not to one before the step at which a moment begins.
@@ -149,7 +152,7 @@ impl Remote<'_> {
     }
 
     /// The last caption that a moment shows before the next one; none if that is where it begins.
-    fn last_caption(&self, place: &Place, next: &Place) -> Option<Place> {
+    fn last_caption(&self, place: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
         let (id, first) = place.example()?;
         let example = self.library?.find(id)?;
         let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
@@ -160,10 +163,10 @@ impl Remote<'_> {
         let mut last = None;
         for caption in captions {
             // A moment between two captions begins after the first of them.
-            if is_next(&caption) && !matches!(next, Place::Example { us: Some(_), .. }) {
+            if is_next(&caption) && !matches!(next, LinkTarget::Example { us: Some(_), .. }) {
                 break;
             }
-            last = Some(Place::step(caption.0, caption.1));
+            last = Some(LinkTarget::step(caption.0, caption.1));
             if is_next(&caption) {
                 break;
             }

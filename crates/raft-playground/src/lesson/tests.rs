@@ -16,16 +16,16 @@ thread_local! {
 struct Class {
     session: Session,
     library: Rc<Library>,
-    held: Option<Held>,
+    held: Option<LessonProgress>,
     has_audience: bool,
 }
 
 impl Class {
-    fn new(places: &[Place]) -> Class {
+    fn new(places: &[LinkTarget]) -> Class {
         let mut class = Class {
             session: Session::new(1),
             library: LIBRARY.with(Rc::clone),
-            held: Held::new(lesson(places)),
+            held: LessonProgress::new(lesson(places)),
             has_audience: true,
         };
         class.take(places.first().cloned().map(Navigation::Open));
@@ -44,7 +44,7 @@ impl Class {
         match step {
             None => return false,
             Some(Navigation::Act(action)) => self.session.update(action),
-            Some(Navigation::Open(Place::Recording(code))) => {
+            Some(Navigation::Open(LinkTarget::Recording(code))) => {
                 let before = self.session.set_aside();
                 self.session.open_code(&code).unwrap();
                 self.session.keep_for_undo(before);
@@ -85,16 +85,16 @@ impl Class {
         self.take(step)
     }
 
-    fn shown(&mut self) -> (Option<usize>, Place) {
+    fn shown(&mut self) -> (Option<usize>, LinkTarget) {
         let open = self.open();
         (
-            self.held.as_ref().map(Held::nth),
-            Place::of(&self.session, open.as_ref()),
+            self.held.as_ref().map(LessonProgress::nth),
+            LinkTarget::of(&self.session, open.as_ref()),
         )
     }
 
     /// All that is shown until the key does nothing.
-    fn walk(&mut self, is_forward: bool) -> Vec<(Option<usize>, Place)> {
+    fn walk(&mut self, is_forward: bool) -> Vec<(Option<usize>, LinkTarget)> {
         let mut shown = vec![self.shown()];
         while self.press(is_forward) {
             shown.push(self.shown());
@@ -104,23 +104,23 @@ impl Class {
     }
 }
 
-fn lesson(places: &[Place]) -> Lesson {
+fn lesson(places: &[LinkTarget]) -> Lesson {
     Lesson {
         moments: places.iter().cloned().map(Moment::at).collect(),
         ..Lesson::default()
     }
 }
 
-fn step(id: &str, step: usize) -> Place {
-    Place::step(&id.into(), step)
+fn step(id: &str, step: usize) -> LinkTarget {
+    LinkTarget::step(&id.into(), step)
 }
 
-fn recording(crashed: u64) -> Place {
+fn recording(crashed: u64) -> LinkTarget {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 500_000 });
     session.update(Action::Crash { server: crashed });
     session.update(Action::SeekTo { us: 900_000 });
-    Place::of(&session, None)
+    LinkTarget::of(&session, None)
 }
 
 fn rule() -> Rc<Example> {
@@ -128,16 +128,16 @@ fn rule() -> Rc<Example> {
 }
 
 fn written() -> Lesson {
-    let puzzle = Place::Puzzle {
+    let puzzle = LinkTarget::Puzzle {
         id: "a-tie".into(),
         proof: None,
     };
-    let between = Place::Example {
+    let between = LinkTarget::Example {
         id: "roles".into(),
         step: 2,
         us: Some(123_456),
     };
-    let mut lesson = lesson(&[Place::Recording(CODE.into()), between, puzzle]);
+    let mut lesson = lesson(&[LinkTarget::Recording(CODE.into()), between, puzzle]);
     lesson.edit(Edit::Name("第 3 讲：选举".into()), Lang::Zh);
     lesson.edit(Edit::Title(0, "谁会当选？".into()), Lang::Zh);
     lesson.edit(Edit::Note(0, "a\tb\n\\n &lesson= 🙂".into()), Lang::Zh);
@@ -172,7 +172,7 @@ fn a_damaged_link_never_opens_another_lesson() {
     assert_eq!(Lesson::decode("l2.AAAA"), Err(LinkError::Newer));
     let empty = format!("#v1.x&lesson={}", Lesson::default().encode());
     assert_eq!(Lesson::in_link(&empty), Some(Err(LinkError::Damaged)));
-    assert_eq!(Place::read("example=a\"b&step=1"), None);
+    assert_eq!(LinkTarget::read("example=a\"b&step=1"), None);
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn remote_visits_every_caption_both_ways() {
     let course = library.courses().next().unwrap();
     let ready = Lesson::of_course(course);
     assert_eq!(ready.name(Some(&library), Lang::En), *course.title);
-    let places: Vec<Place> = ready.moments.iter().map(|moment| moment.place.clone()).collect();
+    let places: Vec<LinkTarget> = ready.moments.iter().map(|moment| moment.place.clone()).collect();
     let mut class = Class::new(&places);
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
@@ -278,7 +278,7 @@ fn one_key_leads_back_from_a_question() {
 
 #[test]
 fn remote_passes_tours_puzzles_and_missing_examples() {
-    let puzzle = Place::Puzzle {
+    let puzzle = LinkTarget::Puzzle {
         id: "a-tie".into(),
         proof: None,
     };

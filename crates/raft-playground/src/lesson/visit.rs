@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Held, Place, records};
+use super::{LessonProgress, LinkTarget, records};
 use crate::model::Scene;
 use crate::session::Session;
 
@@ -12,7 +12,7 @@ const HEAD: &str = "visit 1";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visit {
     /// What to open; none for a trace, and for a cluster in which nothing has happened.
-    pub place: Option<Place>,
+    pub place: Option<LinkTarget>,
     /// The code of the cluster, if that is no longer at the caption of `place`. See [`Session::leave_example_for`].
     pub experiment: Option<Rc<str>>,
     pub is_playing: bool,
@@ -25,7 +25,7 @@ pub struct Visit {
     /// Whether `place` has the reader's own moves in a puzzle, and not those of a link.
     pub is_own_attempt: bool,
     pub asks_questions: bool,
-    pub held: Option<Held>,
+    pub held: Option<LessonProgress>,
 }
 
 impl Visit {
@@ -35,11 +35,11 @@ impl Visit {
         let (place, experiment) = match open {
             _ if scene.trace.is_some() => (None, None),
             Some(open) if !open.is_attempt() => (
-                Some(Place::step(&open.example.id, open.reached.max(1))),
+                Some(LinkTarget::step(&open.example.id, open.reached.max(1))),
                 (!open.is_at_stop && !open.is_running).then(|| session.code().into()),
             ),
             None if session.timeline().end().step == 0 => (None, None),
-            _ => (Some(Place::of(session, open)), None),
+            _ => (Some(LinkTarget::of(session, open)), None),
         };
         let practice = scene.practice.as_deref();
         let attempt = practice.and_then(|practice| practice.attempt.as_ref());
@@ -59,7 +59,7 @@ impl Visit {
         let mut text = String::new();
         let fields: [&str; 7] = [
             HEAD,
-            &self.place.as_ref().map(Place::to_string).unwrap_or_default(),
+            &self.place.as_ref().map(LinkTarget::to_string).unwrap_or_default(),
             self.experiment.as_deref().unwrap_or_default(),
             &self.slowdown_milli.to_string(),
             &records::write_flags(&self.first_steps),
@@ -71,7 +71,7 @@ impl Visit {
                 self.is_own_attempt,
                 self.asks_questions,
             ]),
-            &self.held.as_ref().map(Held::write).unwrap_or_default(),
+            &self.held.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
         records::write(&mut text, &fields);
         text
@@ -89,7 +89,7 @@ impl Visit {
             asks_questions,
         ] = *records::read_flags(flags).first_chunk()?;
         Some(Visit {
-            place: Place::read(place),
+            place: LinkTarget::read(place),
             experiment: (!experiment.is_empty()).then(|| experiment.as_str().into()),
             is_playing,
             slowdown_milli: slowdown.parse().ok()?,
@@ -99,7 +99,7 @@ impl Visit {
             is_pointing,
             is_own_attempt,
             asks_questions,
-            held: Held::read(held),
+            held: LessonProgress::read(held),
         })
     }
 }

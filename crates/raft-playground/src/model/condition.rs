@@ -4,9 +4,6 @@ use playground_text::{Text, ring, trace};
 
 use super::{Role, Server};
 
-/// The role of a server, or its membership.
-pub type Title = Text;
-
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Membership {
     #[default]

@@ -13,8 +13,6 @@ use super::practice::{Exercise, Hint, Puzzle, Subject};
 pub const TOUR: &str = "tour";
 /// Stands for the first puzzle that the user has not solved.
 pub const NEXT_PUZZLE: &str = "next-puzzle";
-/// Stands for the page that checks the solutions of a class. No link to an example can have this name.
-pub const CLASS: &str = "#class";
 /// Precedes the name of a rule's example in the name of its version with the rule on.
 const WITH: &str = "with-";
 

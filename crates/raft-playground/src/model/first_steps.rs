@@ -14,7 +14,7 @@ impl FirstStep {
     /// The button that it needs next, if the reader may not find it. `leader` is the newest one.
     pub fn hint(&self, leader: Option<u64>) -> Option<Hint> {
         match self.stage {
-            Stage::Heal | Stage::NoMajority(Change::Heal) => Some(Hint::Heal),
+            Stage::Heal | Stage::NoMajority(Intervention::Heal) => Some(Hint::Heal),
             _ if self.is_done => None,
             Stage::WriteToBoth(_) => Some(Hint::WriteToBoth),
             Stage::WriteTo(server) if leader == Some(server) => Some(Hint::Write),
@@ -48,14 +48,14 @@ pub enum Stage {
     /// The client of that entry has asked again, and the new leader has committed it.
     WrittenAgain(u64),
     /// The cursor is in the past: now something else has to happen, for example this.
-    ChangePast(Change),
+    ChangePast(Intervention),
     /// No majority is running and connected until this change is made.
-    NoMajority(Change),
+    NoMajority(Intervention),
 }
 
 /// A change to the cluster with a visible effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum Intervention {
     /// Crash this server.
     Crash(u64),
     /// Heal the whole network.

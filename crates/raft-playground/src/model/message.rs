@@ -2,7 +2,7 @@
 
 use playground_text::Text;
 
-use super::Who;
+use super::Actor;
 
 /// A message in flight, between servers or between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,12 +26,12 @@ pub struct Message {
 
 impl Message {
     /// The sender and the receiver.
-    pub fn ends(&self) -> (Who, Who) {
+    pub fn ends(&self) -> (Actor, Actor) {
         let (from, to) = (self.from, self.to);
         match self.kind {
-            MessageKind::Request => (Who::Client(from), Who::Server(to)),
-            MessageKind::Answer | MessageKind::RequestRejected => (Who::Server(from), Who::Client(to)),
-            _ => (Who::Server(from), Who::Server(to)),
+            MessageKind::Request => (Actor::Client(from), Actor::Server(to)),
+            MessageKind::Answer | MessageKind::RequestRejected => (Actor::Server(from), Actor::Client(to)),
+            _ => (Actor::Server(from), Actor::Server(to)),
         }
     }
 

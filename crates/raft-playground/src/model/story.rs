@@ -8,9 +8,9 @@ pub struct Story {
     /// The event's id.
     pub event: u64,
     pub at_us: u64,
-    pub who: Who,
+    pub who: Actor,
     pub kind: StoryKind,
-    /// In every language the text begins with [`Who::name`] and a space, because the page sets the name apart, by
+    /// In every language the text begins with [`Actor::name`] and a space, because the page sets the name apart, by
     /// [`Text::name_and_rest`].
     pub what: Text,
     pub why: Option<Text>,
@@ -40,27 +40,27 @@ pub enum StoryKind {
 
 /// The server or client that a line is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Who {
+pub enum Actor {
     Server(u64),
     Client(u64),
     /// The cluster as a whole, or its network.
     Cluster,
 }
 
-impl Who {
+impl Actor {
     /// `None` for the cluster, which is not named.
     pub fn name(self) -> Option<Text> {
         match self {
-            Who::Server(server) => Some(story::server(server)),
-            Who::Client(client) => Some(story::client(client)),
-            Who::Cluster => None,
+            Actor::Server(server) => Some(story::server(server)),
+            Actor::Client(client) => Some(story::client(client)),
+            Actor::Cluster => None,
         }
     }
 
     pub fn server(self) -> Option<u64> {
         match self {
-            Who::Server(server) => Some(server),
-            Who::Client(_) | Who::Cluster => None,
+            Actor::Server(server) => Some(server),
+            Actor::Client(_) | Actor::Cluster => None,
         }
     }
 }

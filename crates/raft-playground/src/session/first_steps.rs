@@ -6,12 +6,12 @@
 use std::sync::Arc;
 
 use raft_core::{Index, Node, NodeId, Payload, Term};
-use raft_scenario::{ClientState, Condition, ServerState, Who};
+use raft_scenario::{ClientState, Condition, ServerSelector, ServerState};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links};
 use crate::model::Action;
-use crate::model::first_steps::{Change, CutOff, FirstStep, Stage};
+use crate::model::first_steps::{CutOff, FirstStep, Intervention, Stage};
 use crate::model::network::partition_of_sides;
 use crate::view::queries::{leader_node, running_nodes, workload_clients};
 
@@ -136,14 +136,19 @@ impl Session {
         };
         Some(match step_index {
             // somebody has x=1
-            WRITE => Condition::Either(writes.map(|write| vec![has(Who::Anybody, write)]).collect()),
+            WRITE => Condition::Either(writes.map(|write| vec![has(ServerSelector::Anybody, write)]).collect()),
             // the leader is past term 1
-            CRASH_LEADER => Condition::Server(Who::Leader, ServerState::PastTerm(self.first_steps.crashed?.1)),
+            CRASH_LEADER => Condition::Server(
+                ServerSelector::Leader,
+                ServerState::PastTerm(self.first_steps.crashed?.1),
+            ),
             // the leader has x=1 and not S1 has x=1 and two servers lead and c2 waits
             _ => {
-                let old = Who::Server(leader_in_minority(self.world())?.id());
+                let old = ServerSelector::Server(leader_in_minority(self.world())?.id());
                 let lacks = |write| Condition::Not(Box::new(has(old.clone(), write)));
-                let committed = writes.clone().map(|write| vec![has(Who::Leader, write), lacks(write)]);
+                let committed = writes
+                    .clone()
+                    .map(|write| vec![has(ServerSelector::Leader, write), lacks(write)]);
                 let waits = writes.map(|write| vec![Condition::Client(write.client, ClientState::Waits)]);
                 let [committed, waits] = [committed.collect(), waits.collect()].map(Condition::Either);
                 Condition::Either(vec![vec![committed, Condition::TwoLead, waits]])
@@ -165,9 +170,9 @@ impl Session {
             Stage::AwaitElection(_) | Stage::AwaitSecondLeader(_) | Stage::AwaitCommit => {}
             Stage::WriteToBoth(leaders) => leaders.into_iter().for_each(|leader| self.write_next_to(leader)),
             Stage::WriteTo(leader) => self.write_next_to(leader),
-            Stage::Heal | Stage::ChangePast(Change::Heal) => self.command(Command::HealAll),
-            Stage::ChangePast(Change::Crash(server)) => self.command(Command::Crash { server: NodeId(server) }),
-            Stage::ChangePast(Change::Restart) => {
+            Stage::Heal | Stage::ChangePast(Intervention::Heal) => self.command(Command::HealAll),
+            Stage::ChangePast(Intervention::Crash(server)) => self.command(Command::Crash { server: NodeId(server) }),
+            Stage::ChangePast(Intervention::Restart) => {
                 self.restart_all();
             }
         }
@@ -306,7 +311,7 @@ impl Session {
 
     /// The change with the most visible effect: crashing the current leader, or else the next one. If the others could
     /// not elect a replacement, nothing would happen, so a repair is suggested instead.
-    fn suggested_change(&self) -> Option<Change> {
+    fn suggested_change(&self) -> Option<Intervention> {
         let (world, now) = (self.world(), self.timeline.moment());
         if let Some(change) = majority_repair(world) {
             return Some(change);
@@ -320,9 +325,9 @@ impl Session {
         let server = servers.find(|&server| !is_down(world, server))?;
         let is_cut = world.network().cuts().next().is_some();
         Some(match has_majority(world, Some(server)) {
-            false if is_cut => Change::Heal,
-            false if world.servers().iter().any(|server| server.node().is_none()) => Change::Restart,
-            _ => Change::Crash(server.0),
+            false if is_cut => Intervention::Heal,
+            false if world.servers().iter().any(|server| server.node().is_none()) => Intervention::Restart,
+            _ => Intervention::Crash(server.0),
         })
     }
 
@@ -380,15 +385,15 @@ pub(super) fn has_leader_in_minority(world: &World) -> bool {
 }
 
 /// The repair that lets a majority communicate again; `None` if one already can.
-fn majority_repair(world: &World) -> Option<Change> {
+fn majority_repair(world: &World) -> Option<Intervention> {
     if has_majority(world, None) {
         return None;
     }
     let mut running = running_nodes(world);
     let ids: Vec<NodeId> = running.clone().map(Node::id).collect();
     Some(match running.any(|node| !is_minority(node, &ids)) {
-        true => Change::Heal,
-        false => Change::Restart,
+        true => Intervention::Heal,
+        false => Intervention::Restart,
     })
 }
 
@@ -433,7 +438,7 @@ fn side_of(world: &World, server: NodeId) -> Vec<NodeId> {
 mod tests {
     use raft_sim::Command;
 
-    use crate::model::first_steps::{Change, Stage};
+    use crate::model::first_steps::{Intervention, Stage};
     use crate::model::network::Preset;
     use crate::session::{Action, Session};
 
@@ -615,7 +620,7 @@ mod tests {
             after(&mut session, 1_000_000);
             let leader = session.scene().leader.unwrap();
             session.update(Action::SeekTo { us: 900_000 });
-            assert_eq!(stage(&mut session, 3), Stage::ChangePast(Change::Crash(leader)));
+            assert_eq!(stage(&mut session, 3), Stage::ChangePast(Intervention::Crash(leader)));
 
             after(&mut session, 100_000);
             session.update(Action::Partition(Preset::LeaderInMinority));
@@ -623,7 +628,7 @@ mod tests {
             let end_us = session.now_us();
             // Two of the three on the larger side would be left, and no side could elect a leader.
             session.update(Action::SeekTo { us: end_us - 100_000 });
-            assert_eq!(stage(&mut session, 3), Stage::ChangePast(Change::Heal));
+            assert_eq!(stage(&mut session, 3), Stage::ChangePast(Intervention::Heal));
             session.update(Action::TakeFirstStep(3));
             assert!(done(&mut session)[3]);
             assert!(session.world().network().cuts().next().is_none());
@@ -639,19 +644,19 @@ mod tests {
         assert!(!matches!(stage(&mut session, 2), Stage::NoMajority(_)));
         let leader = session.scene().leader.unwrap();
         session.update(Action::Crash { server: leader });
-        assert_eq!(stage(&mut session, 2), Stage::NoMajority(Change::Heal));
+        assert_eq!(stage(&mut session, 2), Stage::NoMajority(Intervention::Heal));
         session.update(Action::Do(Command::HealAll));
         assert!(!matches!(stage(&mut session, 2), Stage::NoMajority(_)));
         let others = (1..=5).filter(|&server| server != leader);
         others
             .take(2)
             .for_each(|server| session.update(Action::Crash { server }));
-        assert_eq!(stage(&mut session, 2), Stage::NoMajority(Change::Restart));
+        assert_eq!(stage(&mut session, 2), Stage::NoMajority(Intervention::Restart));
         after(&mut session, 100_000);
         session.update(Action::SeekTo {
             us: session.now_us() - 50_000,
         });
-        assert_eq!(stage(&mut session, 3), Stage::ChangePast(Change::Restart));
+        assert_eq!(stage(&mut session, 3), Stage::ChangePast(Intervention::Restart));
         session.update(Action::TakeFirstStep(3));
         assert!(!matches!(stage(&mut session, 2), Stage::NoMajority(_)));
     }

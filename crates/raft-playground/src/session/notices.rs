@@ -3,13 +3,13 @@
 use playground_text::Text;
 
 use super::Session;
-use crate::model::{MarkKind, Story, StoryKind, Who};
+use crate::model::{Actor, MarkKind, Story, StoryKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
     /// Cluster time.
     pub at_us: u64,
-    pub who: Who,
+    pub who: Actor,
     /// As on the time slider.
     pub kind: MarkKind,
     pub text: Text,

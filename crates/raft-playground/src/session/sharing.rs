@@ -2,7 +2,7 @@
 
 use playground_text::{Text, controls, problems};
 use raft_core::Instant;
-use raft_sim::{Code, CodeError, Conversion, Moment, Place, Problem, Timeline, TraceHash};
+use raft_sim::{Code, CodeError, CodeSection, Conversion, Moment, Problem, Timeline, TraceHash};
 
 use super::Session;
 
@@ -155,14 +155,14 @@ pub fn link_problem(error: &CodeError) -> Text {
     })
 }
 
-fn place_in_link(place: Place) -> Text {
+fn place_in_link(place: CodeSection) -> Text {
     match place {
-        Place::Head => problems::in_head(),
-        Place::Config => problems::in_config(),
-        Place::Commands => problems::in_commands(),
-        Place::Command { nth } => problems::in_command(nth),
-        Place::Moment => problems::in_moment(),
-        Place::End => problems::at_end(),
+        CodeSection::Head => problems::in_head(),
+        CodeSection::Config => problems::in_config(),
+        CodeSection::Commands => problems::in_commands(),
+        CodeSection::Command { nth } => problems::in_command(nth),
+        CodeSection::Moment => problems::in_moment(),
+        CodeSection::End => problems::at_end(),
     }
 }
 
@@ -263,7 +263,7 @@ mod tests {
         );
         check(
             CodeError::Wrong {
-                place: Place::Command { nth: 12 },
+                place: CodeSection::Command { nth: 12 },
                 problem: Problem::NumberTooLarge,
             },
             "This link cannot be opened: a number is too large in command 12.",

@@ -17,7 +17,7 @@ use raft_trace::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
 use crate::model::trace::{Broken, OpenTrace, TraceHandle};
-use crate::model::{Action, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel, Who};
+use crate::model::{Action, Actor, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
 use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, speed};
 use crate::view::diagram::Window;
@@ -295,7 +295,7 @@ fn story(run: &Run, position: usize) -> (Vec<Story>, u64) {
             missing_rule: None,
             event: event_id(note.event),
             at_us: event.at_us,
-            who: Who::Server(u64::from(event.server.0) + 1),
+            who: Actor::Server(u64::from(event.server.0) + 1),
             kind: note.what.kind(),
             what: note.what.text(name, &run.history, &run.names),
             why: None,

@@ -9,7 +9,7 @@ use crate::model::are_equal;
 use crate::model::{Link, Role, Scene, Server};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct SceneChange {
     /// As in the event `raft-change`.
     pub kind: &'static str,
     /// `None` if it concerns the cluster as a whole.
@@ -17,22 +17,22 @@ pub struct Change {
     pub text: Text,
 }
 
-impl Change {
+impl SceneChange {
     /// The kind of a change that has no name of its own.
     pub const OTHER: &str = "changed";
 
     /// Playback has paused at the goal that the embedding page was waiting for.
-    pub fn reached() -> Change {
-        Change::of_cluster("reached", words::reached())
+    pub fn reached() -> SceneChange {
+        SceneChange::of_cluster("reached", words::reached())
     }
 
     /// The wait for that goal was interrupted.
-    pub fn interrupted() -> Change {
-        Change::of_cluster("interrupted", words::changed())
+    pub fn interrupted() -> SceneChange {
+        SceneChange::of_cluster("interrupted", words::changed())
     }
 
-    fn of_cluster(kind: &'static str, text: Text) -> Change {
-        Change {
+    fn of_cluster(kind: &'static str, text: Text) -> SceneChange {
+        SceneChange {
             kind,
             server: None,
             text,
@@ -41,32 +41,32 @@ impl Change {
 }
 
 /// `jumped_to_us` is the new time after a seek. Differences caused by a seek are not events, so they are not listed.
-pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<Change> {
+pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<SceneChange> {
     let mut changes = Vec::new();
     if let Some(us) = jumped_to_us {
-        changes.push(Change::of_cluster("moved", words::moved(controls::seconds(us))));
+        changes.push(SceneChange::of_cluster("moved", words::moved(controls::seconds(us))));
     } else {
         let servers = before.servers.iter().zip(after.servers.iter());
         changes.extend(servers.filter_map(|(before, after)| new_role(before, after)));
         if has_new_cut(&before.links, &after.links) {
-            changes.push(Change::of_cluster("partitioned", words::partitioned()));
+            changes.push(SceneChange::of_cluster("partitioned", words::partitioned()));
         }
         if has_new_cut(&after.links, &before.links) {
-            changes.push(Change::of_cluster("healed", words::healed()));
+            changes.push(SceneChange::of_cluster("healed", words::healed()));
         }
     }
     match (before.playing, after.playing) {
-        (false, true) => changes.push(Change::of_cluster("played", words::played())),
-        (true, false) => changes.push(Change::of_cluster("paused", words::paused())),
+        (false, true) => changes.push(SceneChange::of_cluster("played", words::played())),
+        (true, false) => changes.push(SceneChange::of_cluster("paused", words::paused())),
         _ => {}
     }
     if changes.is_empty() && differ(before, after) {
-        changes.push(Change::of_cluster(Change::OTHER, words::changed()));
+        changes.push(SceneChange::of_cluster(SceneChange::OTHER, words::changed()));
     }
     changes
 }
 
-fn new_role(before: &Server, after: &Server) -> Option<Change> {
+fn new_role(before: &Server, after: &Server) -> Option<SceneChange> {
     let (kind, text) = match (before.role, after.role) {
         (role, Role::Candidate) if role != Role::Candidate || before.term != after.term => {
             ("campaigned", words::campaigned(after.name.clone(), after.term))
@@ -75,7 +75,7 @@ fn new_role(before: &Server, after: &Server) -> Option<Change> {
         _ => return None,
     };
     let server = Some(after.id);
-    Some(Change { kind, server, text })
+    Some(SceneChange { kind, server, text })
 }
 
 fn has_new_cut(before: &[Link], after: &[Link]) -> bool {

@@ -7,7 +7,7 @@ use crate::model::Scene;
 
 /// Why there is a new scene to draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub enum DrawReason {
     /// Time runs: the latest ring and messages are drawn, and at most one other changed part. If the ring itself must be
     /// redrawn, the other parts are only drawn in every other frame.
     Playing,
@@ -35,7 +35,7 @@ impl ScenePart {
 /// Decides which part is drawn next.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DrawScheduler {
-    /// The index in [`Part::ALL`].
+    /// The index in [`ScenePart::ALL`].
     next: usize,
     /// Whether the last frame drew only the ring.
     was_ring_only: bool,
@@ -43,11 +43,11 @@ pub struct DrawScheduler {
 
 impl DrawScheduler {
     /// The scene to draw in the next frame. Returns `latest` itself when all parts are up to date.
-    pub fn next_scene(&mut self, turn: Turn, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+    pub fn next_scene(&mut self, turn: DrawReason, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
         match turn {
-            Turn::Playing => self.next_while_playing(drawn, latest),
-            Turn::Seeking => ring_first(drawn, latest),
-            Turn::CatchingUp => self.next_part(drawn, latest),
+            DrawReason::Playing => self.next_while_playing(drawn, latest),
+            DrawReason::Seeking => ring_first(drawn, latest),
+            DrawReason::CatchingUp => self.next_part(drawn, latest),
         }
     }
 

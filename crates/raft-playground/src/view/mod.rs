@@ -32,11 +32,11 @@ pub(crate) mod shared;
 mod votes;
 
 pub(crate) use builder::{SceneBuilder, SessionView};
-pub use changes::{Change, changes};
+pub use changes::{SceneChange, changes};
 pub(crate) use cluster::refusal as switch_refusal;
 pub(crate) use details::followed;
 pub(crate) use diagram::DiagramView;
-pub use draw_scheduler::{DrawScheduler, Turn};
+pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use file::File;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]

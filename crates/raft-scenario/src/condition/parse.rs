@@ -5,8 +5,8 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
 use crate::message_filter::MessageFilter;
+use crate::server_selector::ServerSelector;
 use crate::times::Times;
-use crate::who::Who;
 use raft_sim::{ClientId, Config, Property};
 
 impl Condition {
@@ -87,12 +87,12 @@ impl Condition {
             return Members::parse(line).map(Condition::Members);
         }
         if line.accept("the disk of") {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             line.expect("is stalled")?;
             return Ok(Condition::Server(who, ServerState::DiskIsStalled));
         }
         if line.accept("the clock of") {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             line.expect("runs")?;
             return Ok(Condition::Server(who, ServerState::ClockRuns(drift_ppm(line)?)));
         }
@@ -101,10 +101,10 @@ impl Condition {
             line.server()
         };
         if let Some(id) = line.optional(leader) {
-            return Ok(Condition::Server(Who::Server(id), ServerState::Leads(None)));
+            return Ok(Condition::Server(ServerSelector::Server(id), ServerState::Leads(None)));
         }
         if line.accept_any(&["there is a leader", "a leader is elected"]) {
-            return Ok(Condition::Server(Who::Anybody, ServerState::Leads(None)));
+            return Ok(Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)));
         }
         if line.accept_any(&["there is no leader", "no leader"]) {
             return Ok(Condition::NobodyLeads);
@@ -120,7 +120,7 @@ impl Condition {
         }
         if line.accept("nobody") {
             return Ok(
-                match Condition::parse_of_servers(line, vec![Who::Anybody], is_awaited)? {
+                match Condition::parse_of_servers(line, vec![ServerSelector::Anybody], is_awaited)? {
                     Condition::Server(_, ServerState::Leads(None)) => Condition::NobodyLeads,
                     condition => Condition::Not(Box::new(condition)),
                 },
@@ -138,7 +138,7 @@ impl Condition {
             return Condition::parse_of_servers(line, subjects, is_awaited);
         }
         let start = *line;
-        let who = Who::parse_joined(line);
+        let who = ServerSelector::parse_joined(line);
         if who.is_err()
             && let Some(filter) = start.clone().optional(in_flight)
         {
@@ -165,7 +165,7 @@ impl Condition {
         })?;
         let mut subjects = vec![who];
         while line.accept("or") {
-            subjects.push(Who::parse(line)?);
+            subjects.push(ServerSelector::parse(line)?);
         }
         Condition::parse_of_servers(line, subjects, is_awaited)
     }
@@ -187,25 +187,25 @@ impl Condition {
     }
 
     /// "S1, S2 or S3": the commas also mean "or".
-    fn one_of(line: &mut Line<'_>) -> Result<Vec<Who>, ParseError> {
-        let first = match Who::parse(line)? {
-            Who::List(ids) => ids,
+    fn one_of(line: &mut Line<'_>) -> Result<Vec<ServerSelector>, ParseError> {
+        let first = match ServerSelector::parse(line)? {
+            ServerSelector::List(ids) => ids,
             _ => return Err(line.expected("a list of servers")),
         };
         line.accept_sign(",");
         line.expect("or")?;
-        let mut subjects: Vec<Who> = first.into_iter().map(Who::Server).collect();
-        subjects.push(Who::parse(line)?);
+        let mut subjects: Vec<ServerSelector> = first.into_iter().map(ServerSelector::Server).collect();
+        subjects.push(ServerSelector::parse(line)?);
         Ok(subjects)
     }
 
     /// The same condition for one server, or for at least one of several.
     fn parse_of_servers(
         line: &mut Line<'_>,
-        mut subjects: Vec<Who>,
+        mut subjects: Vec<ServerSelector>,
         is_awaited: bool,
     ) -> Result<Condition, ParseError> {
-        let condition: Box<dyn Fn(Who) -> Condition> = if let Some(membership) = Membership::parse(line) {
+        let condition: Box<dyn Fn(ServerSelector) -> Condition> = if let Some(membership) = Membership::parse(line) {
             Box::new(move |who| Condition::Member(who, membership))
         } else if let Some(filter) = EventFilter::parse(line)? {
             match Times::parse(line, is_awaited)? {
@@ -248,13 +248,13 @@ impl ClientState {
             if line.accept_any(&["nobody leads", "there is no leader"]) {
                 return Ok(ClientState::Believes(None));
             }
-            let leader = Who::parse(line)?;
+            let leader = ServerSelector::parse(line)?;
             line.expect("leads")?;
             return Ok(ClientState::Believes(Some(leader)));
         }
         if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
-            let by = line.after_keyword(&["by"], Who::parse)?;
-            let to = line.after_keyword(&["to"], Who::parse)?;
+            let by = line.after_keyword(&["by"], ServerSelector::parse)?;
+            let to = line.after_keyword(&["to"], ServerSelector::parse)?;
             return Ok(ClientState::TurnedAway { by, to });
         }
         if !line.accept("was told") {

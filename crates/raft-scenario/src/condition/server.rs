@@ -6,7 +6,7 @@ use crate::instruction::{Request, members};
 use crate::line::Line;
 use crate::message_filter::MessageFilter;
 use crate::refusal::describe_request;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 
 impl Members {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<Members, ParseError> {
@@ -71,7 +71,7 @@ impl ServerState {
             return line.optional_term().map(ServerState::IsCandidate);
         }
         if line.accept("follows") {
-            return Ok(ServerState::Follows(line.optional(Who::parse)));
+            return Ok(ServerState::Follows(line.optional(ServerSelector::parse)));
         }
         if line.accept_any(&["believes", "thinks"]) {
             return Belief::parse(line).map(ServerState::Believes);
@@ -80,16 +80,16 @@ impl ServerState {
             return line.index().map(ServerState::Committed);
         }
         if line.accept_any(&["can reach", "reaches"]) {
-            return Who::parse(line).map(|who| ServerState::Reaches(who, true));
+            return ServerSelector::parse(line).map(|who| ServerState::Reaches(who, true));
         }
         if line.accept_any(&["cannot reach", "can not reach"]) {
-            return Who::parse(line).map(|who| ServerState::Reaches(who, false));
+            return ServerSelector::parse(line).map(|who| ServerState::Reaches(who, false));
         }
         if line.accept("is in term") {
             return line.term().map(ServerState::InTerm);
         }
         if line.accept("voted for") {
-            let candidate = (!line.accept("nobody")).then(|| Who::parse(line));
+            let candidate = (!line.accept("nobody")).then(|| ServerSelector::parse(line));
             return candidate.transpose().map(ServerState::VotedFor);
         }
         if line.accept("is past term") {
@@ -126,7 +126,7 @@ impl ServerState {
             return Ok(ServerState::Value(line.word("a key")?.into(), None));
         }
         if line.accept_any(&["the log of", "the same log as"]) {
-            return Who::parse(line).map(ServerState::SameLog);
+            return ServerSelector::parse(line).map(ServerState::SameLog);
         }
         if line.accept("log") {
             let mut terms = Vec::new();
@@ -172,9 +172,9 @@ impl Belief {
             return Ok(Belief::LeadsItself);
         }
         if line.accept("the leader is") {
-            return Ok(Belief::Leader(Some(Who::parse(line)?)));
+            return Ok(Belief::Leader(Some(ServerSelector::parse(line)?)));
         }
-        let who = Who::parse_joined(line)?;
+        let who = ServerSelector::parse_joined(line)?;
         if let Some(membership) = Membership::parse(line) {
             return Ok(Belief::Member(who, membership));
         }
@@ -211,11 +211,12 @@ impl EventFilter {
     /// Returns `None` if the text does not continue with an event.
     pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<EventFilter>, ParseError> {
         let plain = |event| EventFilter::Event(event, None);
-        let with_peer = |event, line: &mut Line<'_>| Who::parse(line).map(|who| EventFilter::Event(event, Some(who)));
+        let with_peer =
+            |event, line: &mut Line<'_>| ServerSelector::parse(line).map(|who| EventFilter::Event(event, Some(who)));
         let filter = if line.accept("granted") {
             with_peer(ServerEvent::Granted, line)?
         } else if line.accept("denied") {
-            let to = Who::parse(line)?;
+            let to = ServerSelector::parse(line)?;
             let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
             EventFilter::Event(ServerEvent::Denied(because), Some(to))
         } else if line.accept("was elected") {

@@ -6,7 +6,7 @@ use raft_core::NodeId;
 
 use super::{Group, Instruction, LinkChange, LinkEnds, ServerAction};
 use crate::failure::FailureKind;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Links, Server, World};
 
 impl Instruction {
@@ -101,7 +101,7 @@ impl Instruction {
 impl Instruction {
     /// A server that does not exist yet, but whose links the instruction changes.
     pub(crate) fn future_server(&self, world: &World) -> Option<NodeId> {
-        let named: Vec<&Who> = match self {
+        let named: Vec<&ServerSelector> = match self {
             Instruction::Links { links, .. } | Instruction::Link(_, Some(links)) => vec![&links.from, &links.to],
             Instruction::To(ServerAction::Isolate | ServerAction::Rejoin, who) => vec![who],
             Instruction::Partition(groups) => {

@@ -9,8 +9,8 @@ use super::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope
 use crate::error::ParseError;
 use crate::line::Line;
 use crate::message_filter::MessageFilter;
+use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
-use crate::who::Who;
 use raft_sim::{Clock, DiskConfig, Operation, kv};
 
 /// What can be set for all links, or for some.
@@ -20,11 +20,11 @@ impl Instruction {
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         for &(words, act) in ServerAction::PHRASES {
             if line.accept(words) {
-                return Who::parse_joined(line).map(|who| Instruction::To(act, who));
+                return ServerSelector::parse_joined(line).map(|who| Instruction::To(act, who));
             }
         }
         if line.accept("crash") {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             let is_torn = line.accept_any(&[
                 "in the middle of a write",
                 "in the middle of a disk write",
@@ -104,7 +104,7 @@ impl Instruction {
         } else if line.accept("partition") {
             Instruction::parse_partition(line)
         } else if line.accept("the disk of") {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             if line.accept("fails") {
                 return Ok(Instruction::To(ServerAction::FailWrite, who));
             }
@@ -118,13 +118,13 @@ impl Instruction {
         } else if line.accept("disk") {
             disk(line).map(Instruction::Disks)
         } else if line.accept_any(&["the next write of", "the next disk write of"]) {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             line.expect("fails")?;
             Ok(Instruction::To(ServerAction::FailWrite, who))
         } else if line.accept("the clock of") {
             Instruction::parse_clock(line)
         } else if line.accept("set the clock of") {
-            let who = Who::parse_joined(line)?;
+            let who = ServerSelector::parse_joined(line)?;
             parse_jump(line, who)
         } else if line.accept("write") {
             Instruction::parse_write(line)
@@ -149,7 +149,7 @@ impl Instruction {
     }
 
     /// Changes a setting of these servers only.
-    pub(crate) fn set_of(who: Who, setting: Setting) -> Instruction {
+    pub(crate) fn set_of(who: ServerSelector, setting: Setting) -> Instruction {
         match setting {
             Setting::Disk(config) => Instruction::Disk(who, config),
             setting => Instruction::SetOf(who, setting),
@@ -166,9 +166,9 @@ impl Instruction {
             if line.accept("the rest") {
                 groups.push(Group::Rest);
             } else {
-                let mut group = vec![Who::parse(line)?];
+                let mut group = vec![ServerSelector::parse(line)?];
                 while line.accept("and") {
-                    group.push(Who::parse(line)?);
+                    group.push(ServerSelector::parse(line)?);
                 }
                 groups.push(Group::Servers(group));
             }
@@ -179,7 +179,7 @@ impl Instruction {
     }
 
     fn parse_clock(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        let who = Who::parse_joined(line)?;
+        let who = ServerSelector::parse_joined(line)?;
         if line.accept_any(&["jumps", "goes", "is set"]) {
             return parse_jump(line, who);
         }
@@ -252,7 +252,7 @@ pub(crate) fn drift_ppm(line: &mut Line<'_>) -> Result<i64, ParseError> {
 }
 
 /// "forward by 100 ms" or "back by 100 ms".
-fn parse_jump(line: &mut Line<'_>, who: Who) -> Result<Instruction, ParseError> {
+fn parse_jump(line: &mut Line<'_>, who: ServerSelector) -> Result<Instruction, ParseError> {
     let first = line.optional(Line::time_us);
     let sign = if line.accept_any(&["forward", "ahead"]) {
         1
@@ -288,36 +288,36 @@ fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
     }
 }
 
-fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<Who>), ParseError> {
+fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>), ParseError> {
     line.expect("by")?;
     let client = line.client()?;
-    let to = line.after_keyword(&["to", "on"], Who::parse)?;
+    let to = line.after_keyword(&["to", "on"], ServerSelector::parse)?;
     Ok((client, to))
 }
 
 fn names_links(mut line: Line<'_>) -> bool {
-    line.accept_any(&["between", "the link", "the links"]) || line.optional(Who::parse).is_some()
+    line.accept_any(&["between", "the link", "the links"]) || line.optional(ServerSelector::parse).is_some()
 }
 
 /// "S1 -> S2, S3", "S1 <-> S2" or "between S1 and S2".
 fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     let _is_optional = line.accept_any(&["the link", "the links"]);
     if line.accept("between") {
-        let from = Who::parse(line)?;
+        let from = ServerSelector::parse(line)?;
         line.expect("and")?;
-        let to = Who::parse(line)?;
+        let to = ServerSelector::parse(line)?;
         return Ok(LinkEnds {
             from,
             to,
             both_ways: true,
         });
     }
-    let from = Who::parse_joined(line)?;
+    let from = ServerSelector::parse_joined(line)?;
     let both_ways = line.accept_sign("<->");
     if !both_ways && !line.accept_sign("->") {
         return Err(line.expected("\"->\" or \"<->\""));
     }
-    let to = Who::parse_joined(line)?;
+    let to = ServerSelector::parse_joined(line)?;
     Ok(LinkEnds { from, to, both_ways })
 }
 

@@ -8,24 +8,24 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::evaluate::configuration;
 use crate::failure::FailureKind;
 use crate::line::Line;
-use crate::who::Who;
+use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Server, World};
 
 /// Something that a leader is asked to do, and may refuse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Add a voter, or make a learner a voter.
-    AddVoter(Who),
+    AddVoter(ServerSelector),
     /// Add a learner, or make a voter a learner.
-    AddLearner(Who),
+    AddLearner(ServerSelector),
     /// Remove a server.
-    Remove(Who),
+    Remove(ServerSelector),
     /// Replace all members, by joint consensus.
     Replace(Configuration),
     /// Replace a server by another one, by joint consensus.
-    Exchange(Who, Who),
+    Exchange(ServerSelector, ServerSelector),
     /// Transfer the leadership to this server.
-    Transfer(Who),
+    Transfer(ServerSelector),
 }
 
 impl Instruction {
@@ -33,7 +33,7 @@ impl Instruction {
     pub(super) fn parse_request(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
         let mut asked = None;
         if line.accept("ask") {
-            asked = Some(Who::parse(line)?);
+            asked = Some(ServerSelector::parse(line)?);
             line.expect("to")?;
         }
         let may_be_refused = asked.is_none() && line.accept("try to");
@@ -55,7 +55,7 @@ impl Instruction {
 impl Request {
     /// Also returns the server that is asked, if it is not the leader. `None` if the line does not begin with a
     /// request.
-    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Request, Option<Who>)>, ParseError> {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Request, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
         let request = if line.accept("add learner") {
             Request::AddLearner(one(line)?)
@@ -85,21 +85,21 @@ impl Request {
             Request::Exchange(old, one(line)?)
         } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
             if line.accept("from") {
-                from = Some(Who::parse(line)?);
+                from = Some(ServerSelector::parse(line)?);
             }
             line.expect("to")?;
-            Request::Transfer(Who::parse(line)?)
+            Request::Transfer(ServerSelector::parse(line)?)
         } else {
             return Ok(None);
         };
         if from.is_none() && line.accept_any(&["at", "on"]) {
-            from = Some(Who::parse(line)?);
+            from = Some(ServerSelector::parse(line)?);
         }
         Ok(Some((request, from)))
     }
 
     /// The commands that ask these servers, or the leader.
-    pub(super) fn commands(&self, at: Option<&Who>, world: &World) -> Result<Vec<Command>, FailureKind> {
+    pub(super) fn commands(&self, at: Option<&ServerSelector>, world: &World) -> Result<Vec<Command>, FailureKind> {
         let Some(at) = at else {
             return self.commands_at(None, world);
         };
@@ -143,21 +143,21 @@ impl Request {
     pub(crate) fn plain_command(&self) -> Option<Command> {
         let change = |change| Some(Command::ChangeMembers { change });
         match *self {
-            Request::AddVoter(Who::Server(id)) => change(Change::AddVoter(id)),
-            Request::AddLearner(Who::Server(id)) => change(Change::AddLearner(id)),
-            Request::Remove(Who::Server(id)) => change(Change::Remove(id)),
+            Request::AddVoter(ServerSelector::Server(id)) => change(Change::AddVoter(id)),
+            Request::AddLearner(ServerSelector::Server(id)) => change(Change::AddLearner(id)),
+            Request::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
             Request::Replace(ref next) => change(Change::Replace(next.clone())),
-            Request::Transfer(Who::Server(to)) => Some(Command::TransferLeadership { to }),
+            Request::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),
             _ => None,
         }
     }
 }
 
 /// A leader adds and removes one server at a time.
-fn one(line: &mut Line<'_>) -> Result<Who, ParseError> {
+fn one(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     let start = *line;
-    match Who::parse_joined(line)? {
-        Who::List(_) => {
+    match ServerSelector::parse_joined(line)? {
+        ServerSelector::List(_) => {
             let error = start.error(ParseErrorKind::OneAtATime);
             Err(error.with_hint("write \"replace members by\" and all members to change several at once"))
         }

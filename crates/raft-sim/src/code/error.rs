@@ -37,7 +37,7 @@ pub enum CodeError {
     /// The content is invalid.
     Wrong {
         /// The section with the problem.
-        place: Place,
+        place: CodeSection,
         /// What is wrong there.
         problem: Problem,
     },
@@ -45,7 +45,7 @@ pub enum CodeError {
 
 /// A section of a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum CodeSection {
     /// The beginning: the engine's version, the trace hash and the seed.
     Head,
     /// The configuration of the cluster.
@@ -130,7 +130,7 @@ impl fmt::Display for CodeError {
 
 impl std::error::Error for CodeError {}
 
-impl fmt::Display for Place {
+impl fmt::Display for CodeSection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Head => f.write_str("at the start of the code"),

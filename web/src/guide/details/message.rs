@@ -2,7 +2,7 @@
 
 use playground_text::{Text, controls, details as words};
 use raft_playground::model::details::MessageDetails;
-use raft_playground::model::{Message, Selection, Who};
+use raft_playground::model::{Actor, Message, Selection};
 use raft_playground::session::{Action, Command, MessageId};
 use yew::prelude::*;
 
@@ -86,18 +86,18 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
 }
 
 /// The short name of a server or a client, as in the ring.
-pub(super) fn name(who: Who) -> String {
+pub(super) fn name(who: Actor) -> String {
     match who {
-        Who::Server(server) => format!("S{server}"),
-        Who::Client(client) => format!("C{client}"),
-        Who::Cluster => String::new(),
+        Actor::Server(server) => format!("S{server}"),
+        Actor::Client(client) => format!("C{client}"),
+        Actor::Cluster => String::new(),
     }
 }
 
-fn selection(who: Who) -> Selection {
+fn selection(who: Actor) -> Selection {
     match who {
-        Who::Server(server) => Selection::Server(server),
-        Who::Client(client) => Selection::Client(client),
-        Who::Cluster => Selection::Nothing,
+        Actor::Server(server) => Selection::Server(server),
+        Actor::Client(client) => Selection::Client(client),
+        Actor::Cluster => Selection::Nothing,
     }
 }

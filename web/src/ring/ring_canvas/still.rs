@@ -7,28 +7,28 @@ use raft_playground::layout::{Point, Ring, tenths, timer_left};
 use raft_playground::model::{Message, MessageKind, Server};
 use web_sys::Element;
 
-use super::{RingCanvas, Shown, timer_stroke};
+use super::{CanvasMoment, RingCanvas, timer_stroke};
+use crate::ring::canvas_style::{CanvasStyle, Colour};
 use crate::ring::glyph::{self, POINTER, SIGN_Y};
-use crate::ring::look::{Colour, Look};
 use crate::ring::server;
 use crate::ui::numbers::digits;
 
 impl RingCanvas {
     pub(crate) fn still(&self) -> Option<Element> {
-        let (Shown { scene, ring, .. }, look) = (&self.shown, self.look.as_ref()?);
+        let (CanvasMoment { scene, ring, .. }, style) = (&self.shown, self.style.as_ref()?);
         let all = web_sys::window()?.document()?.create_element_ns(Some(SVG), "g").ok()?;
         for server in scene.servers.iter() {
-            timer(&all, server, &self.shown, look);
+            timer(&all, server, &self.shown, style);
         }
         for message in scene.in_flight() {
-            self::message(&all, message, ring, self.shown.now_us, look);
+            self::message(&all, message, ring, self.shown.now_us, style);
         }
         let writing = scene.servers.iter().filter(|server| server.writing);
         for server in writing.filter(|server| server::shows_disk_writes(server)) {
-            let transform = transform_to(server::disk_badge(server.id, ring), look.shapes);
+            let transform = transform_to(server::disk_badge(server.id, ring), style.shapes);
             let badge = add(&all, "g", &[("transform", &transform)])?;
-            add(&badge, "circle", &[("r", "9"), ("fill", look.colour(Colour::Stage))]);
-            let stroke = ("stroke", look.colour(Colour::Muted));
+            add(&badge, "circle", &[("r", "9"), ("fill", style.colour(Colour::Stage))]);
+            let stroke = ("stroke", style.colour(Colour::Muted));
             let attributes = [("d", server::DISK), ("fill", "none"), stroke, ("stroke-width", "1.5")];
             add(&badge, "path", &attributes);
         }
@@ -38,7 +38,7 @@ impl RingCanvas {
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-fn timer(to: &Element, server: &Server, shown: &Shown, look: &Look) -> Option<Element> {
+fn timer(to: &Element, server: &Server, shown: &CanvasMoment, style: &CanvasStyle) -> Option<Element> {
     let timer = server.timer.as_ref()?;
     let (width, colour) = timer_stroke(server, timer.kind);
     let radius = server::timer_radius(server, &shown.ring);
@@ -52,16 +52,16 @@ fn timer(to: &Element, server: &Server, shown: &Shown, look: &Look) -> Option<El
             ("transform", &transform),
             ("r", &digits(radius)),
             ("fill", "none"),
-            ("stroke", look.colour(colour)),
+            ("stroke", style.colour(colour)),
             ("stroke-width", &digits(width)),
             ("stroke-dasharray", &dashes),
         ],
     )
 }
 
-fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, look: &Look) -> Option<()> {
+fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, style: &CanvasStyle) -> Option<()> {
     let (placed, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
-    let (transform, opacity) = (transform_to(placed.at, look.shapes), digits(placed.opacity));
+    let (transform, opacity) = (transform_to(placed.at, style.shapes), digits(placed.opacity));
     let attributes = [("class", glyph.class), ("transform", &transform), ("opacity", &opacity)];
     let shape = add(to, "g", &attributes)?;
     if let Some(corners) = glyph.pointer {

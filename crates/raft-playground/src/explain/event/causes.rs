@@ -8,7 +8,7 @@ use super::retry;
 use super::words::event_text;
 use crate::explain::story::{Line as StoryLine, Narrator, starts_election};
 use crate::model::details::{Line, RootCause, Statement};
-use crate::model::{StoryKind, Who, label};
+use crate::model::{Actor, StoryKind, label};
 
 /// The maximum length of a chain of causes.
 const EVENTS_MAX: usize = 200;
@@ -241,7 +241,7 @@ fn first_asked(called: &Event, effect: &Event) -> Option<Text> {
 }
 
 /// The server or client to which an event happened.
-fn who(event: &Event) -> Option<Who> {
+fn who(event: &Event) -> Option<Actor> {
     match (&event.kind, event.server) {
         (
             EventKind::Called { client, .. }
@@ -249,8 +249,8 @@ fn who(event: &Event) -> Option<Who> {
             | EventKind::TurnedAway { client, .. }
             | EventKind::ClientTimedOut { client, .. },
             _,
-        ) => Some(Who::Client(client.0)),
-        (_, Some(NodeId(server))) => Some(Who::Server(server)),
+        ) => Some(Actor::Client(client.0)),
+        (_, Some(NodeId(server))) => Some(Actor::Server(server)),
         _ => None,
     }
 }

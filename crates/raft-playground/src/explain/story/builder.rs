@@ -5,10 +5,10 @@ use raft_core::Rule;
 use raft_sim::Event;
 
 use crate::explain::rule_off::why_without;
-use crate::model::{Section, Story, StoryKind, Who};
+use crate::model::{Actor, Section, Story, StoryKind};
 
 impl Story {
-    pub(super) fn new(event: &Event, who: Who, what: Text) -> Story {
+    pub(super) fn new(event: &Event, who: Actor, what: Text) -> Story {
         Story {
             event: event.id.0,
             at_us: event.at.0,

@@ -7,7 +7,7 @@ use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
-use crate::model::{Answer, Role, Story, Who, label};
+use crate::model::{Actor, Answer, Role, Story, label};
 
 impl StepContext<'_> {
     /// The request for which a client waited before the step.
@@ -38,7 +38,7 @@ impl StepContext<'_> {
             Operation::Read { .. } => reasons::leader_takes_reads(),
         };
         let what = label::request_text(client.0, to.0, operation);
-        let story = Story::new(event, Who::Client(client.0), what);
+        let story = Story::new(event, Actor::Client(client.0), what);
         let rule = self
             .if_disabled(Rule::ConfirmLeadershipForReads)
             .filter(|_| why == reasons::leader_takes_reads());
@@ -52,13 +52,13 @@ impl StepContext<'_> {
             Operation::Write(_) => story::client_queued_write(client.0, &label),
             Operation::Read { .. } => story::client_queued_read(client.0, &label),
         };
-        let story = Story::new(event, Who::Client(client.0), what).because(reasons::one_request_at_a_time());
+        let story = Story::new(event, Actor::Client(client.0), what).because(reasons::one_request_at_a_time());
         self.world().has_queued(client).then_some(story)
     }
 
     pub(super) fn request_lost(&self, event: &Event, client: ClientId, to: NodeId) -> Option<Story> {
-        let who = Who::Client(client.0);
-        if let Some(dropped) = self.dropped(event, who, Who::Server(to.0)) {
+        let who = Actor::Client(client.0);
+        if let Some(dropped) = self.dropped(event, who, Actor::Server(to.0)) {
             return Some(dropped);
         }
         let why = match self.role(to)? {
@@ -80,7 +80,7 @@ impl StepContext<'_> {
         let operation = self
             .operation(client, serial)
             .filter(|_| self.timeline.is_own(client))?;
-        let story = |what: Text| Story::new(event, Who::Server(server), what);
+        let story = |what: Text| Story::new(event, Actor::Server(server), what);
         match result {
             Ok(answer) => {
                 let what = story::answered(server, client.0, Answer::of(operation, answer).text());
@@ -124,8 +124,8 @@ impl StepContext<'_> {
     }
 
     pub(super) fn answer_lost(&self, event: &Event, server: NodeId, client: ClientId) -> Option<Story> {
-        let who = Who::Server(server.0);
-        if let Some(dropped) = self.dropped(event, who, Who::Client(client.0)) {
+        let who = Actor::Server(server.0);
+        if let Some(dropped) = self.dropped(event, who, Actor::Client(client.0)) {
             return Some(dropped);
         }
         let story = Story::new(event, who, story::lost_answer(server.0, client.0));
@@ -149,7 +149,7 @@ impl StepContext<'_> {
         answer: &Answer,
         is_outdated: bool,
     ) -> Option<Story> {
-        let story = |what: Text| Story::new(event, Who::Client(client.0), what);
+        let story = |what: Text| Story::new(event, Actor::Client(client.0), what);
         if is_outdated {
             let story = story(story::client_read_outdated(client.0, answer.text()));
             return Some(story.because(reasons::server_behind(from.0)).see(Paper("8")));
@@ -167,13 +167,13 @@ impl StepContext<'_> {
             ),
             None => (story::client_waits(client.0), reasons::no_leader_named(from.0)),
         };
-        let story = Story::new(event, Who::Client(client.0), what);
+        let story = Story::new(event, Actor::Client(client.0), what);
         self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
     }
 
     pub(super) fn client_timed_out(&self, event: &Event, client: ClientId) -> Option<Story> {
         let what = story::client_retried(client.0, self.asks(client)?.0);
-        let story = Story::new(event, Who::Client(client.0), what);
+        let story = Story::new(event, Actor::Client(client.0), what);
         Some(self.retried(story, reasons::no_answer_in_time()))
     }
 
@@ -185,14 +185,14 @@ impl StepContext<'_> {
             return None;
         };
         let Some(NodeId(server)) = server else {
-            return Some(Story::new(event, Who::Cluster, story::no_leader()));
+            return Some(Story::new(event, Actor::Cluster, story::no_leader()));
         };
         let (why, section) = refusal(why);
         let what = match label::request_to_leader(command) {
             Some(request) => story::refused(server, request),
             None => story::rejected_request(server),
         };
-        let story = Story::new(event, Who::Server(server), what).because(why);
+        let story = Story::new(event, Actor::Server(server), what).because(why);
         Some(Story { section, ..story })
     }
 }

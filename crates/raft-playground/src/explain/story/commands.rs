@@ -9,14 +9,14 @@ use raft_sim::{Command, DiskConfig, Event, Links};
 use super::step::StepContext;
 use crate::model::cluster::Switch;
 use crate::model::rules::rule_texts;
-use crate::model::{Role, Story, Who, label};
+use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
     /// The line about a command, unless the event that it causes has its own line.
     pub(super) fn commanded(&self, event: &Event, command: &Command) -> Option<Story> {
         let exists = |server: NodeId| self.role(server).map(|_| server.0);
-        let of_server = |server: u64, what: Text| Story::new(event, Who::Server(server), what);
-        let of_cluster = |what: Text| Story::new(event, Who::Cluster, what);
+        let of_server = |server: u64, what: Text| Story::new(event, Actor::Server(server), what);
+        let of_cluster = |what: Text| Story::new(event, Actor::Cluster, what);
         match command {
             Command::TimeOut { server } => {
                 let is_up = self.role(*server)? != Role::Crashed;
@@ -86,7 +86,10 @@ impl StepContext<'_> {
             Command::SetSettings(settings) => {
                 let what = self.switched(settings);
                 let what = what.unwrap_or_else(story::settings_changed);
-                settings.check().is_ok().then(|| Story::new(event, Who::Cluster, what))
+                settings
+                    .check()
+                    .is_ok()
+                    .then(|| Story::new(event, Actor::Cluster, what))
             }
             Command::SetServerSettings { server, settings } => {
                 let server = exists(*server)?;
@@ -127,16 +130,16 @@ impl StepContext<'_> {
         let story = match server {
             Some(server) => {
                 self.role(server)?;
-                Story::new(event, Who::Server(server.0), story::disk_set(server.0, time))
+                Story::new(event, Actor::Server(server.0), story::disk_set(server.0, time))
             }
-            None => Story::new(event, Who::Cluster, story::all_disks_set(time)),
+            None => Story::new(event, Actor::Cluster, story::all_disks_set(time)),
         };
         (us_min <= us_max).then_some(story)
     }
 
     fn network_set(&self, event: &Event, on: Links, setting: Text) -> Option<Story> {
         match on {
-            Links::All => Some(Story::new(event, Who::Cluster, story::all_links_set(setting))),
+            Links::All => Some(Story::new(event, Actor::Cluster, story::all_links_set(setting))),
             Links::One { from, to } => {
                 let what = story::link_set(from.0, to.0, setting);
                 (from != to).then(|| Story::new(event, self.who(from), what))
@@ -145,10 +148,10 @@ impl StepContext<'_> {
     }
 
     /// A server, or the cluster if the server has not been added yet.
-    fn who(&self, server: NodeId) -> Who {
+    fn who(&self, server: NodeId) -> Actor {
         match self.role(server) {
-            Some(_) => Who::Server(server.0),
-            None => Who::Cluster,
+            Some(_) => Actor::Server(server.0),
+            None => Actor::Cluster,
         }
     }
 }

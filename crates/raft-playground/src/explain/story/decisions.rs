@@ -9,7 +9,7 @@ use super::step::{StepContext, is_made_to_time_out};
 use crate::explain::decision::Decision;
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, StartedElection};
-use crate::model::{Role, Story, Who, label};
+use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
     /// The words of a [`Decision`], made more precise by what else is known of the step.
@@ -19,7 +19,7 @@ impl StepContext<'_> {
             && event.missing_rule.is_none()
         {
             let what = story::restarted_timer(server, self.late_restart_ms(id, from)?);
-            let line = Story::new(event, Who::Server(server), what).of_kind(Consequence);
+            let line = Story::new(event, Actor::Server(server), what).of_kind(Consequence);
             return Some(line.because(reasons::late_heartbeat(from.0)).see(Paper("5.2")));
         }
         if is_routine(reason) {
@@ -304,7 +304,7 @@ pub(super) fn plain_line(event: &Event, server: NodeId, reason: &Reason) -> Stor
     let Decision { what, why, section } = Decision::of(server, reason);
     Story {
         why,
-        ..Story::new(event, Who::Server(server.0), what).see(section)
+        ..Story::new(event, Actor::Server(server.0), what).see(section)
     }
 }
 

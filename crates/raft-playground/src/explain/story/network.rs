@@ -6,11 +6,11 @@ use raft_sim::{Command, Event, EventKind, InFlight, MessageId, Packet};
 
 use super::step::StepContext;
 use crate::model::Section::Paper;
-use crate::model::{Story, Who};
+use crate::model::{Actor, Story};
 
 impl StepContext<'_> {
     pub(super) fn lost(&self, event: &Event, message: MessageId, from: NodeId, to: NodeId) -> Option<Story> {
-        if let Some(dropped) = self.dropped(event, Who::Server(from.0), Who::Server(to.0)) {
+        if let Some(dropped) = self.dropped(event, Actor::Server(from.0), Actor::Server(to.0)) {
             return Some(dropped);
         }
         let (_, what) = self.before.notable_messages.iter().find(|(id, _)| *id == message)?;
@@ -20,17 +20,17 @@ impl StepContext<'_> {
         } else {
             reasons::network_loses()
         };
-        let story = Story::new(event, Who::Server(from.0), what);
+        let story = Story::new(event, Actor::Server(from.0), what);
         Some(story.because(why).see(Paper("5.1")))
     }
 
     /// The line about a lost message if the user dropped it in this step.
-    pub(super) fn dropped(&self, event: &Event, from: Who, to: Who) -> Option<Story> {
+    pub(super) fn dropped(&self, event: &Event, from: Actor, to: Actor) -> Option<Story> {
         let is_drop = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. }));
         self.events.iter().find(|event| is_drop(event))?;
         let story = Story::new(event, from, story::dropped_message(name(from), name(to)));
         Some(match (from, to) {
-            (Who::Server(_), Who::Server(_)) => story.because(reasons::network_loses()).see(Paper("5.1")),
+            (Actor::Server(_), Actor::Server(_)) => story.because(reasons::network_loses()).see(Paper("5.1")),
             _ => story.because(reasons::client_will_retry()).see(Paper("8")),
         })
     }
@@ -69,21 +69,21 @@ impl StepContext<'_> {
     }
 
     /// The sender and the receiver of a message in flight.
-    fn ends(&self, message: MessageId) -> Option<(Who, Who)> {
+    fn ends(&self, message: MessageId) -> Option<(Actor, Actor)> {
         let mut in_flight = self.world().in_flight();
         in_flight.find(|in_flight| in_flight.id == message).map(ends)
     }
 }
 
-pub(crate) fn ends(message: &InFlight) -> (Who, Who) {
+pub(crate) fn ends(message: &InFlight) -> (Actor, Actor) {
     match &message.packet {
-        Packet::Raft(message) => (Who::Server(message.from.0), Who::Server(message.to.0)),
-        Packet::Request(request) => (Who::Client(request.client.0), Who::Server(request.to.0)),
-        Packet::Reply(reply) => (Who::Server(reply.from.0), Who::Client(reply.client.0)),
+        Packet::Raft(message) => (Actor::Server(message.from.0), Actor::Server(message.to.0)),
+        Packet::Request(request) => (Actor::Client(request.client.0), Actor::Server(request.to.0)),
+        Packet::Reply(reply) => (Actor::Server(reply.from.0), Actor::Client(reply.client.0)),
     }
 }
 
-fn name(who: Who) -> Text {
+fn name(who: Actor) -> Text {
     who.name().expect("messages go from one to another")
 }
 

@@ -8,7 +8,7 @@ use super::StateBefore;
 use super::decisions::plain_line;
 use crate::explain::flight;
 use crate::model::Section::Paper;
-use crate::model::{Answer, Role, Story, StoryKind, Who, label, property};
+use crate::model::{Actor, Answer, Role, Story, StoryKind, label, property};
 
 /// A step of the history, with the state before it.
 pub(super) struct StepContext<'a> {
@@ -44,16 +44,16 @@ impl StepContext<'_> {
             },
             (EventKind::Crashed { .. }, Some(server)) => Some(self.crashed(event, server)),
             (EventKind::WriteFailed { .. }, Some(NodeId(server))) => {
-                let story = Story::new(event, Who::Server(server), story::write_failed(server));
+                let story = Story::new(event, Actor::Server(server), story::write_failed(server));
                 Some(story.because(reasons::disk_unknown()))
             }
             (EventKind::Started { term }, Some(server)) => Some(self.started(event, server, *term)),
             (EventKind::Paused, Some(NodeId(server))) => {
-                let story = Story::new(event, Who::Server(server), story::paused(server));
+                let story = Story::new(event, Actor::Server(server), story::paused(server));
                 Some(story.because(reasons::stands_still()))
             }
             (EventKind::Resumed, Some(NodeId(server))) => {
-                let story = Story::new(event, Who::Server(server), story::resumed(server));
+                let story = Story::new(event, Actor::Server(server), story::resumed(server));
                 Some(story.because(reasons::works_off_messages()))
             }
             (EventKind::Called { client, operation, .. }, _) => self.called(event, *client, operation),
@@ -125,7 +125,7 @@ impl StepContext<'_> {
             };
             matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })
         };
-        let who = Who::Server(server.0);
+        let who = Actor::Server(server.0);
         if self.events.iter().any(is_change) {
             let story = Story::new(event, who, story::joined(server.0));
             return story.because(reasons::empty_disk()).see(Paper("6"));
@@ -143,7 +143,7 @@ impl StepContext<'_> {
             true => story::crashed_while_writing(server.0),
             false => story::crashed(server.0),
         };
-        crashed(event, Story::new(event, Who::Server(server.0), what))
+        crashed(event, Story::new(event, Actor::Server(server.0), what))
     }
 
     /// The rule, if it is off.
@@ -209,8 +209,8 @@ fn crashed(event: &Event, story: Story) -> Story {
 fn violated(event: &Event, violation: &Violation) -> Story {
     let property = property::name(violation.property);
     let (who, what) = match violation.server() {
-        Some(NodeId(server)) => (Who::Server(server), story::violated(server, property)),
-        None => (Who::Cluster, story::violated_by_all(property)),
+        Some(NodeId(server)) => (Actor::Server(server), story::violated(server, property)),
+        None => (Actor::Cluster, story::violated_by_all(property)),
     };
     Story::new(event, who, what)
         .of_kind(StoryKind::Violated)

@@ -13,7 +13,7 @@ pub use entry::EntryDetails;
 pub use event::{EventDetails, RootCause};
 pub use link::LinkDetails;
 pub use message::{MessageDetails, MessageField};
-pub use server::{Field, FieldName, Fields, Peer, RoleChange, RoleDiagram, ServerDetails, Stage};
+pub use server::{Field, FieldName, Fields, Peer, RoleChange, RoleDiagram, RoleState, ServerDetails};
 pub use write::{WriteDetails, WriteOutcome, WriteStage};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

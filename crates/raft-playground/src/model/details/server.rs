@@ -55,7 +55,7 @@ pub struct Peer {
 
 /// A state in the role diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub enum RoleState {
     Follower,
     /// Two-stage election: a follower that has raised its term and waits a random time before it becomes a candidate.
     Waiting,
@@ -68,18 +68,18 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoleDiagram {
     /// The states that are possible with the current settings.
-    pub stages: Vec<Stage>,
+    pub stages: Vec<RoleState>,
     /// The current state; `None` if the server is down.
-    pub now: Option<Stage>,
+    pub now: Option<RoleState>,
     pub last: Option<RoleChange>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoleChange {
     /// `None` if the server was down.
-    pub from: Option<Stage>,
+    pub from: Option<RoleState>,
     /// `None` if it crashed.
-    pub to: Option<Stage>,
+    pub to: Option<RoleState>,
     pub at_us: u64,
     pub event: u64,
     pub why: Text,

@@ -8,28 +8,28 @@ use crate::explain::decision::Decision;
 use crate::explain::rule_off::why_without;
 use crate::explain::story::is_made_to_time_out;
 use crate::model::Section::{self, Dissertation, Paper};
-use crate::model::details::{RoleChange, RoleDiagram, Stage};
+use crate::model::details::{RoleChange, RoleDiagram, RoleState};
 
 impl RoleDiagram {
     pub(super) fn of(timeline: &Timeline, server: &raft_sim::Server) -> RoleDiagram {
         let settings = server.node().map_or(timeline.world().settings(), Node::settings);
         let now = match server.node().map(Node::role) {
             None => None,
-            Some(CoreRole::Follower(follower)) if follower.waits_to_stand => Some(Stage::Waiting),
-            Some(CoreRole::Follower(_)) => Some(Stage::Follower),
-            Some(CoreRole::PreCandidate(_)) => Some(Stage::PreCandidate),
-            Some(CoreRole::Candidate(_)) => Some(Stage::Candidate),
-            Some(CoreRole::Leader(_)) => Some(Stage::Leader),
+            Some(CoreRole::Follower(follower)) if follower.waits_to_stand => Some(RoleState::Waiting),
+            Some(CoreRole::Follower(_)) => Some(RoleState::Follower),
+            Some(CoreRole::PreCandidate(_)) => Some(RoleState::PreCandidate),
+            Some(CoreRole::Candidate(_)) => Some(RoleState::Candidate),
+            Some(CoreRole::Leader(_)) => Some(RoleState::Leader),
         };
         let is_two_stage = settings.election_style != raft_core::ElectionStyle::Standard;
         // The settings may have changed since it reached its stage.
         let has = |stage, is_set| (is_set || now == Some(stage)).then_some(stage);
         let stages = [
-            Some(Stage::Follower),
-            has(Stage::Waiting, is_two_stage),
-            has(Stage::PreCandidate, settings.pre_vote),
-            Some(Stage::Candidate),
-            Some(Stage::Leader),
+            Some(RoleState::Follower),
+            has(RoleState::Waiting, is_two_stage),
+            has(RoleState::PreCandidate, settings.pre_vote),
+            Some(RoleState::Candidate),
+            Some(RoleState::Leader),
         ];
         RoleDiagram {
             stages: stages.into_iter().flatten().collect(),
@@ -44,7 +44,7 @@ impl RoleDiagram {
 struct RoleMilestone {
     event: u64,
     at: Instant,
-    to: Option<Stage>,
+    to: Option<RoleState>,
     is_start: bool,
     /// Whether the user triggered the timeout.
     is_by_hand: bool,
@@ -53,7 +53,7 @@ struct RoleMilestone {
     missing_rule: Option<raft_core::Rule>,
 }
 
-fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> Option<RoleChange> {
+fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>) -> Option<RoleChange> {
     let until = timeline.world().events();
     let milestones = timeline.milestones();
     let reached = milestones.partition_point(|milestone| milestone.event.0 <= until);
@@ -63,7 +63,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
         .filter(|milestone| milestone.server == Some(server));
     let mut changes = own.filter_map(|milestone| change(timeline, milestone));
     let mut last = changes.next()?;
-    if last.to == Some(Stage::Waiting) && now == Some(Stage::Follower) {
+    if last.to == Some(RoleState::Waiting) && now == Some(RoleState::Follower) {
         // There is no milestone for the end of the wait.
         let ended = |event: &Event| match event.kind {
             EventKind::Because(reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. })) => {
@@ -83,16 +83,16 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
         let mut later =
             events.filter(|event| event.server == Some(server) && (last.event..=until).contains(&event.id.0));
         if let Some(change) = later.find_map(ended) {
-            return Some(moved(Some(Stage::Waiting), change));
+            return Some(moved(Some(RoleState::Waiting), change));
         }
     }
     // A follower that moves to a higher term remains a follower.
     for before in changes {
-        if (before.to, last.to) == (Some(Stage::Follower), Some(Stage::Follower)) {
+        if (before.to, last.to) == (Some(RoleState::Follower), Some(RoleState::Follower)) {
             last = before;
-        } else if (before.to, last.to) == (Some(Stage::Waiting), Some(Stage::Waiting)) {
+        } else if (before.to, last.to) == (Some(RoleState::Waiting), Some(RoleState::Waiting)) {
             // Between two waits it was a follower: it followed a leader, or voted.
-            return Some(moved(Some(Stage::Follower), last));
+            return Some(moved(Some(RoleState::Follower), last));
         } else {
             return Some(moved(before.to, last));
         }
@@ -100,8 +100,8 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<Stage>) -> 
     match last.to {
         _ if last.is_start => Some(moved(None, last)),
         // It has only moved to a higher term, and has been a follower since the cluster started.
-        Some(Stage::Follower) => None,
-        _ => Some(moved(Some(Stage::Follower), last)),
+        Some(RoleState::Follower) => None,
+        _ => Some(moved(Some(RoleState::Follower), last)),
     }
 }
 
@@ -114,12 +114,12 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
     });
     let to = match milestone.kind {
         MilestoneKind::BecameFollower(_) if matches!(reason, Some(Reason::HeartbeatTimedOut { .. })) => {
-            Some(Stage::Waiting)
+            Some(RoleState::Waiting)
         }
-        MilestoneKind::Started(_) | MilestoneKind::BecameFollower(_) => Some(Stage::Follower),
-        MilestoneKind::BeganPreVote(_) => Some(Stage::PreCandidate),
-        MilestoneKind::BecameCandidate(_) => Some(Stage::Candidate),
-        MilestoneKind::Elected(_) => Some(Stage::Leader),
+        MilestoneKind::Started(_) | MilestoneKind::BecameFollower(_) => Some(RoleState::Follower),
+        MilestoneKind::BeganPreVote(_) => Some(RoleState::PreCandidate),
+        MilestoneKind::BecameCandidate(_) => Some(RoleState::Candidate),
+        MilestoneKind::Elected(_) => Some(RoleState::Leader),
         MilestoneKind::Crashed => None,
         MilestoneKind::Committed(_) | MilestoneKind::Violated => return None,
     };
@@ -136,7 +136,7 @@ fn change(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMilestone> {
     })
 }
 
-fn moved(from: Option<Stage>, change: RoleMilestone) -> RoleChange {
+fn moved(from: Option<RoleState>, change: RoleMilestone) -> RoleChange {
     let (why, section) = match change.reason {
         None if change.to.is_none() => (words::crashed(), None),
         None if from.is_none() => (words::started(), Some(Paper("5.2"))),
@@ -160,16 +160,16 @@ fn moved(from: Option<Stage>, change: RoleMilestone) -> RoleChange {
 }
 
 /// Whether it became a candidate because it won its pre-vote.
-fn won_pre_vote(from: Option<Stage>, reason: &Reason) -> bool {
-    from == Some(Stage::PreCandidate) && matches!(reason, Reason::ElectionTimedOut { .. })
+fn won_pre_vote(from: Option<RoleState>, reason: &Reason) -> bool {
+    from == Some(RoleState::PreCandidate) && matches!(reason, Reason::ElectionTimedOut { .. })
 }
 
-fn why(from: Option<Stage>, reason: &Reason) -> (Text, Option<Section>) {
+fn why(from: Option<RoleState>, reason: &Reason) -> (Text, Option<Section>) {
     let (why, section) = match *reason {
         Reason::ElectionTimedOut { .. } if won_pre_vote(from, reason) => {
             (words::majority_would_vote(), Dissertation("9.6"))
         }
-        Reason::ElectionTimedOut { waited_us, .. } if from == Some(Stage::Candidate) => {
+        Reason::ElectionTimedOut { waited_us, .. } if from == Some(RoleState::Candidate) => {
             (reasons::no_majority(waited_us / 1_000), Paper("5.2"))
         }
         Reason::LeaderHeard { leader, term, .. } => (words::leader_elected(leader.0, term.0), Paper("5.2")),

@@ -9,7 +9,7 @@ use crate::model::example::{Kind, OpenExample};
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum LinkTarget {
     /// The code of a recording.
     Recording(Rc<str>),
     Example {
@@ -26,25 +26,25 @@ pub enum Place {
     },
 }
 
-impl Place {
+impl LinkTarget {
     /// What a session shows. An example keeps its captions, unless the user has changed its cluster.
-    pub fn of(session: &Session, open: Option<&OpenExample>) -> Place {
+    pub fn of(session: &Session, open: Option<&OpenExample>) -> LinkTarget {
         match open.filter(|open| !open.example.id.is_empty()) {
-            Some(open) if open.is_attempt() => Place::Puzzle {
+            Some(open) if open.is_attempt() => LinkTarget::Puzzle {
                 id: open.example.id.clone(),
                 proof: session.proof().map(Rc::from),
             },
-            Some(open) if !open.has_left && (open.is_at_stop || session.shows_example()) => Place::Example {
+            Some(open) if !open.has_left && (open.is_at_stop || session.shows_example()) => LinkTarget::Example {
                 id: open.example.id.clone(),
                 step: open.reached.max(1),
                 us: (!open.is_at_stop && !open.is_running).then(|| session.now_us()),
             },
-            _ => Place::Recording(session.code().into()),
+            _ => LinkTarget::Recording(session.code().into()),
         }
     }
 
-    pub(super) fn step(id: &Rc<str>, step: usize) -> Place {
-        Place::Example {
+    pub(super) fn step(id: &Rc<str>, step: usize) -> LinkTarget {
+        LinkTarget::Example {
             id: id.clone(),
             step,
             us: None,
@@ -54,16 +54,16 @@ impl Place {
     /// The name of its example or puzzle, and the step.
     pub fn example(&self) -> Option<(&Rc<str>, usize)> {
         match self {
-            Place::Recording(_) => None,
-            Place::Example { id, step, .. } => Some((id, *step)),
-            Place::Puzzle { id, .. } => Some((id, 1)),
+            LinkTarget::Recording(_) => None,
+            LinkTarget::Example { id, step, .. } => Some((id, *step)),
+            LinkTarget::Puzzle { id, .. } => Some((id, 1)),
         }
     }
 
     /// Whether this caption of an open example can be reached without opening it again.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
         match self {
-            Place::Example { id, step, us: None } if *id == open.example.id && open.kind != Kind::Tour => {
+            LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != Kind::Tour => {
                 Some((*step).min(open.example.stops.len()).saturating_sub(1))
             }
             _ => None,
@@ -71,7 +71,7 @@ impl Place {
     }
 
     /// Reads what [`Display`](fmt::Display) writes. Only letters that are safe in a link pass.
-    pub(super) fn read(text: &str) -> Option<Place> {
+    pub(super) fn read(text: &str) -> Option<LinkTarget> {
         let word = |word: &str| {
             let is_safe = |letter: u8| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter);
             (!word.is_empty() && word.bytes().all(is_safe)).then(|| Rc::<str>::from(word))
@@ -79,8 +79,8 @@ impl Place {
         let mut parts = text.split('&');
         let first = parts.next()?;
         let place = match first.split_once('=') {
-            None => Place::Recording(word(first).filter(|code| Code::decode(code).is_ok())?),
-            Some(("example", id)) => Place::Example {
+            None => LinkTarget::Recording(word(first).filter(|code| Code::decode(code).is_ok())?),
+            Some(("example", id)) => LinkTarget::Example {
                 id: word(id)?,
                 step: parts.next()?.strip_prefix("step=")?.parse::<usize>().ok()?.max(1),
                 us: match parts.next() {
@@ -88,7 +88,7 @@ impl Place {
                     None => None,
                 },
             },
-            Some(("puzzle", id)) => Place::Puzzle {
+            Some(("puzzle", id)) => LinkTarget::Puzzle {
                 id: word(id)?,
                 proof: match parts.next() {
                     Some(code) => Some(word(code)?),
@@ -102,15 +102,15 @@ impl Place {
 }
 
 /// Formats the place as a link's fragment.
-impl fmt::Display for Place {
+impl fmt::Display for LinkTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Place::Recording(code) => f.write_str(code),
-            Place::Example { id, step, us } => {
+            LinkTarget::Recording(code) => f.write_str(code),
+            LinkTarget::Example { id, step, us } => {
                 write!(f, "example={id}&step={step}")?;
                 us.map_or(Ok(()), |us| write!(f, "&at={us}"))
             }
-            Place::Puzzle { id, proof } => {
+            LinkTarget::Puzzle { id, proof } => {
                 write!(f, "puzzle={id}")?;
                 proof.as_ref().map_or(Ok(()), |proof| write!(f, "&{proof}"))
             }

@@ -15,7 +15,7 @@ const HALF_SIZE: Point = Point {
     y: RING_HEIGHT / 2.0,
 };
 
-pub(crate) struct Look {
+pub(crate) struct CanvasStyle {
     /// The size of the canvas in its own pixels.
     pub(crate) width: f64,
     pub(crate) height: f64,
@@ -49,10 +49,10 @@ pub(crate) enum Colour {
 /// The custom properties of the colours.
 const COLOURS: [&str; 7] = ["--ink", "--muted", "--panel", "--stage", "--link", "--good", "--bad"];
 
-impl Look {
+impl CanvasStyle {
     /// Reads the style of a canvas in the centre of `picture`. It has to show what is up to [`SERVER_EXTENT`] from a server, or
     /// everything. Returns `None` while it has no size.
-    pub(crate) fn read(canvas: &HtmlCanvasElement, picture: &Element, ring: Option<&Ring>) -> Option<Look> {
+    pub(crate) fn read(canvas: &HtmlCanvasElement, picture: &Element, ring: Option<&Ring>) -> Option<CanvasStyle> {
         let window = web_sys::window()?;
         let area = picture.get_bounding_client_rect();
         let density = window.device_pixel_ratio().max(0.1);
@@ -76,7 +76,7 @@ impl Look {
         // Reads a length, too. The browser does it, see `numbers.rs`.
         let number = |name: &str| Some(js_sys::parse_float(&value(name))).filter(|number| number.is_finite());
         let larger = number("stroke-width").unwrap_or(1.0);
-        Some(Look {
+        Some(CanvasStyle {
             width,
             height,
             density,

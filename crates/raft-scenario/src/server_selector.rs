@@ -12,7 +12,7 @@ use raft_sim::{Server, World};
 
 /// One or more servers. Roles are looked up when the instruction is carried out or the condition is evaluated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Who {
+pub enum ServerSelector {
     /// "S1".
     Server(NodeId),
     /// "the leader": if there are several, the one of the highest term.
@@ -35,24 +35,24 @@ pub enum Who {
     List(Vec<NodeId>),
 }
 
-impl Who {
-    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Who, ParseError> {
+impl ServerSelector {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
         if line.accept_any(&["the leader", "leader"]) {
-            Ok(Who::Leader)
+            Ok(ServerSelector::Leader)
         } else if line.accept_any(&["a candidate", "the candidate"]) {
-            Ok(Who::Candidate)
+            Ok(ServerSelector::Candidate)
         } else if line.accept_any(&["the crashed server", "the server that crashed"]) {
-            Ok(Who::Crashed)
+            Ok(ServerSelector::Crashed)
         } else if line.accept("a follower") {
-            Ok(Who::Follower)
+            Ok(ServerSelector::Follower)
         } else if line.accept_any(&["every follower", "all followers", "each follower"]) {
-            Ok(Who::Followers)
+            Ok(ServerSelector::Followers)
         } else if line.accept_any(&["everybody", "everyone", "every server", "all servers", "all"]) {
-            Ok(Who::Everybody)
+            Ok(ServerSelector::Everybody)
         } else if line.accept_any(&["somebody", "anybody", "any server", "a server"]) {
-            Ok(Who::Anybody)
+            Ok(ServerSelector::Anybody)
         } else if line.accept_any(&["a majority", "the majority", "a majority of the servers"]) {
-            Ok(Who::Majority)
+            Ok(ServerSelector::Majority)
         } else {
             let first = line
                 .server()
@@ -62,7 +62,7 @@ impl Who {
                 let mut ahead = *line;
                 // After the comma an action or a condition can follow, too.
                 if !ahead.accept_sign(",") || !ahead.is_at_name('s') {
-                    return Ok(Who::of(list));
+                    return Ok(ServerSelector::of(list));
                 }
                 *line = ahead;
                 list.push(line.server()?);
@@ -70,12 +70,12 @@ impl Who {
         }
     }
 
-    /// Like [`Who::parse`], but "and" can also join servers, because it cannot join two conditions or instructions
+    /// Like [`ServerSelector::parse`], but "and" can also join servers, because it cannot join two conditions or instructions
     /// here.
-    pub(crate) fn parse_joined(line: &mut Line<'_>) -> Result<Who, ParseError> {
-        let mut list = match Who::parse(line)? {
-            Who::Server(id) => vec![id],
-            Who::List(ids) => ids,
+    pub(crate) fn parse_joined(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+        let mut list = match ServerSelector::parse(line)? {
+            ServerSelector::Server(id) => vec![id],
+            ServerSelector::List(ids) => ids,
             role => return Ok(role),
         };
         let another = |line: &mut Line<'_>| {
@@ -85,13 +85,13 @@ impl Who {
         while let Some(id) = line.optional(another) {
             list.push(id);
         }
-        Ok(Who::of(list))
+        Ok(ServerSelector::of(list))
     }
 
-    fn of(ids: Vec<NodeId>) -> Who {
+    fn of(ids: Vec<NodeId>) -> ServerSelector {
         match ids[..] {
-            [id] => Who::Server(id),
-            _ => Who::List(ids),
+            [id] => ServerSelector::Server(id),
+            _ => ServerSelector::List(ids),
         }
     }
 
@@ -108,18 +108,18 @@ impl Who {
         }
     }
 
-    /// Like [`Who::resolve`], but a server that is named may be added later.
+    /// Like [`ServerSelector::resolve`], but a server that is named may be added later.
     ///
     /// # Errors
     ///
     /// There are none.
     pub(crate) fn named(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
         let mut ids = self.ids(world);
-        if *self == Who::Anybody {
+        if *self == ServerSelector::Anybody {
             ids.retain(|&id| world.server(id).is_some_and(|server| server.node().is_some()));
             ids.truncate(1);
         }
-        if *self == Who::Majority {
+        if *self == ServerSelector::Majority {
             ids.truncate(ids.len() / 2 + 1);
         }
         if ids.is_empty() {
@@ -133,8 +133,8 @@ impl Who {
     pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> bool) -> bool {
         let ids = self.ids(world);
         match self {
-            Who::Anybody => ids.into_iter().any(holds),
-            Who::Majority => 2 * ids.iter().filter(|&&id| holds(id)).count() > ids.len(),
+            ServerSelector::Anybody => ids.into_iter().any(holds),
+            ServerSelector::Majority => 2 * ids.iter().filter(|&&id| holds(id)).count() > ids.len(),
             _ => !ids.is_empty() && ids.into_iter().all(holds),
         }
     }
@@ -155,32 +155,32 @@ impl Who {
             matches!(role, Some(Role::Candidate(_) | Role::PreCandidate(_)))
         };
         match self {
-            Who::Server(id) => vec![*id],
-            Who::Candidate => first(is_candidate).into_iter().collect(),
-            Who::Crashed => first(is_down).into_iter().collect(),
-            Who::Leader => leader.into_iter().collect(),
-            Who::Follower => followers().take(1).collect(),
-            Who::Followers => followers().collect(),
-            Who::Everybody | Who::Anybody => world.servers().iter().map(Server::id).collect(),
-            Who::Majority => configuration(world).voters().to_vec(),
-            Who::List(ids) => ids.clone(),
+            ServerSelector::Server(id) => vec![*id],
+            ServerSelector::Candidate => first(is_candidate).into_iter().collect(),
+            ServerSelector::Crashed => first(is_down).into_iter().collect(),
+            ServerSelector::Leader => leader.into_iter().collect(),
+            ServerSelector::Follower => followers().take(1).collect(),
+            ServerSelector::Followers => followers().collect(),
+            ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
+            ServerSelector::Majority => configuration(world).voters().to_vec(),
+            ServerSelector::List(ids) => ids.clone(),
         }
     }
 }
 
-impl fmt::Display for Who {
+impl fmt::Display for ServerSelector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Who::Server(id) => write!(f, "S{id}"),
-            Who::Leader => f.write_str("the leader"),
-            Who::Candidate => f.write_str("a candidate"),
-            Who::Crashed => f.write_str("the crashed server"),
-            Who::Follower => f.write_str("a follower"),
-            Who::Followers => f.write_str("every follower"),
-            Who::Everybody => f.write_str("everybody"),
-            Who::Anybody => f.write_str("somebody"),
-            Who::Majority => f.write_str("a majority"),
-            Who::List(ids) => {
+            ServerSelector::Server(id) => write!(f, "S{id}"),
+            ServerSelector::Leader => f.write_str("the leader"),
+            ServerSelector::Candidate => f.write_str("a candidate"),
+            ServerSelector::Crashed => f.write_str("the crashed server"),
+            ServerSelector::Follower => f.write_str("a follower"),
+            ServerSelector::Followers => f.write_str("every follower"),
+            ServerSelector::Everybody => f.write_str("everybody"),
+            ServerSelector::Anybody => f.write_str("somebody"),
+            ServerSelector::Majority => f.write_str("a majority"),
+            ServerSelector::List(ids) => {
                 let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
                 f.write_str(&names.join(", "))
             }

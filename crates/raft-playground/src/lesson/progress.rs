@@ -5,18 +5,18 @@ use std::rc::Rc;
 
 use raft_sim::{Code, Recording};
 
-use super::{Lesson, Moment, Place, records};
+use super::{Lesson, LinkTarget, Moment, records};
 use crate::model::example::OpenExample;
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct LessonProgress {
     lesson: Rc<Lesson>,
     nth: usize,
     ticked: Vec<bool>,
     state: MomentState,
     /// The last caption or moment of the lesson that was shown.
-    back_to: Place,
+    back_to: LinkTarget,
     /// The current moment, if it is a recording.
     code: Option<Rc<Code>>,
 }
@@ -29,10 +29,10 @@ enum MomentState {
     Left,
 }
 
-impl Held {
+impl LessonProgress {
     /// Starts at the first moment; `None` if the lesson is empty.
-    pub fn new(lesson: Lesson) -> Option<Held> {
-        let mut held = Held {
+    pub fn new(lesson: Lesson) -> Option<LessonProgress> {
+        let mut held = LessonProgress {
             back_to: lesson.moments.first()?.place.clone(),
             ticked: vec![false; lesson.moments.len()],
             lesson: Rc::new(lesson),
@@ -78,10 +78,10 @@ impl Held {
     }
 
     /// Makes a moment the current one, and returns what the page has to open.
-    pub fn go_to(&mut self, nth: usize) -> Option<Place> {
+    pub fn go_to(&mut self, nth: usize) -> Option<LinkTarget> {
         let place = self.lesson.moments.get(nth)?.place.clone();
         self.code = match &place {
-            Place::Recording(code) => Code::decode(code).ok().map(Rc::new),
+            LinkTarget::Recording(code) => Code::decode(code).ok().map(Rc::new),
             _ => None,
         };
         (self.nth, self.state, self.back_to) = (nth, MomentState::Opening, place.clone());
@@ -89,19 +89,19 @@ impl Held {
     }
 
     /// Returns where the lesson was left, for the page to open.
-    pub fn go_back(&mut self) -> Place {
+    pub fn go_back(&mut self) -> LinkTarget {
         self.state = MomentState::Opening;
         self.back_to.clone()
     }
 
     /// Ticks the current moment off and goes to the next, if there is one.
-    pub(super) fn go_on(&mut self) -> Option<Place> {
+    pub(super) fn go_on(&mut self) -> Option<LinkTarget> {
         self.ticked[self.nth] = true;
         self.go_to(self.nth + 1)
     }
 
     /// The state updated for what a session shows; `None` if nothing changes.
-    pub fn after_seeing(&self, session: &Session, open: Option<&OpenExample>) -> Option<Held> {
+    pub fn after_seeing(&self, session: &Session, open: Option<&OpenExample>) -> Option<LessonProgress> {
         let open = open.filter(|open| self.includes(open));
         let is_shown = match &self.code {
             Some(code) => is_same_history(&code.recording, session.timeline().recording()),
@@ -113,9 +113,9 @@ impl Held {
             MomentState::Shown | MomentState::Left => MomentState::Left,
         };
         let caption = open.filter(|open| open.is_at_stop && !open.is_attempt());
-        let caption = caption.map(|open| Place::step(&open.example.id, open.reached));
+        let caption = caption.map(|open| LinkTarget::step(&open.example.id, open.reached));
         let back_to = caption.filter(|caption| *caption != self.back_to);
-        (state != self.state || back_to.is_some()).then(|| Held {
+        (state != self.state || back_to.is_some()).then(|| LessonProgress {
             state,
             back_to: back_to.unwrap_or_else(|| self.back_to.clone()),
             ..self.clone()
@@ -150,14 +150,14 @@ impl Held {
         text
     }
 
-    /// Reads what [`Held::write`] has written.
-    pub fn read(text: &str) -> Option<Held> {
+    /// Reads what [`LessonProgress::write`] has written.
+    pub fn read(text: &str) -> Option<LessonProgress> {
         let record = records::read(text).next()?;
         let [lesson, nth, ticked, back_to, has_left] = record.first_chunk()?;
-        let mut held = Held::new(Lesson::decode(lesson).ok()?)?;
+        let mut held = LessonProgress::new(Lesson::decode(lesson).ok()?)?;
         held.go_to(nth.parse().ok()?)?;
         held.ticked = Some(records::read_flags(ticked)).filter(|it| it.len() == held.ticked.len())?;
-        held.back_to = Place::read(back_to)?;
+        held.back_to = LinkTarget::read(back_to)?;
         if records::read_flags(has_left) == [true] {
             held.state = MomentState::Left;
         }
