@@ -194,10 +194,13 @@ fn logs_differ_from(servers: [Option<&Server>; 2]) -> Option<Index> {
 
 /// Sorts the items and removes duplicates.
 fn sorted_unique<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
-    let mut items: Vec<T> = items.collect();
-    items.sort_unstable();
-    items.dedup();
-    items
+    let mut sorted = Vec::new();
+    for item in items {
+        if let Err(position) = sorted.binary_search(&item) {
+            sorted.insert(position, item);
+        }
+    }
+    sorted
 }
 
 fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {

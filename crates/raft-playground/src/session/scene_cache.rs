@@ -13,7 +13,7 @@ use crate::view::SessionView;
 
 /// The shortest time between two updates of these parts, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
-/// With more messages in flight than this, the parts change faster than anybody can follow, and get twice that time.
+/// With more messages in flight than this, the parts change faster than anybody can follow, and get three times that interval.
 const CROWDED_MESSAGES: usize = 30;
 /// After this time the diagram may follow a cursor that has left it.
 const DIAGRAM_INTERVAL_US: u64 = 100_000;
@@ -121,7 +121,7 @@ impl Session {
             age_us, interval_us, ..
         } = self.scene_cache;
         let is_crowded = self.builder.last().messages.len() > CROWDED_MESSAGES;
-        let interval_us = interval_us.max(if is_crowded { 2 * INTERVAL_US_MIN } else { 0 });
+        let interval_us = interval_us.max(if is_crowded { 3 * INTERVAL_US_MIN } else { 0 });
         // Between two updates there must be a normal frame to compare with.
         let is_due = self.scene_cache.has_baseline && age_us >= interval_us;
         if !self.playback.is_playing() || is_due || age_us >= DIAGRAM_INTERVAL_US && self.has_left_diagram() {
