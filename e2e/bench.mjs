@@ -105,12 +105,12 @@ async function crashAServer() {
 /** Five servers at the default speed, beside an empty page that moves 30 circles by hand. */
 async function playing() {
   // Each round another history, from its first election on.
-  await compare('5 servers', 30, (round) => `index.html?seed=${round + 1}`, async () => {});
+  await compare('5 servers', 30, 0.7, (round) => `index.html?seed=${round + 1}`, async () => {});
 }
 
 /** Nine servers with many messages in flight, beside 109 circles. */
 async function crowded() {
-  await compare('9 servers', 109, () => CROWDED, crowd);
+  await compare('9 servers', 109, 0.8, () => CROWDED, crowd);
 }
 
 /** Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it. */
@@ -146,7 +146,7 @@ async function reading() {
 }
 
 /** Notes what playing costs the main thread, beside so many circles. */
-async function compare(what, shapes, address, prepare) {
+async function compare(what, shapes, budget, address, prepare) {
   const rounds = { page: [], circles: [] };
   for (let round = 0; round < 5; round++) {
     rounds.circles.push(await busy(at(yardsticks, `circles.html?shapes=${shapes}`), async () => {}));
@@ -155,7 +155,7 @@ async function compare(what, shapes, address, prepare) {
   const [circles, page] = ['circles', 'page'].map((which) => median(rounds[which]));
   note(`main thread, ${shapes} circles moved by hand`, circles * 1000, 'ms a second');
   note(`main thread, the page playing ${what}`, page * 1000, 'ms a second');
-  note(`main thread, ${what} to ${shapes} circles`, page / circles, 'times', ['at most', 1]);
+  note(`main thread, ${what} to ${shapes} circles`, page / circles, 'times', ['at most', budget]);
 }
 
 /** How much of ten seconds the main thread works. Fails if the page shows the same time after them. */
@@ -232,7 +232,7 @@ async function seeking() {
   }, RECORDING_US);
   await page.context().close();
   note(`median of ${times.length} seeks in 10 minutes, in the browser`, median(times), 'ms');
-  note('95th percentile of them', percentile(times, 0.95), 'ms', ['at most', 16]);
+  note('95th percentile of them', percentile(times, 0.95), 'ms', ['at most', 12]);
 }
 
 /** How fast a history is made here, with all that is kept and told of it, beside how fast the world turns natively. */
@@ -271,7 +271,7 @@ function record(page) {
 async function opening() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
   try {
-    for (const [events, seconds] of Object.entries({ 100_000: 2, 1_000_000: 20 })) {
+    for (const [events, seconds] of Object.entries({ 100_000: 2, 1_000_000: 10 })) {
       const file = join(folder, `${events}.jsonl`);
       const written = program('raft-trace', '--example', 'measure', '--', events, file);
       if (written.status !== 0) throw new Error(`no trace was written:\n${written.stderr}`);

@@ -140,7 +140,7 @@ test('in WebKit the page starts, plays, writes, and a click crashes the leader',
   assert.equal(await run(() => document.documentElement.scrollHeight > document.documentElement.clientHeight), false);
 });
 
-test('in WebKit a ring that stands shows its timers, and so does its picture', async () => {
+test('in WebKit a paused ring shows its timers, and so does its picture', async () => {
   await open('example.html');
   await run((playground) => playground.scrollIntoView());
   await wait(({ shadowRoot }) => Boolean(shadowRoot.querySelector('canvas')));

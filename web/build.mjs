@@ -2,8 +2,8 @@
 //
 //     node build.mjs <page> <assets> <version> <commit>
 //
-// Only the files that other sites name have fixed names. All others have a hash of their content in their name, so a cache
-// can never hand out files of two builds together.
+// The files that a script loads have a hash in their names. Those that a page names keep their names, and our own pages add
+// the hash as a query. So a cache cannot hand out files of two builds together.
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -75,15 +75,15 @@ async function addExperiments() {
 
 async function addFrame() {
   add("frame.js", await bundle("element/frame.js"));
-  addHashed("embed.js", await bundle("page/embed.js"));
-  addHashed("embed.css", await bundle("page/embed.css"));
+  add("embed.js", await bundle("page/embed.js"));
+  add("embed.css", await bundle("page/embed.css"));
   addHtml("embed.html", "embed.html");
 }
 
 async function addTutorial() {
   // A classic script, which browsers also load from a disk.
-  addHashed("learn.js", await bundle("learn/learn.js", { format: "iife" }));
-  addHashed("learn.css", await bundle("learn/learn.css"));
+  add("learn.js", await bundle("learn/learn.js", { format: "iife" }));
+  add("learn.css", await bundle("learn/learn.css"));
   for (const name of ["learn.html", "learn.zh.html"]) addHtml(name, `learn/${name}`);
   for (const name of readdirSync(assets).filter((name) => name.endsWith(".svg"))) add(name, readFileSync(join(assets, name)));
   // The service worker comes last, because it lists the other files.
@@ -122,13 +122,13 @@ async function run(options) {
 }
 
 /**
- * Adds a page, with the hashes in the names of its scripts and style sheets.
+ * Adds a page that asks for exactly these versions of its scripts and style sheets.
  * @param {string} name
  * @param {string} source
  */
 function addHtml(name, source) {
   const html = readFileSync(join(web, source), "utf8");
-  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css)(?=")/g, (file) => names[file] ?? file));
+  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css)(?=")/g, (file) => `${file}?${hash(readFileSync(join(page, file)))}`));
 }
 
 /** @type {(name: string, content: string | Uint8Array) => void} */

@@ -142,7 +142,7 @@ test('in somebody’s page of any width nothing sticks out, overlaps or is too s
 
 /** What is wrong with how the parts of a playground stand in the window. Runs in the page. */
 async function faults(element) {
-  // The playground measures itself after its size has changed, and draws itself anew.
+  // The playground measures itself after its size has changed, and draws itself again.
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   const root = element.shadowRoot;
   const isPage = element.hasAttribute('full-page');

@@ -33,7 +33,7 @@ test('the language is switched by a button, everywhere and at once @chromium', a
   await expect(playground.writeButton()).toHaveText('Write x=1');
 });
 
-test('a crash in Chinese is told in Chinese @chromium', async ({ page }) => {
+test('a crash in Chinese is narrated in Chinese @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('lang', 'zh-CN');
   await playground.shape(3).click();

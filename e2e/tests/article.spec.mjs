@@ -128,7 +128,7 @@ test('removed elements leave nothing behind @chromium', async ({ page }) => {
   expect(after.memory).toBe(before.memory);
 });
 
-test('one that was removed goes on where it was when it comes back @chromium', async ({ page }) => {
+test('one that was removed continues where it was when it comes back @chromium', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -180,7 +180,7 @@ test('what was set before the script came counts, and without a value the defaul
   expect((await added.snapshot()).slowdown).toBe(25);
 });
 
-test('a failed download is told once, and tried again in a new place', async ({ page, watch }) => {
+test('a failed download is reported once, and tried again in a new place', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR/);
   const scripts = /\/(bindings-\w+|folder)\.js/;
   await page.route(scripts, (route) => route.abort());

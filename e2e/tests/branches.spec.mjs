@@ -28,7 +28,7 @@ async function openDiagram(playground) {
 /** The time at the left edge of the diagram, in seconds. */
 const start = async (diagram) => Number.parseFloat(await diagram.locator('.ticks span').first().textContent());
 
-test('two branches stand side by side, and what differs stands out @chromium', async ({ page }) => {
+test('two branches appear side by side, and what differs stands out @chromium', async ({ page }) => {
   const playground = await forked(page);
   const panel = playground.host.locator('.branches');
   await playground.button('2 branches').click();
@@ -158,7 +158,7 @@ test('in the diagram the lines of the servers go on with time, as far as it has 
   expect(Math.abs((await places())[0] - end)).toBeLessThan(2);
 });
 
-test('the diagram stands beside the ring and hides neither the ring, nor a lane, nor Play @chromium', async ({ page }) => {
+test('the diagram appears beside the ring and hides neither the ring, nor a lane, nor Play @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const box = (selector) => playground.host.locator(selector).first().boundingBox();
   const bottom = async (selector) => {

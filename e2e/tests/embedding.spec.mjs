@@ -252,7 +252,7 @@ for (const [name, value, words] of [
   });
 }
 
-test('one that is moved in the page goes on with its history @chromium', async ({ page }) => {
+test('one that is moved in the page keeps its history @chromium', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');

@@ -7,7 +7,7 @@ import { expect, isolated, Playground, test } from './playground.mjs';
 const guide = (playground) => playground.host.locator('.example');
 const search = (playground) => playground.host.getByRole('searchbox');
 
-test('a question leads to an example, which is told in steps @chromium', async ({ page }) => {
+test('a question leads to an example, which plays in steps @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Examples').click();
   await search(playground).fill('can there be two leaders');
@@ -77,7 +77,7 @@ test('a question without an answer leads to the chapters @chromium', async ({ pa
   await expect(playground.host.locator('.examples summary').first()).toBeVisible();
 });
 
-test('a wrong name in a link is told @chromium', async ({ page }) => {
+test('a wrong name in a link is reported @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => (location.hash = '#example=two-kings'));
   await expect(page.getByRole('alert')).toContainText('There is no example “two-kings”.');
@@ -224,7 +224,7 @@ isolated('what cannot be copied is shown @chromium', async ({ page }) => {
   await expect(playground.host.locator('#share .shared textarea')).toHaveValue(/#v1\./);
 });
 
-isolated('examples that do not come are told, and the next try loads them @chromium', async ({ page, watch }) => {
+isolated('examples that fail to load are reported, and the next try loads them @chromium', async ({ page, watch }) => {
   watch.expects(/examples\.en-|404|dynamically imported/);
   await page.route('**/examples.en-*.js', (route) => route.fulfill({ status: 404, contentType: 'text/plain', body: 'not found' }));
   const playground = await Playground.openPaused(page);

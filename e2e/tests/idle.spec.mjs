@@ -32,9 +32,10 @@ const FRAMES = 20;
 const RUNNING = FRAMES / 5;
 const asked = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
-test('while it plays it asks once for each picture', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.set('speed', '5');
+test('while messages fly it asks once for each picture', async ({ page }) => {
+  // At the default speed, with messages in flight all the time.
+  const playground = await Playground.open(page, 'index.html?seed=7&writes-per-second=200');
+  await playground.call('seek', 1_000_000);
   // The frame in which the count begins or ends may be missed.
   await expect.poll(() => asked(page)).toBeGreaterThanOrEqual(FRAMES - 1);
   expect(await asked(page)).toBeLessThanOrEqual(FRAMES + 1);
@@ -62,7 +63,7 @@ test('while it is paused it does nothing @chromium', async ({ page }) => {
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
-test('while the document is hidden it does nothing, and time stands', async ({ page }) => {
+test('while the document is hidden it does nothing, and time is paused', async ({ page }) => {
   const playground = await Playground.open(page);
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await page.evaluate(() => globalThis.setVisibility('hidden'));

@@ -12,7 +12,7 @@ async function told(playground) {
   });
 }
 
-test('a link shows exactly what was shown, and stands still @chromium', async ({ page }) => {
+test('a link shows exactly what was shown, and is paused @chromium', async ({ page }) => {
   const { code, hash } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);

@@ -9,7 +9,7 @@ import { test as base } from '@playwright/test';
 import { TYPES } from '../server.mjs';
 import { expect, isolated, Playground } from './playground.mjs';
 
-const HASH = /(?<=-)[\da-f]{12,16}(?=\.\w|_bg\.wasm)/g;
+const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
 isolated('a first visit asks for each file once, and for nothing that it does not need', async ({ page, watch }) => {
   const playground = await Playground.open(page, '');
@@ -63,6 +63,35 @@ isolated('the link of an example shows no other cluster until the example has ar
   await expect(page.locator('.example')).toBeVisible();
 });
 
+isolated('a lesson opens from a link that is pasted while the program loads @chromium', async ({ page }) => {
+  const formats = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
+  let letGo;
+  const held = new Promise((resolve) => (letGo = resolve));
+  await page.route('**/*.wasm', (route) => held.then(() => route.continue()));
+  await page.goto('index.html', { waitUntil: 'domcontentloaded' });
+  await page.evaluate((hash) => (location.hash = hash), formats.lesson.link);
+  letGo();
+  await expect(page.locator('.lesson h2')).toBeVisible();
+});
+
+isolated('a damaged file of examples is reported @chromium', async ({ page }) => {
+  await page.route('**/examples.en-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'export default { chapters: 7 };' }));
+  await page.goto('index.html?seed=7');
+  await page.getByRole('button', { name: 'Examples' }).click();
+  await expect(page.locator('.examples').getByRole('alert')).toHaveText('The examples could not be loaded.');
+});
+
+isolated('a language that failed to load can be tried again, and its error goes away @chromium', async ({ page, watch }) => {
+  watch.expects(/ERR_FAILED|failed: /);
+  await page.route('**/texts.zh-*', (route) => route.abort(), { times: 1 });
+  const playground = await Playground.open(page);
+  await playground.host.getByText('中文').click();
+  await expect(page.getByRole('alert')).toContainText('could not be loaded');
+  await playground.host.getByText('中文').click();
+  await expect(playground.host.locator('.playground')).toHaveAttribute('lang', 'zh-CN');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
 const test = base.extend({
   /** A host that lets browsers keep all files but pages for an hour. `publish` replaces them by a build with other hashes. */
   site: async ({ page }, use) => {
@@ -78,6 +107,7 @@ const test = base.extend({
     await use({
       open: (name) => page.goto(`http://127.0.0.1:${server.address().port}/${name}`),
       remove: (pattern) => (files = new Map([...files].filter(([name]) => !pattern.test(name)))),
+      read: (name) => files.get(name),
       add: (name, text) => files.set(name, text),
       publish: () => (files = new Map([...files].map(([name, file]) => [renamed(name), name.endsWith('.wasm') ? file : renamed(String(file))]))),
     });
@@ -87,11 +117,12 @@ const test = base.extend({
 });
 
 test('a cached script whose files are gone offers to reload, and the reload brings the new build', async ({ page, site }) => {
-  site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js"></script>');
+  site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>');
+  site.add('figure.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script><raft-playground id="first"></raft-playground>');
   await site.open('plain.html');
   await page.evaluate(() => customElements.whenDefined('raft-playground'));
   site.publish();
-  await site.open('example.html');
+  await site.open('figure.html');
   const first = new Playground(page.locator('#first'));
   await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
   await first.button('Reload').click();
@@ -99,7 +130,7 @@ test('a cached script whose files are gone offers to reload, and the reload brin
   await expect(first.host.locator('.story')).toContainText('S5');
 });
 
-test('an open page goes on when another build is published, and offers to reload when it lacks a file', async ({ page, site }) => {
+test('an open page keeps working when another build is published, and offers to reload when it lacks a file', async ({ page, site }) => {
   await site.open('index.html?seed=7');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.button('Pause').click();
@@ -112,6 +143,28 @@ test('an open page goes on when another build is published, and offers to reload
   await expect(playground.label(3), 'the reload keeps the cluster').toContainText('crashed');
   await playground.button('Examples').click();
   await expect(playground.host.locator('.examples')).toContainText('split vote');
+});
+
+for (const name of ['index.html', 'embed.html', 'learn.html']) {
+  test(`${name} of a new build uses no cached file of the old one @chromium`, async ({ page, site }) => {
+    const hashesOfAVisit = async () => {
+      await site.open(name);
+      await new Playground(page.locator('raft-playground').first()).ready();
+      return (await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => `${name}"`).join())).match(HASH);
+    };
+    const old = await hashesOfAVisit();
+    site.publish();
+    expect((await hashesOfAVisit()).filter((hash) => old.includes(hash))).toEqual([]);
+  });
+}
+
+test('a named folder of another build is no reason to reload @chromium', async ({ page, site }) => {
+  const entry = site.read('raft-playground.js');
+  site.publish();
+  site.add('app/raft-playground.js', entry);
+  site.add('app.html', '<meta name="raft-playground" content="/"><script src="app/raft-playground.js"></script><raft-playground></raft-playground>');
+  await site.open('app.html');
+  await expect(page.getByRole('alert')).toContainText(/copy all files.*Try again/);
 });
 
 test('a file that is missing in the current build is no reason to reload @chromium', async ({ page, site }) => {

@@ -261,7 +261,7 @@ test('a table that has become wider draws all columns that it has room for @chro
   }
 });
 
-test('entries that a snapshot covers, and that are kept all the same, stand under one roof @chromium', async ({ page }) => {
+test('entries that a snapshot covers, and that are kept all the same, are marked @chromium', async ({ page }) => {
   const playground = await open(page);
   const leader = await playground.leader();
   await playground.shape(leader).focus();

@@ -60,7 +60,7 @@ test('the picture has a pixel for each pixel of the screen, at every size', asyn
   await context.close();
 });
 
-test('the picture follows the theme while time stands @chromium', async ({ page }) => {
+test('the picture follows the theme while paused @chromium', async ({ page }) => {
   const playground = await open(page);
   await playground.set('theme', 'light');
   const light = await playground.drawnAtLast();
@@ -70,7 +70,7 @@ test('the picture follows the theme while time stands @chromium', async ({ page 
   await expect.poll(() => playground.drawn()).toBe(light);
 });
 
-test('the picture follows the theme of the system while time stands @chromium', async ({ page }) => {
+test('the picture follows the theme of the system while paused @chromium', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });
   const playground = await open(page);
   const light = await playground.drawnAtLast();

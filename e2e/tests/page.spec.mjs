@@ -51,7 +51,7 @@ test('on a small phone all four first steps are in sight @chromium', async ({ pa
   }
 });
 
-isolated('a first picture stands there until the program runs, where the ring will be', async ({ page }) => {
+isolated('a still picture is shown until the program runs, where the ring will be', async ({ page }) => {
   for (const [width, height] of [[1280, 800], [1280, 720], [768, 1024], [390, 844], [320, 568]]) {
     await page.setViewportSize({ width, height });
     let letGo;
@@ -74,7 +74,7 @@ isolated('a first picture stands there until the program runs, where the ring wi
   }
 });
 
-isolated('a program that cannot be loaded leaves a message, the first picture and an event', async ({ page, watch }) => {
+isolated('a program that cannot be loaded leaves a message, the still picture and an event', async ({ page, watch }) => {
   watch.expects(/_bg\.wasm|[Ww]eb[Aa]ssembly|404/);
   await page.addInitScript(() => {
     globalThis.seen = new Promise((resolve) => addEventListener('raft-error', (event) => resolve(event.detail.message)));
@@ -86,6 +86,10 @@ isolated('a program that cannot be loaded leaves a message, the first picture an
   expect(await page.evaluate(() => globalThis.seen)).toContain('The playground could not be loaded.');
   const refusal = page.locator('raft-playground').evaluate((element) => element.ready.catch((error) => error.name));
   expect(await refusal).toBe('Error');
+  await expect(page.locator('.loading')).toBeHidden();
+  await page.unroute('**/*.wasm');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('.ring')).toBeVisible();
 });
 
 isolated('everything works under a strict policy', async ({ page, watch }) => {
@@ -174,7 +178,7 @@ test('an empty seed is none @chromium', async ({ page }) => {
   expect((await playground.snapshot()).seed).not.toBe('0');
 });
 
-test('the options of a cluster stand in the address, so that a reload keeps them @chromium', async ({ page }) => {
+test('the options of a cluster are in the address, so that a reload keeps them @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=3&writes-per-second=100');
   await expect(playground.shapes()).toHaveCount(3);
   await playground.call('seek', 2_000_000);

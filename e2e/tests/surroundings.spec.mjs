@@ -29,7 +29,7 @@ isolated('paper gets the picture of the moment, dark on white @chromium', async 
   await expect(sheet).toBeVisible();
   await expect(first.host.locator('.playground')).toBeHidden();
   await expect(sheet).toContainText('leader');
-  await expect(sheet.locator('svg > g'), 'the ring, what moves in it, and the logs').toHaveCount(await first.host.locator('.picture > :is(svg, .motion)').count() + 1);
+  await expect(sheet.locator('circle[transform*="rotate(-90)"]:visible'), 'the timers from the canvas').toHaveCount(5);
   await expect(sheet.getByText('S1', { exact: true }).first()).toHaveCSS('fill', 'rgb(26, 29, 36)');
   await say('afterprint');
   await expect(first.host.locator('.playground')).toBeVisible();
@@ -46,7 +46,7 @@ isolated('paper gets the picture of one that nobody has used @chromium', async (
   await expect(page.locator('#first .transport')).toBeHidden();
 });
 
-isolated('in the document of a frame it goes on, and goes away with it', async ({ page }) => {
+isolated('in the document of a frame it keeps running, and goes away with it', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await page.evaluate(() => {
@@ -112,7 +112,7 @@ for (const [missing, policy] of [
   ["script-src 'wasm-unsafe-eval'", "script-src 'self'"],
   ['connect-src http://127.0.0.1', "connect-src 'none'"],
 ]) {
-  isolated(`a policy without ${missing} is told so`, async ({ page, watch }) => {
+  isolated(`a policy without ${missing} is named`, async ({ page, watch }) => {
     watch.expects(/./);
     const lines = [];
     page.on('console', (line) => lines.push(line.text()));

@@ -50,7 +50,7 @@ test('dragging the slider back shows the older state, forward the newer', async 
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
-test('time stands where it was dragged to, also if it ran before @chromium', async ({ page }) => {
+test('time stays paused where it was dragged to, also if it ran before @chromium', async ({ page }) => {
   const playground = await twoWrites(page);
   const drag = async () => {
     const [from, to] = [await playground.onSlider(0.8), await playground.onSlider(0.4)];

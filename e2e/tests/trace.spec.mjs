@@ -78,7 +78,7 @@ isolated('an element shows the trace that its attribute names, and its cluster w
   await expect(playground.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
 });
 
-isolated('what is no trace is told, and the page stays as it was @chromium', async ({ page, watch }) => {
+isolated('what is no trace is reported, and the page stays as it was @chromium', async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
   await choose(page, playground, { name: 'notes.txt', buffer: Buffer.from('{"a":1}\n') });
   await expect(page.getByRole('alert')).toContainText('notes.txt has no events of Raft servers.');

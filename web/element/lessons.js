@@ -9,10 +9,18 @@ import { instances } from "./styles.js";
 const LEFT_AT = "raft-playground-left-at";
 const ATTRIBUTES = ["state", "example", "puzzle"];
 
-// The address before an example is opened, which shortens it.
-let arrival = globalThis.location?.href ?? "";
+/**
+ * The address at which the page started. It is empty once it has been used.
+ * @type {string | undefined}
+ */
+let arrival;
 /** @type {WeakSet<Lifecycle>} */
 const listening = new WeakSet();
+
+/** Call it before an example is opened, which shortens the address. */
+export function noteArrival() {
+  arrival ??= location.href;
+}
 
 globalThis.addEventListener?.("hashchange", () => {
   for (const { element, opener } of instances) {
@@ -27,7 +35,7 @@ globalThis.addEventListener?.("hashchange", () => {
 export function attachLessonListeners(instance) {
   const { element } = instance;
   const inAttributes = () => ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
-  const link = instance.isPage ? arrival : inAttributes();
+  const link = instance.isPage ? (arrival ?? "") : inAttributes();
   if (instance.isPage && isReloaded()) instance.playground?.restoreVisit();
   else if (link.includes("lesson=")) instance.opener.lesson(link);
   if (instance.isPage) arrival = "";

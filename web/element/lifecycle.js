@@ -4,7 +4,7 @@ import { linkedExample, linkedFigure } from "./address.js";
 import { readAttributes } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { attachPageListeners } from "./full-page.js";
-import { attachLessonListeners } from "./lessons.js";
+import { attachLessonListeners, noteArrival } from "./lessons.js";
 import { pageAddress } from "./links.js";
 import { LoadError, folder, loadScript } from "./loader.js";
 import { onNotice } from "./notices.js";
@@ -173,6 +173,7 @@ export class Lifecycle {
     // Later, so that a listener may call a method: now the program is in the middle of something.
     this.playground.start(attributes, new CanvasRenderer(), (...notice) => queueMicrotask(() => onNotice(this, notice)));
     this.playground.connected(true);
+    if (this.isPage) noteArrival();
     this.#waits = this.opener.begin();
   }
 

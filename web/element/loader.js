@@ -50,7 +50,7 @@ export async function loadScript(name) {
     });
   } catch (reason) {
     failures[name] = failed + 1;
-    throw new LoadError((named ?? "") + file, reason, name !== "folder.js" && (await isOutdated()));
+    throw new LoadError((named ?? "") + file, reason, await isOutdated());
   }
 }
 
@@ -91,16 +91,14 @@ export function startWorker(name, policy) {
 let trusted;
 
 /**
- * Whether the server has an entry script that asks for other files. The request also replaces the script in the browser's
- * cache, which a reload of the page would not do.
+ * Whether the entry script that this page has loaded now asks for other files. The request also replaces the script in the
+ * browser's cache, which a reload of the page would not do.
  */
 async function isOutdated() {
-  try {
-    const answer = (await findFolder()) && (await fetch(folder + ENTRY, { cache: "reload" }));
-    if (!answer || !answer.ok || !answer.headers.get("content-type")?.includes("javascript")) return false;
-    const script = await answer.text();
-    return Object.values(NAMES).some((file) => !script.includes(file));
-  } catch {
-    return false;
-  }
+  const loaded = [...[...document.scripts].map(({ src }) => src), ...performance.getEntriesByType("resource").map(({ name }) => name)];
+  const entry = loaded.find((address) => address.split("?")[0].endsWith(`/${ENTRY}`));
+  const answer = entry && (await fetch(entry, { cache: "reload" }).catch(() => undefined));
+  if (!answer || !answer.ok || !answer.headers.get("content-type")?.includes("javascript")) return false;
+  const script = await answer.text().catch(() => undefined);
+  return Object.values(NAMES).some((file) => script?.includes(file) === false);
 }

@@ -13,7 +13,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The id of an example to open, such as `split-vote`. Setting the same one again shows it again. */
   get example(): string | null;
   set example(id: string | null | undefined);
-  /** The id of a puzzle to open, such as `next-in-line`. It replaces `example`. Setting the same one again begins anew. */
+  /** The id of a puzzle to open, such as `next-in-line`. It replaces `example`. Setting the same one again starts over. */
   get puzzle(): string | null;
   set puzzle(id: string | null | undefined);
   /** The text of a scenario to play. */

@@ -81,7 +81,7 @@ crate::macros::texts! {
     go_on = "Go on", "继续";
     what_next = "What happens next?", "接下来会怎样？";
     who_asks_first(leader) = "The heartbeats of S{leader} no longer arrive. Who will ask for votes first?", "S{leader} 的心跳收不到了。谁会最先请求投票？";
-    asked_first(server) = "The timer of S{server} ran out first. Each heartbeat sets the timers anew, at random.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
+    asked_first(server) = "The timer of S{server} ran out first. Each heartbeat resets the timers to a random length.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
     who_leads(term) = "Who will lead term {term}?", "谁会成为任期 {term} 的 Leader？";
     nobody = "Nobody", "谁也不会";
     won(server) = "S{server} got the votes of a majority.", "S{server} 得到了过半选票。";

@@ -14,7 +14,6 @@ use raft_sim::{Config, Instant, Timeline, Workload, World};
 const SECOND_US: u64 = 1_000_000;
 
 /// The cluster of all measurements: five servers, one client, ten writes per second.
-#[must_use]
 pub fn subject() -> Config {
     Config {
         workload: Some(Workload::puts(100_000)),
@@ -41,7 +40,6 @@ pub enum Budget {
 }
 
 impl Row {
-    #[must_use]
     pub fn meets_budget(&self) -> bool {
         match self.budget {
             Budget::AtLeast(least) => self.figure >= least,

@@ -106,7 +106,6 @@ impl Resource {
         Resource::VoteRequests,
     ];
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Resource::Appends => "AppendEntries",
@@ -118,7 +117,6 @@ impl Resource {
     }
 
     /// The waste as a clause of a sentence.
-    #[must_use]
     pub fn describe(self) -> &'static str {
         match self {
             Resource::Appends => "a server received more AppendEntries than it needed",
@@ -141,7 +139,6 @@ impl Usages {
     }
 
     /// The first resource of which more was spent than allowed.
-    #[must_use]
     pub fn exceeded(&self) -> Option<Resource> {
         let mut exceeded = self.iter().filter(|(_, usage)| usage.spent > usage.allowed);
         exceeded.next().map(|(resource, _)| resource)
@@ -159,7 +156,6 @@ impl Usages {
 
 impl Usage {
     /// How much of what is allowed was spent, in percent.
-    #[must_use]
     pub fn share(&self) -> u64 {
         100 * self.spent / self.allowed.max(1)
     }
@@ -167,7 +163,6 @@ impl Usage {
 
 impl CostChecker {
     /// Begins to count.
-    #[must_use]
     pub fn new(world: &World) -> CostChecker {
         let nodes = || world.running_nodes();
         let account = |node: &raft_core::Node<kv::Command>| {

@@ -67,7 +67,6 @@ pub const LINES: [Line; 6] = [
 
 impl Distance {
     /// Whether our median is close enough to the published one, both in milliseconds.
-    #[must_use]
     pub fn allows(self, ours: f64, published: f64) -> bool {
         match self {
             Distance::Percent(percent) => (ours - published).abs() <= published * percent / 100.0,
@@ -101,7 +100,6 @@ impl Line {
     /// # Panics
     ///
     /// If the setup of a trial fails, or if a property is violated. The message has the seed.
-    #[must_use]
     pub fn run(&self, trials: u64, threads: usize) -> Curve {
         let settings = Settings {
             timeout_us_max: self.timeout_us_max,

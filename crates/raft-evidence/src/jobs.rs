@@ -28,20 +28,17 @@ pub struct Total {
 pub const JOBS_MAX: usize = 256;
 
 /// The number of processors, within the limit.
-#[must_use]
 pub fn available() -> usize {
     std::thread::available_parallelism().map_or(1, |threads| threads.get().min(JOBS_MAX))
 }
 
 /// How many threads to use: never more than there are seeds.
-#[must_use]
 pub fn threads(seeds: u64, jobs: usize) -> usize {
     let seeds = usize::try_from(seeds).unwrap_or(usize::MAX);
     jobs.min(JOBS_MAX).min(seeds).max(1)
 }
 
 /// Runs seeds until one fails. Campaigns that are running then are finished.
-#[must_use]
 pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
     let count = seeds.end - seeds.start;
     let seeds = Mutex::new(seeds);

@@ -49,7 +49,6 @@ pub enum Outage {
 
 impl Outage {
     /// The outage as a clause of a sentence.
-    #[must_use]
     pub fn describe(self) -> &'static str {
         match self {
             Outage::NothingCommitted => "a majority was up and connected, but nothing was committed",
@@ -209,7 +208,6 @@ impl LivenessChecker {
     }
 
     /// Whether the cluster must be able to commit a write now.
-    #[must_use]
     pub fn expects_commits(&self) -> bool {
         self.guarantee != Guarantee::Nothing
     }
@@ -289,7 +287,6 @@ impl LivenessChecker {
     }
 
     /// How close any member has come to the bounds of [`CostChecker`].
-    #[must_use]
     pub fn highest_usages(&self) -> &Usages {
         &self.highest
     }

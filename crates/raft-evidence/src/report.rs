@@ -8,7 +8,6 @@ use crate::reproduce::{Counterexample, Goal};
 use crate::script::replay;
 
 /// The part of a link after the page's address. The page then shows this moment of the recording.
-#[must_use]
 pub fn link(recording: &Recording, moment: Moment) -> String {
     let (_, world) = replay(recording, moment);
     let code = Code::new(recording.clone(), world.moment(), world.trace_hash());
@@ -16,7 +15,6 @@ pub fn link(recording: &Recording, moment: Moment) -> String {
 }
 
 /// The full report: the cluster, the contradiction, the events that led to it, and a link.
-#[must_use]
 pub fn report(counterexample: &Counterexample) -> String {
     let (commands, seconds) = (
         counterexample.recording.commands.len(),
@@ -37,7 +35,6 @@ pub fn report(counterexample: &Counterexample) -> String {
 }
 
 /// The report on a shrunk failure. If the failure could not be reproduced, only a link to the whole history.
-#[must_use]
 pub fn of_failure(failure: &Failure, shrunk: Option<&Counterexample>) -> String {
     shrunk.map_or_else(
         || {

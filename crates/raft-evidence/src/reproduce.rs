@@ -27,7 +27,6 @@ pub enum Goal {
 
 impl Goal {
     /// The goal that reproduces a problem.
-    #[must_use]
     pub fn of(problem: &Problem) -> Goal {
         match problem {
             Problem::Violated(violation) => Goal::Violates(violation.property),
@@ -52,7 +51,6 @@ pub struct Counterexample {
 }
 
 /// The moment right before the last step that the world has started: the last one before a failed assertion.
-#[must_use]
 pub fn before_last_step(world: &World) -> Moment {
     Moment {
         step: world.steps().saturating_sub(1),
@@ -61,7 +59,6 @@ pub fn before_last_step(world: &World) -> Moment {
 }
 
 /// Plays a script until the problem occurs, or until a time.
-#[must_use]
 pub fn play(script: &Script, goal: Goal, until: Instant) -> Option<Counterexample> {
     play_observed(script, goal, until, &mut ())
 }

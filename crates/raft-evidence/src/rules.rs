@@ -55,7 +55,6 @@ pub struct SearchResult {
 
 impl SearchResult {
     /// The median of the seeds; `None` if more than half of the searches found nothing.
-    #[must_use]
     pub fn median(&self) -> Option<u64> {
         let mut seeds: Vec<u64> = self.seeds.iter().map(|seeds| seeds.unwrap_or(u64::MAX)).collect();
         seeds.sort_unstable();
@@ -65,7 +64,6 @@ impl SearchResult {
 
 impl RuleSearch {
     /// Runs several searches, and shrinks the shortest histories that they find.
-    #[must_use]
     pub fn run(&self) -> SearchResult {
         let mut result = SearchResult {
             seeds: Vec::new(),
@@ -122,7 +120,6 @@ impl RuleSearch {
     }
 
     /// The rules in force besides this one.
-    #[must_use]
     pub fn others(&self) -> Rules {
         let also_off = catalogue::ALSO_OFF.iter().filter(|(rule, _)| *rule == self.rule);
         also_off.fold(Rules::ALL, |rules, &(_, other)| rules.without(other))

@@ -16,7 +16,6 @@ pub struct Script {
 
 impl Script {
     /// The script of a recording.
-    #[must_use]
     pub fn of(recording: &Recording) -> Script {
         let commands = recording.commands.iter();
         Script {
@@ -41,7 +40,6 @@ impl Script {
 }
 
 /// Plays a whole script and continues until a time. Returns its recording and the final world.
-#[must_use]
 pub fn play_through(script: &Script, until: Instant) -> (Recording, World) {
     let mut world = World::new(script.config.clone(), script.seed);
     let mut recording = Recording::new(script.config.clone(), script.seed);
@@ -55,7 +53,6 @@ pub fn play_through(script: &Script, until: Instant) -> (Recording, World) {
 }
 
 /// Replays a recording up to a moment. Returns all events and the world.
-#[must_use]
 pub fn replay(recording: &Recording, moment: Moment) -> (Vec<Event>, World) {
     let mut events = Vec::new();
     let mut world = World::new(recording.config.clone(), recording.seed);

@@ -26,13 +26,11 @@ pub struct Shrinker {
 const BUDGET_US: u64 = 8_000_000_000;
 
 /// Shrinks a recording that has the problem at `at`. `None` if the problem does not occur again.
-#[must_use]
 pub fn shrink(recording: &Recording, goal: Goal, at: Instant) -> Option<Counterexample> {
     shrink_with(recording, goal, at, 20)
 }
 
 /// Like [`shrink`], but tries `seeds` other seeds with each smaller script.
-#[must_use]
 pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -> Option<Counterexample> {
     let script = Script::of(recording);
     let counterexample = play(&script, goal, at)?;

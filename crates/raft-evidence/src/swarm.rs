@@ -109,7 +109,6 @@ impl Swarm {
     pub const SAFETY_US: u64 = 30_000_000;
 
     /// Draws a random swarm.
-    #[must_use]
     pub fn draw(random: &mut Random) -> Swarm {
         // A cluster barely works with half of all fault kinds at once, so half of the swarms have fewer.
         let one_in = if coin(random) { 2 } else { 5 };
@@ -152,7 +151,6 @@ impl Swarm {
     }
 
     /// The weight of a fault; zero: it does not happen.
-    #[must_use]
     pub fn weight(&self, fault: Fault) -> u64 {
         let found = self.faults.iter().find(|(other, _)| *other == fault);
         found.map_or(0, |&(_, weight)| weight)

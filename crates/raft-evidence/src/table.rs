@@ -44,7 +44,6 @@ impl From<&SearchResult> for Row {
 }
 
 /// Writes the whole file.
-#[must_use]
 pub fn write(rows: &[Row]) -> String {
     let mut text = format!(
         "# What breaks without each rule\n\n\
@@ -123,7 +122,6 @@ fn pre_vote_row() -> String {
 }
 
 /// Five servers with a leader. Then server 4 reaches only server 2, and server 5 only server 3.
-#[must_use]
 pub fn partly_connected() -> Recording {
     let mut script = Script {
         config: Config::default(),
@@ -151,7 +149,6 @@ fn end_of_the_minute(recording: &Recording) -> Moment {
 }
 
 /// The number of elections in the minute after the links are cut.
-#[must_use]
 pub fn elections(recording: &Recording, pre_vote: bool) -> u64 {
     struct Counter(u64);
     impl Observer for Counter {

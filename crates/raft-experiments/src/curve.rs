@@ -14,7 +14,6 @@ impl Curve {
     /// # Panics
     ///
     /// If there are none, or they are not in ascending order.
-    #[must_use]
     pub fn new(points: Vec<(f64, f64)>) -> Curve {
         assert!(!points.is_empty(), "a curve without points says nothing");
         let rises = |pair: &[(f64, f64)]| pair[0].0 <= pair[1].0 && pair[0].1 < pair[1].1;
@@ -27,7 +26,6 @@ impl Curve {
     /// # Panics
     ///
     /// If there are none.
-    #[must_use]
     pub fn of_trials(trials: Vec<Option<u64>>) -> Curve {
         let count = trials.len() as f64;
         let in_ms = |us: Option<u64>| us.map_or(f64::INFINITY, |us| us as f64 / 1e3);
@@ -39,26 +37,22 @@ impl Curve {
     }
 
     /// The time that this share of the trials did not exceed, in milliseconds.
-    #[must_use]
     pub fn quantile(&self, share: f64) -> f64 {
         let position = self.points.partition_point(|&(_, reached)| reached < share);
         self.points[position.min(self.points.len() - 1)].0
     }
 
     /// The median, in milliseconds.
-    #[must_use]
     pub fn median(&self) -> f64 {
         self.quantile(0.5)
     }
 
     /// The longest time, in milliseconds.
-    #[must_use]
     pub fn longest(&self) -> f64 {
         self.quantile(1.0)
     }
 
     /// The mean, in milliseconds.
-    #[must_use]
     pub fn mean(&self) -> f64 {
         // Each point stands for all trials around it, because points of the published figure can be merged.
         let between = self.points.windows(2).map(|pair| (pair[0].1 + pair[1].1) / 2.0);
@@ -69,7 +63,6 @@ impl Curve {
     }
 
     /// The share of the trials that took longer.
-    #[must_use]
     pub fn share_over(&self, ms: f64) -> f64 {
         let over = self.points.partition_point(|&(time, _)| time <= ms);
         let before = over.checked_sub(1).map_or(0.0, |last| self.points[last].1);
@@ -108,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn a_point_stands_for_the_trials_around_it() {
+    fn a_point_represents_nearby_trials() {
         // Four trials. The figure has only one point for the two in the middle.
         let curve = Curve::new(vec![(1.0, 0.125), (2.0, 0.5), (5.0, 0.875)]);
         let expected = 1.0 * 0.3125 + 2.0 * 0.375 + 5.0 * 0.3125;

@@ -64,7 +64,6 @@ impl Trial {
     /// # Panics
     ///
     /// If the settings are outside their ranges.
-    #[must_use]
     pub fn new(settings: Settings, seed: u64, wait_us: u64) -> Trial {
         let cluster = setup::crash_leader(settings, seed);
         let crashed_at = cluster.world().now();
@@ -107,7 +106,6 @@ impl Trial {
     }
 
     /// The recording of the trial. It opens shortly before the crash.
-    #[must_use]
     pub fn code(&self) -> Code {
         self.cluster.code()
     }

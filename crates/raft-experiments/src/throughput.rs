@@ -55,7 +55,6 @@ impl Trial {
     /// # Panics
     ///
     /// If the settings are outside their ranges.
-    #[must_use]
     pub fn new(settings: Settings, loss_percent: u64, seed: u64) -> Trial {
         let mut cluster = Recorder::new(config(settings), seed);
         let is_warm = |world: &World| {
@@ -96,7 +95,6 @@ impl Trial {
     }
 
     /// The recording of the trial. It opens when the loss begins.
-    #[must_use]
     pub fn code(&self) -> Code {
         self.cluster.code()
     }

@@ -36,7 +36,7 @@ fn check_class(list: &str) -> Vec<CheckedLink> {
 }
 
 #[test]
-fn scenarios_are_unpacked_whoever_packed_them() {
+fn scenarios_unpack_from_any_writer() {
     for case in rows(&table("scenarios")) {
         let name = text(&case["name"]);
         assert_eq!(
@@ -137,7 +137,7 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
 }
 
 #[test]
-fn traces_are_read_from_links_whoever_wrote_them() {
+fn trace_links_open_from_any_writer() {
     let traces = table("traces");
     assert_eq!(traces["codeLengthMax"], raft_trace::link::LEN_MAX);
     let fresh = raft_trace::link::to("", text(&traces["text"]).as_bytes()).expect("it is short");

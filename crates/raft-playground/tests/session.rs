@@ -1233,7 +1233,7 @@ fn every_action_that_changes_the_recording_says_so() {
         Action::SetWritesPerSecond { writes: 10 },
         Action::SetSnapshotEvery { entries: 10 },
     ] {
-        assert!(action.begins_anew() && action.changes_cluster(), "{action:?}");
+        assert!(action.replaces_cluster() && action.changes_cluster(), "{action:?}");
         assert!(is_recorded(&action), "{action:?}");
     }
     for action in [
@@ -1244,7 +1244,7 @@ fn every_action_that_changes_the_recording_says_so() {
         Action::TakeFirstStep(0),
         Action::Do(Command::TimeOut { server: NodeId(server) }),
     ] {
-        assert!(!action.begins_anew() && action.changes_cluster(), "{action:?}");
+        assert!(!action.replaces_cluster() && action.changes_cluster(), "{action:?}");
         assert!(is_recorded(&action), "{action:?}");
     }
     for action in [

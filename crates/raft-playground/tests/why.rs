@@ -197,7 +197,7 @@ fn a_write_reports_waiting_and_pauses_at_a_retry() {
 }
 
 #[test]
-fn a_write_to_a_new_leader_comes_to_its_end() {
+fn a_write_to_a_new_leader_completes() {
     for seed in 0..8 {
         let mut session = Session::new(seed);
         let mut limit = Limit::default();

@@ -124,7 +124,6 @@ impl Allowed {
     }
 
     /// The permit for a tool, if there is one.
-    #[must_use]
     pub fn permit(&self, tool: Tool) -> Option<Permit> {
         let named = self.permits.iter().find(|permit| permit.tool == tool).cloned();
         let is_included = self.is_everything && !BEYOND_EVERYTHING.contains(&tool);
@@ -219,7 +218,6 @@ impl Permit {
 
 impl Tool {
     /// The tool that a command uses.
-    #[must_use]
     pub fn of(command: &Command) -> Tool {
         match command {
             Command::Crash { .. } | Command::CrashWhileWriting { .. } | Command::FailWrite { .. } => Tool::Crash,

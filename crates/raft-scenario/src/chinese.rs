@@ -6,7 +6,6 @@
 /// The message of a [`ParseError`](crate::ParseError), of a [`Failure`](crate::Failure) or of
 /// [`decode`](crate::decode), in Chinese. Quotations from the script, and parts that the catalogue lacks, are left
 /// unchanged.
-#[must_use]
 pub fn in_chinese(message: &str) -> String {
     translate(message, DEPTH_MAX)
 }

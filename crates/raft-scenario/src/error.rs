@@ -93,7 +93,6 @@ impl ParseError {
     }
 
     /// Adds a hint on how to fix the error.
-    #[must_use]
     pub(crate) fn with_hint(self, hint: impl Into<String>) -> ParseError {
         ParseError {
             hint: Some(hint.into()),

@@ -18,7 +18,6 @@ pub(crate) struct Context<'a> {
 
 impl Condition {
     /// Whether the condition holds in a cluster whose past is unknown: no event counts as having happened.
-    #[must_use]
     pub fn holds_in(&self, world: &World) -> bool {
         self.holds(Context {
             world,

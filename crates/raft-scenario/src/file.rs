@@ -68,7 +68,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String>
     if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
         let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
         return Err(format!(
-            "line {line}: the file is damaged: a zero byte is no text; write the line anew"
+            "line {line}: the file is damaged: a zero byte is no text; retype the line"
         ));
     }
     if let Some(saved) = decode(UTF_8, false) {

@@ -42,7 +42,6 @@ impl Included {
     /// # Panics
     ///
     /// Never: a test parses all of them.
-    #[must_use]
     pub fn scenario(&self) -> Scenario {
         match Scenario::parse(self.source) {
             Ok(scenario) => scenario,
@@ -57,7 +56,6 @@ pub fn all() -> impl Iterator<Item = &'static Included> {
 }
 
 /// The scenario with this name.
-#[must_use]
 pub fn named(name: &str) -> Option<&'static Included> {
     all().find(|included| included.name == name)
 }

@@ -40,7 +40,6 @@ pub enum Verdict {
 
 impl Judge {
     /// For a task that begins at a moment of a recording.
-    #[must_use]
     pub fn new(task: &Task, recording: &Recording, begin: Moment) -> Judge {
         let mut start = recording.clone();
         start.commands.retain(|(moment, _)| moment.step < begin.step);
@@ -53,13 +52,11 @@ impl Judge {
     }
 
     /// The history until the task begins.
-    #[must_use]
     pub fn start(&self) -> &Recording {
         &self.start
     }
 
     /// What the task allows; `None` if there are no limits.
-    #[must_use]
     pub fn allowed(&self) -> Option<&Allowed> {
         self.allowed.as_ref()
     }
@@ -82,13 +79,11 @@ impl Judge {
 
     /// For each goal, how much of it is met at the moment of the last verdict, in percent. Only a goal that has to last
     /// can be between 0 and 100.
-    #[must_use]
     pub fn percents(&self, at: Moment) -> Vec<u8> {
         self.progress.percents(at.at)
     }
 
     /// Why these commands would not be allowed at a moment of a recording.
-    #[must_use]
     pub fn objection(&self, recording: &Recording, now: Moment, commands: &[Command]) -> Option<Objection> {
         let mut all = before(self.own_commands(recording)?, now).to_vec();
         let moments = (now.step..).map(|step| Moment { step, ..now });

@@ -234,7 +234,6 @@ pub enum Action {
 
 impl Scenario {
     /// The properties that the script expects to be violated, or has as its goal, in the order in which it says so.
-    #[must_use]
     pub fn violates(&self) -> Vec<Property> {
         fn violated(condition: &Condition) -> Vec<Property> {
             match condition {
@@ -253,7 +252,6 @@ impl Scenario {
     }
 
     /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.
-    #[must_use]
     pub fn with_all_rules(mut self) -> Scenario {
         self.config.raft.rules = Rules::ALL;
         let steps = self.script.iter_mut();

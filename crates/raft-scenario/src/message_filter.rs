@@ -185,7 +185,6 @@ impl MessageFilter {
     }
 
     /// Whether it selects this message.
-    #[must_use]
     pub fn matches(&self, in_flight: &InFlight, world: &World) -> bool {
         let packet = &in_flight.packet;
         let (from, to) = ends(packet);

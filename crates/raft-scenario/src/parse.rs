@@ -116,7 +116,6 @@ impl Scenario {
     }
 
     /// Whether a text is meant to be a scenario, perhaps with mistakes: one of its lines is a title or a step.
-    #[must_use]
     pub fn is_meant(text: &str) -> bool {
         lines(text).any(|written| {
             let source = SourceLine::new(1, written);

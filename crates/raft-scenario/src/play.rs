@@ -168,7 +168,6 @@ impl Scenario {
     /// # Panics
     ///
     /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
-    #[must_use]
     pub fn play(&self) -> Play {
         let mut playing = Playing::new(self, true);
         while playing.advance() {}
@@ -180,7 +179,6 @@ impl Scenario {
     /// # Panics
     ///
     /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
-    #[must_use]
     pub fn begin(&self) -> Playing {
         Playing::new(self, false)
     }
@@ -248,7 +246,6 @@ impl Playing {
     }
 
     /// How far the script has been played; `None` once it has ended.
-    #[must_use]
     pub fn progress(&self) -> Option<PlayProgress> {
         let now = self.runner.world.now();
         let step = self.script.front()?;
@@ -260,19 +257,16 @@ impl Playing {
     }
 
     /// When the most recent step began. If the script was stopped, this is before it exceeded the limit.
-    #[must_use]
     pub fn begun_at(&self) -> Moment {
         self.begun_at
     }
 
     /// The script's cost so far: simulation steps plus examined events and conditions. It is the same on every machine.
-    #[must_use]
     pub fn work(&self) -> u64 {
         self.runner.steps + self.runner.tally.work()
     }
 
     /// The result of the part of the script that has been played.
-    #[must_use]
     pub fn finish(self) -> Play {
         let mut runner = self.runner;
         if self.script.is_empty() {

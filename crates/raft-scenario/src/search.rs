@@ -40,7 +40,6 @@ pub struct Solution {
 
 impl Solution {
     /// Its code, for a link.
-    #[must_use]
     pub fn code(&self) -> String {
         let mut timeline = Timeline::replay(self.recording.clone());
         timeline.seek(self.at);
@@ -51,7 +50,6 @@ impl Solution {
 impl Scenario {
     /// Makes a deterministic series of attempts at this puzzle. Returns `None` if the scenario is not a puzzle, or its
     /// script fails.
-    #[must_use]
     pub fn search(&self, attempts: u64) -> Option<Findings> {
         let (puzzle, play) = (self.puzzle.as_ref()?, self.play());
         let first = play.stops.first().filter(|_| play.failures.is_empty())?;

@@ -140,7 +140,6 @@ impl ServerSelector {
     }
 
     /// The numbers of these servers. Some may not exist.
-    #[must_use]
     pub fn ids(&self, world: &World) -> Vec<NodeId> {
         let leader = world.leader();
         let follows = |server: &&Server| {

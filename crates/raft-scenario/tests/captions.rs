@@ -111,7 +111,7 @@ fn check(source: &str) -> (usize, Vec<String>) {
 }
 
 #[test]
-fn each_caption_is_true_where_it_stands() {
+fn each_caption_is_true_at_its_moment() {
     let (mut claims, mut wrong) = (0, Vec::new());
     // In the tour the reader acts between the captions.
     for example in all().filter(|it| it.name != "tour") {

@@ -256,7 +256,7 @@ fn goals_must_last_and_follow_in_order() {
 }
 
 #[test]
-fn the_author_is_told_what_is_wrong_with_a_puzzle() {
+fn puzzle_errors_name_the_mistake() {
     let right = named("next-in-line").unwrap().source;
     for (written, instead, expected) in [
         ("moves: 1", "moves: 2", "another number of moves; write \"moves: 1\""),

@@ -360,7 +360,7 @@ fn other_file_formats_get_a_hint() {
         ),
         (
             b"title: t\nat 0 \0ms: crash S1",
-            "line 2: the file is damaged: a zero byte is no text; write the line anew",
+            "line 2: the file is damaged: a zero byte is no text; retype the line",
         ),
         (
             b" \r\n",

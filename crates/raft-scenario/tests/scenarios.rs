@@ -102,7 +102,7 @@ fn every_rule_has_its_scenario() {
 
 /// A user's file can be in one language, but these must be in both.
 #[test]
-fn every_scenario_is_told_in_both_languages() {
+fn every_scenario_has_both_languages() {
     for included in all() {
         let Scenario { title, text, .. } = included.scenario();
         assert!(title.en != title.zh && text.en != text.zh, "{}", included.name);

@@ -24,7 +24,7 @@ fn replay(code: &Code) -> TraceHash {
 #[test]
 fn same_bits_everywhere() {
     if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-        return write_anew();
+        return write_golden_file();
     }
     assert_eq!(GOLDEN.lines().count(), RECORDINGS as usize);
     for line in GOLDEN.lines().chain(VIOLATIONS.lines()) {
@@ -33,12 +33,12 @@ fn same_bits_everywhere() {
         assert_eq!(
             replay(&code).to_string(),
             hash,
-            "histories are not what they were; if that is meant, write same_bits.txt anew: {line}"
+            "histories are not what they were; if that is meant, write same_bits.txt again: {line}"
         );
     }
 }
 
-fn write_anew() {
+fn write_golden_file() {
     let line = |recording: Recording, moment, hash| {
         let code = Code::new(recording, moment, hash);
         format!("{hash} {}\n", code.encode())

@@ -273,7 +273,7 @@ fn every_event_can_be_gone_to_and_asked_for() {
 }
 
 #[test]
-fn an_event_that_has_not_been_reached_is_not_told() {
+fn future_events_are_not_narrated() {
     let mut timeline = Timeline::new(Config::default(), 3);
     for us in (0..SECOND).step_by(1_001) {
         timeline.advance_to(Instant(us));

@@ -182,7 +182,7 @@ fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Ve
 }
 
 /// The records at which a server that has run before starts in a lower term. A trace without starts still shows that a
-/// clock begins anew, or that a server is in term 0 again.
+/// clock starts over, or that a server is in term 0 again.
 fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
     let servers = statements.servers.len();

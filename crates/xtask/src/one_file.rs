@@ -45,11 +45,6 @@ fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
         *script = String::from_utf8_lossy(script).replace(PAGE, address).into_bytes();
     }
     parts.extend(packed_programs(page));
-    // The sources in `web/one-file/` know no hashes.
-    let plain = parts
-        .iter()
-        .map(|(name, script)| (files::without_hash(name), script.clone()));
-    parts.extend(plain.collect::<Files>());
     parts.extend(files::read(&process::root().join("web/one-file"))?);
     files::write(&folder, &parts)?;
     let mut esbuild = process::script("esbuild");

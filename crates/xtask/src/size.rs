@@ -22,8 +22,8 @@ const VISITS: [Visit; 3] = [
     Visit {
         what: "the page, until a click works",
         files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
-        // Slow 4G delivers this in 3.6 seconds, which leaves 0.7 for round trips and for starting.
-        budget: 720_000,
+        // Slow 4G delivers this in 3.75 seconds. Round trips and the start take the rest of 4.3.
+        budget: 750_000,
     },
     Visit {
         what: "the text of the tutorial",

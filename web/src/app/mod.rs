@@ -353,7 +353,12 @@ impl App {
                     AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
                 }
             }
-            Msg::TextsArrived(true) => self.change_language(ctx),
+            Msg::TextsArrived(true) => {
+                if *self.problems == [problems::language_not_loaded()] {
+                    self.problems = Rc::new([]);
+                }
+                self.change_language(ctx);
+            }
             Msg::TextsArrived(false) => {
                 self.appearance.next_lang = None;
                 self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
@@ -399,7 +404,7 @@ impl App {
 
     /// Applies an action. The script calls this between messages.
     pub(crate) fn act(&self, action: Action) {
-        if action.begins_anew() {
+        if action.replaces_cluster() {
             self.reset_playback();
         }
         self.player().update(action);

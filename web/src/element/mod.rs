@@ -25,7 +25,6 @@ thread_local! {
 
 /// The language of an element with these attributes. Its texts have to be installed before the element is created.
 #[wasm_bindgen(js_name = languageOf)]
-#[must_use]
 pub fn language_of(attributes: &JsValue) -> String {
     Attributes(attributes).language().file_tag().to_owned()
 }
@@ -40,7 +39,6 @@ pub fn install_texts(tag: &str, table: &str) {
 
 /// The texts of the panel shown after a panic. The script must fetch them in advance, while the program still runs.
 #[wasm_bindgen(js_name = stoppedWords)]
-#[must_use]
 pub fn stopped_words(tag: &str) -> Vec<String> {
     let lang = Lang::from_tag(tag).unwrap_or_default();
     [problems::stopped(), problems::stopped_help(), problems::reload()]
@@ -73,7 +71,6 @@ pub struct Playground {
 impl Playground {
     /// Creates an empty mount point.
     #[wasm_bindgen(constructor)]
-    #[must_use]
     pub fn new(root: Element) -> Playground {
         Playground {
             mount_point: Renderer::<MountPoint>::with_root(root.clone()).render(),
@@ -195,14 +192,12 @@ impl Playground {
     }
 
     /// The current state as a plain object.
-    #[must_use]
     pub fn snapshot(&self) -> JsValue {
         self.with_app(snapshot).unwrap_or(JsValue::NULL)
     }
 
     /// What moves in the ring, as shapes of SVG.
     #[wasm_bindgen(js_name = stillMotion)]
-    #[must_use]
     pub fn still_motion(&self) -> Option<Element> {
         self.with_app(App::still_motion).flatten()
     }
@@ -220,7 +215,6 @@ impl Playground {
 
     /// A code for the current state: a playground that opens it shows exactly the same.
     #[wasm_bindgen(js_name = getState)]
-    #[must_use]
     pub fn state(&self) -> Option<String> {
         self.with_app(|app| app.read(|session, _, _| session.code()))
     }

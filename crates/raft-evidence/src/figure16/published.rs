@@ -14,7 +14,6 @@ pub const ATTRIBUTION: &str =
 /// # Panics
 ///
 /// If there is none.
-#[must_use]
 pub fn published(line: &Line) -> Curve {
     let name = line.to_string().replace('–', "-");
     let rows = PUBLISHED_CSV.lines().filter(|row| !row.starts_with('#')).skip(1);

@@ -22,14 +22,12 @@ pub struct Row {
 }
 
 impl Row {
-    #[must_use]
     pub fn new(line: Line, ours: Curve) -> Row {
         let published = published(&line);
         Row { line, ours, published }
     }
 
     /// Whether the medians are close enough.
-    #[must_use]
     pub fn is_near(&self) -> bool {
         self.line.distance.allows(self.ours.median(), self.published.median())
     }
@@ -64,7 +62,6 @@ fn ms(ms: f64) -> String {
 }
 
 /// Compares what the dissertation says about its curves with ours. `rows` has the order of [`LINES`].
-#[must_use]
 pub fn summary(rows: &[Row; LINES.len()]) -> String {
     let [none, _, five_ms, _, fifty_ms, _] = rows;
     format!(

@@ -49,7 +49,6 @@ pub enum Request {
 
 impl Bound {
     /// Three servers, without any timeouts, crashes or requests.
-    #[must_use]
     pub fn new(name: &'static str, election_style: ElectionStyle) -> Bound {
         Bound {
             name,
@@ -69,7 +68,6 @@ impl Bound {
         }
     }
 
-    #[must_use]
     pub fn with_rules(&self, rules: Rules) -> Bound {
         let mut bound = self.clone();
         bound.settings.rules = rules;

@@ -15,7 +15,6 @@ pub struct NeededRule {
 }
 
 impl NeededRule {
-    #[must_use]
     pub fn without_rule(&self) -> Bound {
         self.bound.with_rules(Rules::ALL.without(self.rule))
     }
@@ -27,7 +26,6 @@ const LEADER_COMPLETENESS: &str = "Leader Completeness";
 const LINEARIZABLE_READS: &str = "Linearizable reads";
 
 /// The bounds that are explored with all rules on.
-#[must_use]
 pub fn bounds() -> Vec<Bound> {
     let of_either_style = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| {
         let bound = |name| Bound::new(name, style);
@@ -110,7 +108,6 @@ pub fn bounds() -> Vec<Bound> {
 }
 
 /// Small bounds for the tests.
-#[must_use]
 pub fn small_bounds() -> Vec<Bound> {
     let of_either_style = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| {
         let bound = |name| Bound::new(name, style);
@@ -137,7 +134,6 @@ pub fn small_bounds() -> Vec<Bound> {
 }
 
 /// The rules that are shown to be necessary, in the order of [`Rule::ALL`].
-#[must_use]
 pub fn needed_rules() -> Vec<NeededRule> {
     let needed = |rule, breaks, bound| NeededRule { rule, breaks, bound };
     let no_ops = |terms: &[u64]| terms.iter().map(|&term| entry(term, Payload::NoOp)).collect::<Vec<_>>();

@@ -59,7 +59,6 @@ pub(super) struct Coverage {
 
 impl Cluster {
     /// A cluster before its start.
-    #[must_use]
     pub fn new(bound: Bound) -> Cluster {
         Cluster {
             // Without this rule an old reply can still have an effect.

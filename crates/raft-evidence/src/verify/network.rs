@@ -38,7 +38,6 @@ enum Kind {
 
 impl Envelope {
     /// The receiver.
-    #[must_use]
     pub fn to(self) -> NodeId {
         NodeId(self.to.into())
     }

@@ -10,7 +10,6 @@ use super::run::{Explored, Outcome, Search, run};
 
 /// Runs everything. Returns whether all results are as expected: no violation with all rules on, all examples seen, and
 /// a violation without each rule.
-#[must_use]
 pub fn verify() -> bool {
     let started = Clock::now();
     let (bounds, needed_rules) = (bounds(), needed_rules());

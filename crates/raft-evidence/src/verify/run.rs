@@ -25,7 +25,6 @@ pub struct Outcome {
 
 impl Outcome {
     /// Whether no property is violated and all examples were seen.
-    #[must_use]
     pub fn holds(&self) -> bool {
         self.violated.is_empty() && self.missed.is_empty()
     }

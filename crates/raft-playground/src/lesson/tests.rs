@@ -218,7 +218,7 @@ fn remote_visits_every_caption_both_ways() {
 }
 
 #[test]
-fn a_moment_lasts_until_its_example_ends_or_comes_to_the_next() {
+fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let (rule, last) = (rule(), rule().stops.len());
     let places = [
         recording(1),

@@ -167,7 +167,7 @@ impl Session {
         {
             attempt.refusal = None;
         }
-        if self.stop_condition.is_goal() && (action.changes_cluster() || action.begins_anew()) {
+        if self.stop_condition.is_goal() && (action.changes_cluster() || action.replaces_cluster()) {
             self.stop_condition = StopCondition::Over(Wait::Interrupted);
         }
     }

@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_that_becomes_too_much_ends_before_that() {
+    fn a_script_stops_at_its_limits() {
         let flood =
             "title: t\nservers: 9\nlatency: 3600 s\nelection timeout: 2 to 4 ms\nheartbeat: 1 ms\nat 5 ms\nat 10 s";
         let played = play(flood, Lang::En);
