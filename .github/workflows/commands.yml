@@ -30,7 +30,8 @@ jobs:
               cargo xtask build --quick
               cargo xtask size
               cargo xtask screenshots
-              cargo xtask package
+              cargo xtask site
+              cargo xtask package --no-build
               npm pack ./target/npm
           - name: serve
             run: |

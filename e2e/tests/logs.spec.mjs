@@ -21,6 +21,9 @@ async function openLong(page, us) {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.call('seek', us);
   await expect(playground.clock()).toHaveText(`${us / 1_000_000}.000 s`);
+  // After a seek the logs are drawn later than the clock.
+  const { servers } = await playground.snapshot();
+  await expect(lastHead(playground)).toHaveText(String(Math.max(...servers.map(({ log }) => log.length)) + 1));
   await expect(lastHead(playground)).toBeInViewport();
   return playground;
 }

@@ -118,7 +118,7 @@ impl Frames {
             }
             (true, state) => self.0.state.set(state),
             (false, LoopState::Requested(id)) => {
-                drop(web_sys::window().map(|window| window.cancel_animation_frame(id)))
+                drop(web_sys::window().map(|window| window.cancel_animation_frame(id)));
             }
             (false, _) => {}
         }
