@@ -235,6 +235,7 @@ slowly('the focus stays with its entry when arrow keys leave the end, and no sta
     });
   const last = Number(await focused());
   const goTo = async (key, index) => {
+    await expect(playground.row(2).locator(`[data-index="${index}"] .entry`)).toBeAttached();
     await page.keyboard.press(key);
     await expect.poll(focused).toBe(String(index));
     // A picture later the table may have drawn others.

@@ -274,17 +274,16 @@ impl FocusedEntry {
 fn scroll_focus_into_view(root: &Element) {
     // Only for the keyboard: an entry that is clicked has to stay under the pointer.
     let entry = dom::focused(root).filter(|focused| focused.matches(".entry:focus-visible").unwrap_or(false));
-    let Some((entry, scroller)) =
-        entry.and_then(|entry| Some((entry.closest("td").ok()??, entry.closest(".scroller").ok()??)))
-    else {
+    let Some((index, scroller)) = entry.as_ref().and_then(index_of).zip(dom::find(root, SCROLLER)) else {
         return;
     };
-    let edge = |selector| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
-    let (Some(head), Some(state)) = (edge(".corner"), edge("th.state")) else {
+    let edge = |selector: &str| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
+    // The head of the column, not the entry: Yew renders the heads first, and until the rows follow they are out of place.
+    let column = edge(&format!("th[data-column='{index}']"));
+    let (Some(head), Some(column), Some(state)) = (edge(".corner"), column, edge("th.state")) else {
         return;
     };
-    let entry = entry.get_bounding_client_rect();
-    let (before, beyond) = (head.right() - entry.left(), entry.right() - state.left());
+    let (before, beyond) = (head.right() - column.left(), column.right() - state.left());
     let by = if beyond > 0.0 { beyond } else { -before.max(0.0) };
     scroller.set_scroll_left(scroller.scroll_left() + by as i32);
 }

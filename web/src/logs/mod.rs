@@ -83,7 +83,7 @@ pub(crate) fn view(props: &Props) -> Html {
                         <tr>
                             <th class="corner"><span>{ controls::logs().text(ui.lang) }</span><small aria-hidden="true">{ controls::term_key().text(ui.lang) }</small></th>
                             { left_out(columns.before) }
-                            <>{ for (columns.from..=columns.to).map(|index| html! { <th key={columns.keys.key(index)} class="index" scope="col">{ index }</th> }) }</>
+                            <>{ for (columns.from..=columns.to).map(|index| html! { <th key={columns.keys.key(index)} class="index" scope="col" data-column={index.to_string()}>{ index }</th> }) }</>
                             { left_out(columns.after) }
                             <td class="filler"></td>
                             <th class="state" scope="col">{ logs::state().text(ui.lang) }</th>
