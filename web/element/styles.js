@@ -50,7 +50,7 @@ export const FRAME = `
     position: relative; z-index: 1; margin: 0 0 12px; padding: 12px 16px; border: 1px solid #b0201a; border-radius: 10px;
     background: Canvas; color: CanvasText; font: 15px/1.5 system-ui, sans-serif; overflow-wrap: anywhere;
   }
-  :host([full-page]) > slot::slotted(.loading) { display: none }
+  :host([full-page]) > slot::slotted(.loading) { display: none !important }
   .failure p { margin: 0 }
   .failure button {
     margin-top: 8px; padding: 4px 12px; border: 1px solid; border-radius: 6px;
