@@ -46,7 +46,7 @@ pub(crate) fn trunk(command: &str, is_release: bool) -> Result<Command, String> 
         say::step("building the page, optimised: about 4 minutes at first, 3 minutes later");
         trunk.arg("--release");
     } else {
-        say::step("building the page, not optimised: about 2 minutes at first, 20 seconds later");
+        say::step("building the page, not optimised: about 3 minutes at first, 20 seconds later");
     }
     // Trunk and the tools that it calls are found on this path.
     trunk.env("PATH", tools::path());

@@ -70,7 +70,7 @@ pub(crate) const CLIPPY: Tool = Tool {
 pub(crate) const TRUNK: Tool = Tool {
     name: "Trunk 0.21.14",
     purpose: "builds and serves the page",
-    takes: "about 4 minutes, once per machine",
+    takes: "about 3 minutes, once per machine",
     source: Source::Program(Program {
         package: "trunk",
         version: "0.21.14",
