@@ -32,7 +32,7 @@ crate::macros::texts! {
     answered(server, client) = "S{server} answered client {client}", "S{server} 响应客户端 {client}";
     answer_lost(server, client) = "The answer of S{server} to client {client} was lost", "S{server} 给客户端 {client} 的响应丢失";
     answer_arrived(client, from) = "Client {client} received the answer of S{from}", "客户端 {client} 收到 S{from} 的响应";
-    client_rejected(client, from) = "Client {client} was rejected by S{from}", "客户端 {client} 被 S{from} 拒绝";
+    client_rejected(client, from) = "S{from} told client {client} to try again", "S{from} 让客户端 {client} 重试";
     client_timed_out(client) = "Client {client} got no answer in time", "客户端 {client} 等待超时";
     sent(server, to) = "S{server} sent a message to S{to}", "S{server} 向 S{to} 发送消息";
     arrived(server, from) = "S{server} received a message from S{from}", "S{server} 收到 S{from} 的消息";

@@ -270,7 +270,13 @@ crate::macros::texts! {
     /// Explains a redirected client.
     leader_named(from, leader) = "S{from} named S{leader} as the leader.", "S{from} 说 Leader 是 S{leader}。";
     /// Explains a client that waits.
-    no_leader_named(from) = "S{from} rejected the request and could not name a leader.", "S{from} 拒绝了请求，也不知道谁是 Leader。";
+    no_leader_named(from) = "S{from} could not complete the request, and named no other leader.", "S{from} 无法完成请求，也没有告知别的 Leader。";
+    /// Explains why a former leader does not say that a write has failed.
+    may_still_commit = "It stepped down before the write was committed. The next leader may still commit it, so the client retries with the same number.",
+        "写入还没提交，它就退位了。下一任 Leader 仍可能提交这条写入，所以客户端沿用原来的请求编号重试。";
+    /// Explains why a leader sends its log again.
+    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost its disk. It has forgotten its votes too, and should have returned under a new ID.",
+        "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。它也忘了自己投过的票，本应换一个新编号重新加入。";
     /// Explains a client that tries again.
     no_answer_in_time = "No answer arrived in time. The request keeps its number, so that it is carried out only once.",
         "没有及时收到响应。请求的编号不变，因此不会重复执行。";

@@ -94,7 +94,7 @@ crate::macros::texts! {
     legend_vote_missing = "nothing in flight", "没有在途消息";
     legend_request = "client request", "客户端请求";
     legend_answer = "answer to a client", "响应客户端";
-    legend_request_rejected = "request rejected", "拒绝客户端请求";
+    legend_request_rejected = "client must try again", "让客户端重试";
     legend_pre_vote = "PreVote request", "预投票请求";
     legend_pre_vote_granted = "would vote", "预投票同意";
     legend_pre_vote_denied = "would not vote", "预投票拒绝";

@@ -47,6 +47,8 @@ crate::macros::texts! {
     rejected_entries(server, from) = "S{server} rejected AppendEntries from S{from}", "S{server} 拒绝 S{from} 的复制请求";
     went_back(server, to, next_index) = "S{server} set nextIndex for S{to} to {next_index}",
         "S{server} 回退到条目 {next_index}，重新向 S{to} 复制";
+    reset_match_index(server, follower) = "S{server} reset matchIndex for S{follower} and sent its log again",
+        "S{server} 将 S{follower} 的 matchIndex 清零，重新复制日志";
     committed(server, entries: Arg) = "S{server} committed {entries}", "S{server} 提交{entries}";
     held_commit(server, index) = "S{server} did not commit entry {index} yet", "S{server} 暂不提交条目 {index}";
     applied(server, entries: Arg) = "S{server} applied {entries}", "S{server} 应用{entries}";
@@ -80,6 +82,8 @@ crate::macros::texts! {
     value(key: &str, value: &str) = "{key} = {value}", "{key} = {value}";
     no_value(key: &str) = "{key} does not exist", "{key} 不存在";
     rejected_write(server, label: &str) = "S{server} rejected the write {label}", "S{server} 拒绝写入 {label}";
+    outcome_unknown(server, client) = "S{server} answered client {client}: outcome unknown, try again",
+        "S{server} 答复客户端 {client}：结果未知，请重试";
     rejected_read(server) = "S{server} rejected a read", "S{server} 拒绝读请求";
     rejected_request(server) = "S{server} rejected the request", "S{server} 拒绝这个请求";
     /// An administrator's request.

@@ -41,8 +41,9 @@
 //! 5. **Accept writes** with [`Input::Propose`]. The same call returns `Proposed` or `Refused`. A follower refuses writes
 //!    and names the leader; the text of a [`Refusal`] can be shown to the client. `Proposed` gives the index and the term
 //!    of the entry. The write is committed when an entry of that term is applied at that index, and lost if an entry of
-//!    another term is. If a snapshot is restored beyond that index, it may be either. A client that gets no answer
-//!    repeats its write. The state machine keeps [`session::Sessions`] so that it applies no write twice.
+//!    another term is. If a snapshot is restored beyond that index, it may be either. When the node stops
+//!    [leading](Node::leader_state), tell the clients that are still waiting that the outcome is unknown, never that the write
+//!    has failed: the next leader may commit it. They repeat their writes, as after a timeout. The state machine keeps [`session::Sessions`] so that it applies no write twice.
 //! 6. **Accept reads** with [`Input::Read`]. When `ReadReady` comes, carry out all effects before it, then read the state
 //!    machine. [`ReadMode`] says how fresh the result is and what it costs.
 //! 7. **Compact the log** from time to time: write a snapshot of the state machine, with its
@@ -57,7 +58,8 @@
 //!    no leader for an election timeout. A successful transfer has no effect of its own: [`Node::leader`] names the new
 //!    leader.
 //! 10. **After a crash**, start again at 1. Writes that were not durable are lost. A server that has lost its disk must
-//!     return as a new member with a new [`NodeId`], because it has forgotten its votes and what it acknowledged.
+//!     return as a new member with a new [`NodeId`], because it has forgotten its votes and what it acknowledged. Under
+//!     its old ID it would get the log again, but it could help to elect a leader that lacks committed entries.
 //!
 //! # Three servers
 //!
@@ -135,7 +137,8 @@
 //! - **With CheckQuorum alone**, servers that hear from a leader ignore such a candidate. When it hears from the leader again,
 //!   its higher term deposes that leader once.
 //! - **With both**, there is a leader that commits wherever a majority of the voters is up and connected in both
-//!   directions.
+//!   directions, unless a disk has stalled: a leader whose majority includes such a server stays, and commits nothing
+//!   until the host stops that server.
 //!
 //! A removed server does not disturb the others. The leader tells it of its removal, and it starts no more elections. If
 //! the leader cannot reach it before its election timer expires, every member that knows that the removal is committed

@@ -1,14 +1,19 @@
 //! One server of a Raft cluster as a deterministic state machine.
 //!
 //! This file holds the state of the paper's figure 2 and dispatches each input, message and timeout to its handler.
-//! `election`, `voting` and `check_quorum` elect and depose leaders; `replication` is the leader's side of log
-//! replication, with its messages in `replicator` and its flow control in `window`, and `follower` the follower's; `reads`,
-//! `membership`, `snapshots` and `transfer` each add one capability. `persistence` issues writes, `timers` holds the
-//! election timer, and `status` what can be read from outside.
+//!
+//! - Elections: `election` is the candidate's side, `voting` the voter's, and `timers` has the election timer.
+//! - The log: `replication` is the leader's side, with its messages in `replicator`, and `follower` the follower's.
+//!   `persistence` issues writes.
+//! - One capability each: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
+//! - Beyond the paper: `backpressure`, `window` and `lost_entries`, with their state in `tracking`.
+//! - `status` has what can be read from outside.
 
+mod backpressure;
 mod check_quorum;
 mod election;
 mod follower;
+mod lost_entries;
 mod membership;
 pub(crate) mod missing_rules;
 mod persistence;
@@ -18,6 +23,7 @@ mod replicator;
 mod snapshots;
 mod status;
 mod timers;
+mod tracking;
 mod transfer;
 mod voting;
 mod window;
@@ -29,9 +35,8 @@ use alloc::vec::Vec;
 use crate::durability::Durability;
 use crate::role::{Candidate, Follower, Leader, PreCandidate, Role};
 use crate::{
-    Body, ByNode, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, Instant, Log, Message,
-    NodeId, Payload, Random, Reason, Round, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer,
-    Write,
+    Body, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, Instant, Log, Message, NodeId,
+    Payload, Random, Reason, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer, Write,
 };
 
 /// One server of a cluster.
@@ -61,15 +66,8 @@ pub struct Node<C> {
     had_unwritten_vote: bool,
     /// The removal of this server, if it knows of it from another server only.
     reported_removal: Option<membership::ReportedRemoval>,
-    /// Leader: the first round of each server that has joined in this term. Answers to earlier rounds are from an
-    /// earlier membership, and the server may have lost its disk since.
-    joined: ByNode<Round>,
-    /// The index that each removed server must have before a leader stops sending to it.
-    leaving: ByNode<Index>,
-    /// Leader: the round in which it last sent a follower a chunk of a snapshot.
-    chunk_rounds: ByNode<Round>,
-    /// Leader: the followers to which it sends fewer messages at once, because they arrive out of order.
-    narrow_windows: ByNode<window::Window>,
+    /// What a leader remembers besides the state in its role.
+    tracking: tracking::LeaderTracking,
     /// A snapshot of which the leader has sent the first chunks.
     incoming_snapshot: Option<snapshots::IncomingSnapshot>,
     /// Which writes are durable.
@@ -113,10 +111,7 @@ impl<C: Command> Node<C> {
             has_just_started: true,
             had_unwritten_vote: false,
             reported_removal: None,
-            joined: ByNode::new(),
-            leaving: ByNode::new(),
-            chunk_rounds: ByNode::new(),
-            narrow_windows: ByNode::new(),
+            tracking: tracking::LeaderTracking::default(),
             incoming_snapshot: None,
             pending_write: Write::default(),
         }
@@ -349,7 +344,7 @@ impl<C: Command> Node<C> {
                 round,
             } => {
                 if self.record_response(now, from, follower, round, effects).is_some() {
-                    self.handle_append_rejected(from, previous_index, hint, round, effects);
+                    self.handle_append_rejected(now, from, previous_index, hint, round, effects);
                 }
             }
             Body::InstallSnapshot(ref chunk) => self.handle_install_snapshot(now, from, term, chunk, effects),

@@ -311,6 +311,14 @@ pub enum Reason {
         /// The reason.
         by: IgnoreReason,
     },
+    /// A follower no longer has entries that it acknowledged, so it must have lost its disk. The leader resets its
+    /// `match_index` and sends the log again.
+    FollowerLostEntries {
+        /// The follower.
+        from: NodeId,
+        /// Its `match_index` until now.
+        matched: Index,
+    },
 }
 
 /// Why a server denies its vote.

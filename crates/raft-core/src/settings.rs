@@ -60,6 +60,9 @@ settings! {
     ///
     /// Without CheckQuorum, a leader that receives no messages, but whose heartbeats arrive, keeps its followers from
     /// starting an election and commits nothing. The cluster is stuck until somebody restarts that leader.
+    ///
+    /// CheckQuorum looks at messages, not at disks. A leader stays as long as a majority answers it, even if stalled disks
+    /// in that majority, its own included, keep it from committing. A host should stop a server whose disk has stalled.
     check_quorum: bool = false,
 
     /// Lease reads (dissertation, §6.4.1): a leader answers reads without asking a majority while it holds a lease. The
@@ -72,8 +75,9 @@ settings! {
     /// How many AppendEntries with entries may be in flight to one follower before the leader waits for a reply.
     in_flight_max: usize = 16,
 
-    /// The maximum size of uncommitted commands, in bytes. Beyond it the leader refuses proposals. When it compacts its log,
-    /// it also keeps as much for followers that answer but are behind.
+    /// The maximum size of uncommitted commands, in bytes. Beyond it the leader refuses proposals. It may exceed the limit
+    /// by one command, so that small commands cannot starve a large one. When it compacts its log, it also keeps as much for
+    /// followers that answer but are behind.
     uncommitted_bytes_max: u64 = 64 * 1024 * 1024,
 
     /// How many entries before a snapshot stay in the log, for followers that are only a little behind.
@@ -172,7 +176,7 @@ impl Settings {
     ///     election_timeout_us_max: 2_000_000,
     ///     // A follower must miss six heartbeats in a row before it starts an election.
     ///     heartbeat_interval_us: 150_000,
-    ///     // With both there is a leader that commits wherever a majority of the voters is up and connected.
+    ///     // With both, a broken network cannot keep a connected majority from having a leader.
     ///     pre_vote: true,
     ///     check_quorum: true,
     ///     // A server that was restarted or busy for a few seconds catches up from the log, without a snapshot. The

@@ -71,9 +71,11 @@ transcripts! {
     append_reply_waits_for_earlier_write
     back_pressure_allows_membership_change
     back_pressure_refuses_proposals
+    back_pressure_stops_favouring_small_commands
     check_quorum_failed
     check_quorum_ignores_candidates
     check_quorum_passed
+    check_quorum_slow_disk_answers_repeated_probe
     commit_announced_at_once
     commit_announcement_lost
     commit_announcement_of_old_leader
@@ -116,6 +118,8 @@ transcripts! {
     lease_read
     lease_read_refused_when_off
     lease_starts_when_round_sent
+    lost_entries_not_shown_by_late_rejection
+    lost_entries_sent_again
     membership_change_needs_new_majority
     membership_change_refused
     membership_change_removed

@@ -1,13 +1,15 @@
-//! Campaigns: random clusters under random faults. A campaign has four phases:
+//! Campaigns: random clusters under random faults. A campaign has five phases:
 //!
 //! 1. Faults happen. No property may be violated.
 //! 2. Some faults stay, but a majority of the servers works. It must keep its leader and commit.
 //! 3. Servers are away while the cluster changes, and return. They must catch up, or learn that they were removed, without
 //!    wasted messages.
-//! 4. Everything is repaired. The cluster must elect a leader, agree, and answer a client.
+//! 4. One staged fault strains the cluster: an erased disk, slow disks, a large write or a deposed leader.
+//! 5. Everything is repaired. The cluster must elect a leader, agree, and answer a client.
 
 pub(crate) mod returns;
 mod standing;
+pub(crate) mod strains;
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -59,14 +61,32 @@ pub struct Failure {
 pub enum Problem {
     /// A property was violated.
     Violated(Violation),
-    /// In phase 2 or 3, the cluster did not do what a working majority must do, or wasted messages.
+    /// In phases 2 to 4, the cluster did not do what a working majority must do, or wasted messages.
     Outage(Outage),
-    /// In phase 4, the cluster agreed, but a client got no answer.
+    /// The cluster worked, but a client got no answer.
     NoAnswer,
     /// After the repair, the cluster was not healthy.
     NotHealthy,
     /// An assertion failed, with this message.
     Panicked(String),
+}
+
+impl Problem {
+    /// The problem as a clause of a sentence.
+    pub fn describe(&self) -> String {
+        match self {
+            Problem::Violated(violation) => format!("{} was violated", violation.property.id()),
+            Problem::Outage(outage) => outage.describe().to_owned(),
+            Problem::NoAnswer => "everything worked, but a client got no answer".to_owned(),
+            Problem::NotHealthy => "the cluster was not healthy after the repair".to_owned(),
+            Problem::Panicked(words) => format!("an assertion failed: {words}"),
+        }
+    }
+
+    /// The same for all problems of one kind: an assertion's message can contain numbers.
+    pub fn kind(&self) -> String {
+        self.describe().replace(|letter: char| letter.is_ascii_digit(), "")
+    }
 }
 
 /// Runs the campaign of a seed.
@@ -109,10 +129,11 @@ pub(crate) fn run_for_property(
 fn run_campaign(mut campaign: Campaign, seed: u64) -> Result<Summary, Box<Failure>> {
     let done = catch_unwind(AssertUnwindSafe(|| {
         campaign.inject_faults()?;
-        // A search for one property does not need the next two phases.
+        // A search for one property does not need the next three phases.
         if campaign.target.is_none() {
             campaign.run_with_standing_faults()?;
             campaign.let_servers_return()?;
+            campaign.strain()?;
         }
         campaign.check_recovery()
     }));
@@ -148,7 +169,7 @@ pub(crate) struct Campaign {
     values: u64,
     /// The only property that counts; `None` if all of them count.
     target: Option<Property>,
-    /// Checks liveness and cost in the second and third phase.
+    /// Checks liveness and cost in phases 2 to 4.
     liveness: Option<LivenessChecker>,
     /// The highest usages of the checkers so far.
     usages: Usages,
@@ -637,6 +658,25 @@ mod tests {
     fn rare_cases_keep_to_the_bounds_of_cost() {
         run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
         run(55492).expect("a deposed leader may send entries that its follower has");
+    }
+
+    /// The cases need the history in which former leaders let their writers wait.
+    #[test]
+    fn what_raft_allows_is_not_reported() {
+        for (seed, case) in [
+            (7002958, "a server that joins twice needs snapshots each time"),
+            (
+                7002833,
+                "a member that lacks a removal passes on the removed server's term",
+            ),
+        ] {
+            let mut random = Random::new(seed);
+            let mut swarm = Swarm::draw(&mut random);
+            swarm.config.former_leaders_answer = false;
+            let mut campaign = Campaign::new(swarm, random, seed);
+            campaign.inject_faults().expect(case);
+            campaign.run_with_standing_faults().expect(case);
+        }
     }
 
     #[test]

@@ -17,7 +17,7 @@
 //! | | three full windows, until the leader has found out that messages overtake each other |
 //! | | one for each message that was on its way at the beginning, such as all heartbeats of a pause |
 //! | bytes of entries | 3 × copies of each entry from each leader, one for each message that was on its way, and as many full windows as the leader needs to halve the window down to one message |
-//! | snapshots | two from each leader: while the first one arrives, the entries after it can be compacted |
+//! | snapshots | two from each leader since it last joined: while the first one arrives, the entries after it can be compacted |
 //! | chunks | 1 + copies of each: the network may duplicate them, too |
 //! | vote requests | from each other server two in a heartbeat interval, until there must be a leader |
 //!
@@ -26,7 +26,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::{Body, Entry, Index, Message, ProgressState, Reason, Role, Term};
+use raft_core::{Body, Configuration, Entry, Index, Message, Payload, ProgressState, Reason, Role, Term};
 use raft_sim::{Event, EventKind, Instant, NodeId, Packet, Server, World, kv};
 
 /// Counts requests.
@@ -36,6 +36,8 @@ pub struct CostChecker {
     /// All messages up to this number have been counted.
     counted: u64,
     accounts: BTreeMap<NodeId, Account>,
+    /// The members of the latest configuration.
+    members: Vec<NodeId>,
     /// The entries that leaders have appended.
     appended: Volume,
     /// Appended entries whose size is still to be added.
@@ -61,7 +63,7 @@ struct Account {
     /// The entries in them.
     entries: Volume,
     vote_requests: u64,
-    /// The chunks of each snapshot, by the term of the leader and the last index.
+    /// The chunks of each snapshot since the server last joined, by the term of the leader and the last index.
     snapshots: BTreeMap<(Term, Index), Chunks>,
 }
 
@@ -181,6 +183,7 @@ impl CostChecker {
             since: world.now(),
             counted: world.messages(),
             accounts: nodes().map(|node| (node.id(), account(node))).collect(),
+            members: world.members(),
             appended: Volume::default(),
             unsized_entries: Vec::new(),
             elected: 0,
@@ -210,6 +213,16 @@ impl CostChecker {
                 .server(server)
                 .and_then(|server| server.log().iter_from(index).next());
             self.appended.add(entry.map(|(_, entry)| entry));
+            if let Some((
+                _,
+                Entry {
+                    payload: Payload::Configuration(next),
+                    ..
+                },
+            )) = entry
+            {
+                self.change_members(next);
+            }
         }
         if self.counted == world.messages() {
             return;
@@ -225,6 +238,16 @@ impl CostChecker {
             }
         }
         self.counted = world.messages();
+    }
+
+    /// A leader keeps no entries for a server that is not a member, so one that joins may need a snapshot each time.
+    fn change_members(&mut self, next: &Configuration) {
+        for (id, account) in &mut self.accounts {
+            if next.contains(*id) && !self.members.contains(id) {
+                account.snapshots.clear();
+            }
+        }
+        self.members = next.members().collect();
     }
 
     /// What each server has received.

@@ -1,9 +1,9 @@
 //! Runs the campaigns of many seeds on several threads, and shows the progress.
 
+use std::collections::BTreeMap;
 use std::io::{IsTerminal, Write};
 use std::ops::Range;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use crate::campaign::{self, Failure, Summary};
@@ -20,8 +20,16 @@ pub struct Total {
     pub committed: u64,
     /// How close any server came to its limits on received messages.
     pub usages: Usages,
-    /// The failure of the lowest seed that failed.
-    pub failure: Option<Box<Failure>>,
+    /// The failures by their [kind](campaign::Problem::kind).
+    pub failures: BTreeMap<String, FailuresOfKind>,
+}
+
+#[derive(Debug)]
+pub struct FailuresOfKind {
+    /// How many seeds failed in this way.
+    pub seeds: u64,
+    /// The failure of the lowest one.
+    pub first: Box<Failure>,
 }
 
 /// The maximum number of threads. `cargo xtask fuzz --jobs` has the same limit.
@@ -38,11 +46,10 @@ pub fn threads(seeds: u64, jobs: usize) -> usize {
     jobs.min(JOBS_MAX).min(seeds).max(1)
 }
 
-/// Runs seeds until one fails. Campaigns that are running then are finished.
+/// Runs all seeds, also after a failure.
 pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
     let count = seeds.end - seeds.start;
     let seeds = Mutex::new(seeds);
-    let done = AtomicBool::new(false);
     let total = Mutex::new(Total::default());
     // The report names the failed assertion with its seed, so the default message would only disturb the progress bar.
     let hook = std::panic::take_hook();
@@ -51,13 +58,11 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
         let workers: Vec<_> = (0..threads(count, jobs))
             .map(|_| {
                 scope.spawn(|| {
-                    while !done.load(Ordering::Relaxed) {
+                    loop {
                         let next = seeds.lock().expect("no thread panics with the lock").next();
                         let Some(seed) = next else { return };
                         let result = campaign::run(seed);
-                        let has_failed = result.is_err();
                         total.lock().expect("no thread panics with the lock").add(result);
-                        done.fetch_or(has_failed, Ordering::Relaxed);
                     }
                 })
             })
@@ -66,7 +71,7 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
         while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
             std::thread::sleep(Duration::from_millis(50));
             let total = total.lock().expect("no thread panics with the lock");
-            bar.show(total.passed, total.events);
+            bar.show(total.passed + total.failed(), total.events);
         }
         bar.end();
     });
@@ -75,6 +80,11 @@ pub fn run(seeds: Range<u64>, jobs: usize) -> Total {
 }
 
 impl Total {
+    /// How many seeds failed.
+    pub fn failed(&self) -> u64 {
+        self.failures.values().map(|failures| failures.seeds).sum()
+    }
+
     fn add(&mut self, result: Result<Summary, Box<Failure>>) {
         match result {
             Ok(summary) => {
@@ -85,8 +95,20 @@ impl Total {
                 self.usages.raise(&summary.usages);
             }
             Err(failure) => {
-                if self.failure.as_ref().is_none_or(|known| failure.seed < known.seed) {
-                    self.failure = Some(failure);
+                let kind = failure.problem.kind();
+                let Some(known) = self.failures.get_mut(&kind) else {
+                    self.failures.insert(
+                        kind,
+                        FailuresOfKind {
+                            seeds: 1,
+                            first: failure,
+                        },
+                    );
+                    return;
+                };
+                known.seeds += 1;
+                if failure.seed < known.first.seed {
+                    known.first = failure;
                 }
             }
         }
@@ -182,10 +204,36 @@ mod tests {
     }
 
     #[test]
+    fn the_lowest_seed_of_each_kind_is_kept() {
+        use campaign::Problem::{NoAnswer, Panicked};
+        let mut total = Total::default();
+        let panic = |index| Panicked(format!("entry {index} is missing"));
+        for (seed, problem) in [
+            (9, NoAnswer),
+            (5, panic(3)),
+            (4, NoAnswer),
+            (7, panic(12)),
+            (6, NoAnswer),
+        ] {
+            total.add(Err(Box::new(Failure {
+                seed,
+                recording: raft_sim::Recording::new(raft_sim::Config::default(), seed),
+                moment: raft_sim::Moment::default(),
+                problem,
+            })));
+        }
+        let kinds: Vec<_> = total
+            .failures
+            .values()
+            .map(|kind| (kind.first.seed, kind.seeds))
+            .collect();
+        assert_eq!((kinds, total.failed()), (vec![(5, 2), (4, 3)], 5));
+    }
+
+    #[test]
     fn each_seed_runs_once() {
         let total = run(0..6, 2);
-        assert_eq!(total.passed, 6, "{:?}", total.failure);
-        assert!(total.failure.is_none());
+        assert_eq!(total.passed, 6, "{:?}", total.failures);
         // The range must not wrap around after the last seed.
         assert_eq!(run(u64::MAX - 2..u64::MAX, 2).passed, 2);
     }

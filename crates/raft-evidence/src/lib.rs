@@ -20,3 +20,4 @@ pub mod shrink;
 pub mod swarm;
 pub mod table;
 pub mod verify;
+pub mod waits;

@@ -29,6 +29,7 @@ use raft_core::{Configuration, Index, Payload, Reason, Role, Rules, Term};
 use raft_sim::{Command, Event, EventKind, Instant, NodeId, Observer, Packet, Server, World};
 
 use crate::cost::{CostChecker, Resource, Usage, Usages};
+use crate::waits::{NeedlessWait, WaitChecker};
 
 /// A violated guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,6 +46,8 @@ pub enum Outage {
     TransferFailed,
     /// A server received more than Raft needs.
     Waste(Resource),
+    /// A client or a leader waited for an answer that a server could have given.
+    Wait(NeedlessWait),
 }
 
 impl Outage {
@@ -59,6 +62,7 @@ impl Outage {
             }
             Outage::TransferFailed => "a transfer of leadership to a healthy server failed",
             Outage::Waste(resource) => resource.describe(),
+            Outage::Wait(wait) => wait.describe(),
         }
     }
 }
@@ -124,14 +128,15 @@ pub struct LivenessChecker {
     campaigns: BTreeMap<NodeId, u32>,
     /// The same count for servers that may have been away when they were removed, and so have their own terms.
     uninformed_campaigns: BTreeMap<NodeId, u32>,
-    /// The terms that only removed servers have started.
-    removed_terms: Vec<Term>,
+    /// The terms that only removed servers have started, each with the entry that removed the server.
+    removed_terms: Vec<(Term, Index)>,
     /// The guarantee at the last check.
     guarantee: Guarantee,
     /// Counts what servers receive while there is a guarantee.
     cost: Option<CostChecker>,
     /// How close any member has come to the bounds.
     highest: Usages,
+    waits: WaitChecker,
 }
 
 /// What Raft guarantees to the group.
@@ -159,6 +164,7 @@ impl LivenessChecker {
 
     /// Records an event.
     pub fn record(&mut self, event: &Event) {
+        self.waits.record(event);
         if let Some(cost) = &mut self.cost {
             cost.record(event);
         }
@@ -218,6 +224,7 @@ impl LivenessChecker {
     ///
     /// The violated guarantee.
     pub fn check(&mut self, world: &World) -> Result<(), Outage> {
+        self.waits.check(world).map_err(Outage::Wait)?;
         if let Some(cost) = &mut self.cost {
             cost.count(world, &self.group);
         }
@@ -309,7 +316,13 @@ impl LivenessChecker {
                 raised,
             } => return self.check_timeout(server, next_term, raised, world),
             Signal::HigherTerm { server, mine, theirs } => {
-                if self.leader == Some((server, mine)) && self.removed_terms.contains(&theirs) {
+                // A member that lacks the entry cannot know of the removal. It must adopt the term, and passes it on (§5.1).
+                let last_index = world.server(server).map(|server| server.log().last_index());
+                let is_member = self.is_member(world, server);
+                self.removed_terms
+                    .retain(|&(term, removed_at)| !(term == theirs && is_member && last_index < Some(removed_at)));
+                let is_removed_term = self.removed_terms.iter().any(|&(term, _)| term == theirs);
+                if self.leader == Some((server, mine)) && is_removed_term {
                     return Err(Outage::RemovedDeposes);
                 }
             }
@@ -374,11 +387,12 @@ impl LivenessChecker {
             return Err(Outage::NeedlessTimeout);
         }
         if !is_removed {
-            self.removed_terms.retain(|&term| term != next_term);
+            self.removed_terms.retain(|&(term, _)| term != next_term);
             return Ok(());
         }
         if raised {
-            self.removed_terms.push(next_term);
+            let removed_at = self.removed_at.get(&server).copied();
+            self.removed_terms.push((next_term, removed_at.unwrap_or_default()));
         }
         if self.leader.is_some() {
             let campaigns = self.campaigns.entry(server).or_default();
@@ -520,7 +534,7 @@ fn leader_of(world: &World, group: &BTreeSet<NodeId>) -> Option<(NodeId, Term)> 
 }
 
 /// Whether the whole group follows one of its servers, and no old message can depose it.
-fn is_led(world: &World, group: &BTreeSet<NodeId>) -> bool {
+pub(crate) fn is_led(world: &World, group: &BTreeSet<NodeId>) -> bool {
     let Some((leader, term)) = leader_of(world, group) else {
         return false;
     };

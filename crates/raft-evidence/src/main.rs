@@ -8,7 +8,7 @@ use std::str::FromStr;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant as Clock;
 
-use raft_evidence::campaign::{Failure, Problem};
+use raft_evidence::campaign::Failure;
 use raft_evidence::reproduce::Goal;
 use raft_evidence::{bench, figure16, jobs, report, rules, shrink, table, verify};
 
@@ -103,8 +103,12 @@ impl FuzzArgs {
         let start = Clock::now();
         let seeds = self.from..self.from.saturating_add(self.seeds);
         let total = jobs::run(seeds, self.jobs);
-        if let Some(failure) = total.failure {
-            print_failure(&failure);
+        if !total.failures.is_empty() {
+            total.failures.values().for_each(|kind| print_failure(&kind.first));
+            println!("{} of {} seeds failed:", total.failed(), self.seeds);
+            for jobs::FailuresOfKind { seeds, first } in total.failures.values() {
+                println!("{seeds:>6} like seed {}: {}", first.seed, first.problem.describe());
+            }
             return ExitCode::FAILURE;
         }
         let seconds = start.elapsed().as_secs_f64();
@@ -144,13 +148,7 @@ where
 /// Prints the seed, the problem, and the shortest history that shows it.
 fn print_failure(failure: &Failure) {
     let seed = failure.seed;
-    let what = match &failure.problem {
-        Problem::Violated(violation) => format!("{} was violated", violation.property.id()),
-        Problem::Outage(outage) => outage.describe().to_owned(),
-        Problem::NoAnswer => "everything was repaired, but a client got no answer".to_owned(),
-        Problem::NotHealthy => "the cluster was not healthy after the repair".to_owned(),
-        Problem::Panicked(words) => format!("an assertion failed: {words}"),
-    };
+    let what = failure.problem.describe();
     println!("Seed {seed}: {what}, after {:.1} s.", failure.moment.at.0 as f64 / 1e6);
     println!("To repeat it: cargo xtask fuzz --seeds 1 --from {seed}");
     println!(

@@ -6,6 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use raft_sim::{ClientId, Command, Event, EventKind, Instant, Moment, Observer, Property, Recording, World};
 
 use crate::campaign::returns::may_lose_disk;
+use crate::campaign::strains::is_redundant_follower;
 use crate::campaign::{self, Problem};
 use crate::liveness::{LivenessChecker, Outage};
 use crate::script::Script;
@@ -151,6 +152,7 @@ impl Player {
         // A shorter history must not lose the votes of a member.
         if let Command::EraseDisk { server } = command
             && !may_lose_disk(&self.world, *server)
+            && !is_redundant_follower(&self.world, *server)
         {
             return;
         }

@@ -1120,6 +1120,8 @@ fn the_story_covers_every_notable_event() {
         "because vote_restarts_timer",
         "because late_heartbeat",
         "restarted_timer",
+        "because may_still_commit",
+        "outcome_unknown",
     ];
     let missing: Vec<&str> = expected.into_iter().filter(|name| !told.contains(*name)).collect();
     assert!(missing.is_empty(), "never told: {missing:?}");

@@ -216,7 +216,7 @@ impl Head {
     }
 
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
-        let config = self.config()?;
+        let mut config = self.config()?;
         let title = self.title.words().ok_or_else(|| {
             let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
             missing(1, "the title", hint)
@@ -239,8 +239,11 @@ impl Head {
             };
             script.insert(0, first);
         }
+        let puzzle = self.puzzle.finish(&mut script, last_line)?;
+        // A stored solution counts only for the very cluster in which it was found.
+        config.former_leaders_answer = puzzle.is_none();
         Ok(Scenario {
-            puzzle: self.puzzle.finish(&mut script, last_line)?,
+            puzzle,
             title,
             text: self.text.words().unwrap_or_default(),
             questions,

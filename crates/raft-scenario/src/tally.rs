@@ -16,7 +16,7 @@ use crate::condition::{ClientState, Condition, DenialReason, EventFilter, Messag
 use crate::message_filter::MessageFilter;
 use crate::refusal::refused_request;
 use crate::server_selector::ServerSelector;
-use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, Server, World, kv};
+use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};
 
 /// What a condition about events asks for, apart from the servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -296,9 +296,8 @@ impl EventTally {
             } => self.count_answer(*client, *serial, answer, *stale),
             EventKind::TurnedAway { client, from, why, .. } => {
                 let named = match why {
-                    Refusal::NotLeader { leader } => *leader,
-                    Refusal::Transferring { to } => Some(*to),
-                    _ => None,
+                    RetryReason::Refused(Refusal::Transferring { to }) => Some(*to),
+                    _ => why.leader(),
                 };
                 self.add(&CountKey::TurnedAway(*client), (Some(*from), named));
             }

@@ -6,7 +6,7 @@ const SEEDS: u64 = 20;
 
 /// Plays a script, which begins with settings, with one seed after the other.
 #[track_caller]
-fn holds(script: &str) {
+pub(crate) fn holds(script: &str) {
     for seed in 1..=SEEDS {
         let scenario = format!("title: A healthy majority\nseed: {seed}\n{script}");
         let play = Scenario::parse(&scenario).expect("the script can be read").play();

@@ -3,6 +3,7 @@
 mod captions;
 mod healthy_majority;
 mod long_scripts;
+mod needless_waits;
 mod puzzles;
 mod returning_servers;
 mod same_bits;

@@ -72,10 +72,33 @@ pub struct Reply {
     pub client: ClientId,
     /// The number of the call.
     pub serial: Serial,
-    /// The answer, or why the server refused.
-    pub result: Result<kv::Answer, Refusal>,
+    /// The answer, or why the client has to ask again.
+    pub result: Result<kv::Answer, RetryReason>,
     /// How far the server had applied the log.
     pub applied: Index,
+}
+
+/// Why a server tells a client to ask again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum RetryReason {
+    /// The request had no effect.
+    Refused(Refusal),
+    /// The server appended the write, and stopped leading before it was committed. The next leader may still commit it.
+    OutcomeUnknown {
+        /// The new leader, if the server knows it.
+        leader: Option<NodeId>,
+    },
+}
+
+impl RetryReason {
+    /// The leader that the server names instead of itself.
+    #[must_use]
+    pub fn leader(self) -> Option<NodeId> {
+        match self {
+            RetryReason::Refused(Refusal::NotLeader { leader }) | RetryReason::OutcomeUnknown { leader } => leader,
+            RetryReason::Refused(_) => None,
+        }
+    }
 }
 
 /// A client.
@@ -112,6 +135,8 @@ pub struct Call {
     pub tries: u64,
     /// The server that it asked last.
     pub asked: NodeId,
+    /// Whether a former leader has answered that the outcome is unknown.
+    pub(crate) is_in_doubt: bool,
     /// For a local read: how far any server had applied the log when the call started, and the value of the key there.
     pub(crate) latest: Option<(Index, Option<Arc<str>>)>,
 }
@@ -163,10 +188,10 @@ impl Client {
 pub(crate) enum ReplyAction {
     /// The call has returned.
     Return(kv::Answer, Call),
-    /// The server refused and named the leader: the client asks it immediately.
-    AskLeader(Refusal),
-    /// The server refused: the client waits a little before it asks another server.
-    Wait(Refusal),
+    /// The server named the leader: the client asks it immediately.
+    AskLeader(RetryReason),
+    /// The client waits a little before it asks another server.
+    Wait(RetryReason),
     /// Nothing: the reply belongs to an earlier call or attempt.
     Ignore,
 }
@@ -191,6 +216,7 @@ impl Client {
             operation: next.operation,
             tries: 0,
             asked: next.to.or(self.known_leader).unwrap_or(fallback),
+            is_in_doubt: false,
             latest: None,
         });
         Some(next.cause)
@@ -235,18 +261,18 @@ impl Client {
                 if has_asked_another {
                     return ReplyAction::Ignore;
                 }
+                call.is_in_doubt |= matches!(why, RetryReason::OutcomeUnknown { .. });
+                let named = why.leader().filter(|leader| *leader != reply.from);
                 self.known_leader = match why {
-                    Refusal::NotLeader { leader } => leader.filter(|leader| *leader != reply.from),
-                    Refusal::Transferring { to } => Some(to),
-                    _ => self.known_leader,
+                    RetryReason::Refused(Refusal::NotLeader { .. }) | RetryReason::OutcomeUnknown { .. } => named,
+                    RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
+                    RetryReason::Refused(_) => self.known_leader,
                 };
-                match (why, self.known_leader) {
-                    (Refusal::NotLeader { .. }, Some(leader)) => {
-                        call.asked = leader;
-                        ReplyAction::AskLeader(why)
-                    }
-                    _ => ReplyAction::Wait(why),
-                }
+                let Some(leader) = named else {
+                    return ReplyAction::Wait(why);
+                };
+                call.asked = leader;
+                ReplyAction::AskLeader(why)
             }
         }
     }

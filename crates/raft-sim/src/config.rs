@@ -22,6 +22,9 @@ pub struct Config {
     pub workload: Option<Workload>,
     /// A server takes a snapshot after this many applied entries; `None` if it only does so on command.
     pub snapshot_every: Option<u64>,
+    /// Whether a leader that steps down tells its waiting writers at once to try again. It is off in links from before
+    /// engine 8 and in puzzles, whose stored histories let those clients wait for their timeout.
+    pub former_leaders_answer: bool,
 }
 
 /// The network. Each message has its own latency, so messages can overtake each other.
@@ -111,6 +114,7 @@ impl Default for Config {
             client_timeout_us: 500_000,
             workload: None,
             snapshot_every: None,
+            former_leaders_answer: true,
         }
     }
 }

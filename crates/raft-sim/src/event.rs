@@ -3,7 +3,7 @@
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Instant, NodeId, Position, ReadId, Reason, Refusal, Rule, Seq, Term};
 
-use crate::client::Operation;
+use crate::client::{Operation, RetryReason};
 use crate::command::Command;
 use crate::ids::{EventId, MessageId};
 use crate::kv;
@@ -69,8 +69,8 @@ pub enum EventKind {
         message: MessageId,
         client: ClientId,
         serial: Serial,
-        /// The answer, or why the server refused.
-        result: Result<kv::Answer, Refusal>,
+        /// The answer, or why the client has to ask again.
+        result: Result<kv::Answer, RetryReason>,
     },
     /// The server's reply to a client was lost.
     AnswerLost {
@@ -89,12 +89,12 @@ pub enum EventKind {
         /// started.
         stale: bool,
     },
-    /// A server refused a client's request. The client will ask again.
+    /// A server told a client to ask again.
     TurnedAway {
         client: ClientId,
         serial: Serial,
         from: NodeId,
-        why: Refusal,
+        why: RetryReason,
     },
     /// A client timed out, and asks another server.
     ClientTimedOut { client: ClientId, serial: Serial },

@@ -53,7 +53,7 @@ mod timeline;
 mod violation;
 mod world;
 
-pub use client::{Call, Client, Operation, Reply, Request};
+pub use client::{Call, Client, Operation, Reply, Request, RetryReason};
 pub use clock::Clock;
 pub use code::{Code, CodeError, CodeSection, Conversion, ENGINE, Problem, example_name, example_text, pack, unpack};
 pub use command::{Command, Links};

@@ -299,6 +299,7 @@ fn config() -> BoxedStrategy<Config> {
             workload.read_mode = ReadMode::Local;
         }
         Config {
+            former_leaders_answer: false,
             servers,
             raft,
             network,

@@ -1,7 +1,7 @@
 //! The same recording has the same trace hash: natively, and in browsers (through the page, in `e2e/`).
 //!
-//! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment; `violations.txt` has one
-//! for each property that a scenario violates. If a change gives recordings another history,
+//! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment, and `released_hashes.txt`
+//! the hashes that they had in the last release. `violations.txt` has one for each property that a scenario violates. If a change gives recordings another history,
 //! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim -p raft-scenario --test integration same_bits::` writes the files again, and the commit message must
 //! mention it.
 
@@ -36,6 +36,20 @@ fn same_bits_everywhere() {
             "histories are not what they were; if that is meant, write same_bits.txt again: {line}"
         );
     }
+}
+
+/// A correction may change a link only where the fault occurred. One that touches ordinary histories needs a field in
+/// `Config` that old links have off.
+#[test]
+fn few_released_histories_have_changed() {
+    let released = include_str!("released_hashes.txt").lines();
+    assert_eq!(released.clone().count(), RECORDINGS as usize);
+    let changed = GOLDEN
+        .lines()
+        .zip(released)
+        .filter(|(line, hash)| !line.starts_with(hash));
+    let changed = changed.count();
+    assert!(changed <= 30, "{changed} histories have changed");
 }
 
 fn write_golden_file() {

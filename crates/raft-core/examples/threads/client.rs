@@ -33,6 +33,8 @@ pub(crate) enum Answer {
     /// The learner that is to become a voter lacks too many entries.
     NotCaughtUp,
     Refused(Refusal),
+    /// The server has stopped leading. The request may still take effect.
+    OutcomeUnknown,
 }
 
 pub(crate) struct Client {
@@ -109,8 +111,8 @@ impl Client {
                 // The leader can do it a little later.
                 Ok(Answer::Refused(why)) => problem = why.to_string(),
                 Ok(Answer::NotCaughtUp) => problem = "the new server has not caught up".to_owned(),
+                Ok(Answer::OutcomeUnknown) | Err(_) => self.server = self.network.server_after(self.server),
                 Ok(answer) => return Ok(answer),
-                Err(_) => self.server = self.network.server_after(self.server),
             }
             thread::sleep(Duration::from_millis(10));
         }

@@ -125,12 +125,7 @@ impl Server {
                 }
                 Effect::Send { message, after } if after <= self.durable => self.network.deliver(message),
                 Effect::Send { message, after } => self.held.push((after, message)),
-                Effect::Restore { snapshot } => {
-                    self.counters = Counters::restore(&snapshot);
-                    // The server cannot know whether the snapshot contains these writes. Their clients get no answer
-                    // and retry.
-                    self.writers = self.writers.split_off(&snapshot.last.index.next());
-                }
+                Effect::Restore { snapshot } => self.counters = Counters::restore(&snapshot),
                 Effect::Apply { index, entry } => {
                     let result = self.counters.apply(index, &entry);
                     let writer = self.writers.remove(&index).filter(|(term, _)| *term == entry.term);
@@ -158,6 +153,12 @@ impl Server {
                     }
                 }
                 Effect::Because(reason) => log(self.node.id(), reason),
+            }
+        }
+        // The next leader may commit these writes or replace them. Their clients need not wait to find out.
+        if self.node.leader_state().is_none() {
+            for (_, client) in std::mem::take(&mut self.writers).into_values() {
+                answer(&client, Answer::OutcomeUnknown);
             }
         }
     }

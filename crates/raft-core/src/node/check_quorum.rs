@@ -43,7 +43,7 @@ impl<C: Command> Node<C> {
         round: Round,
         effects: &mut impl Sink<C>,
     ) -> Option<bool> {
-        if self.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
+        if self.tracking.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
             let by = IgnoreReason::NoLongerAsked;
             effects.because(Reason::Ignored { from, by });
             return None;

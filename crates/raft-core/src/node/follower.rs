@@ -25,6 +25,7 @@ impl<C: Command> Node<C> {
         if self.is_stale_leader(term) {
             return self.handle_stale_entries(now, from, term, request, effects);
         }
+        let is_repeated_probe = request.previous.index < self.log.last_index() && self.comes_after_a_pause(now);
         if !self.follow_leader(now, from, effects) {
             return;
         }
@@ -47,6 +48,9 @@ impl<C: Command> Node<C> {
         };
         // A message that only carries a new commit index gets a reply only if it fails the consistency check.
         if expects_reply {
+            if is_repeated_probe {
+                self.maybe_answer_before_write(from, round, effects);
+            }
             self.acknowledge(from, acknowledged, round, effects);
         } else {
             self.persist_changes(effects);
@@ -108,6 +112,28 @@ impl<C: Command> Node<C> {
         };
         let reply = || Body::AppendEntriesReply { match_index, round };
         self.send(to, reply, after, effects);
+    }
+
+    /// Whether the leader's last message arrived about a heartbeat interval ago, as it does while the leader probes.
+    fn comes_after_a_pause(&self, now: Instant) -> bool {
+        let heard_us_ago = self.leader_heard_us_ago(now);
+        heard_us_ago.is_none_or(|us| us >= self.settings.heartbeat_interval_us / 2)
+    }
+
+    /// Answers at once, with what is durable, if the leader has repeated entries that are still being written and added
+    /// new ones. While the leader probes, it does so with every heartbeat. If each answer waited for a slow disk,
+    /// CheckQuorum would count this follower as silent.
+    #[cold]
+    fn maybe_answer_before_write(&self, to: NodeId, round: Round, effects: &mut impl Sink<C>) {
+        let match_index = self.durable_index();
+        let new_entries = self.pending_write.suffix.as_ref();
+        let is_still_writing = new_entries.is_some_and(|suffix| match_index < suffix.first_index.previous());
+        // A new term has no write yet for which the answer could wait.
+        let knows_term = self.pending_write.hard_state.is_none();
+        if self.settings.check_quorum && is_still_writing && knows_term && !self.acknowledges_early() {
+            let reply = || Body::AppendEntriesReply { match_index, round };
+            self.send(to, reply, self.durability.pending_hard_state(), effects);
+        }
     }
 
     /// The last entry, not beyond `previous`, where the logs may match. The leader goes on from there.

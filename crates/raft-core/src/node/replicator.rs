@@ -39,8 +39,12 @@ impl<C: Command> Node<C> {
             log: &self.log,
             snapshot: &self.snapshot,
             settings: &self.settings,
-            narrow_windows: self.narrow_windows.first().and(Some(&self.narrow_windows)),
-            chunk_rounds: &mut self.chunk_rounds,
+            narrow_windows: self
+                .tracking
+                .narrow_windows
+                .first()
+                .and(Some(&self.tracking.narrow_windows)),
+            chunk_rounds: &mut self.tracking.chunk_rounds,
         };
         (replicator, &mut leader.progress)
     }

@@ -22,29 +22,34 @@ impl<C: Command> Node<C> {
     /// A follower has rejected entries, and `sent` is the last entry sent to it. The first rejection does not shrink
     /// the window, because a message may simply have been lost.
     pub(super) fn narrow_window(&mut self, id: NodeId, sent: Index) {
-        let known = self.narrow_windows.get(id);
+        let known = self.tracking.narrow_windows.get(id);
         let size = known.map_or(self.settings.in_flight_max, |window| (window.size / 2).max(1));
         let round = self.expect_leader().round;
-        self.narrow_windows.insert(id, Window { size, sent, round });
+        self.tracking.narrow_windows.insert(id, Window { size, sent, round });
     }
 
     /// Whether the leader has gone back to earlier entries since it sent this round. A server that was paused sends
     /// many such replies at once, and they must not each cause a message. Round zero does not answer a heartbeat.
     pub(super) fn has_gone_back_since(&self, id: NodeId, round: Round) -> bool {
-        let window = self.narrow_windows.get(id).filter(|_| round > Round::NONE);
+        let window = self.tracking.narrow_windows.get(id).filter(|_| round > Round::NONE);
         window.is_some_and(|window| round < window.round)
     }
 
     /// A follower has all entries up to `matched`.
     #[inline]
     pub(super) fn widen_window(&mut self, id: NodeId, matched: Index) {
-        let Some(window) = self.narrow_windows.get_mut(id).filter(|window| matched >= window.sent) else {
+        let Some(window) = self
+            .tracking
+            .narrow_windows
+            .get_mut(id)
+            .filter(|window| matched >= window.sent)
+        else {
             return;
         };
         window.size = window.size.saturating_mul(2);
         window.sent = self.log.last_index();
         if window.size >= self.settings.in_flight_max {
-            self.narrow_windows.retain(|other| other != id);
+            self.tracking.narrow_windows.retain(|other| other != id);
         }
     }
 }

@@ -298,6 +298,7 @@ kinds! {
     Reason::ConfigurationInForce { joint: false, .. } => "ConfigurationInForce",
     Reason::ConfigurationInForce { joint: true, .. } => "ConfigurationInForce, joint",
     Reason::RemovalReported { .. } => "RemovalReported",
+    Reason::FollowerLostEntries { .. } => "FollowerLostEntries",
     Reason::ElectionPostponed => "ElectionPostponed",
     Reason::TransferBegan { .. } => "TransferBegan",
     Reason::TransferTold { .. } => "TransferTold",

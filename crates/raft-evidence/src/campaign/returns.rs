@@ -166,7 +166,7 @@ impl Campaign {
     }
 
     /// Waits until the world's own properties have seen a leader and agreement.
-    fn await_agreement(&mut self) -> PhaseResult {
+    pub(super) fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
             self.advance_us(10 * MS)?;
         }
@@ -193,7 +193,7 @@ impl Campaign {
         Ok(())
     }
 
-    fn deadline(&self) -> Instant {
+    pub(super) fn deadline(&self) -> Instant {
         self.world.now().after_us(self.world.liveness_timeout_us())
     }
 }

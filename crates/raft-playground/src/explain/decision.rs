@@ -149,6 +149,10 @@ impl Decision {
                 story::went_back(server, to.0, next_index.0),
                 (reasons::follower_differs(to.0), Paper("5.3")),
             ),
+            Reason::FollowerLostEntries { from, matched } => (
+                story::reset_match_index(server, from.0),
+                (reasons::follower_lost_entries(from.0, matched.0), Dissertation("3.8")),
+            ),
             Reason::FollowerMatched { from, matched } => {
                 return routine(events::matched(server, from.0, matched.0), Paper("5.3"));
             }

@@ -58,6 +58,7 @@ impl Session {
             ),
             workload: chosen_or_earlier(changed.workload, &left.workload, before.workload),
             snapshot_every: chosen_or_earlier(now.snapshot_every, &left.snapshot_every, before.snapshot_every),
+            ..now
         };
         // Old and new settings may be incompatible.
         if config.check().is_ok() { config } else { now }
@@ -92,6 +93,7 @@ impl Session {
             },
             network: self.world().network().all().clone(),
             disk: slowest_disk(self.world()),
+            former_leaders_answer: true,
             ..self.timeline.recording().config.clone()
         }
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use playground_text::story;
 use raft_core::Instant;
-use raft_sim::{InFlight, Operation, Packet, Request, Timeline};
+use raft_sim::{InFlight, Operation, Packet, Request, RetryReason, Timeline};
 
 use super::clients::{answer_to, operation};
 use crate::explain::flight::{between_servers, message, message_in_flight};
@@ -76,6 +76,9 @@ fn request(timeline: &Timeline, in_flight: &InFlight) -> Message {
                 (Ok(answer), _) => {
                     let answer = answer_to(timeline, reply.client, reply.serial, answer).text();
                     (MessageKind::Answer, story::answered(server, client, answer))
+                }
+                (Err(RetryReason::OutcomeUnknown { .. }), _) => {
+                    (MessageKind::RequestRejected, story::outcome_unknown(server, client))
                 }
                 (Err(_), Some(Operation::Write(write))) => {
                     let label = label::write(write);

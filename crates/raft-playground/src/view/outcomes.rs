@@ -258,13 +258,10 @@ mod tests {
         }
         let rows = |id: &str| library.find(id).unwrap().outcomes.clone();
         let check = |id: &str, row: [&str; 3]| assert_eq!(rows(id)[1], row.map(Rc::from), "{id}");
+        check("commit-own-term-only", ["C2 was told", "x = 1", "x does not exist"]);
         check(
-            "commit-own-term-only",
-            [
-                "C1 was told",
-                "x=1 is written, but that was lost",
-                "no answer to x=1 yet",
-            ],
+            "log-up-to-date",
+            ["C1 was told", "x=1 is written, but that was lost", "x=1 is written"],
         );
         check(
             "deduplicate-retries",

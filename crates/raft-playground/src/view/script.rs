@@ -16,6 +16,8 @@ const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 pub struct Script {
     scenario: Scenario,
     phase: ScriptPhase,
+    /// The first run, if it failed and the script is being played as for an old link.
+    failed_run: Option<Box<ScriptReplay>>,
 }
 
 enum ScriptPhase {
@@ -51,7 +53,11 @@ impl Script {
         let scenario =
             Scenario::parse(text).map_err(|error| problems::bad_file(&in_language(&error.to_string(), lang)))?;
         let phase = ScriptPhase::Playing(Some(Box::new(scenario.begin())));
-        Ok(Script { scenario, phase })
+        Ok(Script {
+            scenario,
+            phase,
+            failed_run: None,
+        })
     }
 
     /// Plays the next piece. Returns whether there is more to do.
@@ -61,12 +67,28 @@ impl Script {
                 let goes_on = |playing: &mut Box<Playing>| (0..STEPS_PER_PIECE).all(|_| playing.advance());
                 if !playing.as_mut().is_some_and(goes_on) {
                     let playing = playing.take().expect("it was playing");
-                    self.phase = ScriptPhase::Replaying(Box::new(ScriptReplay::new(*playing)));
+                    self.phase = self.phase_after(Box::new(ScriptReplay::new(*playing)));
                 }
                 true
             }
             ScriptPhase::Replaying(replay) => replay.advance(),
         }
+    }
+
+    /// A script in an old link may expect a former leader to let its writers wait. So one that fails is played again with
+    /// that behaviour, and this second run is shown if it meets all expectations.
+    fn phase_after(&mut self, run: Box<ScriptReplay>) -> ScriptPhase {
+        let failures = &run.play.failures;
+        let config = &mut self.scenario.config;
+        if failures.is_empty() {
+            return ScriptPhase::Replaying(run);
+        }
+        if config.former_leaders_answer && !failures.iter().any(is_stop) {
+            config.former_leaders_answer = false;
+            self.failed_run = Some(run);
+            return ScriptPhase::Playing(Some(Box::new(self.scenario.begin())));
+        }
+        ScriptPhase::Replaying(self.failed_run.take().unwrap_or(run))
     }
 
     pub fn progress(&self) -> Text {
@@ -218,6 +240,23 @@ mod tests {
         assert_eq!(end(&explained, Lang::En), (format!("Why.\n{not_as_expected}"), true));
         let text = format!("{script}\n    say: Done.");
         assert_eq!(end(&text, Lang::En), ("Done.".to_owned(), false));
+    }
+
+    #[test]
+    fn a_script_that_expects_a_waiting_writer_still_holds() {
+        let answers = |expectation: &str| {
+            let script = format!(
+                "title: t\noptions: check-quorum\nat 0 ms: time out S1\n\
+                 when S1 has all matched: isolate S1; write x=1 by c1 to S1\n\
+                 when S1 lost its quorum\n+20 ms: expect {expectation}"
+            );
+            let played = play(&script, Lang::En);
+            let code = Code::decode(&played.example.code).expect("the example has a code");
+            (code.recording.config.former_leaders_answer, played.failure.is_none())
+        };
+        assert_eq!(answers("c1 was refused by S1"), (true, true));
+        assert_eq!(answers("not c1 was refused by S1"), (false, true));
+        assert_eq!(answers("S1 leads"), (true, false));
     }
 
     #[test]

@@ -165,6 +165,7 @@ by_field!(Config, "field of the configuration", usual_config(), {
     5 = client_timeout_us,
     6 = workload,
     7 = snapshot_every,
+    8 = former_leaders_answer,
 });
 
 by_field!(Network, "field of the network", usual_config().network, {
@@ -225,6 +226,7 @@ fn usual_config() -> Config {
         client_timeout_us: 500_000,
         workload: None,
         snapshot_every: None,
+        former_leaders_answer: false,
     }
 }
 

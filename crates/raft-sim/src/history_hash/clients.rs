@@ -1,11 +1,11 @@
 //! What clients ask, and the answers.
 
-use raft_core::{ReadMode, Refusal};
+use raft_core::ReadMode;
 
 use super::TraceHash;
 use super::table::{Hashed, variants};
-use crate::Operation;
 use crate::kv::{Answer, Write};
+use crate::{Operation, RetryReason};
 
 /// The numbers of the reads and of the [writes](Write) must differ.
 impl Hashed for Operation {
@@ -46,7 +46,20 @@ variants!(ReadMode {
     2 = Local,
 });
 
-impl Hashed for Result<Answer, Refusal> {
+/// The number of an unknown outcome must differ from those of the refusals.
+impl Hashed for RetryReason {
+    fn add_to(&self, hash: &mut TraceHash) {
+        match self {
+            RetryReason::Refused(why) => why.add_to(hash),
+            RetryReason::OutcomeUnknown { leader } => {
+                hash.word(10);
+                leader.add_to(hash);
+            }
+        }
+    }
+}
+
+impl Hashed for Result<Answer, RetryReason> {
     fn add_to(&self, hash: &mut TraceHash) {
         match self {
             Ok(answer) => answer.add_to(hash),

@@ -46,6 +46,7 @@ variants!(Reason {
     39 = LeaseHolds { id, left_us },
     40 = RemovalReported { from, index },
     41 = ElectionPostponed,
+    42 = FollowerLostEntries { from, matched },
 });
 
 variants!(VoteDenial {

@@ -187,7 +187,12 @@ impl World {
                     attempt: self.clients[pos].call().map_or(0, |call| call.tries),
                     started_by: refused,
                 };
-                self.start_request_timeout(timeout, self.config.client_timeout_us / 4 + 1);
+                let mut pause_us = self.config.client_timeout_us / 4 + 1;
+                // However patient the client is, the next leader is due within an election timeout.
+                if self.clients[pos].call().is_some_and(|call| call.is_in_doubt) {
+                    pause_us = pause_us.min(self.settings.election_timeout_us_max);
+                }
+                self.start_request_timeout(timeout, pause_us);
             }
         }
     }

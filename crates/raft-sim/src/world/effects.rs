@@ -8,7 +8,7 @@ use raft_core::{Effect, Effects, Entry, Index, Message, MissingRules, Payload, R
 use super::nodes::leadership;
 use super::{Cause, World};
 use crate::event_queue::Scheduled;
-use crate::{EventId, EventKind, Observer, Properties, kv};
+use crate::{EventId, EventKind, Observer, Properties, RetryReason, kv};
 
 impl World {
     /// Carries out the effects of one call, in order. `led_before` is the [`leadership`] of the node before the call.
@@ -37,7 +37,7 @@ impl World {
                 Effect::Refused { why } => {
                     let refused = self.emit(event, id, EventKind::Refused { why }, observer);
                     if let Some((client, serial)) = cause.request {
-                        self.reply(pos, client, serial, Err(why), refused, observer);
+                        self.reply(pos, client, serial, Err(RetryReason::Refused(why)), refused, observer);
                     }
                 }
                 Effect::ReadReady { id: read, index } => {
@@ -60,6 +60,9 @@ impl World {
             }
         }
         self.reason = None;
+        if led_before.is_some() {
+            self.release_writers(pos, cause.event, observer);
+        }
     }
 
     /// Starts a disk write.
@@ -171,8 +174,10 @@ impl World {
             .expect("only a running node restores");
         running.state = kv::State::restore(&snapshot.data);
         let last = snapshot.last;
-        // A snapshot does not say whether these writes were applied. Their clients will time out and ask again.
-        running.writes.retain(|write| write.index > last.index);
+        // A snapshot does not say whether these writes were applied. In an old link their clients time out and ask again.
+        if !self.config.former_leaders_answer {
+            running.writes.retain(|write| write.index > last.index);
+        }
         self.applied_max = self.applied_max.max(last.index);
         let restored = self.emit(Some(cause), Some(id), EventKind::Restored { last }, observer);
         self.check_properties(restored, observer, |properties, servers, found| {

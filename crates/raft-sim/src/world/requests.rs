@@ -4,7 +4,7 @@ use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Input, Node, ReadId, Refusal, Term};
 
 use super::{Cause, World};
-use crate::client::{Operation, Reply, Request};
+use crate::client::{Operation, Reply, Request, RetryReason};
 use crate::server::{WaitingRead, WaitingWrite};
 use crate::{EventId, EventKind, Observer, Packet, kv};
 
@@ -81,7 +81,7 @@ impl World {
         for write in answered {
             let WaitingWrite { client, serial, .. } = write;
             if write.term != term {
-                let lost = Err(Refusal::NotLeader { leader });
+                let lost = Err(RetryReason::Refused(Refusal::NotLeader { leader }));
                 self.reply(pos, client, serial, lost, cause, observer);
             } else if let Some(answer) = answer {
                 let event = self.reply(pos, client, serial, Ok(answer.clone()), cause, observer);
@@ -89,6 +89,19 @@ impl World {
                     properties.write_acknowledged(index, client, serial);
                 });
             }
+        }
+    }
+
+    /// A server that no longer leads tells the clients that wait for its entries to try again.
+    pub(super) fn release_writers(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
+        let running = self.servers[pos].running.as_mut().expect("the server is running");
+        if running.node.leader_state().is_some() || !self.config.former_leaders_answer {
+            return;
+        }
+        let leader = running.node.leader();
+        for WaitingWrite { client, serial, .. } in std::mem::take(&mut running.writes) {
+            let unknown = Err(RetryReason::OutcomeUnknown { leader });
+            self.reply(pos, client, serial, unknown, cause, observer);
         }
     }
 
@@ -109,7 +122,14 @@ impl World {
             key, client, serial, ..
         } = running.reads.remove(read);
         let result = ready.map(|()| kv::Answer::Value(running.state.get(&key).cloned()));
-        self.reply(pos, client, serial, result, cause, observer);
+        self.reply(
+            pos,
+            client,
+            serial,
+            result.map_err(RetryReason::Refused),
+            cause,
+            observer,
+        );
     }
 
     /// Sends a reply to a client.
@@ -118,7 +138,7 @@ impl World {
         pos: usize,
         client: ClientId,
         serial: Serial,
-        result: Result<kv::Answer, Refusal>,
+        result: Result<kv::Answer, RetryReason>,
         cause: EventId,
         observer: &mut dyn Observer,
     ) -> EventId {

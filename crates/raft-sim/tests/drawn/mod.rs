@@ -25,6 +25,7 @@ pub(crate) fn history(seed: u64) -> (Recording, Moment) {
 fn config(random: &mut Random) -> Config {
     let mut config = Config {
         servers: random.between(1, Config::SERVERS_MAX),
+        former_leaders_answer: false,
         ..Config::default()
     };
     let raft = &mut config.raft;

@@ -2,7 +2,7 @@
 
 use playground_text::{Text, reasons, story};
 use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
-use raft_sim::{ClientId, Event, EventKind, Operation, Serial, kv};
+use raft_sim::{ClientId, Event, EventKind, Operation, RetryReason, Serial, kv};
 
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
@@ -75,7 +75,7 @@ impl StepContext<'_> {
         NodeId(server): NodeId,
         client: ClientId,
         serial: Serial,
-        result: &Result<kv::Answer, Refusal>,
+        result: &Result<kv::Answer, RetryReason>,
     ) -> Option<Story> {
         let operation = self
             .operation(client, serial)
@@ -93,7 +93,11 @@ impl StepContext<'_> {
                 let missing_rule = self.events.iter().filter(is_cause).find_map(|it| it.missing_rule);
                 Some(story(what).because(why).without(missing_rule).see(section))
             }
-            Err(why) => {
+            Err(RetryReason::OutcomeUnknown { .. }) => {
+                let line = story(story::outcome_unknown(server, client.0));
+                Some(line.because(reasons::may_still_commit()).see(Dissertation("6.2")))
+            }
+            Err(RetryReason::Refused(why)) => {
                 let what = match operation {
                     Operation::Write(write) => story::rejected_write(server, &label::write(write)),
                     Operation::Read { .. } => story::rejected_read(server),

@@ -1,7 +1,7 @@
 //! What the recorded events show about one request: where it was sent, and where leaders appended it.
 
-use raft_core::{Index, NodeId, Refusal, Term};
-use raft_sim::{Event, EventId, EventKind};
+use raft_core::{Index, NodeId, Term};
+use raft_sim::{Event, EventId, EventKind, RetryReason};
 
 use super::Write;
 use super::stages::first_applied;
@@ -17,7 +17,7 @@ pub(super) struct AppendedEntry {
 #[derive(Debug, Default)]
 pub(super) struct RequestHistory {
     pub(super) asked: Vec<(EventAndTime, NodeId)>,
-    pub(super) rejected_by: Vec<(NodeId, Option<NodeId>)>,
+    pub(super) turned_away_by: Vec<(NodeId, RetryReason)>,
     pub(super) arrived: Vec<EventId>,
     /// Where leaders appended it, oldest first.
     pub(super) appended_entries: Vec<(EventAndTime, AppendedEntry)>,
@@ -58,13 +58,7 @@ pub(super) fn request_history(events: &[Event], write: &Write) -> RequestHistory
                 serial,
                 from,
                 why,
-            } if write.is(*client, *serial) => {
-                let leader = match why {
-                    Refusal::NotLeader { leader } => *leader,
-                    _ => None,
-                };
-                request.rejected_by.push((*from, leader));
-            }
+            } if write.is(*client, *serial) => request.turned_away_by.push((*from, *why)),
             EventKind::Proposed { index, term }
                 if event.cause.is_some_and(|cause| request.arrived.contains(&cause)) =>
             {

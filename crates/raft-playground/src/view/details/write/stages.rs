@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, write as words};
 use raft_core::{NodeId, Reason, Rules, Seq};
-use raft_sim::{Event, EventId, EventKind, World};
+use raft_sim::{Event, EventId, EventKind, RetryReason, World};
 
 use super::Write;
 use super::outcome::outcome;
@@ -93,10 +93,11 @@ fn sent(request: &RequestHistory) -> StageProgress {
     if request.asked.len() > 1 {
         notes.push(words::tries(request.asked.len() as u64));
     }
-    if let Some(&(from, leader)) = request.rejected_by.last() {
-        notes.push(match leader {
-            Some(leader) => words::redirected(from.0, leader.0),
-            None => words::rejected(from.0),
+    if let Some(&(from, why)) = request.turned_away_by.last() {
+        notes.push(match (why, why.leader()) {
+            (RetryReason::OutcomeUnknown { .. }, _) => words::outcome_unknown(from.0),
+            (_, Some(leader)) => words::redirected(from.0, leader.0),
+            (_, None) => words::rejected(from.0),
         });
     }
     StageProgress {

@@ -1,0 +1,63 @@
+//! A follower that has lost entries after acknowledging them, because its disk was erased.
+//!
+//! Raft assumes that this never happens, so `match_index` only rises (figure 2). A rejection of an entry at or below it is
+//! usually just late: the follower sent it before it had the entry. To tell the two cases apart, the leader notes its
+//! current round at the first such rejection. Messages of later rounds leave after it knew of the acknowledgement, so
+//! rejecting one of them proves the loss.
+
+use super::Node;
+use crate::{Command, Index, Instant, NodeId, Progress, Reason, Round, Sink};
+
+/// The leader knew in this round that a follower had acknowledged the entries up to `matched`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Suspicion {
+    matched: Index,
+    round: Round,
+}
+
+impl<C: Command> Node<C> {
+    /// Whether a follower that lacked the entry at `previous` in this round has lost it. If that is possible but not
+    /// proven, notes the suspicion.
+    pub(super) fn has_lost_entries(&mut self, from: NodeId, previous: Index, round: Round) -> bool {
+        let Some(leader) = self.leader_state() else {
+            return false;
+        };
+        let matched = leader.progress.get(from).map(|peer| peer.match_index);
+        // With a rule off, the follower may never have had what it acknowledged, and a repair would hide the bug.
+        let is_credible = self.is_member(from) && self.settings.rules.keep_messages_sound();
+        let Some(matched) = matched.filter(|&matched| is_credible && previous <= matched) else {
+            return false;
+        };
+        let known = self.tracking.suspects.get(from);
+        if let Some(suspicion) = known.filter(|suspicion| previous <= suspicion.matched) {
+            return round > suspicion.round;
+        }
+        let round = leader.round;
+        self.tracking.suspects.insert(from, Suspicion { matched, round });
+        false
+    }
+
+    /// Forgets what a follower has acknowledged, and probes its log from `common`, where the logs may match.
+    pub(super) fn replicate_from_scratch(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        common: Index,
+        effects: &mut impl Sink<C>,
+    ) {
+        let matched = self.match_index(from);
+        effects.because(Reason::FollowerLostEntries { from, matched });
+        self.start_round(now);
+        self.forget_follower(from);
+        let progress = Progress::new(common.min(matched.previous()), now);
+        self.expect_leader_mut().progress.insert(from, progress);
+        self.replicate(from, effects);
+    }
+
+    /// Forgets a follower's progress, and from now on ignores its answers to earlier rounds.
+    pub(super) fn forget_follower(&mut self, id: NodeId) {
+        self.tracking.joined.insert(id, self.expect_leader().round);
+        self.tracking.suspects.retain(|other| other != id);
+        self.expect_leader_mut().progress.retain(|other| other != id);
+    }
+}

@@ -1,0 +1,22 @@
+//! The leader's state beyond figure 2. It is private, unlike [`Leader`](crate::Leader), and each election resets it.
+
+use super::backpressure::Admission;
+use super::lost_entries::Suspicion;
+use super::window::Window;
+use crate::{ByNode, Index, Round};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct LeaderTracking {
+    /// The round in which each server joined, or was found to have lost entries. Answers to earlier rounds may
+    /// acknowledge entries that it no longer has.
+    pub(super) joined: ByNode<Round>,
+    /// The index that each removed server must have before the leader stops sending to it.
+    pub(super) leaving: ByNode<Index>,
+    /// The round in which the leader last sent each follower a chunk of a snapshot.
+    pub(super) chunk_rounds: ByNode<Round>,
+    /// The followers that get fewer messages at once, because the messages arrive out of order.
+    pub(super) narrow_windows: ByNode<Window>,
+    /// The followers that may have lost entries.
+    pub(super) suspects: ByNode<Suspicion>,
+    pub(super) admission: Admission,
+}

@@ -1,0 +1,159 @@
+//! The fourth phase of a campaign: one fault that needs several things to happen in the right order, in a cluster that
+//! otherwise works. [`LivenessChecker`] and the world's own properties judge the result.
+
+use raft_core::Body;
+use raft_sim::{ClientId, Command, DiskConfig, InFlight, MessageId, NodeId, Packet, Server, World};
+
+use super::standing::WRITERS;
+use super::{Campaign, MS, PhaseResult, Problem};
+use crate::liveness::{LivenessChecker, is_led};
+use crate::swarm::pick;
+
+/// The size of the large write, which leaves no room for any other write.
+const LARGE_BYTES: u64 = 200;
+
+impl Campaign {
+    /// Runs the phase. The settings are the same afterwards.
+    pub(super) fn strain(&mut self) -> PhaseResult {
+        self.repair();
+        let settings = self.world.settings().clone();
+        let mut strained = settings.clone();
+        (strained.batch_bytes_max, strained.uncommitted_bytes_max) = (64 * 1024, LARGE_BYTES + 1);
+        let strains = [
+            Campaign::erase_a_follower,
+            Campaign::write_large_among_small,
+            Campaign::isolate_the_leader,
+            Campaign::lose_entries_for_slow_disks,
+        ];
+        let strain = pick(&mut self.random, strains.len());
+        if strain == strains.len() - 1 {
+            // A few writers must be enough to put a new entry into each heartbeat.
+            (strained.check_quorum, strained.heartbeat_interval_us) = (true, 75 * MS);
+        }
+        self.command(Command::SetSettings(strained.into()));
+        self.liveness = Some(LivenessChecker::default());
+        self.await_agreement()?;
+        if let Some(leader) = self.world.leader() {
+            strains[strain](self, leader)?;
+        }
+        self.stop_liveness();
+        self.command(Command::SetSettings(settings.into()));
+        Ok(())
+    }
+
+    /// A follower restarts with an empty disk, and must catch up under the same leader.
+    fn erase_a_follower(&mut self, leader: NodeId) -> PhaseResult {
+        let members = self.configuration_in_force();
+        let followers: Vec<NodeId> = members.members().filter(|&id| id != leader).collect();
+        let Some(&server) = followers.get(pick(&mut self.random, followers.len())) else {
+            return Ok(());
+        };
+        for _ in 0..30 {
+            if is_redundant_follower(&self.world, server) {
+                self.command(Command::EraseDisk { server });
+                self.command(Command::Restart { server });
+                return self.await_agreement();
+            }
+            self.advance_us(10 * MS)?;
+        }
+        Ok(())
+    }
+
+    /// A large write must be answered while other clients write without a pause.
+    fn write_large_among_small(&mut self, leader: NodeId) -> PhaseResult {
+        let large = ClientId(*WRITERS.end());
+        let (asks_at, deadline) = (self.world.now().after_us(100 * MS), self.deadline());
+        let mut has_asked = false;
+        while !has_asked || self.waits(large) {
+            if self.world.now() >= deadline {
+                return Err(Problem::NoAnswer);
+            }
+            if !has_asked && self.world.now() >= asks_at {
+                self.values += 1;
+                let value = format!("{:01$}", self.values, LARGE_BYTES as usize);
+                self.command(Command::put(large, "a", value).to(leader));
+                has_asked = true;
+            }
+            self.write_with_an_idle_client(leader, Some(large));
+            self.advance_us(10 * MS)?;
+        }
+        Ok(())
+    }
+
+    /// The leader is cut off with a write that it cannot commit, until the others have had time to elect another one.
+    fn isolate_the_leader(&mut self, leader: NodeId) -> PhaseResult {
+        let others = self.world.servers().iter().map(Server::id).filter(|&id| id != leader);
+        let groups = vec![vec![leader], others.collect()];
+        self.command(Command::Partition { groups });
+        for _ in 0..4 {
+            self.write_with_an_idle_client(leader, None);
+            self.advance_us(200 * MS)?;
+        }
+        self.command(Command::HealAll);
+        self.await_agreement()
+    }
+
+    /// The followers' disks take longer than an election timeout, and each follower misses one message with entries.
+    fn lose_entries_for_slow_disks(&mut self, leader: NodeId) -> PhaseResult {
+        let write_us = self.world.settings().election_timeout_us_max + 100 * MS;
+        let disk = DiskConfig {
+            write_us_min: write_us,
+            write_us_max: write_us,
+        };
+        self.command(Command::SetDisk { server: None, disk });
+        self.write_with_an_idle_client(leader, None);
+        for _ in 0..30 {
+            self.advance_us(MS)?;
+            let messages = entries_in_flight(&self.world);
+            messages
+                .iter()
+                .for_each(|&message| self.command(Command::Drop { message }));
+            if !messages.is_empty() {
+                break;
+            }
+        }
+        for _ in 0..12 {
+            self.write_with_an_idle_client(leader, None);
+            self.advance_us(70 * MS)?;
+        }
+        Ok(())
+    }
+
+    fn write_with_an_idle_client(&mut self, leader: NodeId, except: Option<ClientId>) {
+        let mut writers = WRITERS.map(ClientId).filter(|&writer| Some(writer) != except);
+        if let Some(writer) = writers.find(|&writer| !self.waits(writer)) {
+            let write = self.put(writer).to(leader);
+            self.command(write);
+        }
+    }
+}
+
+/// The first message with entries that is on its way to each server.
+fn entries_in_flight(world: &World) -> Vec<MessageId> {
+    let first_to = |server: &Server| {
+        let has_entries = |in_flight: &&InFlight| {
+            matches!(&in_flight.packet, Packet::Raft(message) if message.to == server.id()
+                && matches!(&message.body, Body::AppendEntries(request) if !request.entries.is_empty()))
+        };
+        world
+            .in_flight()
+            .filter(has_entries)
+            .map(|in_flight| in_flight.id)
+            .min()
+    };
+    world.servers().iter().filter_map(first_to).collect()
+}
+
+/// Whether a member can lose its disk without harm: no election is under way in which it could vote again, and all other
+/// members have its entries on their disks.
+pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
+    let Some(follower) = world.node_of(id).filter(|node| node.leader_state().is_none()) else {
+        return false;
+    };
+    let has_its_entries = |other: &NodeId| {
+        let other = world.node_of(*other);
+        other.is_some_and(|other| other.durable_index() >= follower.log().last_index())
+    };
+    let everybody = world.servers().iter().map(Server::id).collect();
+    world.is_healthy() && is_led(world, &everybody) && world.members().iter().all(has_its_entries)
+}

@@ -1,0 +1,185 @@
+//! Checks that nobody waits for an answer that a server could give. Unlike the [other guarantees](crate::liveness), these hold
+//! even without a working majority:
+//!
+//! - A leader that steps down answers its waiting writers in the same step.
+//! - A write that is refused for lack of room is not passed over by smaller ones again and again.
+//! - No leader loses its quorum while a follower accepts its entries and answers nothing, however slow that follower's disk is.
+
+use std::collections::BTreeMap;
+
+use raft_core::{Command as _, Reason, Refusal};
+use raft_sim::{ClientId, Event, EventId, EventKind, Instant, NodeId, Operation, RetryReason, Serial, World, kv};
+
+/// Somebody waited without need.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum NeedlessWait {
+    ForFormerLeader,
+    BehindSmallerWrites,
+    ForSlowDisk,
+}
+
+impl NeedlessWait {
+    /// The wait as a clause of a sentence.
+    pub fn describe(self) -> &'static str {
+        match self {
+            NeedlessWait::ForFormerLeader => "a former leader let a writer wait",
+            NeedlessWait::BehindSmallerWrites => "smaller writes overtook a refused write again and again",
+            NeedlessWait::ForSlowDisk => "a leader lost its quorum while a follower's answers waited for its disk",
+        }
+    }
+}
+
+/// How often smaller writes may overtake a write that is refused while the leader has room.
+const OVERTAKEN_MAX: usize = 2;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WaitChecker {
+    /// The write that each client is waiting for.
+    writes: BTreeMap<ClientId, WaitingWrite>,
+    /// The latest request that arrived, and its event.
+    delivered: Option<(EventId, ClientId, Serial)>,
+    /// When each follower first and last accepted entries since it sent a message.
+    silences: BTreeMap<NodeId, (Instant, Instant)>,
+    has_lost_quorum: bool,
+}
+
+#[derive(Clone, Debug)]
+struct WaitingWrite {
+    serial: Serial,
+    bytes: u64,
+    /// The server that has appended it and not answered yet.
+    appended_by: Option<NodeId>,
+    refusals: Option<Refusals>,
+}
+
+/// The refusals of a write by one leader, since that leader last accepted a write of at least this size.
+#[derive(Clone, Debug)]
+struct Refusals {
+    leader: NodeId,
+    /// Whether the leader has accepted a smaller write since the last refusal.
+    is_overtaken: bool,
+    /// The uncommitted bytes at each refusal that came after a smaller write.
+    backlogs: Vec<u64>,
+}
+
+impl WaitChecker {
+    pub(crate) fn record(&mut self, event: &Event) {
+        match (&event.kind, event.server) {
+            (
+                EventKind::Called {
+                    client,
+                    serial,
+                    operation,
+                },
+                _,
+            ) => self.record_call(*client, *serial, operation),
+            (EventKind::Returned { client, .. }, _) => drop(self.writes.remove(client)),
+            (&EventKind::RequestDelivered { client, serial, .. }, _) => {
+                self.delivered = Some((event.id, client, serial));
+            }
+            (EventKind::Proposed { .. }, Some(leader)) => self.record_proposal(leader, event.cause),
+            (
+                EventKind::Answered {
+                    client, serial, result, ..
+                },
+                Some(server),
+            ) => {
+                if let Some(write) = self.writes.get_mut(client).filter(|write| write.serial == *serial) {
+                    write.record_answer(server, result);
+                }
+            }
+            (EventKind::Sent { .. }, Some(server)) => drop(self.silences.remove(&server)),
+            (EventKind::Started { .. } | EventKind::Because(Reason::Elected { .. }), Some(server)) => {
+                self.silences.remove(&server);
+                for write in self.writes.values_mut() {
+                    write.appended_by.take_if(|by| *by == server);
+                    write.refusals = None;
+                }
+            }
+            (EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }), Some(server)) => {
+                self.silences.entry(server).or_insert((event.at, event.at)).1 = event.at;
+            }
+            (EventKind::Because(Reason::QuorumLost { .. }), _) => self.has_lost_quorum = true,
+            _ => (),
+        }
+    }
+
+    fn record_call(&mut self, client: ClientId, serial: Serial, operation: &Operation) {
+        let Operation::Write(write) = operation else { return };
+        let write = WaitingWrite {
+            serial,
+            bytes: kv::Command::new(client, serial, write.clone()).size_bytes(),
+            appended_by: None,
+            refusals: None,
+        };
+        self.writes.insert(client, write);
+    }
+
+    fn record_proposal(&mut self, leader: NodeId, cause: Option<EventId>) {
+        let Some((_, client, serial)) = self.delivered.filter(|&(event, ..)| Some(event) == cause) else {
+            return;
+        };
+        let accepted = self.writes.get_mut(&client).filter(|write| write.serial == serial);
+        // The late retry of an earlier call has an unknown size.
+        let bytes = accepted.map_or(u64::MAX, |write| {
+            write.appended_by = Some(leader);
+            write.bytes
+        });
+        for write in self.writes.values_mut() {
+            write
+                .refusals
+                .take_if(|refusals| refusals.leader == leader && bytes >= write.bytes);
+            if let Some(refusals) = &mut write.refusals {
+                refusals.is_overtaken |= refusals.leader == leader;
+            }
+        }
+    }
+
+    /// Checks the world after a step.
+    pub(crate) fn check(&mut self, world: &World) -> Result<(), NeedlessWait> {
+        let settings = world.settings();
+        let has_stepped_down = |id| world.node_of(id).is_some_and(|node| node.leader_state().is_none());
+        for write in self.writes.values() {
+            if world.config().former_leaders_answer && write.appended_by.is_some_and(has_stepped_down) {
+                return Err(NeedlessWait::ForFormerLeader);
+            }
+            let backlogs = write.refusals.iter().flat_map(|refusals| &refusals.backlogs);
+            let with_room = backlogs.filter(|&&bytes| bytes < settings.uncommitted_bytes_max);
+            if with_room.count() > OVERTAKEN_MAX {
+                return Err(NeedlessWait::BehindSmallerWrites);
+            }
+        }
+        // A follower can answer nothing before its term is durable.
+        let can_answer = |id| {
+            let durable = world
+                .server(id)
+                .map(|server| server.disk().stable().hard_state.current_term);
+            world.node_of(id).map(raft_core::Node::current_term) == durable
+        };
+        let is_silent = |(&id, &(first, last)): (&NodeId, &(Instant, Instant))| {
+            last.since_us(first) >= 2 * settings.heartbeat_interval_us && can_answer(id)
+        };
+        if std::mem::take(&mut self.has_lost_quorum) && self.silences.iter().any(is_silent) {
+            return Err(NeedlessWait::ForSlowDisk);
+        }
+        Ok(())
+    }
+}
+
+impl WaitingWrite {
+    fn record_answer(&mut self, server: NodeId, result: &Result<kv::Answer, RetryReason>) {
+        self.appended_by.take_if(|by| *by == server);
+        let Err(RetryReason::Refused(Refusal::TooMuchUncommitted { bytes })) = *result else {
+            return;
+        };
+        self.refusals.take_if(|refusals| refusals.leader != server);
+        let refusals = self.refusals.get_or_insert_with(|| Refusals {
+            leader: server,
+            is_overtaken: false,
+            backlogs: Vec::new(),
+        });
+        if std::mem::take(&mut refusals.is_overtaken) {
+            refusals.backlogs.push(bytes);
+        }
+    }
+}

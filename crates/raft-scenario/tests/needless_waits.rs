@@ -1,0 +1,139 @@
+//! No client, follower or leader waits for something that it could have now. Each script is played with many seeds.
+
+use crate::healthy_majority::holds;
+
+#[test]
+fn an_erased_follower_catches_up_under_the_same_leader() {
+    for settings in [
+        "servers: 2",
+        "servers: 3\nduplication: 30 %",
+        "servers: 5\noptions: pre-vote, check-quorum\nworkload: 4 clients every 20 ms",
+        "servers: 3\nworkload: 4 clients every 20 ms\nsnapshot every: 5 entries\ncompaction keeps: 0 entries",
+        "servers: 3\nelection: two-stage",
+    ] {
+        holds(&format!(
+            "{settings}\n\
+             at 0 ms: time out S1\n\
+             at 1 s: erase the disk of S2; restart S2\n\
+             at 2 s: erase the disk of S2; restart S2; write x=1 by c16 to S1\n\
+             +1 s: expect S2 has x=1 and S1 leads term 1\n"
+        ));
+    }
+}
+
+#[test]
+fn slow_disks_and_lost_entries_do_not_depose_the_leader() {
+    for (servers, followers) in [(2, &[2][..]), (3, &[2, 3]), (5, &[2, 3, 4])] {
+        let fault = |id| format!("    the disk of S{id} takes 400 ms\n    drop the next entries from S1 to S{id}\n");
+        let faults: String = followers.iter().map(fault).collect();
+        holds(&format!(
+            "servers: {servers}\noptions: pre-vote, check-quorum\nlatency: 10 ms\nworkload: 16 clients every 800 ms\n\
+             at 0 ms: time out S1\n\
+             at 2 s:\n{faults}\
+             +3 s: expect S1 leads term 1\n"
+        ));
+    }
+}
+
+#[test]
+fn a_former_leader_answers_its_writers() {
+    let write = "write x=1 by c1 to S1";
+    for (options, script) in [
+        (
+            "pre-vote, check-quorum",
+            format!("isolate S1; {write}\nwhen S1 lost its quorum"),
+        ),
+        (
+            "none",
+            format!("isolate S1; {write}\nwhen S2 leads or S3 leads: rejoin S1\nwhen S1 is a follower"),
+        ),
+        ("none", format!("remove S1; {write}\nwhen S1 is a follower")),
+    ] {
+        holds(&format!(
+            "servers: 3\noptions: {options}\nclient timeout: 4 s\nlatency: 10 ms\n\
+             at 0 ms: time out S1\n\
+             when S1 has all matched: {script}\n\
+             +20 ms: expect c1 was refused by S1\n"
+        ));
+    }
+}
+
+/// The next leader commits the entry, and the retry is not applied again.
+#[test]
+fn a_write_with_an_unknown_outcome_can_still_commit() {
+    holds(
+        "servers: 3\noptions: pre-vote, check-quorum\n\
+         at 0 ms: time out S1\n\
+         when S1 has all matched: cut S2, S3 -> S1; write x=1 if no x by c1 to S1\n\
+         when c1 was refused by S1\n\
+         when c1 was told x=1\n",
+    );
+}
+
+#[test]
+fn small_writes_do_not_starve_a_large_one() {
+    // It fits under the limit if almost nothing waits, or only if nothing does.
+    for letters in [52, 200] {
+        let value = "z".repeat(letters);
+        holds(&format!(
+            "servers: 3\nuncommitted: 60 bytes\nworkload: 12 clients every 60 ms\n\
+             at 0 ms: time out S1\n\
+             when S1 has committed 50: write x={value} by c16 to S1\n\
+             when c16 was told x={value}\n"
+        ));
+    }
+}
+
+#[test]
+fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
+    for change in ["transfer leadership to S2", "crash S1; time out S2"] {
+        for servers in [3, 5] {
+            holds(&format!(
+                "servers: {servers}\nsnapshot every: 10 entries\nclient timeout: 40 ms\nlatency: 1 ms\n\
+                 workload: 16 clients every 10 ms\n\
+                 at 0 ms: time out S1\n\
+                 at 300 ms: latency S3 <-> everybody 60 ms\n\
+                 at 800 ms: {change}\n\
+                 +600 ms: expect S3 installed a snapshot at most 0 times\n"
+            ));
+        }
+    }
+}
+
+#[test]
+fn a_learner_asks_for_no_votes() {
+    for options in ["none", "pre-vote, check-quorum"] {
+        holds(&format!(
+            "servers: 3\noptions: {options}\n\
+             at 0 ms: time out S1\n\
+             when S1 has all matched: add learner S4\n\
+             when S4 believes S4 is a learner\n\
+             +200 ms: cut S1 <-> S4\n\
+             +2 s: expect S4 sent RequestPreVote at most 0 times and S4 sent RequestVote at most 0 times\n"
+        ));
+    }
+}
+
+#[test]
+fn a_learner_that_was_away_learns_of_its_removal() {
+    holds(
+        "servers: 3\n\
+         at 0 ms: time out S1\n\
+         when S1 has all matched: add learner S4\n\
+         when S4 has committed 2: crash S4; remove S4\n\
+         +2 s: restart S4\n\
+         when S4 has committed 3\n",
+    );
+}
+
+/// The limit that `Settings::check_quorum` documents, and its remedy.
+#[test]
+fn a_leader_with_a_stalled_disk_stays_until_it_is_stopped() {
+    holds(
+        "servers: 3\noptions: pre-vote, check-quorum\n\
+         at 0 ms: time out S1\n\
+         when S1 has all matched: stall the disk of S1; cut S1 <-> S3; write x=1 by c1 to S1\n\
+         +3 s: expect S1 leads term 1 and not c1 was told x=1\n    crash S1\n\
+         when c1 was told x=1\n",
+    );
+}
