@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::session::{Action, Session, Wait};
-use raft_playground::view::Script;
+use raft_playground::view::ScenarioRun;
 
 use markup::Figure;
 
@@ -69,7 +69,7 @@ fn check_word(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String>
 
 /// The figure at its start, or after commands.
 fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
-    let played = Script::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
+    let played = ScenarioRun::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
     let played = played.map_err(|why| why.text(lang))?;
     if let Some(failure) = played.failure {
         return Err(failure.text(lang));

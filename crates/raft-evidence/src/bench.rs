@@ -23,7 +23,7 @@ pub fn subject() -> Config {
 
 /// A measurement and its budget.
 #[derive(Clone, Debug)]
-pub struct Row {
+pub struct Measurement {
     pub name: &'static str,
     pub figure: f64,
     pub budget: Budget,
@@ -39,7 +39,7 @@ pub enum Budget {
     Yardstick,
 }
 
-impl Row {
+impl Measurement {
     pub fn meets_budget(&self) -> bool {
         match self.budget {
             Budget::AtLeast(least) => self.figure >= least,
@@ -49,9 +49,9 @@ impl Row {
     }
 }
 
-impl std::fmt::Display for Row {
+impl std::fmt::Display for Measurement {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Row { name, figure, unit, .. } = self;
+        let Measurement { name, figure, unit, .. } = self;
         write!(f, "{name:<48} {figure:>12.1} {unit:<28}")?;
         let verdict = if self.meets_budget() { "kept" } else { "MISSED" };
         match self.budget {
@@ -67,7 +67,7 @@ impl std::fmt::Display for Row {
 /// # Errors
 ///
 /// The WebAssembly could not be run.
-pub fn run(wasm: Option<&Path>) -> Result<Vec<Row>, String> {
+pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
     // Memory is measured first, because later the process would reuse freed memory.
     let memory = history_memory();
     let checked = with_properties();
@@ -117,7 +117,7 @@ fn cpu() -> Option<Duration> {
     Some(Duration::from_nanos(ns))
 }
 
-fn yardstick() -> Row {
+fn yardstick() -> Measurement {
     let seconds = median(|seed| {
         let mut random = Random::new(seed);
         let start = Stopwatch::start();
@@ -126,7 +126,7 @@ fn yardstick() -> Row {
         }
         start.elapsed()
     });
-    Row {
+    Measurement {
         name: "random numbers of the node",
         figure: 20.0 / seconds,
         budget: Budget::Yardstick,
@@ -141,9 +141,9 @@ fn time_simulation(mut world: World, cluster_seconds: u64) -> Duration {
     start.elapsed()
 }
 
-fn without_properties() -> Row {
+fn without_properties() -> Measurement {
     let seconds = median(|seed| time_simulation(World::without_properties(subject(), seed), 1_000));
-    Row {
+    Measurement {
         name: "simulation, 5 servers, 10 writes per second",
         figure: 1_000.0 / seconds,
         budget: Budget::AtLeast(10_000.0),
@@ -151,9 +151,9 @@ fn without_properties() -> Row {
     }
 }
 
-fn with_properties() -> Row {
+fn with_properties() -> Measurement {
     let seconds = median(|seed| time_simulation(World::new(subject(), seed), 1_000));
-    Row {
+    Measurement {
         name: "the same with all properties checked",
         figure: 1_000.0 / seconds,
         budget: Budget::AtLeast(3_000.0),
@@ -162,7 +162,7 @@ fn with_properties() -> Row {
 }
 
 /// The same measurement as WebAssembly in Node.
-fn in_wasm(wasm: &Path, native: f64) -> Result<[Row; 2], String> {
+fn in_wasm(wasm: &Path, native: f64) -> Result<[Measurement; 2], String> {
     let mut node = Command::new("node");
     node.args(["--input-type=module", "--eval", include_str!("turn.mjs"), "--"]);
     let output = node.arg(wasm).output();
@@ -174,13 +174,13 @@ fn in_wasm(wasm: &Path, native: f64) -> Result<[Row; 2], String> {
     })?;
     let figure = 1_000.0 / seconds;
     Ok([
-        Row {
+        Measurement {
             name: "the same as WebAssembly",
             figure,
             budget: Budget::Yardstick,
             unit: "simulated seconds per second",
         },
-        Row {
+        Measurement {
             name: "the same, relative to native",
             figure: 100.0 * figure / native,
             budget: Budget::AtLeast(50.0),
@@ -191,7 +191,7 @@ fn in_wasm(wasm: &Path, native: f64) -> Result<[Row; 2], String> {
 
 /// The slowest of a thousand random seeks in ten minutes of history. Each is measured three times and the fastest
 /// counts, because such short times are easily disturbed.
-fn seek() -> Row {
+fn seek() -> Measurement {
     let mut timeline = Timeline::new(subject(), 1);
     timeline.advance_to(Instant(600 * SECOND_US));
     let mut random = Random::new(2);
@@ -206,7 +206,7 @@ fn seek() -> Row {
         }
     }
     let slowest = seeks.iter().map(|(_, best)| *best).max().unwrap_or_default();
-    Row {
+    Measurement {
         name: "slowest of 1,000 seeks in 10 minutes, native",
         figure: slowest.as_secs_f64() * 1e3,
         budget: Budget::AtMost(16.0),
@@ -215,13 +215,13 @@ fn seek() -> Row {
 }
 
 /// The memory of a thousand simulated seconds of history, if the system reports a process's memory use.
-fn history_memory() -> Option<Row> {
+fn history_memory() -> Option<Measurement> {
     let before = resident_kb()?;
     let mut timeline = Timeline::new(subject(), 1);
     timeline.advance_to(Instant(1_000 * SECOND_US));
     let after = resident_kb()?;
     black_box(timeline.end());
-    Some(Row {
+    Some(Measurement {
         name: "memory per simulated second of history",
         figure: after.saturating_sub(before) as f64 / 1_000.0,
         budget: Budget::AtMost(16.0),

@@ -48,17 +48,17 @@ pub struct Summary {
 
 /// A campaign that has found a problem.
 #[derive(Clone, Debug)]
-pub struct Failure {
+pub struct FailedCampaign {
     pub seed: u64,
     /// The history, to replay it.
     pub recording: Recording,
     /// When the problem was found. For a failed assertion: right before the step in which it fails.
     pub moment: Moment,
-    pub problem: Problem,
+    pub problem: Finding,
 }
 
 #[derive(Clone, Debug)]
-pub enum Problem {
+pub enum Finding {
     /// A property was violated.
     Violated(Violation),
     /// In phases 2 to 4, the cluster did not do what a working majority must do, or wasted messages.
@@ -71,15 +71,15 @@ pub enum Problem {
     Panicked(String),
 }
 
-impl Problem {
+impl Finding {
     /// The problem as a clause of a sentence.
     pub fn describe(&self) -> String {
         match self {
-            Problem::Violated(violation) => format!("{} was violated", violation.property.id()),
-            Problem::Outage(outage) => outage.describe().to_owned(),
-            Problem::NoAnswer => "everything worked, but a client got no answer".to_owned(),
-            Problem::NotHealthy => "the cluster was not healthy after the repair".to_owned(),
-            Problem::Panicked(words) => format!("an assertion failed: {words}"),
+            Finding::Violated(violation) => format!("{} was violated", violation.property.id()),
+            Finding::Outage(outage) => outage.describe().to_owned(),
+            Finding::NoAnswer => "everything worked, but a client got no answer".to_owned(),
+            Finding::NotHealthy => "the cluster was not healthy after the repair".to_owned(),
+            Finding::Panicked(words) => format!("an assertion failed: {words}"),
         }
     }
 
@@ -94,7 +94,7 @@ impl Problem {
 /// # Errors
 ///
 /// The problem that it found.
-pub fn run(seed: u64) -> Result<Summary, Box<Failure>> {
+pub fn run(seed: u64) -> Result<Summary, Box<FailedCampaign>> {
     run_for(seed, Swarm::SAFETY_US)
 }
 
@@ -103,14 +103,14 @@ pub fn run(seed: u64) -> Result<Summary, Box<Failure>> {
 /// # Errors
 ///
 /// The problem that it found.
-pub fn run_for(seed: u64, safety_us: u64) -> Result<Summary, Box<Failure>> {
+pub fn run_for(seed: u64, safety_us: u64) -> Result<Summary, Box<FailedCampaign>> {
     let mut random = Random::new(seed);
     let mut swarm = Swarm::draw(&mut random);
     swarm.safety_us = safety_us;
     run_swarm(swarm, random, seed)
 }
 
-pub(crate) fn run_swarm(swarm: Swarm, random: Random, seed: u64) -> Result<Summary, Box<Failure>> {
+pub(crate) fn run_swarm(swarm: Swarm, random: Random, seed: u64) -> Result<Summary, Box<FailedCampaign>> {
     run_campaign(Campaign::new(swarm, random, seed), seed)
 }
 
@@ -120,13 +120,13 @@ pub(crate) fn run_for_property(
     random: Random,
     seed: u64,
     target: Property,
-) -> Result<Summary, Box<Failure>> {
+) -> Result<Summary, Box<FailedCampaign>> {
     let mut campaign = Campaign::new(swarm, random, seed);
     campaign.target = Some(target);
     run_campaign(campaign, seed)
 }
 
-fn run_campaign(mut campaign: Campaign, seed: u64) -> Result<Summary, Box<Failure>> {
+fn run_campaign(mut campaign: Campaign, seed: u64) -> Result<Summary, Box<FailedCampaign>> {
     let done = catch_unwind(AssertUnwindSafe(|| {
         campaign.inject_faults()?;
         // A search for one property does not need the next three phases.
@@ -141,11 +141,11 @@ fn run_campaign(mut campaign: Campaign, seed: u64) -> Result<Summary, Box<Failur
         Ok(Ok(())) => return Ok(campaign.summary()),
         Ok(Err(problem)) => (problem, campaign.world.moment()),
         Err(panic) => (
-            Problem::Panicked(panic_message(&*panic)),
+            Finding::Panicked(panic_message(&*panic)),
             before_last_step(&campaign.world),
         ),
     };
-    Err(Box::new(Failure {
+    Err(Box::new(FailedCampaign {
         seed,
         moment,
         recording: campaign.recording,
@@ -175,7 +175,7 @@ pub(crate) struct Campaign {
     usages: Usages,
 }
 
-type PhaseResult = Result<(), Problem>;
+type PhaseResult = Result<(), Finding>;
 
 impl Campaign {
     pub(crate) fn new(swarm: Swarm, random: Random, seed: u64) -> Campaign {
@@ -229,7 +229,7 @@ impl Campaign {
     pub(crate) fn check_recovery(&mut self) -> PhaseResult {
         self.repair_everything();
         if !self.world.is_healthy() {
-            return Err(Problem::NotHealthy);
+            return Err(Finding::NotHealthy);
         }
         while self.properties().awaits_liveness() {
             self.advance_us(10 * MS)?;
@@ -242,7 +242,7 @@ impl Campaign {
         let deadline = self.world.now().after_us(self.world.liveness_timeout_us());
         while self.waits(FRESH_CLIENT) || self.properties().awaits_liveness() {
             if self.world.now() >= deadline && self.waits(FRESH_CLIENT) {
-                return Err(Problem::NoAnswer);
+                return Err(Finding::NoAnswer);
             }
             self.advance_us(10 * MS)?;
         }
@@ -293,13 +293,13 @@ impl Campaign {
     fn advance_us(&mut self, us: u64) -> PhaseResult {
         let until = self.world.now().after_us(us);
         match &mut self.liveness {
-            Some(liveness) => liveness.advance(&mut self.world, until).map_err(Problem::Outage)?,
+            Some(liveness) => liveness.advance(&mut self.world, until).map_err(Finding::Outage)?,
             None => self.world.advance_to(until, &mut ()),
         }
         let mut violations = self.properties().violations();
         let is_sought = |violation: &&Violation| self.target.is_none_or(|target| violation.property == target);
         match violations.find(is_sought) {
-            Some(&violation) => Err(Problem::Violated(violation)),
+            Some(&violation) => Err(Finding::Violated(violation)),
             None => Ok(()),
         }
     }
@@ -703,7 +703,7 @@ mod tests {
         // If only a newer log can win, no server wins when all logs are equal.
         swarm.config.raft.rules = raft_core::Rules::ALL.without(raft_core::Rule::EqualLogsMayWin);
         let failure = run_for_property(swarm, random, 5, Property::LeaderEmerges).unwrap_err();
-        let Problem::Violated(violation) = failure.problem else {
+        let Finding::Violated(violation) = failure.problem else {
             panic!("{failure:?}");
         };
         assert_eq!(violation.property, Property::LeaderEmerges);

@@ -29,14 +29,14 @@ use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_experiments::Curve;
-use raft_experiments::downtime::{Settings, Trial, WAIT_US_MAX};
+use raft_experiments::downtime::{CrashTrial, DowntimeSettings, WAIT_US_MAX};
 
 pub use published::{ATTRIBUTION, published};
-pub use report::{HEAD, Row, summary};
+pub use report::{CurveComparison, HEAD, summary};
 
 /// A line of the figure: a range of election timeouts.
 #[derive(Clone, Copy, Debug)]
-pub struct Line {
+pub struct TimeoutRange {
     /// The longest election timeout, in microseconds. The shortest one is always 150 ms.
     pub timeout_us_max: u64,
     pub trials: u64,
@@ -55,14 +55,14 @@ pub enum Distance {
 }
 
 /// The lines of the figure.
-pub const LINES: [Line; 6] = [
-    Line::new(150, 100, Distance::LongerThanMs(10_000.0)),
+pub const LINES: [TimeoutRange; 6] = [
+    TimeoutRange::new(150, 100, Distance::LongerThanMs(10_000.0)),
     // With so little randomness it matters whether timers start in exactly the same microsecond.
-    Line::new(151, 1_000, Distance::Factor(1.5)),
-    Line::new(155, 1_000, Distance::Percent(10.0)),
-    Line::new(175, 1_000, Distance::Percent(10.0)),
-    Line::new(200, 1_000, Distance::Percent(10.0)),
-    Line::new(300, 1_000, Distance::Percent(10.0)),
+    TimeoutRange::new(151, 1_000, Distance::Factor(1.5)),
+    TimeoutRange::new(155, 1_000, Distance::Percent(10.0)),
+    TimeoutRange::new(175, 1_000, Distance::Percent(10.0)),
+    TimeoutRange::new(200, 1_000, Distance::Percent(10.0)),
+    TimeoutRange::new(300, 1_000, Distance::Percent(10.0)),
 ];
 
 impl Distance {
@@ -86,9 +86,9 @@ impl fmt::Display for Distance {
     }
 }
 
-impl Line {
-    const fn new(timeout_ms_max: u64, trials: u64, distance: Distance) -> Line {
-        Line {
+impl TimeoutRange {
+    const fn new(timeout_ms_max: u64, trials: u64, distance: Distance) -> TimeoutRange {
+        TimeoutRange {
             timeout_us_max: timeout_ms_max * 1_000,
             trials,
             distance,
@@ -101,16 +101,16 @@ impl Line {
     ///
     /// If the setup of a trial fails, or if a property is violated. The message has the seed.
     pub fn run(&self, trials: u64, threads: usize) -> Curve {
-        let settings = Settings {
+        let settings = DowntimeSettings {
             timeout_us_max: self.timeout_us_max,
-            ..Settings::PAPER
+            ..DowntimeSettings::PAPER
         };
         let next = AtomicU64::new(0);
         let work = || {
             let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
             let seeds = seeds.take_while(|&seed| seed < trials);
             seeds
-                .map(|seed| Trial::new(settings, seed, WAIT_US_MAX).finish().downtime_us)
+                .map(|seed| CrashTrial::new(settings, seed, WAIT_US_MAX).finish().downtime_us)
                 .collect::<Vec<_>>()
         };
         let downtimes = std::thread::scope(|scope| {
@@ -123,9 +123,12 @@ impl Line {
     }
 }
 
-impl fmt::Display for Line {
+impl fmt::Display for TimeoutRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (min, max) = (Settings::PAPER.timeout_us_min / 1_000, self.timeout_us_max / 1_000);
+        let (min, max) = (
+            DowntimeSettings::PAPER.timeout_us_min / 1_000,
+            self.timeout_us_max / 1_000,
+        );
         f.pad(&format!("{min}–{max}"))
     }
 }
@@ -137,7 +140,7 @@ mod tests {
     /// A hundred trials are less precise than a thousand, so the limits are wider here.
     #[test]
     fn medians_come_near_the_published_ones() {
-        let check = |line: Line, distance: Distance| {
+        let check = |line: TimeoutRange, distance: Distance| {
             let (ours, published) = (line.run(100, 2).median(), published(&line).median());
             assert!(
                 distance.allows(ours, published),

@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use crate::campaign::{self, Failure, Summary};
+use crate::campaign::{self, FailedCampaign, Summary};
 use crate::cost::Usages;
 
 /// The sum of all campaigns.
@@ -20,7 +20,7 @@ pub struct Total {
     pub committed: u64,
     /// How close any server came to its limits on received messages.
     pub usages: Usages,
-    /// The failures by their [kind](campaign::Problem::kind).
+    /// The failures by their [kind](campaign::Finding::kind).
     pub failures: BTreeMap<String, FailuresOfKind>,
 }
 
@@ -29,7 +29,7 @@ pub struct FailuresOfKind {
     /// How many seeds failed in this way.
     pub seeds: u64,
     /// The failure of the lowest one.
-    pub first: Box<Failure>,
+    pub first: Box<FailedCampaign>,
 }
 
 /// The maximum number of threads. `cargo xtask fuzz --jobs` has the same limit.
@@ -85,7 +85,7 @@ impl Total {
         self.failures.values().map(|failures| failures.seeds).sum()
     }
 
-    fn add(&mut self, result: Result<Summary, Box<Failure>>) {
+    fn add(&mut self, result: Result<Summary, Box<FailedCampaign>>) {
         match result {
             Ok(summary) => {
                 self.passed += 1;
@@ -205,7 +205,7 @@ mod tests {
 
     #[test]
     fn the_lowest_seed_of_each_kind_is_kept() {
-        use campaign::Problem::{NoAnswer, Panicked};
+        use campaign::Finding::{NoAnswer, Panicked};
         let mut total = Total::default();
         let panic = |index| Panicked(format!("entry {index} is missing"));
         for (seed, problem) in [
@@ -215,7 +215,7 @@ mod tests {
             (7, panic(12)),
             (6, NoAnswer),
         ] {
-            total.add(Err(Box::new(Failure {
+            total.add(Err(Box::new(FailedCampaign {
                 seed,
                 recording: raft_sim::Recording::new(raft_sim::Config::default(), seed),
                 moment: raft_sim::Moment::default(),

@@ -8,7 +8,7 @@ use std::str::FromStr;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant as Clock;
 
-use raft_evidence::campaign::Failure;
+use raft_evidence::campaign::FailedCampaign;
 use raft_evidence::reproduce::Goal;
 use raft_evidence::{bench, figure16, jobs, report, rules, shrink, table, verify};
 
@@ -50,14 +50,14 @@ fn run_bench(wasm: Option<&Path>) -> ExitCode {
     for row in &rows {
         println!("{row}");
     }
-    ExitCode::from(u8::from(!rows.iter().all(bench::Row::meets_budget)))
+    ExitCode::from(u8::from(!rows.iter().all(bench::Measurement::meets_budget)))
 }
 
 fn run_figure16() -> ExitCode {
     let start = Clock::now();
     let rows = figure16::LINES.map(|line| {
         eprintln!("{line} ms: {} crashes", line.trials);
-        figure16::Row::new(line, line.run(line.trials, jobs::available()))
+        figure16::CurveComparison::new(line, line.run(line.trials, jobs::available()))
     });
     eprintln!("done in {:.1} s\n", start.elapsed().as_secs_f64());
     println!(
@@ -68,7 +68,7 @@ fn run_figure16() -> ExitCode {
         println!("{row}");
     }
     println!("\n{}\n\n{}", figure16::summary(&rows), figure16::ATTRIBUTION);
-    ExitCode::from(u8::from(!rows.iter().all(figure16::Row::is_near)))
+    ExitCode::from(u8::from(!rows.iter().all(figure16::CurveComparison::is_near)))
 }
 
 /// The arguments of `fuzz`.
@@ -146,7 +146,7 @@ where
 }
 
 /// Prints the seed, the problem, and the shortest history that shows it.
-fn print_failure(failure: &Failure) {
+fn print_failure(failure: &FailedCampaign) {
     let seed = failure.seed;
     let what = failure.problem.describe();
     println!("Seed {seed}: {what}, after {:.1} s.", failure.moment.at.0 as f64 / 1e6);
@@ -193,7 +193,7 @@ fn run_rules(path: Option<&str>) -> ExitCode {
         let (id, breaks, of) = (search.rule.id(), search.breaks.id(), rules::SEARCHES.len());
         println!("{seconds:6.0} s  {done:2} of {of}  {id:<30} {breaks:<22} {median}, {commands} commands");
     });
-    let row: Vec<table::Row> = results.iter().map(table::Row::from).collect();
+    let row: Vec<table::RuleRow> = results.iter().map(table::RuleRow::from).collect();
     let text = table::write(&row);
     match path.map(|path| (path, std::fs::write(path, &text))) {
         Some((path, Ok(()))) => println!("Wrote {path}"),

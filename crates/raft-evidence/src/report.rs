@@ -3,7 +3,7 @@
 use raft_playground::view::report::history;
 use raft_sim::{Code, Moment, Recording};
 
-use crate::campaign::Failure;
+use crate::campaign::FailedCampaign;
 use crate::reproduce::{Counterexample, Goal};
 use crate::script::replay;
 
@@ -35,7 +35,7 @@ pub fn report(counterexample: &Counterexample) -> String {
 }
 
 /// The report on a shrunk failure. If the failure could not be reproduced, only a link to the whole history.
-pub fn of_failure(failure: &Failure, shrunk: Option<&Counterexample>) -> String {
+pub fn of_failure(failure: &FailedCampaign, shrunk: Option<&Counterexample>) -> String {
     shrunk.map_or_else(
         || {
             format!(
@@ -76,23 +76,23 @@ mod tests {
     use raft_sim::{Command, Config, Instant};
 
     use super::*;
-    use crate::campaign::Problem;
-    use crate::script::{Script, play_through};
+    use crate::campaign::Finding;
+    use crate::script::{TimedHistory, play_through};
     use crate::shrink::shrink;
 
     #[test]
     fn a_failure_that_is_not_shrunk_has_its_link() {
-        let script = Script {
+        let script = TimedHistory {
             config: Config::default(),
             seed: 3,
             commands: vec![(Instant(200_000), Command::Crash { server: NodeId(1) })],
         };
         let (recording, world) = play_through(&script, Instant(900_000));
-        let failure = Failure {
+        let failure = FailedCampaign {
             seed: 3,
             recording,
             moment: world.moment(),
-            problem: Problem::NoAnswer,
+            problem: Finding::NoAnswer,
         };
         let goal = Goal::of(&failure.problem);
         let counterexample = shrink(&failure.recording, goal, failure.moment.at);

@@ -7,9 +7,9 @@ use raft_sim::{ClientId, Command, Event, EventKind, Instant, Moment, Observer, P
 
 use crate::campaign::returns::may_lose_disk;
 use crate::campaign::strains::is_redundant_follower;
-use crate::campaign::{self, Problem};
+use crate::campaign::{self, Finding};
 use crate::liveness::{LivenessChecker, Outage};
-use crate::script::Script;
+use crate::script::TimedHistory;
 
 /// The problem that must occur again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,13 +28,13 @@ pub enum Goal {
 
 impl Goal {
     /// The goal that reproduces a problem.
-    pub fn of(problem: &Problem) -> Goal {
+    pub fn of(problem: &Finding) -> Goal {
         match problem {
-            Problem::Violated(violation) => Goal::Violates(violation.property),
-            Problem::Outage(outage) => Goal::Outage(*outage),
-            Problem::NoAnswer => Goal::NoAnswer,
-            Problem::NotHealthy => Goal::NotHealthy,
-            Problem::Panicked(_) => Goal::Panics,
+            Finding::Violated(violation) => Goal::Violates(violation.property),
+            Finding::Outage(outage) => Goal::Outage(*outage),
+            Finding::NoAnswer => Goal::NoAnswer,
+            Finding::NotHealthy => Goal::NotHealthy,
+            Finding::Panicked(_) => Goal::Panics,
         }
     }
 }
@@ -60,13 +60,13 @@ pub fn before_last_step(world: &World) -> Moment {
 }
 
 /// Plays a script until the problem occurs, or until a time.
-pub fn play(script: &Script, goal: Goal, until: Instant) -> Option<Counterexample> {
+pub fn play(script: &TimedHistory, goal: Goal, until: Instant) -> Option<Counterexample> {
     play_observed(script, goal, until, &mut ())
 }
 
 /// Like [`play`], and shows the events to an observer.
 pub fn play_observed(
-    script: &Script,
+    script: &TimedHistory,
     goal: Goal,
     until: Instant,
     observer: &mut impl Observer,
@@ -124,7 +124,7 @@ impl<O: Observer> Observer for Observers<'_, O> {
 }
 
 impl Player {
-    fn play(&mut self, script: &Script, until: Instant, observer: &mut impl Observer) -> bool {
+    fn play(&mut self, script: &TimedHistory, until: Instant, observer: &mut impl Observer) -> bool {
         for (at, command) in &script.commands {
             if self.reaches_before(*at, observer) {
                 return true;

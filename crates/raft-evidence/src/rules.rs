@@ -16,7 +16,7 @@ use raft_core::{Random, Rule, Rules};
 use raft_scenario::included;
 use raft_sim::{Property, Timeline};
 
-use crate::campaign::{self, Failure, Problem};
+use crate::campaign::{self, FailedCampaign, Finding};
 use crate::reproduce::{Counterexample, Goal};
 use crate::shrink;
 use crate::swarm::{Fault, Swarm};
@@ -50,7 +50,7 @@ pub struct SearchResult {
     /// The shortest history found.
     pub counterexample: Option<Counterexample>,
     /// Failed assertions in the campaigns. There should be none.
-    pub panics: Vec<Box<Failure>>,
+    pub panics: Vec<Box<FailedCampaign>>,
 }
 
 impl SearchResult {
@@ -76,12 +76,12 @@ impl RuleSearch {
                 let seed = start * 1_000_000 + number;
                 match self.try_seed(seed) {
                     Ok(()) => false,
-                    Err(failure) if matches!(failure.problem, Problem::Violated(_)) => {
+                    Err(failure) if matches!(failure.problem, Finding::Violated(_)) => {
                         found.push(failure);
                         true
                     }
                     Err(failure) => {
-                        if let Problem::Panicked(_) = failure.problem {
+                        if let Finding::Panicked(_) = failure.problem {
                             result.panics.push(failure);
                         }
                         false
@@ -125,7 +125,7 @@ impl RuleSearch {
         also_off.fold(Rules::ALL, |rules, &(_, other)| rules.without(other))
     }
 
-    fn try_seed(&self, seed: u64) -> Result<(), Box<Failure>> {
+    fn try_seed(&self, seed: u64) -> Result<(), Box<FailedCampaign>> {
         let mut random = Random::new(seed);
         let swarm = self.draw(&mut random);
         campaign::run_for_property(swarm, random, seed, self.breaks).map(|_| ())

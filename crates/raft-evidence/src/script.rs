@@ -7,28 +7,28 @@ use raft_sim::{Command, Config, Event, Instant, Moment, Recording, World};
 
 /// A history by time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Script {
+pub struct TimedHistory {
     pub config: Config,
     pub seed: u64,
     /// The commands in order, each with its time.
     pub commands: Vec<(Instant, Command)>,
 }
 
-impl Script {
+impl TimedHistory {
     /// The script of a recording.
-    pub fn of(recording: &Recording) -> Script {
+    pub fn of(recording: &Recording) -> TimedHistory {
         let commands = recording.commands.iter();
-        Script {
+        TimedHistory {
             config: recording.config.clone(),
             seed: recording.seed,
             commands: commands.map(|(moment, command)| (moment.at, command.clone())).collect(),
         }
     }
 
-    pub(crate) fn without(&self, from: usize, until: usize) -> Script {
+    pub(crate) fn without(&self, from: usize, until: usize) -> TimedHistory {
         let mut commands = self.commands.clone();
         commands.drain(from..until);
-        Script {
+        TimedHistory {
             commands,
             ..self.clone()
         }
@@ -40,7 +40,7 @@ impl Script {
 }
 
 /// Plays a whole script and continues until a time. Returns its recording and the final world.
-pub fn play_through(script: &Script, until: Instant) -> (Recording, World) {
+pub fn play_through(script: &TimedHistory, until: Instant) -> (Recording, World) {
     let mut world = World::new(script.config.clone(), script.seed);
     let mut recording = Recording::new(script.config.clone(), script.seed);
     for (at, command) in &script.commands {

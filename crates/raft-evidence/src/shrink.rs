@@ -8,13 +8,13 @@ use raft_sim::{Config, Instant, PropertyKind, Recording};
 
 use crate::liveness::Outage;
 use crate::reproduce::{Counterexample, Goal, play};
-use crate::script::Script;
+use crate::script::TimedHistory;
 
 /// The state of the search.
 pub struct Shrinker {
     goal: Goal,
     /// The smallest script so far.
-    best: Script,
+    best: TimedHistory,
     counterexample: Counterexample,
     /// How much more can be tried, in simulated microseconds.
     budget_us: u64,
@@ -32,7 +32,7 @@ pub fn shrink(recording: &Recording, goal: Goal, at: Instant) -> Option<Countere
 
 /// Like [`shrink`], but tries `seeds` other seeds with each smaller script.
 pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -> Option<Counterexample> {
-    let script = Script::of(recording);
+    let script = TimedHistory::of(recording);
     let counterexample = play(&script, goal, at)?;
     let mut shrinker = Shrinker {
         goal,
@@ -74,7 +74,7 @@ impl Shrinker {
 
     /// How long a smaller script is played: as long as the best one, or until liveness is violated after the last
     /// command.
-    fn horizon(&self, script: &Script) -> Instant {
+    fn horizon(&self, script: &TimedHistory) -> Instant {
         // The liveness timeout of either election style, and a little more.
         let attempts = match script.config.raft.election_style {
             ElectionStyle::Standard => 21,
@@ -94,7 +94,7 @@ impl Shrinker {
     }
 
     /// Replaces the best script by a smaller one if it still has the problem, with its own seed or another one.
-    fn try_script(&mut self, script: &Script) -> bool {
+    fn try_script(&mut self, script: &TimedHistory) -> bool {
         let own = script.seed;
         // A long script with another seed is a different history.
         let seeds = if script.commands.len() > 40 { 0 } else { self.seeds };
@@ -105,7 +105,7 @@ impl Shrinker {
                 return false;
             }
             self.budget_us -= until.0;
-            let script = Script { seed, ..script.clone() };
+            let script = TimedHistory { seed, ..script.clone() };
             if let Some(counterexample) = play(&script, self.goal, until) {
                 self.best = script;
                 self.counterexample = counterexample;
@@ -179,7 +179,7 @@ impl Shrinker {
 
     /// A small seed makes a short link.
     fn use_other_seeds(&mut self) {
-        let script = Script {
+        let script = TimedHistory {
             seed: 0,
             ..self.best.clone()
         };
@@ -298,7 +298,7 @@ mod tests {
         };
         config.raft.rules = Rules::ALL.without(Rule::Majority);
         config.network.loss_ppm = 1_000;
-        let mut script = Script {
+        let mut script = TimedHistory {
             config,
             seed: 1,
             commands: Vec::new(),
@@ -352,7 +352,7 @@ mod tests {
         };
         config.raft.rules = Rules::ALL.without(Rule::EqualLogsMayWin);
         let snapshot = Command::TakeSnapshot { server: NodeId(1) };
-        let script = Script {
+        let script = TimedHistory {
             config,
             seed: 1,
             commands: vec![
@@ -383,7 +383,7 @@ mod tests {
 
     #[test]
     fn not_healthy_reproduces_without_the_repair() {
-        let (mut script, until) = (Script::of(&noisy()), Instant(4_000_000));
+        let (mut script, until) = (TimedHistory::of(&noisy()), Instant(4_000_000));
         assert!(shrink(&noisy(), Goal::NotHealthy, until).is_none());
         // If all timeouts are equal, the cluster is never healthy.
         script.config.raft.election_timeout_us_max = script.config.raft.election_timeout_us_min;
@@ -422,7 +422,7 @@ mod tests {
             (|kind| matches!(kind, EventKind::Because(Reason::Elected { .. }))) as fn(&EventKind) -> bool,
             |kind| matches!(kind, EventKind::Commanded(Command::Crash { .. })),
         ] {
-            let (script, until) = (Script::of(&noisy()), Instant(10_000_000));
+            let (script, until) = (TimedHistory::of(&noisy()), Instant(10_000_000));
             let counterexample = play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause))
                 .expect("the assertion fails");
             let has_cause = |events: &[Event]| events.iter().any(|event| is_cause(&event.kind));
@@ -447,7 +447,7 @@ mod tests {
             assert!(code.matches(world.trace_hash()));
 
             // Shrinking it again does not play beyond that moment.
-            let script = Script::of(&counterexample.recording);
+            let script = TimedHistory::of(&counterexample.recording);
             assert!(
                 play_observed(
                     &script,

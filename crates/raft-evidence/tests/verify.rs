@@ -1,12 +1,12 @@
 //! Explores smaller bounds than `cargo xtask verify`, and tests some of the rules that it shows to be necessary.
 
 use raft_core::Rule;
-use raft_evidence::verify::{NeededRule, Search, needed_rules, run, small_bounds};
+use raft_evidence::verify::{NeededRule, SearchOrder, needed_rules, run, small_bounds};
 
 #[test]
 fn small_bounds_hold_every_property() {
     for bound in small_bounds() {
-        let outcome = run(&bound, Search::Everything, &mut |_| ());
+        let outcome = run(&bound, SearchOrder::Everything, &mut |_| ());
         assert!(outcome.holds(), "{}, {bound}: {outcome:?}", bound.name);
         let reads = usize::from(outcome.held.contains(&"Linearizable reads"));
         assert_eq!(outcome.held.len(), 5 + reads, "the properties of figure 3");
@@ -36,7 +36,7 @@ fn needed_rules_prevent_their_violations() {
         let steps = steps_without(rule);
         let last = steps.last().expect("a violation has steps");
         assert!(last.starts_with(breaks), "without {}: {last}", rule.id());
-        let outcome = run(&bound, Search::Steps(steps.len() - 1), &mut |_| ());
+        let outcome = run(&bound, SearchOrder::Steps(steps.len() - 1), &mut |_| ());
         assert!(outcome.violated.is_empty(), "with {}: {outcome:?}", rule.id());
     }
 }
@@ -55,7 +55,7 @@ fn steps_without(rule: Rule) -> Vec<String> {
         .expect("a rule that is killed");
     let outcome = run(
         &needed.without_rule(),
-        Search::ShortestViolation(needed.breaks),
+        SearchOrder::ShortestViolation(needed.breaks),
         &mut |_| (),
     );
     let mut violated = outcome.violated.into_iter();

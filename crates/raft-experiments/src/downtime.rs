@@ -18,7 +18,7 @@ pub const PUBLISHED_CSV: &str = include_str!("../data/fig16_randomness.csv");
 
 /// The cluster of a trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub struct DowntimeSettings {
     /// The shortest election timeout, at least 2. Heartbeats come twice as often.
     pub timeout_us_min: u64,
     /// The longest election timeout, not below the shortest.
@@ -29,9 +29,9 @@ pub struct Settings {
     pub servers: u64,
 }
 
-impl Settings {
+impl DowntimeSettings {
     /// As in the paper: five servers, and a broadcast of about 15 ms.
-    pub const PAPER: Settings = Settings {
+    pub const PAPER: DowntimeSettings = DowntimeSettings {
         timeout_us_min: 150_000,
         timeout_us_max: 300_000,
         latency_us: 3_000,
@@ -41,7 +41,7 @@ impl Settings {
 
 /// What a trial has measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct Downtime {
     /// From the crash until all other servers have received the new leader's first heartbeat. None: longer than the
     /// trial has waited.
     pub downtime_us: Option<u64>,
@@ -50,7 +50,7 @@ pub struct Outcome {
 }
 
 /// A cluster whose leader has crashed.
-pub struct Trial {
+pub struct CrashTrial {
     cluster: Recorder,
     seed: u64,
     crashed_at: Instant,
@@ -58,16 +58,16 @@ pub struct Trial {
     deadline: Instant,
 }
 
-impl Trial {
+impl CrashTrial {
     /// Sets up a cluster and crashes its leader. The trial will wait for `wait_us`, at most [`WAIT_US_MAX`].
     ///
     /// # Panics
     ///
     /// If the settings are outside their ranges.
-    pub fn new(settings: Settings, seed: u64, wait_us: u64) -> Trial {
+    pub fn new(settings: DowntimeSettings, seed: u64, wait_us: u64) -> CrashTrial {
         let cluster = setup::crash_leader(settings, seed);
         let crashed_at = cluster.world().now();
-        Trial {
+        CrashTrial {
             seed,
             crashed_at,
             crashed_in: highest_term(cluster.world()),
@@ -81,13 +81,13 @@ impl Trial {
     /// # Panics
     ///
     /// If a property is violated. The message has the seed.
-    pub fn advance(&mut self, steps: u64) -> Option<Outcome> {
+    pub fn advance(&mut self, steps: u64) -> Option<Downtime> {
         for _ in 0..steps {
             let has_leader = everybody_follows(self.cluster.world());
             if has_leader || !self.cluster.step_until(self.deadline, &mut ()) {
                 self.cluster.assert_correct(self.seed);
                 let world = self.cluster.world();
-                return Some(Outcome {
+                return Some(Downtime {
                     downtime_us: has_leader.then(|| world.now().since_us(self.crashed_at)),
                     terms: highest_term(world).0 - self.crashed_in.0,
                 });
@@ -100,8 +100,8 @@ impl Trial {
     ///
     /// # Panics
     ///
-    /// As [`Trial::advance`].
-    pub fn finish(&mut self) -> Outcome {
+    /// As [`CrashTrial::advance`].
+    pub fn finish(&mut self) -> Downtime {
         self.advance(u64::MAX).expect("a trial has a deadline")
     }
 
@@ -135,11 +135,11 @@ mod tests {
 
     #[test]
     fn without_randomness_there_is_no_leader() {
-        let settings = Settings {
+        let settings = DowntimeSettings {
             timeout_us_max: 150_000,
-            ..Settings::PAPER
+            ..DowntimeSettings::PAPER
         };
-        let outcome = Trial::new(settings, 1, 15_000_000).finish();
+        let outcome = CrashTrial::new(settings, 1, 15_000_000).finish();
         assert_eq!((outcome.downtime_us, outcome.terms), (None, 100));
     }
 
@@ -149,13 +149,13 @@ mod tests {
         let timeouts_ms = [(10, 10), (10, 20), (150, 300), (1_000, 2_000)];
         for (seed, (min, max)) in (0..).zip(timeouts_ms) {
             for (latency_ms, servers) in [(1, 3), (1, 9), (3, 5), (100, 4), (100, 9)] {
-                let settings = Settings {
+                let settings = DowntimeSettings {
                     timeout_us_min: min * 1_000,
                     timeout_us_max: max * 1_000,
                     latency_us: latency_ms * 1_000,
                     servers,
                 };
-                let mut trial = Trial::new(settings, seed, (max + latency_ms) * 10_000);
+                let mut trial = CrashTrial::new(settings, seed, (max + latency_ms) * 10_000);
                 let outcome = trial.finish();
                 assert!(outcome.terms > 0, "{settings:?}");
                 let lead_us = trial.crashed_at.since_us(trial.cluster.assert_replays());

@@ -7,17 +7,17 @@
 
 use std::cell::RefCell;
 
-use crate::run::{Downtime, Run, Throughput};
+use crate::run::{Downtime, SlicedRun, Throughput};
 use crate::{downtime, throughput};
 
 thread_local! {
-    static RUN: RefCell<Option<Box<dyn Run>>> = const { RefCell::new(None) };
+    static RUN: RefCell<Option<Box<dyn SlicedRun>>> = const { RefCell::new(None) };
     static REPORT: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 #[unsafe(no_mangle)]
 extern "C" fn start_downtime(timeout_us_min: u32, timeout_us_max: u32, latency_us: u32, servers: u32, crashes: usize) {
-    let settings = downtime::Settings {
+    let settings = downtime::DowntimeSettings {
         timeout_us_min: timeout_us_min.into(),
         timeout_us_max: timeout_us_max.into(),
         latency_us: latency_us.into(),
@@ -28,7 +28,7 @@ extern "C" fn start_downtime(timeout_us_min: u32, timeout_us_max: u32, latency_u
 
 #[unsafe(no_mangle)]
 extern "C" fn start_throughput(clients: u32, servers: u32, latency_us: u32, clients_lose: u32) {
-    let settings = throughput::Settings {
+    let settings = throughput::ThroughputSettings {
         clients: clients.into(),
         servers: servers.into(),
         latency_us: latency_us.into(),
@@ -37,13 +37,13 @@ extern "C" fn start_throughput(clients: u32, servers: u32, latency_us: u32, clie
     RUN.set(Some(Box::new(Throughput::new(settings))));
 }
 
-/// See [`Run::advance`].
+/// See [`SlicedRun::advance`].
 #[unsafe(no_mangle)]
 extern "C" fn advance_run() -> bool {
     RUN.with_borrow_mut(|run| run.as_mut().is_some_and(|run| run.advance()))
 }
 
-/// Writes the next [report](Run::report) into memory, and returns its length in bytes.
+/// Writes the next [report](SlicedRun::report) into memory, and returns its length in bytes.
 #[unsafe(no_mangle)]
 extern "C" fn write_report() -> usize {
     REPORT.set(RUN.with_borrow_mut(|run| run.as_mut().map(|run| run.report()).unwrap_or_default()));

@@ -20,7 +20,7 @@ const TRIALS_PER_LOSS: usize = 5;
 /// The most steps in a slice: about a millisecond.
 const SLICE_STEPS: u64 = 2_000;
 
-pub(crate) trait Run {
+pub(crate) trait SlicedRun {
     /// Works for one slice. Returns whether there is more to do.
     fn advance(&mut self) -> bool;
 
@@ -30,15 +30,15 @@ pub(crate) trait Run {
 
 /// Crashes with the seeds 0, 1, 2, and so on.
 pub(crate) struct Downtime {
-    settings: downtime::Settings,
+    settings: downtime::DowntimeSettings,
     crashes: usize,
-    trial: Option<downtime::Trial>,
+    trial: Option<downtime::CrashTrial>,
     downtimes_us: Vec<Option<u64>>,
     unreported: Vec<String>,
 }
 
 impl Downtime {
-    pub(crate) fn new(settings: downtime::Settings, crashes: usize) -> Downtime {
+    pub(crate) fn new(settings: downtime::DowntimeSettings, crashes: usize) -> Downtime {
         Downtime {
             settings,
             crashes,
@@ -49,12 +49,12 @@ impl Downtime {
     }
 }
 
-impl Run for Downtime {
+impl SlicedRun for Downtime {
     fn advance(&mut self) -> bool {
         let seed = self.downtimes_us.len() as u64;
-        let start = || downtime::Trial::new(self.settings, seed, WAIT_US);
+        let start = || downtime::CrashTrial::new(self.settings, seed, WAIT_US);
         let trial = self.trial.get_or_insert_with(start);
-        let Some(downtime::Outcome { downtime_us, terms }) = trial.advance(SLICE_STEPS) else {
+        let Some(downtime::Downtime { downtime_us, terms }) = trial.advance(SLICE_STEPS) else {
             return true;
         };
         let (us, code) = (json(downtime_us), trial.code().encode());
@@ -79,8 +79,8 @@ impl Run for Downtime {
 
 /// Rounds of one trial for each loss, so that the whole curve appears early. Each trial has the next seed.
 pub(crate) struct Throughput {
-    settings: throughput::Settings,
-    trial: Option<throughput::Trial>,
+    settings: throughput::ThroughputSettings,
+    trial: Option<throughput::LoadTrial>,
     ended: usize,
     unreported: Vec<String>,
 }
@@ -88,7 +88,7 @@ pub(crate) struct Throughput {
 impl Throughput {
     const TRIALS: usize = LOSSES_PERCENT.len() * TRIALS_PER_LOSS;
 
-    pub(crate) fn new(settings: throughput::Settings) -> Throughput {
+    pub(crate) fn new(settings: throughput::ThroughputSettings) -> Throughput {
         Throughput {
             settings,
             trial: None,
@@ -98,12 +98,12 @@ impl Throughput {
     }
 }
 
-impl Run for Throughput {
+impl SlicedRun for Throughput {
     fn advance(&mut self) -> bool {
         let (seed, loss) = (self.ended as u64, LOSSES_PERCENT[self.ended % LOSSES_PERCENT.len()]);
-        let start = || throughput::Trial::new(self.settings, loss, seed);
+        let start = || throughput::LoadTrial::new(self.settings, loss, seed);
         let trial = self.trial.get_or_insert_with(start);
-        let Some(throughput::Outcome { writes, terms }) = trial.advance(SLICE_STEPS) else {
+        let Some(throughput::Throughput { writes, terms }) = trial.advance(SLICE_STEPS) else {
             return true;
         };
         let code = trial.code().encode();
@@ -135,7 +135,7 @@ mod tests {
     /// `e2e/tests/experiments.spec.mjs` expects the same figures of the browser.
     const FIGURES: &str = include_str!("../data/figures.json");
 
-    fn finished(mut run: impl Run) -> String {
+    fn finished(mut run: impl SlicedRun) -> String {
         while run.advance() {}
         run.report()
     }
@@ -146,9 +146,9 @@ mod tests {
 
     #[test]
     fn downtimes_are_those_that_the_browser_must_find() {
-        let settings = downtime::Settings {
+        let settings = downtime::DowntimeSettings {
             timeout_us_max: 155_000,
-            ..downtime::Settings::PAPER
+            ..downtime::DowntimeSettings::PAPER
         };
         let report = finished(Downtime::new(settings, 1_000));
         let (_, figures) = report.split_once(r#""figures":"#).unwrap();
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn writes_are_those_that_the_browser_must_find() {
-        let report = finished(Throughput::new(throughput::Settings {
+        let report = finished(Throughput::new(throughput::ThroughputSettings {
             clients: 1,
             servers: 3,
             latency_us: 20_000,
@@ -172,10 +172,10 @@ mod tests {
 
     #[test]
     fn a_run_without_any_leader_ends_early() {
-        let settings = downtime::Settings {
+        let settings = downtime::DowntimeSettings {
             timeout_us_min: 1_000_000,
             timeout_us_max: 1_000_000,
-            ..downtime::Settings::PAPER
+            ..downtime::DowntimeSettings::PAPER
         };
         let report = finished(Downtime::new(settings, 1_000));
         assert_eq!(report.matches(r#""us":null"#).count(), HOPELESS_TRIALS);

@@ -20,7 +20,7 @@ const WARM_UP_US_MAX: u64 = 10_000_000;
 
 /// The cluster of a trial. Its timeouts and disks are those of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub struct ThroughputSettings {
     /// From 1 to 16.
     pub clients: u64,
     /// From 1 to 9.
@@ -33,7 +33,7 @@ pub struct Settings {
 
 /// What a trial has measured in [`TRIAL_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct Throughput {
     /// How many writes were answered.
     pub writes: u64,
     /// How many terms have begun: lost heartbeats cause elections.
@@ -41,21 +41,21 @@ pub struct Outcome {
 }
 
 /// A busy cluster that loses messages.
-pub struct Trial {
+pub struct LoadTrial {
     cluster: Recorder,
     seed: u64,
     first_term: u64,
     deadline: Instant,
-    answers: Answers,
+    answers: AnswerCounter,
 }
 
-impl Trial {
+impl LoadTrial {
     /// Starts a cluster, and makes its network lose `loss_percent` of the messages.
     ///
     /// # Panics
     ///
     /// If the settings are outside their ranges.
-    pub fn new(settings: Settings, loss_percent: u64, seed: u64) -> Trial {
+    pub fn new(settings: ThroughputSettings, loss_percent: u64, seed: u64) -> LoadTrial {
         let mut cluster = Recorder::new(config(settings), seed);
         let is_warm = |world: &World| {
             let served = world.clients().iter().filter(|client| client.returned().is_some());
@@ -69,11 +69,11 @@ impl Trial {
         let now = cluster.world().now();
         cluster.open_at(now);
         cluster.advance_to(now);
-        Trial {
+        LoadTrial {
             seed,
             first_term: highest_term(cluster.world()),
             deadline: now.after_us(TRIAL_US),
-            answers: Answers(0),
+            answers: AnswerCounter(0),
             cluster,
         }
     }
@@ -83,12 +83,12 @@ impl Trial {
     /// # Panics
     ///
     /// If a property is violated. The message has the seed.
-    pub fn advance(&mut self, steps: u64) -> Option<Outcome> {
+    pub fn advance(&mut self, steps: u64) -> Option<Throughput> {
         if (0..steps).all(|_| self.cluster.step_until(self.deadline, &mut self.answers)) {
             return None;
         }
         self.cluster.assert_correct(self.seed);
-        Some(Outcome {
+        Some(Throughput {
             writes: self.answers.0,
             terms: highest_term(self.cluster.world()) - self.first_term,
         })
@@ -100,7 +100,7 @@ impl Trial {
     }
 }
 
-fn config(settings: Settings) -> Config {
+fn config(settings: ThroughputSettings) -> Config {
     let usual = Config::default();
     Config {
         servers: settings.servers,
@@ -117,7 +117,7 @@ fn config(settings: Settings) -> Config {
     }
 }
 
-fn lossy_links(settings: Settings) -> Vec<Links> {
+fn lossy_links(settings: ThroughputSettings) -> Vec<Links> {
     if settings.clients_lose {
         return vec![Links::All];
     }
@@ -139,9 +139,9 @@ fn highest_term(world: &World) -> u64 {
 }
 
 /// Counts the calls that have returned.
-struct Answers(u64);
+struct AnswerCounter(u64);
 
-impl Observer for Answers {
+impl Observer for AnswerCounter {
     fn observe(&mut self, event: Event) {
         self.0 += u64::from(matches!(event.kind, EventKind::Returned { .. }));
     }
@@ -151,15 +151,15 @@ impl Observer for Answers {
 mod tests {
     use super::*;
 
-    const ONE_CLIENT: Settings = Settings {
+    const ONE_CLIENT: ThroughputSettings = ThroughputSettings {
         clients: 1,
         servers: 3,
         latency_us: 10_000,
         clients_lose: false,
     };
 
-    fn outcome(settings: Settings, loss_percent: u64) -> Outcome {
-        let mut trial = Trial::new(settings, loss_percent, 1);
+    fn outcome(settings: ThroughputSettings, loss_percent: u64) -> Throughput {
+        let mut trial = LoadTrial::new(settings, loss_percent, 1);
         let outcome = trial.advance(u64::MAX).expect("a trial has a deadline");
         assert_eq!(trial.cluster.assert_replays().after_us(TRIAL_US), trial.deadline);
         outcome
@@ -167,7 +167,7 @@ mod tests {
 
     #[test]
     fn a_write_takes_four_messages_and_a_disk_write() {
-        let Outcome { writes, terms } = outcome(ONE_CLIENT, 0);
+        let Throughput { writes, terms } = outcome(ONE_CLIENT, 0);
         let write_us = TRIAL_US / writes;
         assert!((41_000..44_500).contains(&write_us), "{write_us}");
         assert_eq!(terms, 0);
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn a_majority_hides_loss_but_a_client_waits_for_its_timeout() {
-        let all = Settings {
+        let all = ThroughputSettings {
             clients_lose: true,
             ..ONE_CLIENT
         };
@@ -187,13 +187,13 @@ mod tests {
 
     #[test]
     fn a_trial_ends_if_nothing_arrives() {
-        let crowd = Settings {
+        let crowd = ThroughputSettings {
             clients: 16,
             servers: 9,
             latency_us: 50_000,
             clients_lose: false,
         };
-        let Outcome { writes, terms } = outcome(crowd, 100);
+        let Throughput { writes, terms } = outcome(crowd, 100);
         // Those that were under way when the loss began.
         assert!(writes <= crowd.clients, "{writes}");
         assert!(terms > 20, "{terms}");

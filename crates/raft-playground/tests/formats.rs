@@ -7,7 +7,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use playground_text::Lang;
 use raft_playground::lesson::{Lesson, LinkTarget};
-use raft_playground::model::practice::Outcome;
+use raft_playground::model::practice::AttemptResult;
 use raft_playground::session::{Action, CheckedLink, ClassList, Player, Session, read_options};
 use raft_playground::trace::Opening;
 use raft_playground::view::library;
@@ -104,7 +104,7 @@ fn a_class_list_reads_mangled_links() {
     let expected = format!("puzzle={}&{}", text(&solutions["id"]), text(&solutions["proof"]));
     for (row, link) in checked.iter().zip(links) {
         assert_eq!(row.link.as_ref(), Some(&expected), "{link}");
-        assert_eq!(row.outcome, Outcome::Solved { moves: 1 }, "{link}");
+        assert_eq!(row.outcome, AttemptResult::Solved { moves: 1 }, "{link}");
     }
 }
 
@@ -112,7 +112,7 @@ fn a_class_list_reads_mangled_links() {
 fn a_class_list_checks_a_puzzle_that_a_browser_packed() {
     let puzzle = table("puzzle");
     let checked = check_class(&format!("#puzzle={}&{}", text(&puzzle["name"]), text(&puzzle["proof"])));
-    assert_eq!(checked[0].outcome, Outcome::Solved { moves: 1 });
+    assert_eq!(checked[0].outcome, AttemptResult::Solved { moves: 1 });
     assert!(checked[0].puzzle.starts_with("Let S2 lead"), "{}", checked[0].puzzle);
 
     let with_crlf = example_text(text(&puzzle["name"]))

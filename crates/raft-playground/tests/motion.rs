@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use playground_text::details as words;
 use raft_playground::model::details::{ClientDetails, Details, MessageDetails};
-use raft_playground::model::{Actor, Answer, MessageKind, Scene, Selection, TimePanel};
+use raft_playground::model::{Actor, AnswerView, MessageKind, Scene, Selection, TimePanel};
 use raft_playground::session::{Action, Command, Links, MessageId, Session};
 use raft_playground::view::{DrawReason, DrawScheduler};
 
@@ -237,7 +237,7 @@ fn requests_and_answers_are_shown_in_flight() {
     walk_until(&mut session, |scene| scene.clients[0].answer.is_some());
     let scene = session.scene();
     assert!(scene.requests.is_empty() && scene.clients[0].call.is_none());
-    assert_eq!(scene.clients[0].answer, Some(Answer::Written("x=1".into())));
+    assert_eq!(scene.clients[0].answer, Some(AnswerView::Written("x=1".into())));
 
     session.update(Action::Select(Selection::Client(1)));
     let details = client(&mut session);
@@ -255,7 +255,10 @@ fn requests_and_answers_are_shown_in_flight() {
     session.update(Action::SeekTo { us: 1_000_000 });
     assert!(session.scene().clients.is_empty());
     session.update(Action::SeekTo { us: now_us });
-    assert_eq!(session.scene().clients[0].answer, Some(Answer::Written("x=1".into())));
+    assert_eq!(
+        session.scene().clients[0].answer,
+        Some(AnswerView::Written("x=1".into()))
+    );
 }
 
 #[test]

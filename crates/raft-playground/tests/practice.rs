@@ -5,10 +5,10 @@ use std::rc::Rc;
 use playground_text::Lang;
 use raft_playground::model::example::Example;
 use raft_playground::model::network::Preset;
-use raft_playground::model::practice::{Attempt, Hint, Outcome, Prediction, Reply, RowButton};
+use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Prediction, RowButton};
 use raft_playground::model::{Role, Selection};
 use raft_playground::session::{Action, Change, ClassList, Command, NodeId, ReadMode, Session, check_solution};
-use raft_playground::view::{Script, library};
+use raft_playground::view::{ScenarioRun, library};
 use raft_sim::{Code, Instant};
 
 use crate::limit::Limit;
@@ -165,12 +165,12 @@ fn puzzles_are_solvable_by_clicks_with_a_proof() {
         let mut session = open(puzzle.clone());
         assert_eq!(
             (session.is_playing(), attempt(&mut session).outcome),
-            (false, Outcome::Open { moves: 0 })
+            (false, AttemptResult::Open { moves: 0 })
         );
         deeds.into_iter().for_each(|deed| act(&mut session, deed));
         assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::Play), "{id}");
         play(&mut session);
-        let solved = Outcome::Solved {
+        let solved = AttemptResult::Solved {
             moves: puzzle.puzzle().unwrap().moves,
         };
         assert_eq!(attempt(&mut session).outcome, solved, "{id}");
@@ -242,7 +242,7 @@ fn forbidden_actions_are_disabled_and_ignored() {
     session.update(Action::Toggle { server: 1 });
     assert_eq!(
         (why(&mut session), attempt(&mut session).outcome),
-        (None, Outcome::Solved { moves: 1 })
+        (None, AttemptResult::Solved { moves: 1 })
     );
 }
 
@@ -257,12 +257,12 @@ fn watching_the_solution_or_another_cluster_solves_nothing() {
     }
     assert_eq!((session.scene().leader, session.take_solution()), (Some(3), None));
     session.update(Action::GoToStop(0));
-    assert_eq!(attempt(&mut session).outcome, Outcome::Open { moves: 0 });
+    assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
     session.update(Action::Reset { seed: 5 });
     session.update(Action::Do(Command::TimeOut { server: NodeId(3) }));
     session.update(Action::SeekTo { us: 1_000_000 });
     assert_eq!(session.scene().leader, Some(3));
-    assert!(matches!(attempt(&mut session).outcome, Outcome::Void(_)) && session.take_solution().is_none());
+    assert!(matches!(attempt(&mut session).outcome, AttemptResult::Void(_)) && session.take_solution().is_none());
 }
 
 #[test]
@@ -296,10 +296,10 @@ fn the_link_of_a_cheat_says_what_is_wrong() {
         let shown = format!("{:?}", attempt(&mut reader));
         assert!(shown.contains(expected) && !shown.contains("Solved"), "{shown}");
     }
-    assert!(matches!(check_solution(&puzzle, "v1.AAAA"), Outcome::Void(_)));
+    assert!(matches!(check_solution(&puzzle, "v1.AAAA"), AttemptResult::Void(_)));
     assert!(matches!(
         check_solution(&example("split-vote"), &honest.encode()),
-        Outcome::Void(_)
+        AttemptResult::Void(_)
     ));
 }
 
@@ -307,7 +307,7 @@ fn the_link_of_a_cheat_says_what_is_wrong() {
 fn anybody_can_write_a_puzzle() {
     let text = "title: Mine\ngoal: nobody leads for 100 ms\nmay: pause, crash\nmoves: 1\nservers: 3\n\
         at 0 ms: time out S1\nwhen S1 has all matched: say: Go.\nsolution: crash S1";
-    let played = Script::new(text, Lang::En).unwrap().finish(Lang::En).unwrap();
+    let played = ScenarioRun::new(text, Lang::En).unwrap().finish(Lang::En).unwrap();
     assert_eq!(played.failure, None);
     let mut session = open(Rc::new(played.example));
     session.update(Action::Toggle { server: 1 });
@@ -315,7 +315,7 @@ fn anybody_can_write_a_puzzle() {
     play(&mut session);
     assert_eq!(
         (session.now_us() - crashed_us, attempt(&mut session).outcome),
-        (100_000, Outcome::Solved { moves: 1 })
+        (100_000, AttemptResult::Solved { moves: 1 })
     );
 }
 
@@ -364,7 +364,7 @@ fn a_choice_runs_on_and_the_next_caption_knows_it() {
     let mut session = open(example.clone());
     run_until(&mut session, |_| false);
     let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|it| it.guess);
-    session.update(Action::Reply(Reply::Choose(1)));
+    session.update(Action::Reply(ExerciseInput::Choose(1)));
     run_until(&mut session, |_| false);
     assert_eq!(
         (session.scene().example.as_ref().unwrap().reached, guess(&mut session)),
@@ -383,7 +383,7 @@ fn answer(session: &mut Session, action: Action, question: &str) -> String {
     let asked = prediction(session).unwrap_or_else(|| panic!("no question: {question}"));
     assert!(asked.question.text(Lang::En).contains(question), "{asked:?}");
     assert_eq!((session.is_playing(), asked.answer), (false, None));
-    session.update(Action::Reply(Reply::Predict(0)));
+    session.update(Action::Reply(ExerciseInput::Predict(0)));
     run_until(session, |_| false);
     asked.choices[prediction(session).unwrap().answer.unwrap().0].text(Lang::En)
 }
@@ -398,7 +398,7 @@ fn the_running_cluster_does_what_the_answer_says() {
             });
         };
         wait(&mut session);
-        session.update(Action::Reply(Reply::ToggleQuestions));
+        session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         session.update(Action::WriteNext);
         assert_eq!(prediction(&mut session), None, "nothing is broken");
         wait(&mut session);
@@ -438,7 +438,7 @@ fn the_running_cluster_does_what_the_answer_says() {
 
         session.update(Action::Partition(Preset::EachAlone));
         assert_eq!(answer(&mut session, Action::WriteNext, "get an answer"), "No");
-        session.update(Action::Reply(Reply::ToggleQuestions));
+        session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         session.update(Action::WriteNext);
         assert_eq!(prediction(&mut session), None);
     }

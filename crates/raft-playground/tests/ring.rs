@@ -8,7 +8,7 @@ use raft_playground::layout::{Point, Ring};
 use raft_playground::model::cluster::Switch;
 use raft_playground::model::details::Details;
 use raft_playground::model::network::{Dial, Preset, partition_of_sides};
-use raft_playground::model::{DiskState, Link, Membership, Role, Scene, Selection, Server, Sign, TimerKind};
+use raft_playground::model::{DiskState, LinkView, Membership, Role, Scene, Selection, ServerView, Sign, TimerKind};
 use raft_playground::session::{Action, Session};
 use raft_sim::{Command, Config, DiskConfig, Links, Operation};
 
@@ -30,7 +30,7 @@ fn do_(session: &mut Session, command: Command) {
     session.update(Action::Do(command));
 }
 
-fn server(scene: &Scene, id: u64) -> &Server {
+fn server(scene: &Scene, id: u64) -> &ServerView {
     scene
         .servers
         .iter()
@@ -38,7 +38,7 @@ fn server(scene: &Scene, id: u64) -> &Server {
         .expect("it is there")
 }
 
-fn link(session: &mut Session, a: u64, b: u64) -> Link {
+fn link(session: &mut Session, a: u64, b: u64) -> LinkView {
     let scene = session.scene();
     *scene
         .links
@@ -124,7 +124,7 @@ fn presets_do_what_they_say() {
         session.update(Action::Partition(preset));
         assert_eq!(reach(&mut session), expected, "{preset:?}");
         do_(&mut session, Command::HealAll);
-        assert!(!session.scene().links.iter().any(Link::is_cut));
+        assert!(!session.scene().links.iter().any(LinkView::is_cut));
     };
     check(Preset::LeaderAlone, ["\\.111", ".\\...", "1.\\11", "1.1\\1", "1.11\\"]);
     check(

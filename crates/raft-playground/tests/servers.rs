@@ -4,7 +4,7 @@ use playground_text::Lang;
 use playground_text::{Text, cluster, reasons, rules, server as words, story};
 use raft_playground::model::cluster::Switch;
 use raft_playground::model::details::{Details, FieldName, RoleState, ServerDetails};
-use raft_playground::model::menu::{Item, Row};
+use raft_playground::model::menu::{MenuItem, MenuRow};
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::model::{Role, Section, Selection};
 use raft_playground::session::{Action, Command, NodeId, Rule, Session};
@@ -26,14 +26,14 @@ fn details(session: &mut Session, server: u64) -> ServerDetails {
     }
 }
 
-fn menu(session: &mut Session, server: u64) -> Vec<Row> {
+fn menu(session: &mut Session, server: u64) -> Vec<MenuRow> {
     session.update(Action::Mark { server });
     let menu = session.scene().menu.clone().expect("the marked server has a menu");
     assert_eq!(menu.server, server);
     menu.rows.clone()
 }
 
-fn item(session: &mut Session, server: u64, name: &Text) -> Item {
+fn item(session: &mut Session, server: u64, name: &Text) -> MenuItem {
     let rows = menu(session, server);
     let mut items = rows.into_iter().flat_map(|row| row.items);
     items

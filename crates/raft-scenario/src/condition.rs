@@ -34,7 +34,7 @@ pub enum Condition {
     /// The membership of a server.
     Member(ServerSelector, Membership),
     /// The cluster has exactly these members.
-    Members(Members),
+    Members(MemberList),
     /// A matching message is in flight and will not be lost.
     InFlight(MessageFilter),
     /// There is no leader.
@@ -55,7 +55,7 @@ pub enum Condition {
 
 /// The members of a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Members {
+pub struct MemberList {
     /// All members, in order.
     pub ids: Vec<NodeId>,
     /// The learners among them, in order, if the script names any; `None` if any member can be one.
@@ -164,7 +164,7 @@ pub enum ServerState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Belief {
     /// The members are these.
-    Members(Members),
+    Members(MemberList),
     /// These servers are members of this kind.
     Member(ServerSelector, Membership),
     /// This server leads its term; `None` if no server does.

@@ -2,7 +2,7 @@
 
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Snapshot, Term};
 
-use crate::condition::{Belief, ClientState, Condition, Members, Membership, ServerState};
+use crate::condition::{Belief, ClientState, Condition, MemberList, Membership, ServerState};
 use crate::server_selector::ServerSelector;
 use crate::tally::{Epoch, EventTally};
 use raft_sim::{Client, Property, PropertyKind, Server, World, kv};
@@ -131,7 +131,7 @@ fn is_violated(world: &World, property: Property) -> bool {
     properties.is_some_and(|properties| properties.violation(property).is_some())
 }
 
-impl Members {
+impl MemberList {
     fn equal_to(&self, configuration: &Configuration) -> bool {
         let learners = self.learners.as_deref();
         configuration.members().eq(self.ids.iter().copied())

@@ -7,7 +7,7 @@ use crate::instruction::Instruction;
 use crate::line::Line;
 use crate::setting::Setting;
 use crate::task::Task;
-use crate::{Action, Caption, LocalizedText, Puzzle, Question, Scenario, ScriptStep, When};
+use crate::{Caption, LocalizedText, Puzzle, Question, Scenario, ScriptAction, ScriptStep, When};
 use raft_sim::Config;
 
 /// How long a step waits, in microseconds, unless the scenario says otherwise.
@@ -25,7 +25,7 @@ pub(crate) struct Head {
     /// Each setting with its line.
     settings: Vec<(usize, Setting)>,
     /// Settings of single servers and links, each with its line and text. They are carried out before the script.
-    initial_actions: Vec<(usize, String, Action)>,
+    initial_actions: Vec<(usize, String, ScriptAction)>,
     seed: Option<u64>,
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
@@ -161,7 +161,8 @@ impl Head {
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("it begins so");
             let text = line.written_since(&start).to_string();
-            self.initial_actions.push((start.number(), text, Action::Do(change)));
+            self.initial_actions
+                .push((start.number(), text, ScriptAction::Do(change)));
         } else {
             let (setting, whose) = Setting::parse(line)?.ok_or_else(|| {
                 let what = "a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\"";
@@ -179,7 +180,7 @@ impl Head {
                 }
             })?;
             if let Some(who) = whose {
-                let action = Action::Do(Instruction::set_of(who, setting));
+                let action = ScriptAction::Do(Instruction::set_of(who, setting));
                 let text = line.written_since(&start).to_string();
                 self.initial_actions.push((start.number(), text, action));
                 line.expect_end()?;
@@ -306,7 +307,9 @@ impl PuzzleLines {
             return Err(ParseError::in_line(line, ParseErrorKind::Repeated("the goal")).with_hint("move it up"));
         }
         let mut actions = script.iter_mut().flat_map(|step| &mut step.actions);
-        if let Some((_, _, Action::Say(caption))) = actions.find(|(_, _, action)| matches!(action, Action::Say(_))) {
+        if let Some((_, _, ScriptAction::Say(caption))) =
+            actions.find(|(_, _, action)| matches!(action, ScriptAction::Say(_)))
+        {
             caption.task = self.task;
         }
         Ok(Some(puzzle))

@@ -13,7 +13,7 @@ use crate::server_selector::ServerSelector;
 use crate::setting::Setting;
 use raft_sim::{DiskConfig, Operation};
 
-pub use request::Request;
+pub use request::AdminRequest;
 pub use server_action::ServerAction;
 
 pub(crate) use parse::{disk, drift_ppm, rule};
@@ -54,7 +54,7 @@ pub enum Instruction {
     /// Asks the leader for something that it may refuse.
     Request {
         /// What it is to do.
-        request: Request,
+        request: AdminRequest,
         /// The server to ask instead of the leader.
         at: Option<ServerSelector>,
         /// Whether the script goes on without a failure if the server refuses.

@@ -113,13 +113,15 @@ pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use caption::{Caption, Highlight, Stop};
 pub use chinese::in_chinese;
 pub use condition::{
-    Belief, ClientState, Condition, DenialReason, EventFilter, Members, Membership, MessageFate, ServerEvent,
+    Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent,
     ServerState,
 };
 pub use error::{ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
 pub use file::{DecodedFile, Decoder, decode};
-pub use instruction::{Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, Request, ServerAction};
+pub use instruction::{
+    AdminRequest, Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction,
+};
 pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
@@ -197,15 +199,15 @@ pub struct ScriptStep {
     /// When the step runs.
     pub when: When,
     /// The step's actions, each with its line number and text.
-    pub actions: Vec<(usize, String, Action)>,
+    pub actions: Vec<(usize, String, ScriptAction)>,
 }
 
 impl ScriptStep {
     /// Its captions, each with its line.
     fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         self.actions.iter().filter_map(|(line, _, action)| match action {
-            Action::Say(caption) => Some((*line, caption)),
-            Action::Do(_) | Action::Expect(_) => None,
+            ScriptAction::Say(caption) => Some((*line, caption)),
+            ScriptAction::Do(_) | ScriptAction::Expect(_) => None,
         })
     }
 }
@@ -223,7 +225,7 @@ pub enum When {
 
 /// One action of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum ScriptAction {
     /// Carries out an instruction.
     Do(Instruction),
     /// Checks that all these conditions hold. Events count since the start of the cluster.
@@ -244,9 +246,9 @@ impl Scenario {
         }
         let actions = self.script.iter().flat_map(|step| &step.actions);
         let conditions = actions.flat_map(|(_, _, action)| match action {
-            Action::Expect(conditions) => conditions.iter().collect(),
-            Action::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
-            Action::Do(_) => Vec::new(),
+            ScriptAction::Expect(conditions) => conditions.iter().collect(),
+            ScriptAction::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
+            ScriptAction::Do(_) => Vec::new(),
         });
         conditions.flat_map(violated).collect()
     }
@@ -257,7 +259,7 @@ impl Scenario {
         let steps = self.script.iter_mut();
         steps.for_each(|step| {
             step.actions
-                .retain(|(_, _, action)| !matches!(action, Action::Do(Instruction::Rule(_, false))));
+                .retain(|(_, _, action)| !matches!(action, ScriptAction::Do(Instruction::Rule(_, false))));
         });
         self
     }

@@ -10,7 +10,7 @@ use crate::instruction::Instruction;
 use crate::line::{Line, SourceLine};
 use crate::setting::Setting;
 use crate::task::Choice;
-use crate::{Action, Scenario, ScriptStep, When};
+use crate::{Scenario, ScriptAction, ScriptStep, When};
 
 impl Scenario {
     /// Parses a scenario. The [module](super) describes the format.
@@ -61,7 +61,7 @@ impl Scenario {
                         is_chinese,
                     } if indentation(written) > column => {
                         let step = script.last_mut().expect("there is a step");
-                        if let Some((_, _, Action::Say(caption))) = step.actions.last_mut() {
+                        if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
                             continue_text(caption.words_mut(is_chinese), line.rest_as_written());
                         }
                     }
@@ -250,7 +250,7 @@ fn add_to_caption(
 ) -> Result<Option<bool>, ParseError> {
     let text = start.rest_as_written().to_string();
     let last = match step.actions.last_mut() {
-        Some((_, _, Action::Say(caption))) => Some(caption),
+        Some((_, _, ScriptAction::Say(caption))) => Some(caption),
         _ => None,
     };
     let no_caption = || start.expected("a caption before it").with_hint("begin with \"say: …\"");
@@ -279,7 +279,7 @@ fn add_to_caption(
                         ..Caption::default()
                     };
                     *caption.words_mut(is_chinese) = words;
-                    step.actions.push((start.number(), text, Action::Say(caption)));
+                    step.actions.push((start.number(), text, ScriptAction::Say(caption)));
                 }
             }
             return Ok(Some(is_chinese));
@@ -288,14 +288,14 @@ fn add_to_caption(
     Ok(None)
 }
 
-fn action(line: &mut Line<'_>) -> Result<Action, ParseError> {
+fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
     if line.accept("expect") {
         let _is_optional = line.accept_sign(":") || line.accept("that");
-        return Condition::parse_all(line, false).map(Action::Expect);
+        return Condition::parse_all(line, false).map(ScriptAction::Expect);
     }
     Instruction::parse(line)
-        .map(Action::Do)
+        .map(ScriptAction::Do)
         .map_err(|error| late_error(start).unwrap_or(error))
 }
 

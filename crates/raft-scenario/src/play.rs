@@ -20,7 +20,7 @@ use crate::server_selector::ServerSelector;
 use crate::situation::situation;
 use crate::tally::{Epoch, EventTally, Latest};
 use crate::task::Choice;
-use crate::{Action, Puzzle, Scenario, ScriptStep, When};
+use crate::{Puzzle, Scenario, ScriptAction, ScriptStep, When};
 use raft_sim::{
     Command, Event, InFlight, MessageId, Moment, Property, PropertyKind, Recording, Server, TraceHash, World,
 };
@@ -297,8 +297,8 @@ fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
         };
         let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
         let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
-            Action::Expect(conditions) => &conditions[..],
-            Action::Do(_) | Action::Say(_) => &[],
+            ScriptAction::Expect(conditions) => &conditions[..],
+            ScriptAction::Do(_) | ScriptAction::Say(_) => &[],
         });
         awaited
             .iter()
@@ -435,16 +435,16 @@ impl ScriptRunner {
         self.election_delays = checkpoint.election_delays;
     }
 
-    fn act(&mut self, line: usize, text: &str, action: &Action) {
+    fn act(&mut self, line: usize, text: &str, action: &ScriptAction) {
         let done = match action {
-            Action::Expect(conditions) => {
+            ScriptAction::Expect(conditions) => {
                 if !self.holds(conditions, Epoch::FIRST) {
                     self.fail(line, text, FailureKind::False, conditions);
                 }
                 Ok(())
             }
-            Action::Say(caption) => self.say(line, text, caption),
-            Action::Do(instruction) => {
+            ScriptAction::Say(caption) => self.say(line, text, caption),
+            ScriptAction::Do(instruction) => {
                 if let Some(id) = instruction.future_server(&self.world) {
                     self.future_servers.push((line, text.to_string(), id));
                 }

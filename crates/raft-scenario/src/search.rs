@@ -56,7 +56,7 @@ impl Scenario {
         let [mut goal, mut idea] = [&first.task, &puzzle.idea].map(|it| Judge::new(it, &play.recording, first.moment));
         let mut start = Timeline::replay(goal.start().clone());
         start.seek(first.moment);
-        let mut search = Search {
+        let mut search = SolutionSearch {
             known: moves_of(&play, first.moment),
             solution_us: play.end.at.0 - first.moment.at.0,
             allowed: first.task.allowed.clone()?,
@@ -84,7 +84,7 @@ impl Scenario {
     }
 }
 
-struct Search {
+struct SolutionSearch {
     /// With the cursor where the task begins.
     start: Timeline,
     allowed: Allowed,
@@ -95,7 +95,7 @@ struct Search {
     random: Random,
 }
 
-impl Search {
+impl SolutionSearch {
     /// A history with allowed moves, and its end.
     fn attempt(&mut self, is_variation: bool) -> (Recording, Moment) {
         let plan = if is_variation {

@@ -78,7 +78,7 @@ impl Count {
 }
 
 /// The server on which an event happened, and the other one that it names, if there is any.
-type Servers = (Option<NodeId>, Option<NodeId>);
+type EventServers = (Option<NodeId>, Option<NodeId>);
 
 /// The messages that a condition asks for.
 #[derive(Clone, Debug)]
@@ -112,7 +112,7 @@ type Put = (Arc<str>, Arc<str>);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventTally {
     epoch: Epoch,
-    counts: BTreeMap<CountKey, BTreeMap<Servers, Count>>,
+    counts: BTreeMap<CountKey, BTreeMap<EventServers, Count>>,
     messages: Vec<Messages>,
     latest: Latest,
     /// For each write that the script looks for in logs: where servers have written it. It may have been removed since.
@@ -235,11 +235,11 @@ impl EventTally {
         }
     }
 
-    fn add_event(&mut self, event: ServerEvent, servers: Servers) {
+    fn add_event(&mut self, event: ServerEvent, servers: EventServers) {
         self.add(&CountKey::Server(event), servers);
     }
 
-    fn add(&mut self, count_key: &CountKey, servers: Servers) {
+    fn add(&mut self, count_key: &CountKey, servers: EventServers) {
         if let Some(counts) = self.counts.get_mut(count_key) {
             counts.entry(servers).or_default().add(self.epoch);
         }

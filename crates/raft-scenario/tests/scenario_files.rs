@@ -4,16 +4,17 @@
 use std::collections::BTreeSet;
 
 use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE};
-use raft_scenario::{Action, DecodedFile, Scenario, When, in_chinese};
+use raft_scenario::{DecodedFile, Scenario, ScriptAction, When, in_chinese};
 use raft_sim::Config;
 
 #[path = "../examples/play/text.rs"]
 mod text;
 
 /// The meaning of a script, without its title and its texts.
-fn meaning(rest: &str) -> (Config, Vec<(When, Vec<Action>)>) {
+fn meaning(rest: &str) -> (Config, Vec<(When, Vec<ScriptAction>)>) {
     let scenario = Scenario::parse(&format!("title: t\n{rest}")).unwrap_or_else(|error| panic!("{rest}\n{error}"));
-    let actions = |actions: Vec<(usize, String, Action)>| actions.into_iter().map(|(_, _, action)| action).collect();
+    let actions =
+        |actions: Vec<(usize, String, ScriptAction)>| actions.into_iter().map(|(_, _, action)| action).collect();
     let steps = scenario
         .script
         .into_iter()

@@ -31,7 +31,7 @@ use codec::{Codec, Reader, Writer};
 use moments::MomentFormat;
 
 pub use engine::{Conversion, ENGINE};
-pub use error::{CodeError, CodeSection, Problem};
+pub use error::{CodeError, CodeProblem, CodeSection};
 
 /// A recording, a moment to show, and what is needed to notice that a replay differs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -150,7 +150,7 @@ impl Code {
         r.bits.check().map_err(at(CodeSection::Config))?;
         config
             .check()
-            .map_err(Problem::Config)
+            .map_err(CodeProblem::Config)
             .map_err(at(CodeSection::Config))?;
         r.server_bits = codec::server_bits(config.servers);
         let commands = take_commands(&mut r)?;
@@ -199,21 +199,21 @@ fn first_bits(hash: TraceHash) -> u16 {
     (hash.0 >> 48) as u16
 }
 
-fn at(place: CodeSection) -> impl Fn(Problem) -> CodeError {
+fn at(place: CodeSection) -> impl Fn(CodeProblem) -> CodeError {
     move |problem| CodeError::Wrong { place, problem }
 }
 
 fn take_head(r: &mut Reader<'_>) -> (u32, u16, u64) {
     if r.bits.bit() {
         // The rest of the byte is not zero, or the content has been deflated twice.
-        r.bits.fail(Problem::Unknown {
+        r.bits.fail(CodeProblem::Unknown {
             what: "beginning",
             tag: 1,
         });
     }
     let engine = r.bits.number(2);
     if engine > u32::MAX.into() {
-        r.bits.fail(Problem::NumberTooLarge);
+        r.bits.fail(CodeProblem::NumberTooLarge);
     }
     let trace = r.bits.bits(16);
     let seed_bytes = r.bits.bits(3) as u32 + 1;
@@ -224,7 +224,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     let (max, mut commands) = (Code::COMMANDS_MAX, Vec::new());
     let count = r.bits.number(4);
     if count > max {
-        r.bits.fail(Problem::TooMany { count, max });
+        r.bits.fail(CodeProblem::TooMany { count, max });
     }
     let format = if count == 0 {
         MomentFormat::VIEW
@@ -237,7 +237,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
         let moment = format.take_moment(last, r);
         // Each command is a step, so two commands cannot have the same number of steps.
         if nth > 1 && moment.step == last.step {
-            r.bits.fail(Problem::OutOfOrder);
+            r.bits.fail(CodeProblem::OutOfOrder);
         }
         let command = texts::take_command(r);
         r.bits.check().map_err(at(CodeSection::Command { nth }))?;
@@ -249,13 +249,13 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
 fn take_view_moment(commands: &[(Moment, Command)], r: &mut Reader<'_>) -> Moment {
     let after = r.bits.number(0);
     let before = (commands.len() as u64).checked_sub(after).unwrap_or_else(|| {
-        r.bits.fail(Problem::OutOfOrder);
+        r.bits.fail(CodeProblem::OutOfOrder);
         0
     });
     let before = before as usize;
     let moment = MomentFormat::VIEW.take_moment(moment_before(commands, before), r);
     if commands_before(commands, moment) != before {
-        r.bits.fail(Problem::OutOfOrder);
+        r.bits.fail(CodeProblem::OutOfOrder);
     }
     moment
 }

@@ -13,9 +13,9 @@ pub struct Config {
     /// The settings of each Raft node.
     pub raft: Settings,
     /// The network between the servers.
-    pub network: Network,
+    pub network: NetworkConfig,
     /// The disk of each server.
-    pub disk: Disk,
+    pub disk: DiskConfig,
     /// How long a client waits for an answer before it asks another server, in microseconds.
     pub client_timeout_us: u64,
     /// Clients that make calls by themselves.
@@ -29,7 +29,7 @@ pub struct Config {
 
 /// The network. Each message has its own latency, so messages can overtake each other.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Network {
+pub struct NetworkConfig {
     /// The shortest one-way latency, in microseconds.
     pub latency_us_min: u64,
     /// The longest one-way latency, in microseconds.
@@ -44,7 +44,7 @@ pub struct Network {
 
 /// A disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Disk {
+pub struct DiskConfig {
     /// The shortest time until a write is durable, in microseconds.
     pub write_us_min: u64,
     /// The longest time until a write is durable, in microseconds.
@@ -100,14 +100,14 @@ impl Default for Config {
         Config {
             servers: 5,
             raft: Settings::default(),
-            network: Network {
+            network: NetworkConfig {
                 latency_us_min: 10_000,
                 latency_us_max: 15_000,
                 loss_ppm: 0,
                 duplication_ppm: 0,
                 reordering_ppm: 0,
             },
-            disk: Disk {
+            disk: DiskConfig {
                 write_us_min: 2_000,
                 write_us_max: 4_000,
             },
@@ -180,7 +180,7 @@ impl Config {
         if self.network.latency_us_min > self.network.latency_us_max {
             return Err(ConfigError::EmptyLatency);
         }
-        let Network {
+        let NetworkConfig {
             loss_ppm,
             duplication_ppm,
             reordering_ppm,

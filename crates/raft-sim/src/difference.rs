@@ -50,7 +50,7 @@ pub type DifferingKey = (Arc<str>, [Option<Arc<str>>; 2]);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerSummary {
     /// Its role, or why it has none.
-    pub condition: Condition,
+    pub condition: ServerStatus,
     /// Its term; the one on disk if it is down.
     pub term: Term,
     /// Its vote in that term.
@@ -65,7 +65,7 @@ pub struct ServerSummary {
 
 /// The role of a server, or why it has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Condition {
+pub enum ServerStatus {
     /// The server is down.
     Crashed,
     /// The server is paused.
@@ -157,7 +157,7 @@ impl ServerSummary {
         let Some(node) = server.node() else {
             let stable = server.disk().stable();
             return ServerSummary {
-                condition: Condition::Crashed,
+                condition: ServerStatus::Crashed,
                 term: stable.hard_state.current_term,
                 voted_for: stable.hard_state.voted_for,
                 leader: None,
@@ -167,11 +167,11 @@ impl ServerSummary {
         };
         ServerSummary {
             condition: match node.role() {
-                _ if server.is_paused() => Condition::Paused,
-                Role::Follower(_) => Condition::Follower,
-                Role::PreCandidate(_) => Condition::PreCandidate,
-                Role::Candidate(_) => Condition::Candidate,
-                Role::Leader(_) => Condition::Leader,
+                _ if server.is_paused() => ServerStatus::Paused,
+                Role::Follower(_) => ServerStatus::Follower,
+                Role::PreCandidate(_) => ServerStatus::PreCandidate,
+                Role::Candidate(_) => ServerStatus::Candidate,
+                Role::Leader(_) => ServerStatus::Leader,
             },
             term: node.current_term(),
             voted_for: node.voted_for(),
@@ -205,7 +205,7 @@ fn sorted_unique<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
 
 fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {
     let states = servers.map(|server| server.and_then(Server::state).cloned().unwrap_or_default());
-    let keys = sorted_unique(states.iter().flat_map(kv::State::iter).map(|(key, _)| key));
+    let keys = sorted_unique(states.iter().flat_map(kv::Store::iter).map(|(key, _)| key));
     let values = |key: &Arc<str>| [0, 1].map(|position: usize| states[position].get(key).cloned());
     let all = keys.into_iter().map(|key| (key.clone(), values(key)));
     all.filter(|(_, [one, other])| one != other).collect()

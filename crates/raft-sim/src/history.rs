@@ -9,13 +9,13 @@ use crate::{Event, EventId, EventKind, Observer};
 
 /// All calls of all clients, in the order in which they started. Pass it to a world as its observer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct History {
-    calls: Vec<Call>,
+pub struct CallHistory {
+    calls: Vec<RecordedCall>,
 }
 
 /// A call of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Call {
+pub struct RecordedCall {
     /// Its client and number.
     pub id: CallId,
     /// What the client asked for.
@@ -41,7 +41,7 @@ pub struct Returned {
 
 /// Whether a history is linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Verdict {
+pub enum HistoryVerdict {
     /// Some order of the calls explains all answers.
     Linearizable,
     /// No order of the calls explains all answers.
@@ -54,22 +54,22 @@ pub enum Verdict {
     },
 }
 
-impl History {
+impl CallHistory {
     /// The calls, in the order in which they started.
     #[must_use]
-    pub fn calls(&self) -> &[Call] {
+    pub fn calls(&self) -> &[RecordedCall] {
         &self.calls
     }
 
     /// The call with this number. If a client has used the number twice, the later call.
     #[must_use]
-    pub fn call(&self, id: CallId) -> Option<&Call> {
+    pub fn call(&self, id: CallId) -> Option<&RecordedCall> {
         self.calls.iter().rfind(|call| call.id == id)
     }
 
     /// Checks the whole history.
     #[must_use]
-    pub fn check(&self) -> Verdict {
+    pub fn check(&self) -> HistoryVerdict {
         let mut checker = Linearizability::default();
         for (call, returned) in self.in_order() {
             let CallId { client, serial } = call.id;
@@ -77,19 +77,19 @@ impl History {
                 None => checker.called(client, serial, &call.operation),
                 Some(returned) => {
                     if let Err(violation) = checker.returned(client, serial, &returned.answer) {
-                        return Verdict::NotLinearizable(violation);
+                        return HistoryVerdict::NotLinearizable(violation);
                     }
                 }
             }
         }
         match checker.unjudged() {
-            0 => Verdict::Linearizable,
-            unjudged => Verdict::Undecided { unjudged },
+            0 => HistoryVerdict::Linearizable,
+            unjudged => HistoryVerdict::Undecided { unjudged },
         }
     }
 
     /// All starts and returns, in the order in which they happened.
-    fn in_order(&self) -> Vec<(&Call, Option<&Returned>)> {
+    fn in_order(&self) -> Vec<(&RecordedCall, Option<&Returned>)> {
         let mut all = Vec::new();
         for call in &self.calls {
             all.push((call.called_by, call, None));
@@ -104,14 +104,14 @@ impl History {
     }
 }
 
-impl Observer for History {
+impl Observer for CallHistory {
     fn observe(&mut self, event: Event) {
         match event.kind {
             EventKind::Called {
                 client,
                 serial,
                 operation,
-            } => self.calls.push(Call {
+            } => self.calls.push(RecordedCall {
                 id: CallId { client, serial },
                 operation,
                 called_at: event.at,
@@ -153,14 +153,14 @@ mod tests {
     type Map = BTreeMap<Arc<str>, Arc<str>>;
 
     /// The calls that are checked.
-    fn checked(history: &History) -> impl Iterator<Item = &Call> {
+    fn checked(history: &CallHistory) -> impl Iterator<Item = &RecordedCall> {
         history.calls.iter().filter(|call| call.operation.is_linearizable())
     }
 
     /// The reference model: whether some order of the calls explains the answers given up to this event.
-    fn is_explained(history: &History, until: EventId) -> bool {
+    fn is_explained(history: &CallHistory, until: EventId) -> bool {
         let called: Vec<_> = checked(history).filter(|call| call.called_by <= until).collect();
-        let returned = |call: &Call| call.returned.clone().filter(|returned| returned.by <= until);
+        let returned = |call: &RecordedCall| call.returned.clone().filter(|returned| returned.by <= until);
         let mut tried = BTreeSet::new();
         let mut ahead = vec![(0_u64, Map::new())];
         while let Some((placed, map)) = ahead.pop() {
@@ -200,10 +200,10 @@ mod tests {
     }
 
     /// The first call whose answer cannot be explained.
-    fn first_unexplained(history: &History) -> Option<CallId> {
+    fn first_unexplained(history: &CallHistory) -> Option<CallId> {
         let mut returns: Vec<_> = checked(history).filter(|call| call.returned.is_some()).collect();
         returns.sort_by_key(|call| call.returned.as_ref().map(|returned| returned.by));
-        let is_unexplained = |call: &&Call| !is_explained(history, call.returned.as_ref().unwrap().by);
+        let is_unexplained = |call: &&RecordedCall| !is_explained(history, call.returned.as_ref().unwrap().by);
         returns.into_iter().find(is_unexplained).map(|call| call.id)
     }
 
@@ -230,9 +230,9 @@ mod tests {
 
     impl Parameters {
         /// Applies the calls to a real map, at random moments between their start and their return.
-        fn make(&self, seed: u64) -> History {
+        fn make(&self, seed: u64) -> CallHistory {
             let mut random = Random::new(seed);
-            let mut history = History::default();
+            let mut history = CallHistory::default();
             let mut map = Map::new();
             let mut written = 0;
             let mut states: Vec<_> = (0..self.clients).map(|_| (Serial(0), State::Idle)).collect();
@@ -336,8 +336,8 @@ mod tests {
         for seed in 0..seeds {
             let history = parameters.make(seed);
             match (history.check(), first_unexplained(&history)) {
-                (Verdict::Linearizable, None) => good += 1,
-                (Verdict::NotLinearizable(found), Some(call)) if found.call == call => {
+                (HistoryVerdict::Linearizable, None) => good += 1,
+                (HistoryVerdict::NotLinearizable(found), Some(call)) if found.call == call => {
                     bad += 1;
                     if let Against::Told(other) = found.against {
                         let ended = history.call(other).and_then(|other| other.returned.as_ref());
@@ -454,12 +454,12 @@ mod tests {
         assert!(
             verdicts
                 .iter()
-                .any(|verdict| matches!(verdict, Verdict::Undecided { .. }))
+                .any(|verdict| matches!(verdict, HistoryVerdict::Undecided { .. }))
         );
         assert!(
             !verdicts
                 .iter()
-                .any(|verdict| matches!(verdict, Verdict::NotLinearizable(_)))
+                .any(|verdict| matches!(verdict, HistoryVerdict::NotLinearizable(_)))
         );
     }
 }

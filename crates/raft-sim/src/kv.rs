@@ -113,12 +113,12 @@ impl raft_core::Command for Command {
 
 /// The state machine of a server: the map, and the latest answer to each client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct State {
+pub struct Store {
     map: SortedMap<Arc<str>, Arc<str>>,
     sessions: Sessions<Answer>,
 }
 
-impl State {
+impl Store {
     /// Applies a command, unless it has been applied before.
     pub fn apply(&mut self, rules: Rules, command: &Command) -> Outcome<Answer> {
         let map = &mut self.map;
@@ -170,8 +170,8 @@ impl State {
 
     /// Reads a snapshot. If the bytes are damaged, the rest is ignored.
     #[must_use]
-    pub fn restore(mut bytes: &[u8]) -> State {
-        let mut state = State::default();
+    pub fn restore(mut bytes: &[u8]) -> Store {
+        let mut state = Store::default();
         for _ in 0..take_number(&mut bytes).unwrap_or(0) {
             let (Some(key), Some(value)) = (take_text(&mut bytes), take_text(&mut bytes)) else {
                 return state;
@@ -216,8 +216,8 @@ mod tests {
 
     #[test]
     fn a_snapshot_restores_the_state() {
-        let mut state = State::default();
-        assert_eq!(State::restore(&state.snapshot()), state);
+        let mut state = Store::default();
+        assert_eq!(Store::restore(&state.snapshot()), state);
         for (serial, (key, value)) in [("x", "1"), ("", "empty key"), ("键", "值")].into_iter().enumerate() {
             let write = Write::CompareAndSet {
                 key: key.into(),
@@ -230,9 +230,9 @@ mod tests {
         assert_eq!(state.iter().count(), 2);
         assert_eq!(state.sessions().iter().count(), 2);
         let bytes = state.snapshot();
-        assert_eq!(State::restore(&bytes), state);
+        assert_eq!(Store::restore(&bytes), state);
         for end in 0..bytes.len() {
-            let _ = State::restore(&bytes[..end]);
+            let _ = Store::restore(&bytes[..end]);
         }
     }
 }

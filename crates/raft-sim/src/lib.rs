@@ -55,10 +55,12 @@ mod world;
 
 pub use client::{Call, Client, Operation, Reply, Request, RetryReason};
 pub use clock::Clock;
-pub use code::{Code, CodeError, CodeSection, Conversion, ENGINE, Problem, example_name, example_text, pack, unpack};
+pub use code::{
+    Code, CodeError, CodeProblem, CodeSection, Conversion, ENGINE, example_name, example_text, pack, unpack,
+};
 pub use command::{Command, Links};
-pub use config::{Config, ConfigError, Disk as DiskConfig, Network as NetworkConfig, Workload};
-pub use difference::{ClientDifference, Condition, Difference, DifferingKey, ServerDifference, ServerSummary};
+pub use config::{Config, ConfigError, DiskConfig, NetworkConfig, Workload};
+pub use difference::{ClientDifference, Difference, DifferingKey, ServerDifference, ServerStatus, ServerSummary};
 pub use disk::Disk;
 pub use event::{Event, EventKind, Observer};
 pub use history_hash::TraceHash;

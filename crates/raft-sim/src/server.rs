@@ -26,7 +26,7 @@ pub struct Server {
 #[derive(Clone, Debug)]
 pub(crate) struct Running {
     pub(crate) node: Node<kv::Command>,
-    pub(crate) state: kv::State,
+    pub(crate) state: kv::Store,
     /// Messages that must not leave before a write is durable, with their reasons, oldest first. A stalled disk can hold
     /// thousands; they are shared with the checkpoints.
     pub(crate) held: Vec<(Seq, Option<EventId>, Arc<Message<kv::Command>>)>,
@@ -95,7 +95,7 @@ impl Server {
         self.crash = None;
         self.running = Some(Running {
             node: Node::new(self.id, settings, self.disk.stable().clone(), seed),
-            state: kv::State::restore(&self.disk.stable().snapshot.data),
+            state: kv::Store::restore(&self.disk.stable().snapshot.data),
             held: Vec::new(),
             timer: None,
             writes: Vec::new(),
@@ -187,7 +187,7 @@ impl Server {
 
     /// Its state machine; `None` while the server is down.
     #[must_use]
-    pub fn state(&self) -> Option<&kv::State> {
+    pub fn state(&self) -> Option<&kv::Store> {
         self.running.as_ref().map(|running| &running.state)
     }
 

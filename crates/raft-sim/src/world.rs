@@ -75,15 +75,15 @@ pub struct World {
 
 /// Why a node is called.
 #[derive(Clone, Copy)]
-struct Cause {
+struct InputCause {
     event: EventId,
     /// The client's request that the node is to handle, if it is one.
     request: Option<(ClientId, Serial)>,
 }
 
-impl From<EventId> for Cause {
-    fn from(event: EventId) -> Cause {
-        Cause { event, request: None }
+impl From<EventId> for InputCause {
+    fn from(event: EventId) -> InputCause {
+        InputCause { event, request: None }
     }
 }
 

@@ -12,8 +12,8 @@ use proptest::prelude::*;
 use raft_core::session::ClientId;
 use raft_core::{Change, Configuration, ElectionStyle, Random, ReadMode, Rule, Rules, Settings};
 use raft_sim::{
-    Code, CodeError, CodeSection, Command, Config, ConfigError, DiskConfig, ENGINE, Instant, Links, MessageId, Moment,
-    NetworkConfig, NodeId, Operation, Problem, Recording, TraceHash, Workload, kv,
+    Code, CodeError, CodeProblem, CodeSection, Command, Config, ConfigError, DiskConfig, ENGINE, Instant, Links,
+    MessageId, Moment, NetworkConfig, NodeId, Operation, Recording, TraceHash, Workload, kv,
 };
 
 const GOLDEN: &str = include_str!("codes.txt");
@@ -551,7 +551,7 @@ fn repetitive_recordings_are_deflated() {
     assert_eq!(Code::decode(&text), Ok(code));
 }
 
-fn wrong(place: CodeSection, problem: Problem) -> Result<Code, CodeError> {
+fn wrong(place: CodeSection, problem: CodeProblem) -> Result<Code, CodeError> {
     Err(CodeError::Wrong { place, problem })
 }
 
@@ -570,20 +570,20 @@ fn invalid_codes_are_rejected_with_a_reason() {
         Err(CodeError::NotALetter { nth: 6, found: '+' })
     );
     assert_eq!(Code::decode("v1.A"), Err(CodeError::Torn));
-    assert_eq!(Code::decode("v1."), wrong(CodeSection::Head, Problem::EndsEarly));
+    assert_eq!(Code::decode("v1."), wrong(CodeSection::Head, CodeProblem::EndsEarly));
     assert_eq!(Code::decode("v1.AQ"), Err(CodeError::Damaged));
     let bytes = Code::LEN_MAX + 1;
     assert_eq!(Code::decode(&"x".repeat(bytes)), Err(CodeError::TooLong { bytes }));
     let text = a_code().encode();
     let more = format!("{text}AAAA");
-    assert_eq!(Code::decode(&more), wrong(CodeSection::End, Problem::GoesOn));
+    assert_eq!(Code::decode(&more), wrong(CodeSection::End, CodeProblem::GoesOn));
     for end in 4..text.len() {
         let error = Code::decode(&text[..end]).expect_err("it is cut off");
         let is_cut_off = matches!(
             error,
             CodeError::Torn
                 | CodeError::Wrong {
-                    problem: Problem::EndsEarly,
+                    problem: CodeProblem::EndsEarly,
                     ..
                 }
         );
@@ -598,7 +598,7 @@ fn codes_that_cannot_be_replayed_are_rejected() {
         change(&mut code);
         Code::decode(&code.encode())
     };
-    let config = |error| wrong(CodeSection::Config, Problem::Config(error));
+    let config = |error| wrong(CodeSection::Config, CodeProblem::Config(error));
     let command = |nth, problem| wrong(CodeSection::Command { nth }, problem);
     assert_eq!(check(|_| ()), Ok(a_code()));
     assert_eq!(
@@ -617,26 +617,26 @@ fn codes_that_cannot_be_replayed_are_rejected() {
             };
             c.recording.commands[2].1 = Command::SetSettings(raft.into());
         }),
-        command(3, Problem::Settings(raft_core::SettingsError::NothingInFlight))
+        command(3, CodeProblem::Settings(raft_core::SettingsError::NothingInFlight))
     );
     assert_eq!(
         check(|c| c.recording.commands[4].0 = c.recording.commands[3].0),
-        command(5, Problem::OutOfOrder)
+        command(5, CodeProblem::OutOfOrder)
     );
     assert_eq!(
         check(|c| c.recording.commands[4].0.step = 0),
-        command(5, Problem::OutOfOrder)
+        command(5, CodeProblem::OutOfOrder)
     );
     // A code stores the time since the previous command, which cannot be negative.
     assert_eq!(
         check(|c| c.recording.commands[4].0.at = Instant(0)),
-        command(5, Problem::NumberTooLarge)
+        command(5, CodeProblem::NumberTooLarge)
     );
     assert_eq!(
         check(|c| c.recording.commands[0].1 = Command::Partition {
             groups: vec![vec![]; 65]
         }),
-        command(1, Problem::TooMany { count: 65, max: 64 })
+        command(1, CodeProblem::TooMany { count: 65, max: 64 })
     );
     let many = check(|c| {
         let every = |step| (Moment { step, at: Instant(0) }, Command::HealAll);
@@ -646,7 +646,7 @@ fn codes_that_cannot_be_replayed_are_rejected() {
         many,
         wrong(
             CodeSection::Commands,
-            Problem::TooMany {
+            CodeProblem::TooMany {
                 count: 10_001,
                 max: 10_000
             }

@@ -2,7 +2,7 @@
 
 use raft_core::{ElectionStyle, Random, Reason};
 use raft_sim::{
-    ClientId, Command, Condition, Config, Event, EventId, EventKind, Instant, Moment, NodeId, Recording, Timeline,
+    ClientId, Command, Config, Event, EventId, EventKind, Instant, Moment, NodeId, Recording, ServerStatus, Timeline,
     TraceHash, Workload, World,
 };
 
@@ -405,7 +405,7 @@ fn two_futures_are_told_apart() {
         .find(|server| server.server == leader)
         .unwrap();
     let conditions = of_leader.look.map(|look| look.unwrap().condition);
-    assert_eq!(conditions, [Condition::Crashed, Condition::Leader]);
+    assert_eq!(conditions, [ServerStatus::Crashed, ServerStatus::Leader]);
     assert!(of_leader.log_from.is_some() && !of_leader.keys.is_empty());
     assert!(of_leader.keys.iter().all(|(_, [one, other])| one != other));
     assert_eq!(timeline.difference(1), None);

@@ -15,7 +15,7 @@ use crate::history::{
     Change, Entry, EntryId, Flight, History, Members, Message, MessageId, MessageKind, Role, ServerId, State, Vote,
 };
 use crate::order::Order;
-use crate::statement::{Fact, Statements};
+use crate::statement::{Claim, Statements};
 use crate::time::leading_digits;
 use implicit_snapshots::ImplicitSnapshots;
 use inference::Inference;
@@ -75,13 +75,13 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
         use_server(from.records[record as usize].server);
         for fact in from.facts_of(record as usize) {
             match *fact {
-                Fact::Vote(Some(server)) if !is_nobody(&from.servers[usize::from(server.0)]) => use_server(server),
-                Fact::Members(members) => {
+                Claim::Vote(Some(server)) if !is_nobody(&from.servers[usize::from(server.0)]) => use_server(server),
+                Claim::Members(members) => {
                     let Members { voters, old_voters } = &from.members[members as usize];
                     voters.iter().chain(old_voters).copied().for_each(&mut use_server);
                 }
-                Fact::Cut(slot) => from.cuts[slot as usize].iter().copied().for_each(&mut use_server),
-                Fact::Sent(id) | Fact::Received(id) | Fact::Lost(id) => {
+                Claim::Cut(slot) => from.cuts[slot as usize].iter().copied().for_each(&mut use_server),
+                Claim::Sent(id) | Claim::Received(id) | Claim::Lost(id) => {
                     let message = &from.messages[id as usize].message;
                     message.from.into_iter().chain(message.to).for_each(&mut use_server);
                 }
@@ -102,7 +102,7 @@ fn servers(from: &Statements, order: &Order) -> (Vec<String>, Vec<Option<ServerI
 /// Whether a line has a log that, counted from index 1, ends before its snapshot.
 fn lacks_log_start(from: &Statements, record: usize) -> bool {
     from.facts_of(record).windows(2).any(|pair| match *pair {
-        [Fact::Snapshot(index), Fact::Log(slot)] => {
+        [Claim::Snapshot(index), Claim::Log(slot)] => {
             let log = from.logs[slot as usize];
             log.after == 0 && u64::from(log.len) < index
         }
@@ -129,14 +129,14 @@ fn natural_key(name: &str) -> Vec<(u128, String)> {
 impl Builder {
     pub(crate) fn new(from: &Statements, order: Order, killed_instance_line: Option<u32>) -> Builder {
         let (names, servers) = servers(from, &order);
-        let has_fact = |matches: fn(&Fact) -> bool| {
+        let has_fact = |matches: fn(&Claim) -> bool| {
             let mut records = order.iter();
             records.any(|(record, _)| from.facts_of(*record as usize).iter().any(matches))
         };
-        let infers_logs = !has_fact(|fact| matches!(fact, Fact::Log(_)));
+        let infers_logs = !has_fact(|fact| matches!(fact, Claim::Log(_)));
         let inference = Inference::new(from, &order, names.len());
-        let implicit_snapshots = (!has_fact(|fact| matches!(fact, Fact::Snapshot(_))))
-            .then(|| ImplicitSnapshots::new(names.len(), has_fact(|fact| matches!(fact, Fact::Commit(_)))));
+        let implicit_snapshots = (!has_fact(|fact| matches!(fact, Claim::Snapshot(_))))
+            .then(|| ImplicitSnapshots::new(names.len(), has_fact(|fact| matches!(fact, Claim::Commit(_)))));
         let has_placeholder = first_entry::is_placeholder(from, &order);
         let mut history = History {
             sends_are_queued: from.is_etcd,
@@ -161,8 +161,8 @@ impl Builder {
             members: HashMap::new(),
             notes: HashMap::new(),
             infers_logs,
-            infers_votes: !has_fact(|fact| matches!(fact, Fact::Vote(_))),
-            infers_terms: !has_fact(|fact| matches!(fact, Fact::Term(_))),
+            infers_votes: !has_fact(|fact| matches!(fact, Claim::Vote(_))),
+            infers_terms: !has_fact(|fact| matches!(fact, Claim::Term(_))),
             in_flight: HashMap::new(),
             has_placeholder: has_placeholder.unwrap_or(true),
             inference,
@@ -208,43 +208,43 @@ impl Builder {
         let mut is_inferred = !self.infers_logs;
         for &fact in facts {
             // Infer after the line's arrival and term, but before any fact that depends on the log.
-            if !is_inferred && matches!(fact, Fact::LastIndex(_) | Fact::Commit(_) | Fact::Sent(_)) {
+            if !is_inferred && matches!(fact, Claim::LastIndex(_) | Claim::Commit(_) | Claim::Sent(_)) {
                 is_inferred = true;
                 self.infer_from_state(server, &reported);
             }
             match fact {
-                Fact::Started => {
+                Claim::Started => {
                     self.started_at[usize::from(server.0)] = self.history.events.len() as u32;
                     self.history.restates_votes |= has_vote;
                     self.infer_from_start(server, &reported);
                     self.change(server, Change::Started);
                 }
-                Fact::Stopped => self.set_role(server, Role::Down),
-                Fact::Role(role) => self.set_role(server, role),
-                Fact::Term(term) => self.set_term(server, term, has_role, has_vote),
-                Fact::Vote(vote) => {
+                Claim::Stopped => self.set_role(server, Role::Down),
+                Claim::Role(role) => self.set_role(server, role),
+                Claim::Term(term) => self.set_term(server, term, has_role, has_vote),
+                Claim::Vote(vote) => {
                     let vote = vote.and_then(|vote| self.servers[usize::from(vote.0)]);
                     self.set_vote(server, vote);
                 }
-                Fact::Commit(index) => {
+                Claim::Commit(index) => {
                     if self.state.server(server).commit != Some(index) {
                         self.change(server, Change::Commit(index));
                     }
                 }
-                Fact::Log(slot) => {
+                Claim::Log(slot) => {
                     let log = from.logs[slot as usize];
                     let is_placeholder = self.has_placeholder && first_entry::has_term_0(from, log);
                     let entries = &from.items_of(log)[usize::from(is_placeholder)..];
                     let entries: Vec<EntryId> = entries.iter().map(|&id| self.entry(from, id)).collect();
                     self.replace_log(server, log.after, &entries);
                 }
-                Fact::LastIndex(index) => {
+                Claim::LastIndex(index) => {
                     if !self.infers_logs {
                         self.forget_uncommitted(server);
                     }
                     self.set_last_index(server, index, led);
                 }
-                Fact::Snapshot(index) => {
+                Claim::Snapshot(index) => {
                     let before = self.state.server(server).snapshot;
                     if before != index {
                         self.change(server, Change::Snapshot(index));
@@ -254,17 +254,17 @@ impl Builder {
                         self.change(server, Change::Commit(index));
                     }
                 }
-                Fact::Members(slot) => {
+                Claim::Members(slot) => {
                     let members = self.members(from, slot);
                     if self.state.server(server).members != Some(members) {
                         self.change(server, Change::Members(members));
                     }
                 }
-                Fact::Cut(slot) => self.set_cut(server, &from.cuts[slot as usize]),
-                Fact::Sent(id) => self.send(from, server, id, has_role, has_vote),
-                Fact::Received(id) => self.end_flight(from, server, id, true),
-                Fact::Lost(id) => self.end_flight(from, server, id, false),
-                Fact::Noted(note) => {
+                Claim::Cut(slot) => self.set_cut(server, &from.cuts[slot as usize]),
+                Claim::Sent(id) => self.send(from, server, id, has_role, has_vote),
+                Claim::Received(id) => self.end_flight(from, server, id, true),
+                Claim::Lost(id) => self.end_flight(from, server, id, false),
+                Claim::Noted(note) => {
                     let next = self.history.notes.len() as u32;
                     let slot = *self.notes.entry(note).or_insert(next);
                     if slot == next {

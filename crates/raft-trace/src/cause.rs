@@ -54,12 +54,12 @@ fn written_at(history: &History, has: &Step) -> Option<u32> {
     })
 }
 
-type Cause = (Vec<Step>, Option<Rule>);
+type CauseChain = (Vec<Step>, Option<Rule>);
 
 /// `logs_differ`: Log Matching is broken too, perhaps later.
-fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> Cause {
+fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
     let last = violation.contradiction.last().copied();
-    let inherited = |guarantee: Guarantee| -> Option<Cause> {
+    let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
         let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
         let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
         Some((steps.collect(), cause.rule))
@@ -127,7 +127,7 @@ fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> 
     has_run.then_some(Step { event, server, fact })
 }
 
-fn voted_twice(history: &History, first: &Step, second: &Step) -> Cause {
+fn voted_twice(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Voted { term, candidate } = first.fact else {
         return (Vec::new(), None);
     };
@@ -217,7 +217,7 @@ fn voters(history: &History, server: &Server) -> Vec<ServerId> {
     }
 }
 
-fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Cause {
+fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Elected { term } = second.fact else {
         return (Vec::new(), None);
     };
@@ -256,7 +256,7 @@ fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> Caus
 }
 
 /// Explains a leader that was elected without a majority, as far as the trace reports votes.
-fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<Cause> {
+fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
     let state = history.state(leader.event as usize + 1);
     let voters = voters(history, state.server(leader.server));
     let had = election.for_candidate(leader.server);
@@ -315,7 +315,7 @@ fn is_grant(message: &Message) -> bool {
 }
 
 /// Why a later leader lacks a committed entry.
-fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> Cause {
+fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {
     let (&Fact::Committed { index, entry, in_term }, Fact::Lacks { .. }) = (&committed.fact, lacks.fact) else {
         return (Vec::new(), None);
     };
@@ -375,7 +375,13 @@ fn has(history: &History, server: &Server, index: u64, entry: EntryId) -> bool {
 }
 
 /// The entry was committed before a majority had it.
-fn counted_wrongly(history: &History, committed: &Step, state: &State, index: u64, entry: EntryId) -> Option<Cause> {
+fn counted_wrongly(
+    history: &History,
+    committed: &Step,
+    state: &State,
+    index: u64,
+    entry: EntryId,
+) -> Option<CauseChain> {
     let voters = voters(history, state.server(committed.server));
     let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
     let had = holders(history, committed, index, entry).len();
@@ -487,7 +493,7 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
 }
 
 /// A server that had the committed entry, and removed it before the leader was elected.
-fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<Cause> {
+fn removed(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<CauseChain> {
     let Fact::Committed { index, entry, .. } = committed.fact else {
         return None;
     };
@@ -580,7 +586,7 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
 }
 
 /// The voters had the entry, and voted for a candidate without it.
-fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cause {
+fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
     let state = history.state(lacks.event as usize + 1);
     let Some(term) = state.server(lacks.server).term else {
         return (Vec::new(), None);
@@ -653,7 +659,7 @@ fn votes_for_shorter_log(history: &History) -> bool {
 
 /// Two servers committed different entries, although no leader is known to have lacked one: a follower committed too much,
 /// or one of two leaders too early.
-fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> Cause {
+fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> CauseChain {
     let is_follower = |step: &&Step| {
         let state = history.state(step.event as usize + 1);
         state.server(step.server).role != Role::Leader

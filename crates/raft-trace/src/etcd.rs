@@ -4,9 +4,9 @@
 //! loaded its term and its vote yet: the first `BecomeFollower` tells them, and counts as the start.
 
 use crate::history::{Members, Message, MessageKind, Role};
-use crate::json::{self, Malformed, Value};
+use crate::json::{self, JsonValue, Malformed};
 use crate::native::read_servers;
-use crate::statement::{Fact, Statements};
+use crate::statement::{Claim, Statements};
 
 /// Each server's state in its last line, by ID. Only changes become facts.
 #[derive(Debug, Default)]
@@ -26,7 +26,7 @@ struct Status {
 }
 
 #[derive(Default)]
-struct Fields<'a> {
+struct EtcdFields<'a> {
     name: String,
     nid: Option<String>,
     state: &'a [u8],
@@ -39,15 +39,15 @@ struct Fields<'a> {
 impl EtcdReader {
     /// Reads the object `event` of a line. Returns false if it is something else.
     pub(crate) fn read(&mut self, event: &[u8], at_ns: i64, line: u32, to: &mut Statements) -> Result<bool, Malformed> {
-        let mut fields = Fields::default();
+        let mut fields = EtcdFields::default();
         json::fields(event, |key, value| match (key, value) {
-            ("name", Value::Text(text)) => fields.name = text.into_owned(),
+            ("name", JsonValue::Text(text)) => fields.name = text.into_owned(),
             ("nid", value) => fields.nid = value.as_name().map(str::to_string),
-            ("role", Value::Text(text)) => fields.role = text.into_owned(),
+            ("role", JsonValue::Text(text)) => fields.role = text.into_owned(),
             ("log", value) => fields.log = value.as_u64().unwrap_or_default(),
-            ("state", Value::Object(text)) => fields.state = text,
-            ("msg", Value::Object(text)) => fields.msg = Some(text),
-            ("conf", Value::List(text)) => fields.conf = text,
+            ("state", JsonValue::Object(text)) => fields.state = text,
+            ("msg", JsonValue::Object(text)) => fields.msg = Some(text),
+            ("conf", JsonValue::List(text)) => fields.conf = text,
             _ => (),
         })?;
         if fields.state.is_empty() || fields.conf.is_empty() {
@@ -93,31 +93,31 @@ impl EtcdReader {
             return Ok(true);
         }
         if starts {
-            to.facts.push(Fact::Started);
+            to.facts.push(Claim::Started);
         }
         let last = last.filter(|_| !starts);
         let is_new = |is_same: &dyn Fn(&Status) -> bool| last.as_ref().is_none_or(|last| !is_same(last));
         let has_new_term = is_new(&|last: &Status| last.term == now.term);
         if has_new_term || is_new(&|last: &Status| last.role == now.role) {
-            to.facts.push(Fact::Role(now.role));
+            to.facts.push(Claim::Role(now.role));
         }
         if has_new_term {
-            to.facts.push(Fact::Term(now.term));
+            to.facts.push(Claim::Term(now.term));
         }
         if has_new_term || is_new(&|last: &Status| last.vote == now.vote) {
             // The library numbers servers from 1.
             let vote = Some(&now.vote).filter(|vote| *vote != "0");
             let vote = vote.and_then(|name| to.server(name));
-            to.facts.push(Fact::Vote(vote));
+            to.facts.push(Claim::Vote(vote));
         }
         let has_new_log = is_new(&|last: &Status| last.log == now.log);
-        let mut log = Some(Fact::LastIndex(now.log)).filter(|_| has_new_log);
+        let mut log = Some(Claim::LastIndex(now.log)).filter(|_| has_new_log);
         if let Some(text) = fields.msg {
             let (message, is_self) = read_message(text, to)?;
             let fact = if fields.name.starts_with("Send") {
-                Fact::Sent
+                Claim::Sent
             } else {
-                Fact::Received
+                Claim::Received
             };
             // What a leader sends is in its log already. A follower's acknowledgement explains its new length.
             if message.kind != MessageKind::AppendEntriesReply {
@@ -131,11 +131,11 @@ impl EtcdReader {
         }
         to.facts.extend(log);
         if is_new(&|last: &Status| last.commit == now.commit) {
-            to.facts.push(Fact::Commit(now.commit));
+            to.facts.push(Claim::Commit(now.commit));
         }
         if now.members != Members::default() && is_new(&|last: &Status| last.members == now.members) {
             let members = to.members(now.members.clone());
-            to.facts.push(Fact::Members(members));
+            to.facts.push(Claim::Members(members));
         }
         self.last[slot] = Some(now);
         to.end_record(at_ns, line, server);

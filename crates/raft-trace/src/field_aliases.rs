@@ -1,6 +1,6 @@
 //! Other programs' names for a trace's fields. They are only suggested, never read, because their meaning may differ.
 
-use crate::json::{self, Value};
+use crate::json::{self, JsonValue};
 use crate::native::letters;
 
 /// Each field with its aliases, in lower case and without punctuation.
@@ -39,7 +39,7 @@ pub(crate) fn find(object: &[u8]) -> Option<String> {
 fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
     // The fields before a mistake are still worth a suggestion.
     let _ = json::fields(object, |key, value| match value {
-        Value::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
+        JsonValue::Object(inner) if depth > 0 => collect(inner, &format!("{path}{key}."), depth - 1, found),
         _ => found.extend(resolve(key).map(|field| (field, format!("{path}{key}")))),
     });
 }

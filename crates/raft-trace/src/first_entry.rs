@@ -3,10 +3,10 @@
 
 use crate::history::{MessageKind, Role};
 use crate::order::Order;
-use crate::statement::{Entries, Fact, ReportedState, Statements};
+use crate::statement::{Claim, ReportedState, StatedEntries, Statements};
 
 /// Whether these are all entries of a log, and the first one has term 0.
-pub(crate) fn has_term_0(from: &Statements, log: Entries) -> bool {
+pub(crate) fn has_term_0(from: &Statements, log: StatedEntries) -> bool {
     log.after == 0 && from.term_in(log, 0) == Some(0)
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn is_placeholder(from: &Statements, order: &Order) -> Option<bool> {
             }
         }
         for fact in from.facts_of(record) {
-            if let Fact::Sent(id) = *fact
+            if let Claim::Sent(id) = *fact
                 && let message = from.messages[id as usize].message
                 && message.kind == MessageKind::RequestVote
             {

@@ -16,7 +16,7 @@ pub(crate) enum Malformed {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Value<'a> {
+pub(crate) enum JsonValue<'a> {
     Null,
     Bool(bool),
     /// As it is written, because a double cannot hold nanoseconds since 1970.
@@ -31,11 +31,11 @@ pub(crate) enum Value<'a> {
 /// Terms and indexes must be lower, so that incrementing them cannot overflow.
 const NUMBER_MAX: u64 = 1 << 62;
 
-impl Value<'_> {
+impl JsonValue<'_> {
     pub(crate) fn as_u64(&self) -> Option<u64> {
         let number = match self {
-            Value::Number(digits) => digits.parse().ok().or_else(|| whole(digits)),
-            Value::Text(digits) => digits.parse().ok(),
+            JsonValue::Number(digits) => digits.parse().ok().or_else(|| whole(digits)),
+            JsonValue::Text(digits) => digits.parse().ok(),
             _ => None,
         };
         number.filter(|number| *number < NUMBER_MAX)
@@ -44,15 +44,15 @@ impl Value<'_> {
     /// A text, or a number as it is written.
     pub(crate) fn as_name(&self) -> Option<&str> {
         match self {
-            Value::Number(digits) => Some(digits),
-            Value::Text(text) => Some(text),
+            JsonValue::Number(digits) => Some(digits),
+            JsonValue::Text(text) => Some(text),
             _ => None,
         }
     }
 
     pub(crate) fn as_bool(&self) -> Option<bool> {
         match self {
-            Value::Bool(is) => Some(*is),
+            JsonValue::Bool(is) => Some(*is),
             _ => None,
         }
     }
@@ -66,7 +66,7 @@ fn whole(digits: &str) -> Option<u64> {
 }
 
 /// Calls `each` for every field of an object, in order. Returns the position after the object.
-pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, Value<'a>)) -> Result<usize, Malformed> {
+pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, JsonValue<'a>)) -> Result<usize, Malformed> {
     let mut scanner = Scanner { text, at: 0 };
     scanner.expect(b'{')?;
     loop {
@@ -86,7 +86,7 @@ pub(crate) fn fields<'a>(text: &'a [u8], mut each: impl FnMut(&str, Value<'a>)) 
 }
 
 /// Calls `each` for every item of a list, in order.
-pub(crate) fn items<'a>(text: &'a [u8], mut each: impl FnMut(Value<'a>)) -> Result<(), Malformed> {
+pub(crate) fn items<'a>(text: &'a [u8], mut each: impl FnMut(JsonValue<'a>)) -> Result<(), Malformed> {
     let mut scanner = Scanner { text, at: 0 };
     scanner.expect(b'[')?;
     loop {
@@ -116,24 +116,24 @@ pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
 const DEPTH_MAX: u8 = 8;
 
 /// A canonical text for a value, independent of whitespace and field order.
-pub(crate) fn canonical(value: &Value<'_>, depth: u8) -> String {
+pub(crate) fn canonical(value: &JsonValue<'_>, depth: u8) -> String {
     let mut parts = Vec::new();
     let inner = |value| canonical(&value, depth + 1);
     match value {
-        Value::Null => "null".to_string(),
-        Value::Bool(is) => is.to_string(),
-        Value::Number(digits) => (*digits).to_string(),
-        Value::Text(text) => format!("\"{}\"", text.replace('"', "\\\"")),
-        Value::List(text) if depth < DEPTH_MAX && items(text, |it| parts.push(inner(it))).is_ok() => {
+        JsonValue::Null => "null".to_string(),
+        JsonValue::Bool(is) => is.to_string(),
+        JsonValue::Number(digits) => (*digits).to_string(),
+        JsonValue::Text(text) => format!("\"{}\"", text.replace('"', "\\\"")),
+        JsonValue::List(text) if depth < DEPTH_MAX && items(text, |it| parts.push(inner(it))).is_ok() => {
             format!("[{}]", parts.join(","))
         }
-        Value::Object(text)
+        JsonValue::Object(text)
             if depth < DEPTH_MAX && fields(text, |key, it| parts.push(format!("\"{key}\":{}", inner(it)))).is_ok() =>
         {
             parts.sort_unstable();
             format!("{{{}}}", parts.join(","))
         }
-        Value::List(text) | Value::Object(text) => String::from_utf8_lossy(text).into_owned(),
+        JsonValue::List(text) | JsonValue::Object(text) => String::from_utf8_lossy(text).into_owned(),
     }
 }
 
@@ -169,21 +169,21 @@ impl<'a> Scanner<'a> {
         is
     }
 
-    fn value(&mut self) -> Result<Value<'a>, Malformed> {
+    fn value(&mut self) -> Result<JsonValue<'a>, Malformed> {
         self.skip_space();
         match self.peek()? {
-            b'"' => self.string().map(Value::Text),
-            b'{' => self.nested().map(Value::Object),
-            b'[' => self.nested().map(Value::List),
+            b'"' => self.string().map(JsonValue::Text),
+            b'{' => self.nested().map(JsonValue::Object),
+            b'[' => self.nested().map(JsonValue::List),
             b'-' | b'0'..=b'9' => Ok(self.number()),
-            b't' => self.word("true", Value::Bool(true)),
-            b'f' => self.word("false", Value::Bool(false)),
-            b'n' => self.word("null", Value::Null),
+            b't' => self.word("true", JsonValue::Bool(true)),
+            b'f' => self.word("false", JsonValue::Bool(false)),
+            b'n' => self.word("null", JsonValue::Null),
             _ => Err(Malformed::At(self.at)),
         }
     }
 
-    fn word(&mut self, word: &str, value: Value<'a>) -> Result<Value<'a>, Malformed> {
+    fn word(&mut self, word: &str, value: JsonValue<'a>) -> Result<JsonValue<'a>, Malformed> {
         let rest = &self.text[self.at..];
         if rest.starts_with(word.as_bytes()) {
             self.at += word.len();
@@ -195,7 +195,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    fn number(&mut self) -> Value<'a> {
+    fn number(&mut self) -> JsonValue<'a> {
         let start = self.at;
         while matches!(
             self.text.get(self.at),
@@ -203,7 +203,7 @@ impl<'a> Scanner<'a> {
         ) {
             self.at += 1;
         }
-        Value::Number(std::str::from_utf8(&self.text[start..self.at]).unwrap_or_default())
+        JsonValue::Number(std::str::from_utf8(&self.text[start..self.at]).unwrap_or_default())
     }
 
     /// The text of a list or an object. Its content is parsed only on demand.
@@ -311,7 +311,7 @@ mod tests {
         let mut found = Vec::new();
         fields(text.as_bytes(), |key, value| {
             let value = match value {
-                Value::List(text) | Value::Object(text) => String::from_utf8_lossy(text).into_owned(),
+                JsonValue::List(text) | JsonValue::Object(text) => String::from_utf8_lossy(text).into_owned(),
                 other => format!("{other:?}"),
             };
             found.push((key.to_string(), value));
@@ -355,12 +355,12 @@ mod tests {
     #[test]
     fn numbers_as_strings_or_decimals() {
         for (value, expected) in [
-            (Value::Number("7"), Some(7)),
-            (Value::Number("7.0"), Some(7)),
-            (Value::Text("7".into()), Some(7)),
-            (Value::Number("7.5"), None),
-            (Value::Number("-1"), None),
-            (Value::Number("18446744073709551616"), None),
+            (JsonValue::Number("7"), Some(7)),
+            (JsonValue::Number("7.0"), Some(7)),
+            (JsonValue::Text("7".into()), Some(7)),
+            (JsonValue::Number("7.5"), None),
+            (JsonValue::Number("-1"), None),
+            (JsonValue::Number("18446744073709551616"), None),
         ] {
             assert_eq!(value.as_u64(), expected, "{value:?}");
         }

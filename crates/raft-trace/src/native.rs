@@ -3,14 +3,14 @@
 use std::borrow::Cow;
 
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
-use crate::json::{self, Malformed, Value};
+use crate::json::{self, JsonValue, Malformed};
 use crate::reader::Problem;
-use crate::statement::{Entries, Fact, Statements};
+use crate::statement::{Claim, StatedEntries, Statements};
 use crate::time;
 
 /// What a line is, if it can be read.
 #[derive(Debug, PartialEq)]
-pub(crate) enum Line {
+pub(crate) enum ParsedLine {
     /// It says something about a server, perhaps in a run that it names.
     Statement(Option<String>),
     /// It begins a run.
@@ -24,26 +24,26 @@ pub(crate) enum Line {
 
 /// A line's fields, in any order.
 #[derive(Default)]
-struct Fields<'a> {
+struct NativeFields<'a> {
     at_ns: Option<i64>,
     /// The unit of a `t` that cannot be seconds.
     other_unit: Option<&'static str>,
     /// The time that a logger has added.
     logged_ns: Option<i64>,
-    server: Option<Value<'a>>,
+    server: Option<JsonValue<'a>>,
     run: Option<String>,
     end: Option<String>,
     event: Option<String>,
     role: Option<Role>,
     term: Option<u64>,
-    vote: Option<Value<'a>>,
+    vote: Option<JsonValue<'a>>,
     commit: Option<u64>,
-    log: Option<Value<'a>>,
+    log: Option<JsonValue<'a>>,
     after: Option<u64>,
     snapshot: Option<u64>,
-    members: Option<Value<'a>>,
-    old_members: Option<Value<'a>>,
-    cut: Option<Value<'a>>,
+    members: Option<JsonValue<'a>>,
+    old_members: Option<JsonValue<'a>>,
+    cut: Option<JsonValue<'a>>,
     send: Option<&'a [u8]>,
     receive: Option<&'a [u8]>,
     lose: Option<&'a [u8]>,
@@ -57,13 +57,13 @@ pub(crate) fn read(
     line: u32,
     to: &mut Statements,
     unread: &mut Vec<Problem>,
-) -> Result<(Line, usize), Malformed> {
-    let mut fields = Fields {
+) -> Result<(ParsedLine, usize), Malformed> {
+    let mut fields = NativeFields {
         logged_ns,
-        ..Fields::default()
+        ..NativeFields::default()
     };
     let len = json::fields(text, |key, value| {
-        let is_null = value == Value::Null;
+        let is_null = value == JsonValue::Null;
         match fields.set(key, value) {
             Some(is_read) if is_read || is_null => (),
             Some(_) => unread.push(wrong(&lower_case(key))),
@@ -72,22 +72,22 @@ pub(crate) fn read(
     })?;
     let (at_ns, run) = (fields.at_ns.or(fields.logged_ns), fields.run.take());
     let has_wrong_time = || ["t", "ms", "us", "ns"].iter().any(|it| unread.contains(&wrong(it)));
-    let line = match (fields.server.as_ref().map(Value::as_name), at_ns) {
+    let line = match (fields.server.as_ref().map(JsonValue::as_name), at_ns) {
         (None, _) => fields
             .end
-            .map(Line::End)
-            .or(run.map(Line::Run))
-            .unwrap_or(Line::Foreign(at_ns)),
-        (Some(None), _) => Line::Unread(wrong("server")),
-        (_, None) if has_wrong_time() => Line::Unread(Problem::WrongTime),
-        (_, None) => Line::Unread(Problem::Lacks("t")),
+            .map(ParsedLine::End)
+            .or(run.map(ParsedLine::Run))
+            .unwrap_or(ParsedLine::Foreign(at_ns)),
+        (Some(None), _) => ParsedLine::Unread(wrong("server")),
+        (_, None) if has_wrong_time() => ParsedLine::Unread(Problem::WrongTime),
+        (_, None) => ParsedLine::Unread(Problem::Lacks("t")),
         (Some(Some(name)), Some(at_ns)) => match to.server(name) {
-            None => Line::Unread(Problem::TooManyServers),
+            None => ParsedLine::Unread(Problem::TooManyServers),
             Some(server) => {
                 unread.extend(fields.other_unit.map(Problem::OtherUnit));
                 fields.add_facts(server, to, unread);
                 to.end_record(at_ns, line, server);
-                Line::Statement(run)
+                ParsedLine::Statement(run)
             }
         },
     };
@@ -98,9 +98,9 @@ fn wrong(field: &str) -> Problem {
     Problem::WrongValue(field.to_string())
 }
 
-impl<'a> Fields<'a> {
+impl<'a> NativeFields<'a> {
     /// Returns `None` for an unknown field and `Some(false)` for an unreadable value.
-    fn set(&mut self, key: &str, value: Value<'a>) -> Option<bool> {
+    fn set(&mut self, key: &str, value: JsonValue<'a>) -> Option<bool> {
         fn put<T>(field: &mut Option<T>, value: Option<T>) -> Option<bool> {
             if value.is_some() {
                 *field = value;
@@ -108,12 +108,12 @@ impl<'a> Fields<'a> {
             }
             Some(false)
         }
-        let object = |value: &Value<'a>| match value {
-            Value::Object(text) => Some(*text),
+        let object = |value: &JsonValue<'a>| match value {
+            JsonValue::Object(text) => Some(*text),
             _ => None,
         };
-        let name = |value: &Value<'a>| value.as_name().map(str::to_string);
-        let is_list = matches!(value, Value::List(_));
+        let name = |value: &JsonValue<'a>| value.as_name().map(str::to_string);
+        let is_list = matches!(value, JsonValue::List(_));
         match &*lower_case(key) {
             "t" => {
                 let (at_ns, unit) = time::in_any_unit(&value).unzip();
@@ -148,68 +148,68 @@ impl<'a> Fields<'a> {
     /// Adds what the line says, in the order in which it happens.
     fn add_facts(self, server: ServerId, to: &mut Statements, unread: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
-            Some("start" | "restart") => to.facts.push(Fact::Started),
-            Some("crash" | "stop") => to.facts.push(Fact::Stopped),
+            Some("start" | "restart") => to.facts.push(Claim::Started),
+            Some("crash" | "stop") => to.facts.push(Claim::Stopped),
             Some(_) => {
                 let note = to.note(self.event.as_deref().unwrap_or_default());
-                to.facts.push(Fact::Noted(note));
+                to.facts.push(Claim::Noted(note));
             }
             None => (),
         }
         if let Some(text) = self.receive {
             let message = read_message(text, server, false, to, unread);
-            to.facts.push(Fact::Received(message));
+            to.facts.push(Claim::Received(message));
         }
         if let Some(text) = self.lose {
             let message = read_message(text, server, false, to, unread);
-            to.facts.push(Fact::Lost(message));
+            to.facts.push(Claim::Lost(message));
         }
-        to.facts.extend(self.role.map(Fact::Role));
-        to.facts.extend(self.term.map(Fact::Term));
+        to.facts.extend(self.role.map(Claim::Role));
+        to.facts.extend(self.term.map(Claim::Term));
         match self.vote {
-            Some(vote) if is_nobody(&vote) => to.facts.push(Fact::Vote(None)),
+            Some(vote) if is_nobody(&vote) => to.facts.push(Claim::Vote(None)),
             Some(vote) => match vote.as_name().and_then(|name| to.server(without_some(name))) {
-                Some(vote) => to.facts.push(Fact::Vote(Some(vote))),
+                Some(vote) => to.facts.push(Claim::Vote(Some(vote))),
                 None => unread.push(wrong("vote")),
             },
             None => (),
         }
-        to.facts.extend(self.snapshot.map(Fact::Snapshot));
-        if let Some(Value::List(text)) = self.log {
+        to.facts.extend(self.snapshot.map(Claim::Snapshot));
+        if let Some(JsonValue::List(text)) = self.log {
             let mut log = read_entries(text, self.after.unwrap_or(0), to, unread);
             if let (None, Some(first)) = (self.after, log.first_index) {
                 log.after = first.saturating_sub(1);
             }
             to.logs.push(log);
-            to.facts.push(Fact::Log(to.logs.len() as u32 - 1));
+            to.facts.push(Claim::Log(to.logs.len() as u32 - 1));
         }
-        let len = self.log.as_ref().and_then(Value::as_u64);
+        let len = self.log.as_ref().and_then(JsonValue::as_u64);
         to.facts
-            .extend(len.map(|len| Fact::LastIndex(self.after.unwrap_or(0) + len)));
-        to.facts.extend(self.commit.map(Fact::Commit));
+            .extend(len.map(|len| Claim::LastIndex(self.after.unwrap_or(0) + len)));
+        to.facts.extend(self.commit.map(Claim::Commit));
         if let Some(members) = self.members {
             let members = Members {
                 voters: read_servers(&members, to),
                 old_voters: self.old_members.map_or_else(Vec::new, |old| read_servers(&old, to)),
             };
             let members = to.members(members);
-            to.facts.push(Fact::Members(members));
+            to.facts.push(Claim::Members(members));
         }
         if let Some(cut) = self.cut {
             let servers = read_servers(&cut, to);
-            to.facts.push(Fact::Cut(to.cuts.len() as u32));
+            to.facts.push(Claim::Cut(to.cuts.len() as u32));
             to.cuts.push(servers);
         }
         if let Some(text) = self.send {
             let message = read_message(text, server, true, to, unread);
-            to.facts.push(Fact::Sent(message));
+            to.facts.push(Claim::Sent(message));
         }
     }
 }
 
 /// `null`, an empty string and -1 mean no vote. Zero does not, because servers can be numbered from it.
-fn is_nobody(vote: &Value<'_>) -> bool {
-    *vote == Value::Null || matches!(vote.as_name(), Some("" | "-1"))
+fn is_nobody(vote: &JsonValue<'_>) -> bool {
+    *vote == JsonValue::Null || matches!(vote.as_name(), Some("" | "-1"))
 }
 
 /// Rust prints an `Option` as `Some(2)`.
@@ -246,9 +246,9 @@ pub(crate) fn role(name: &str) -> Option<Role> {
     }
 }
 
-pub(crate) fn read_servers(value: &Value<'_>, to: &mut Statements) -> Vec<ServerId> {
+pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<ServerId> {
     let mut servers = Vec::new();
-    if let Value::List(text) = value {
+    if let JsonValue::List(text) = value {
         let _ = json::items(text, |item| {
             servers.extend(item.as_name().and_then(|name| to.server(name)));
         });
@@ -259,12 +259,12 @@ pub(crate) fn read_servers(value: &Value<'_>, to: &mut Statements) -> Vec<Server
 }
 
 /// An entry is its term, or an object with `term` and `value`.
-fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Problem>) -> Entries {
+fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<Problem>) -> StatedEntries {
     let (start, mut first_index, mut is_wrong) = (to.items.len(), None, false);
     let items = json::items(text, |item| {
         let mut index = None;
         let entry = match &item {
-            Value::Object(text) => read_entry(text, &mut index, to),
+            JsonValue::Object(text) => read_entry(text, &mut index, to),
             term => entry_term(term).map(|term| to.entry(term, "")),
         };
         let is_first = to.items.len() == start;
@@ -272,7 +272,7 @@ fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<P
             first_index = index;
         }
         // `null` before entry 1 is a placeholder.
-        if !(is_first && after == 0 && item == Value::Null) {
+        if !(is_first && after == 0 && item == JsonValue::Null) {
             is_wrong |= entry.is_none();
             let entry = entry.unwrap_or_else(|| to.unknown_entry());
             to.items.push(entry);
@@ -281,7 +281,7 @@ fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<P
     if is_wrong || items.is_err() {
         unread.push(wrong("log"));
     }
-    Entries {
+    StatedEntries {
         after,
         start: start as u32,
         len: (to.items.len() - start) as u32,
@@ -290,8 +290,8 @@ fn read_entries(text: &[u8], after: u64, to: &mut Statements, unread: &mut Vec<P
 }
 
 /// Some programs give their placeholder the term -1.
-fn entry_term(value: &Value<'_>) -> Option<u64> {
-    value.as_u64().or((*value == Value::Number("-1")).then_some(0))
+fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
+    value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
 }
 
 fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Option<crate::history::EntryId> {
@@ -301,11 +301,11 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, to: &mut Statements) -> Opti
         "index" => *index = value.as_u64(),
         "value" | "command" => {
             content = match value {
-                Value::Null => String::new(),
-                Value::Bool(is) => is.to_string(),
-                Value::Number(digits) => digits.to_string(),
-                Value::Text(text) => text.into_owned(),
-                Value::List(_) | Value::Object(_) => json::canonical(&value, 0),
+                JsonValue::Null => String::new(),
+                JsonValue::Bool(is) => is.to_string(),
+                JsonValue::Number(digits) => digits.to_string(),
+                JsonValue::Text(text) => text.into_owned(),
+                JsonValue::List(_) | JsonValue::Object(_) => json::canonical(&value, 0),
             }
         }
         _ => (),
@@ -330,7 +330,7 @@ fn read_message(text: &[u8], server: ServerId, is_sent: bool, to: &mut Statement
             "commit" => value.as_u64().map(|commit| message.commit = Some(commit)).is_some(),
             "ok" => value.as_bool().map(|ok| message.accepts = Some(ok)).is_some(),
             "entries" => match value {
-                Value::List(text) => {
+                JsonValue::List(text) => {
                     list = Some(text);
                     true
                 }
@@ -414,12 +414,18 @@ mod tests {
             let (line, _) = read(text.as_bytes(), None, 1, &mut to, &mut unread).unwrap();
             (line, to.facts, unread)
         };
-        assert_eq!(line(r#"{"t":1,"server":0}"#), (Line::Statement(None), vec![], vec![]));
-        assert_eq!(line(r#"{"t":1}"#).0, Line::Foreign(Some(1_000_000_000)));
-        assert_eq!(line(r#"{"server":"a","t":"soon"}"#).0, Line::Unread(Problem::WrongTime));
+        assert_eq!(
+            line(r#"{"t":1,"server":0}"#),
+            (ParsedLine::Statement(None), vec![], vec![])
+        );
+        assert_eq!(line(r#"{"t":1}"#).0, ParsedLine::Foreign(Some(1_000_000_000)));
+        assert_eq!(
+            line(r#"{"server":"a","t":"soon"}"#).0,
+            ParsedLine::Unread(Problem::WrongTime)
+        );
         let (_, facts, unread) =
             line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"colour":"red","commit":null}"#);
-        assert_eq!(facts, [Fact::Term(3), Fact::Vote(None)]);
+        assert_eq!(facts, [Claim::Term(3), Claim::Vote(None)]);
         assert_eq!(unread, [wrong("role"), Problem::UnknownField("colour".to_string())]);
     }
 }

@@ -3,8 +3,8 @@
 use std::mem;
 
 use crate::etcd::EtcdReader;
-use crate::json::{self, Malformed, Value};
-use crate::native::{self, Line};
+use crate::json::{self, JsonValue, Malformed};
+use crate::native::{self, ParsedLine};
 use crate::reader::{Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
@@ -115,11 +115,11 @@ impl Objects {
         self.unread.clear();
         let etcd_len = self.statements.is_etcd.then(|| self.read_etcd(text, origin));
         let (line, len) = match etcd_len.transpose()?.flatten() {
-            Some(len) => (Line::Statement(None), len),
+            Some(len) => (ParsedLine::Statement(None), len),
             None => native::read(text, origin.at_ns, origin.line, &mut self.statements, &mut self.unread)?,
         };
         match line {
-            Line::Statement(run) => {
+            ParsedLine::Statement(run) => {
                 if let Some(name) = run {
                     self.marks.resume(records, &name);
                 }
@@ -132,7 +132,7 @@ impl Objects {
                     self.skip(problem, origin.line);
                 }
             }
-            Line::Run(name) => {
+            ParsedLine::Run(name) => {
                 self.marks.begin(records, &name);
                 let unread = mem::take(&mut self.unread);
                 if !unread.is_empty() && !self.read_wrapped(text, origin)? {
@@ -141,9 +141,9 @@ impl Objects {
                     }
                 }
             }
-            Line::End(name) => self.marks.end(&name),
-            Line::Unread(problem) => self.skip(problem, origin.line),
-            Line::Foreign(at_ns) => {
+            ParsedLine::End(name) => self.marks.end(&name),
+            ParsedLine::Unread(problem) => self.skip(problem, origin.line),
+            ParsedLine::Foreign(at_ns) => {
                 let origin = Origin { at_ns, ..origin };
                 if self.read_etcd(text, origin)?.is_none() && !self.read_wrapped(text, origin)? {
                     let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
@@ -158,7 +158,7 @@ impl Objects {
     fn read_etcd(&mut self, text: &[u8], origin: Origin) -> Result<Option<usize>, Malformed> {
         let (mut event, mut at_ns) = (None, origin.at_ns);
         let len = json::fields(text, |key, value| match (key, value) {
-            ("event", Value::Object(text)) => event = Some(text),
+            ("event", JsonValue::Object(text)) => event = Some(text),
             ("nid", _) => event = event.or(Some(text)),
             ("ts" | "time" | "t", value) => at_ns = time::in_any_unit(&value).map(|(at_ns, _)| at_ns),
             _ => (),
@@ -177,8 +177,10 @@ impl Objects {
         let mut has_events = false;
         json::fields(text, |_, value| {
             let (inner, offset) = match &value {
-                Value::Text(inner) => (inner.as_bytes(), 0),
-                Value::List(inner) | Value::Object(inner) => (*inner, inner.as_ptr().addr() - text.as_ptr().addr()),
+                JsonValue::Text(inner) => (inner.as_bytes(), 0),
+                JsonValue::List(inner) | JsonValue::Object(inner) => {
+                    (*inner, inner.as_ptr().addr() - text.as_ptr().addr())
+                }
                 _ => return,
             };
             let has = |word: &str| find(inner, word.as_bytes()).is_some();

@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 
 use crate::history::ServerId;
-use crate::statement::{Fact, Record, Statements};
+use crate::statement::{Claim, Record, Statements};
 
 /// The records of a run in order, each with its time in microseconds since the first.
 pub(crate) type Order = Vec<(u32, u64)>;
@@ -136,11 +136,11 @@ fn offsets_by_messages(statements: &Statements, positions: &[u32]) -> Vec<i64> {
         let at_ns = statements.records[position].at_ns;
         for fact in statements.facts_of(position) {
             match *fact {
-                Fact::Sent(id) => sent
+                Claim::Sent(id) => sent
                     .entry(statements.messages[id as usize].key)
                     .or_default()
                     .push(at_ns),
-                Fact::Received(id) => {
+                Claim::Received(id) => {
                     let reported = &statements.messages[id as usize];
                     if let (Some(from), Some(to)) = (reported.message.from, reported.message.to) {
                         received.push((reported.key, from, to, at_ns));

@@ -20,7 +20,7 @@ pub(crate) struct Record {
 
 /// One thing that a line says of a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Fact {
+pub(crate) enum Claim {
     Started,
     Stopped,
     Role(Role),
@@ -44,7 +44,7 @@ pub(crate) enum Fact {
 
 /// The log after an index, or the entries of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Entries {
+pub(crate) struct StatedEntries {
     /// The index before the first of them.
     pub(crate) after: u64,
     pub(crate) start: u32,
@@ -62,7 +62,7 @@ pub(crate) struct ReportedState {
     pub(crate) term: Option<u64>,
     pub(crate) vote: Option<Option<ServerId>>,
     pub(crate) commit: Option<u64>,
-    pub(crate) log: Option<Entries>,
+    pub(crate) log: Option<StatedEntries>,
     pub(crate) last_index: Option<u64>,
 }
 
@@ -72,17 +72,17 @@ pub(crate) struct ReportedMessage {
     /// Identifies the message: equal in the lines that send and receive it.
     pub(crate) key: u64,
     /// The entries, if the line lists them rather than counting them.
-    pub(crate) entries: Option<Entries>,
+    pub(crate) entries: Option<StatedEntries>,
 }
 
 /// Everything that the lines say. The numbers of servers and entries count for the whole file.
 #[derive(Debug, Default)]
 pub(crate) struct Statements {
     pub(crate) records: Vec<Record>,
-    pub(crate) facts: Vec<Fact>,
+    pub(crate) facts: Vec<Claim>,
     pub(crate) servers: Vec<String>,
     pub(crate) entries: Vec<Entry>,
-    pub(crate) logs: Vec<Entries>,
+    pub(crate) logs: Vec<StatedEntries>,
     pub(crate) items: Vec<EntryId>,
     pub(crate) messages: Vec<ReportedMessage>,
     pub(crate) members: Vec<Members>,
@@ -108,7 +108,7 @@ impl Statements {
         });
     }
 
-    pub(crate) fn facts_of(&self, record: usize) -> &[Fact] {
+    pub(crate) fn facts_of(&self, record: usize) -> &[Claim] {
         let start = record.checked_sub(1).map_or(0, |before| self.records[before].facts_end);
         &self.facts[start as usize..self.records[record].facts_end as usize]
     }
@@ -117,26 +117,26 @@ impl Statements {
         let mut reported = ReportedState::default();
         for &fact in self.facts_of(record) {
             match fact {
-                Fact::Started => reported.starts = true,
-                Fact::Stopped => reported.stops = true,
-                Fact::Role(role) => reported.role = Some(role),
-                Fact::Term(term) => reported.term = Some(term),
-                Fact::Vote(vote) => reported.vote = Some(vote),
-                Fact::Commit(index) => reported.commit = Some(index),
-                Fact::Log(slot) => reported.log = Some(self.logs[slot as usize]),
-                Fact::LastIndex(index) => reported.last_index = Some(index),
+                Claim::Started => reported.starts = true,
+                Claim::Stopped => reported.stops = true,
+                Claim::Role(role) => reported.role = Some(role),
+                Claim::Term(term) => reported.term = Some(term),
+                Claim::Vote(vote) => reported.vote = Some(vote),
+                Claim::Commit(index) => reported.commit = Some(index),
+                Claim::Log(slot) => reported.log = Some(self.logs[slot as usize]),
+                Claim::LastIndex(index) => reported.last_index = Some(index),
                 _ => (),
             }
         }
         reported
     }
 
-    pub(crate) fn items_of(&self, entries: Entries) -> &[EntryId] {
+    pub(crate) fn items_of(&self, entries: StatedEntries) -> &[EntryId] {
         &self.items[entries.start as usize..][..entries.len as usize]
     }
 
     /// The term of one of these entries, counted from 0.
-    pub(crate) fn term_in(&self, entries: Entries, slot: u64) -> Option<u64> {
+    pub(crate) fn term_in(&self, entries: StatedEntries, slot: u64) -> Option<u64> {
         let entry = self.items_of(entries).get(usize::try_from(slot).ok()?)?;
         self.entries[entry.0 as usize].term
     }
@@ -206,7 +206,7 @@ impl Statements {
     }
 
     /// `id` is the trace's ID for the message. Without one, messages are matched by content.
-    pub(crate) fn message(&mut self, message: Message, id: Option<&str>, entries: Option<Entries>) -> u32 {
+    pub(crate) fn message(&mut self, message: Message, id: Option<&str>, entries: Option<StatedEntries>) -> u32 {
         let mut hasher = DefaultHasher::new();
         match id {
             Some(id) => (message.from, message.to, id).hash(&mut hasher),

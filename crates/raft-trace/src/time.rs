@@ -1,21 +1,21 @@
 //! Reads times: seconds as a decimal number, or a date as in RFC 3339.
 
-use crate::json::Value;
+use crate::json::JsonValue;
 
 const NS_PER_S: i64 = 1_000_000_000;
 
 /// The time in nanoseconds. Numbers count units of `unit_ns`.
-pub(crate) fn read(value: &Value<'_>, unit_ns: i64) -> Option<i64> {
+pub(crate) fn read(value: &JsonValue<'_>, unit_ns: i64) -> Option<i64> {
     match value {
-        Value::Number(digits) => decimal(digits, unit_ns),
-        Value::Text(text) => decimal(text, unit_ns).or_else(|| date(text)),
+        JsonValue::Number(digits) => decimal(digits, unit_ns),
+        JsonValue::Text(text) => decimal(text, unit_ns).or_else(|| date(text)),
         _ => None,
     }
 }
 
 /// Reads a time that should be in seconds, and returns the unit it actually has. A Unix time in a finer unit, read as
 /// seconds, would be after 2262.
-pub(crate) fn in_any_unit(value: &Value<'_>) -> Option<(i64, &'static str)> {
+pub(crate) fn in_any_unit(value: &JsonValue<'_>) -> Option<(i64, &'static str)> {
     let units = [(NS_PER_S, "s"), (1_000_000, "ms"), (1_000, "us"), (1, "ns")];
     units
         .into_iter()
@@ -119,13 +119,13 @@ mod tests {
             ("1e999", NS_PER_S, None),
             ("", NS_PER_S, None),
         ] {
-            assert_eq!(read(&Value::Number(digits), unit_ns), expected, "{digits}");
+            assert_eq!(read(&JsonValue::Number(digits), unit_ns), expected, "{digits}");
         }
     }
 
     #[test]
     fn dates_with_time_zones() {
-        let day = |text: &str| read(&Value::Text(text.into()), NS_PER_S);
+        let day = |text: &str| read(&JsonValue::Text(text.into()), NS_PER_S);
         assert_eq!(day("1970-01-01T00:00:00Z"), Some(0));
         assert_eq!(day("2024-02-29T12:00:00.25Z"), Some(1_709_208_000_250_000_000));
         assert_eq!(day("2024-02-29T20:00:00.25+08:00"), day("2024-02-29T12:00:00.25Z"));

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, ArgAction, Command, Error, value_parser};
 
-use crate::process::Outcome;
+use crate::process::TaskResult;
 use crate::{
     bench, check, figure16, fuzz, hooks, libraries, package, page, play, rules, screenshots, serve, servers, site,
     size, systems, test, trace, verify,
@@ -16,10 +16,10 @@ use crate::{
 pub(crate) type Flags = clap::ArgMatches;
 
 /// Carries out a command.
-pub(crate) type Run = fn(&Flags) -> Outcome;
+pub(crate) type CommandFn = fn(&Flags) -> TaskResult;
 
 /// The commands, in the order in which `cargo xtask` lists them.
-fn commands() -> Vec<(Command, Run)> {
+fn commands() -> Vec<(Command, CommandFn)> {
     vec![
         (
             Command::new("serve")
@@ -251,7 +251,7 @@ fn command_line() -> Command {
 }
 
 /// Parses the words after `cargo xtask`. A request for help is an `Error` too, with exit code 0.
-pub(crate) fn parse(mut words: Vec<OsString>) -> Result<(Run, Flags), Error> {
+pub(crate) fn parse(mut words: Vec<OsString>) -> Result<(CommandFn, Flags), Error> {
     let asks_for_help = |word: &OsString| ["help", "--help", "-h"].iter().any(|help| word == help);
     if words.is_empty() {
         words.push("--help".into());
@@ -286,7 +286,7 @@ fn with_full_help(mut error: Error, command_line: &mut Command, name: &OsString)
 pub(crate) mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Result<(Run, Flags), Error> {
+    fn parse(line: &str) -> Result<(CommandFn, Flags), Error> {
         super::parse(line.split_whitespace().map(OsString::from).collect())
     }
 

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use crate::args::Flags;
 use crate::browser;
 use crate::page;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
@@ -19,7 +19,7 @@ pub(crate) const PEER: &str = "crates/raft-evidence/peer/Cargo.toml";
 pub(crate) const TURN: &str =
     "--locked --profile page --target wasm32-unknown-unknown --package raft-experiments --example turn";
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     if flags.get_flag("browser") {
         return in_browser();
     }
@@ -28,7 +28,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     simulation.and(peer)
 }
 
-fn simulation() -> Outcome {
+fn simulation() -> TaskResult {
     tools::require(&[&tools::WASM_TARGET, &tools::WASM_OPT])?;
     say::step("measuring the simulation: about 4 minutes to build, 1 minute to run");
     let wasm = world_as_wasm()?;
@@ -51,7 +51,7 @@ fn world_as_wasm() -> Result<PathBuf, String> {
     Ok(small)
 }
 
-fn peer() -> Outcome {
+fn peer() -> TaskResult {
     tools::require(&[&tools::PROTOC])?;
     say::step("comparing the core with the crate `raft`: about 2 minutes to build and to run");
     process::run(process::cargo(&format!(
@@ -59,7 +59,7 @@ fn peer() -> Outcome {
     )))
 }
 
-fn in_browser() -> Outcome {
+fn in_browser() -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
     tools::require(tools::FOR_BROWSERS)?;
     page::build()?;
@@ -67,6 +67,6 @@ fn in_browser() -> Outcome {
 }
 
 /// Checks that the browser benchmark still gets the load that it asks for. It times nothing, and needs the built page.
-pub(crate) fn check_load() -> Outcome {
+pub(crate) fn check_load() -> TaskResult {
     process::run(browser::command("bench", "a few seconds")?.args(["--", "load"]))
 }

@@ -4,12 +4,12 @@
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::Command;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
 /// Runs a script of `e2e/package.json`. The page must be built and the tools installed.
-pub(crate) fn script(name: &str, takes: &str) -> Outcome {
+pub(crate) fn script(name: &str, takes: &str) -> TaskResult {
     process::run(command(name, takes)?)
 }
 

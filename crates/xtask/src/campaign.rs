@@ -1,13 +1,13 @@
 //! `cargo xtask fuzz --seeds N`: runs `raft-evidence`, which simulates clusters with random faults.
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
 /// The profile `campaign` is fast, but keeps the debug assertions.
 pub(crate) const EVIDENCE: &str = "run --profile campaign --locked --package raft-evidence --";
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let seeds = *flags.get_one::<u64>("seeds").unwrap_or(&1_000);
     let minutes = seeds.div_ceil(5_000);
     say::step(&format!(

@@ -12,15 +12,15 @@ use std::time::Instant;
 
 use crate::args::Flags;
 use crate::bench::{PEER, TURN};
-use crate::fuzz::{TARGETS, Target};
+use crate::fuzz::{FuzzTarget, TARGETS};
 use crate::metadata::Metadata;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
 struct Check {
     name: &'static str,
-    run: fn() -> Outcome,
+    run: fn() -> TaskResult,
 }
 
 const CHECKS: &[Check] = &[
@@ -88,7 +88,7 @@ const OTHER_WORKSPACES: Check = Check {
     run: other_workspaces,
 };
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     tools::require(&[
         &tools::RUSTFMT,
         &tools::CLIPPY,
@@ -117,17 +117,17 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     }
 }
 
-fn verdict(problems: &[String]) -> Outcome {
+fn verdict(problems: &[String]) -> TaskResult {
     match problems.is_empty() {
         true => Ok(()),
         false => Err(problems.join("\n")),
     }
 }
 
-fn format() -> Outcome {
+fn format() -> TaskResult {
     process::run(process::cargo("fmt --all --check"))?;
     // The fuzz targets and the comparison with the crate `raft` have their own workspaces.
-    let fuzz = TARGETS.iter().map(Target::manifest);
+    let fuzz = TARGETS.iter().map(FuzzTarget::manifest);
     for manifest in fuzz.chain([PEER.to_owned()]) {
         process::run(process::cargo(&format!("fmt --check --manifest-path {manifest}")))?;
     }
@@ -136,7 +136,7 @@ fn format() -> Outcome {
     )))
 }
 
-fn spelling() -> Outcome {
+fn spelling() -> TaskResult {
     let mut typos = process::program("typos");
     typos
         .args(["--config", "crates/xtask/typos.toml"])
@@ -144,12 +144,12 @@ fn spelling() -> Outcome {
     process::run(&mut typos)
 }
 
-fn unused_dependencies() -> Outcome {
+fn unused_dependencies() -> TaskResult {
     let mut shear = process::program("cargo-shear");
     process::run(shear.args(["--locked", "--deny-warnings"]).env("PATH", tools::path()))
 }
 
-fn lints() -> Outcome {
+fn lints() -> TaskResult {
     process::run(process::cargo(
         "clippy -q --locked --workspace --exclude web --all-targets -- --deny warnings",
     ))?;
@@ -159,7 +159,7 @@ fn lints() -> Outcome {
 }
 
 /// The page is built only for WebAssembly. With its profile, the macros that this compiles serve the build, too.
-fn web_lints() -> Outcome {
+fn web_lints() -> TaskResult {
     process::run(process::cargo(
         "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",
     ))?;
@@ -167,9 +167,9 @@ fn web_lints() -> Outcome {
 }
 
 /// Compiles what `bench`, `libraries`, `fuzz core` and `fuzz code` run.
-fn other_workspaces() -> Outcome {
+fn other_workspaces() -> TaskResult {
     tools::require(&[&tools::PROTOC])?;
-    let fuzz = TARGETS.iter().map(Target::manifest);
+    let fuzz = TARGETS.iter().map(FuzzTarget::manifest);
     for manifest in fuzz.chain([PEER.to_owned()]) {
         let mut clippy = process::cargo(&format!(
             "clippy -q --locked --workspace --manifest-path {manifest} --target-dir target/peer -- --deny warnings"
@@ -180,7 +180,7 @@ fn other_workspaces() -> Outcome {
     Ok(())
 }
 
-fn docs() -> Outcome {
+fn docs() -> TaskResult {
     let mut doc = process::cargo("doc -q --locked --workspace --exclude web --no-deps --document-private-items");
     process::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
 }

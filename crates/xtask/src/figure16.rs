@@ -3,10 +3,10 @@
 //! It fails if a median is too far from figure 16 of the paper.
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     say::step("simulating 5,100 crashes of a leader for figure 16: about 2 minutes to build, 10 seconds to run");
     process::run(process::cargo(
         "run --release --locked --package raft-evidence -- figure16",

@@ -9,7 +9,7 @@ use std::process::{Output, Stdio};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
 /// The contents of files by their path in a folder, with `/` on every system.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
@@ -34,7 +34,7 @@ fn collect(folder: &Path, prefix: &str, files: &mut Files) -> io::Result<()> {
 }
 
 /// Makes a folder that has these files and no others.
-pub(crate) fn write(folder: &Path, files: &Files) -> Outcome {
+pub(crate) fn write(folder: &Path, files: &Files) -> TaskResult {
     let write = || {
         if folder.exists() {
             fs::remove_dir_all(folder)?;

@@ -8,12 +8,12 @@ use std::process::Command;
 
 use crate::args::Flags;
 use crate::campaign;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
 /// A fuzz target. It is in its own workspace because it needs a nightly toolchain.
-pub(crate) struct Target {
+pub(crate) struct FuzzTarget {
     /// Its name on the command line.
     pub(crate) word: &'static str,
     what: &'static str,
@@ -26,8 +26,8 @@ pub(crate) struct Target {
 }
 
 /// The first is the default.
-pub(crate) const TARGETS: &[Target] = &[
-    Target {
+pub(crate) const TARGETS: &[FuzzTarget] = &[
+    FuzzTarget {
         word: "core",
         what: "the core",
         folder: "crates/raft-core/fuzz",
@@ -35,7 +35,7 @@ pub(crate) const TARGETS: &[Target] = &[
         test: "-p raft-core --test any_bytes",
         flags: &[],
     },
-    Target {
+    FuzzTarget {
         word: "code",
         what: "the recording code",
         folder: "crates/raft-sim/fuzz",
@@ -46,7 +46,7 @@ pub(crate) const TARGETS: &[Target] = &[
     },
 ];
 
-impl Target {
+impl FuzzTarget {
     pub(crate) fn manifest(&self) -> String {
         format!("{}/Cargo.toml", self.folder)
     }
@@ -57,7 +57,7 @@ impl Target {
     }
 }
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let word = flags.get_one::<String>("target");
     let seconds = flags.get_one::<u64>("seconds");
     if word.is_none() && seconds.is_none() {
@@ -82,7 +82,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
     process::run(command(target, seconds))
 }
 
-fn missing_nightly(target: &Target) -> String {
+fn missing_nightly(target: &FuzzTarget) -> String {
     format!(
         "the fuzzer needs the nightly toolchain, which is not installed. To install it: \
          rustup toolchain install nightly --profile minimal\n       \
@@ -92,7 +92,7 @@ fn missing_nightly(target: &Target) -> String {
 }
 
 /// Runs without sanitizers, because our crates have no unsafe code.
-fn command(target: &Target, seconds: u64) -> Command {
+fn command(target: &FuzzTarget, seconds: u64) -> Command {
     let mut command = process::program("rustup");
     command.args(["run", "nightly", "cargo", "fuzz", "run", "--fuzz-dir", target.folder]);
     command.args(["--sanitizer", "none", "--target-dir", "target/fuzz"]);

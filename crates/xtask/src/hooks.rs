@@ -6,11 +6,11 @@ use std::{env, fs};
 use crate::args::Flags;
 use crate::files::{self, Files};
 use crate::notices;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::tools;
 
 /// `cargo xtask assets` runs while Trunk compiles the program. It writes the texts, the examples and the pictures.
-pub(crate) fn assets(_: &Flags) -> Outcome {
+pub(crate) fn assets(_: &Flags) -> TaskResult {
     let folder = assets_folder()?;
     files::write(&folder, &Files::new())?;
     for program in ["playground-text", "page-assets"] {
@@ -20,7 +20,7 @@ pub(crate) fn assets(_: &Flags) -> Outcome {
 }
 
 /// `cargo xtask finish` runs afterwards. It adds the experiments, the scripts and the licences.
-pub(crate) fn finish(_: &Flags) -> Outcome {
+pub(crate) fn finish(_: &Flags) -> TaskResult {
     tools::require(&[&tools::WASM_OPT])?;
     let (page, assets) = (PathBuf::from(trunk_variable("TRUNK_STAGING_DIR")?), assets_folder()?);
     let experiments = build_experiments()?;

@@ -2,10 +2,10 @@
 
 use crate::args::Flags;
 use crate::bench::PEER;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::{say, tools};
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     tools::require(&[&tools::PROTOC, &tools::CLIPPY])?;
     let number = |name: &str, default: u64| flags.get_one(name).copied().unwrap_or(default);
     let (from, seeds) = (number("from", 0), number("seeds", 50));

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{fmt, fs};
 
 use crate::metadata::Metadata;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
 /// The name of the file.
 pub(crate) const FILE: &str = "LICENSES.txt";
@@ -29,7 +29,7 @@ struct Notice {
 }
 
 /// Writes the file into the folder of the page.
-pub(crate) fn write(page: &Path) -> Outcome {
+pub(crate) fn write(page: &Path) -> TaskResult {
     let metadata = Metadata::read_for_page()?;
     let mut notices = Vec::new();
     add("The Raft Playground", &texts(&process::root())?, &mut notices);

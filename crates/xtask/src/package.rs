@@ -8,7 +8,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use crate::args::Flags;
 use crate::files::{self, Files};
 use crate::page;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
@@ -21,7 +21,7 @@ pub(crate) const PAGE: &str = "\"<page>\"";
 /// Tells bundlers to leave an import alone.
 const NOT_BUNDLED: &str = "/* @vite-ignore */ /* webpackIgnore: true */ ";
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     if !flags.get_flag("no-build") {
         tools::require(tools::FOR_PAGE)?;
         page::build()?;
@@ -36,7 +36,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
 }
 
 /// Makes the folder from the built page. Links lead to the page at this address.
-pub(crate) fn make(address: Option<&str>) -> Outcome {
+pub(crate) fn make(address: Option<&str>) -> TaskResult {
     let mut files = files::read(&page::dist_folder())?;
     files.extend(packed_programs(&files));
     for (_, script) in files.iter_mut().filter(|(name, _)| name.ends_with(".js")) {

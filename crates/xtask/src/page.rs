@@ -6,11 +6,11 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
     process::run(trunk("build", !flags.get_flag("quick"))?)?;
     say::line(&format!("\nThe page is in {}.", dist_folder().display()));
@@ -18,7 +18,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
 }
 
 /// Builds what visitors get. The tools must be installed.
-pub(crate) fn build() -> Outcome {
+pub(crate) fn build() -> TaskResult {
     process::run(trunk("build", true)?)
 }
 

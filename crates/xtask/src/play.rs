@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::serve::DEFAULT_PORT;
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let player = format!("target/debug/examples/play{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(player).is_file() {
         say::note("building the player: about a minute, once");

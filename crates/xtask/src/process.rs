@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// The error is a sentence for the user.
-pub(crate) type Outcome = Result<(), String>;
+pub(crate) type TaskResult = Result<(), String>;
 
 /// The root folder of the repository.
 pub(crate) fn root() -> PathBuf {
@@ -70,7 +70,7 @@ pub(crate) fn killed_with_us(command: Command) -> Command {
 }
 
 /// Runs a program with its output on the terminal.
-pub(crate) fn run(mut command: impl BorrowMut<Command>) -> Outcome {
+pub(crate) fn run(mut command: impl BorrowMut<Command>) -> TaskResult {
     let command = command.borrow_mut();
     let status = command.status().map_err(|error| not_started(command, &error))?;
     if status.success() {

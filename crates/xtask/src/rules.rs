@@ -4,12 +4,12 @@
 
 use crate::args::Flags;
 use crate::campaign::EVIDENCE;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
 const TABLE: &str = "crates/raft-evidence/rules.md";
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     say::step("searching for what breaks without each of 32 rules: about 2 minutes to build, a few to run");
     process::run(process::cargo(&format!("{EVIDENCE} rules {TABLE}")))
 }

@@ -3,10 +3,10 @@
 use crate::args::Flags;
 use crate::browser;
 use crate::page;
-use crate::process::Outcome;
+use crate::process::TaskResult;
 use crate::tools;
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
     tools::require(tools::FOR_BROWSERS)?;
     page::build()?;

@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::args::Flags;
 use crate::page;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
@@ -21,7 +21,7 @@ const OTHER_PORTS: u16 = 20;
 /// Trunk logs each build, but not its address, which [`report_address`] prints.
 const LOG: &str = "info,trunk::serve=warn";
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let port = choose_port(flags.get_one("port").copied())?;
     tools::require(tools::FOR_PAGE)?;
     let trunk = page::trunk("serve", flags.get_flag("optimised"))?;
@@ -38,7 +38,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
 }
 
 /// Waits until Trunk listens, which is after the first build, and prints the address.
-fn report_address(port: u16, started: SystemTime, trunk: &mut Child) -> Outcome {
+fn report_address(port: u16, started: SystemTime, trunk: &mut Child) -> TaskResult {
     while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
         if let Ok(Some(status)) = trunk.try_wait() {
             return Err(format!("Trunk ended before it served the page ({status})"));

@@ -1,10 +1,10 @@
 //! `cargo xtask servers`: tries `raft-trace run` on correct servers and on planted bugs, with many seeds.
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::{say, toolchains};
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let number = |name: &str, default: u64| flags.get_one(name).copied().unwrap_or(default);
     let (from, seeds) = (number("from", 1), number("seeds", 10_000));
     say::step("running the servers: up to an hour for 10,000 seeds");

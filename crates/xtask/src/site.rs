@@ -7,11 +7,11 @@ use crate::args::Flags;
 use crate::files::{self, Files};
 use crate::one_file;
 use crate::page;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
     page::build()?;
     make()?;
@@ -23,7 +23,7 @@ pub(crate) fn run(_: &Flags) -> Outcome {
 }
 
 /// Makes the folder from the built page.
-pub(crate) fn make() -> Outcome {
+pub(crate) fn make() -> TaskResult {
     say::step("compressing the files: about 10 seconds");
     let mut site = Files::new();
     let mut page = files::read(&page::dist_folder())?;

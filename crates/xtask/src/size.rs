@@ -6,7 +6,7 @@
 use crate::args::Flags;
 use crate::files::{self, Files};
 use crate::page;
-use crate::process::Outcome;
+use crate::process::TaskResult;
 use crate::say;
 use crate::tools;
 
@@ -37,19 +37,19 @@ const VISITS: [Visit; 3] = [
     },
 ];
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     tools::require(tools::FOR_PAGE)?;
     page::build()?;
     check()
 }
 
 /// Compares the built page with the budgets.
-pub(crate) fn check() -> Outcome {
+pub(crate) fn check() -> TaskResult {
     let page = files::read(&page::dist_folder())?;
     VISITS.each_ref().map(|visit| weigh(visit, &page)).into_iter().collect()
 }
 
-fn weigh(Visit { what, files, budget }: &Visit, page: &Files) -> Outcome {
+fn weigh(Visit { what, files, budget }: &Visit, page: &Files) -> TaskResult {
     say::step(&format!("{what}, in bytes"));
     say::line(&format!("{:>10} {:>10}  file", "raw", "brotli"));
     let mut total = 0;

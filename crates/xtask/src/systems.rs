@@ -2,10 +2,10 @@
 //! result in Chromium.
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::{browser, package, page, tools};
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let chosen: Vec<&str> = flags
         .get_many::<String>("name")
         .unwrap_or_default()

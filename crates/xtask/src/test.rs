@@ -13,7 +13,7 @@ use crate::bench;
 use crate::browser;
 use crate::package;
 use crate::page;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use crate::site;
 use crate::size;
@@ -27,7 +27,7 @@ struct Stage {
     toolchain: Option<&'static Toolchain>,
     /// The stage that has to pass first.
     after: Option<&'static str>,
-    run: fn() -> Outcome,
+    run: fn() -> TaskResult,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -141,12 +141,12 @@ const STAGES: &[Stage] = &[
 ];
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
-fn native() -> Outcome {
+fn native() -> TaskResult {
     say::step("native tests of all crates: about 5 minutes with a cold build");
     process::run(process::cargo("test --locked --no-fail-fast --workspace --exclude web"))
 }
 
-fn bare_metal() -> Outcome {
+fn bare_metal() -> TaskResult {
     say::step("building raft-core without the standard library: about 10 seconds");
     let build = "build --locked -p raft-core --target thumbv7em-none-eabihf";
     process::run(process::cargo(build))?;
@@ -155,7 +155,7 @@ fn bare_metal() -> Outcome {
 
 /// Packs `raft-core` as for publishing. Outside the workspace, it runs the tests that depend on files or features; the
 /// others have run already.
-fn packaged() -> Outcome {
+fn packaged() -> TaskResult {
     say::step("packing raft-core and testing the package: about 1 minute");
     let target = process::root().join("target");
     let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
@@ -169,7 +169,7 @@ fn packaged() -> Outcome {
 }
 
 /// The reason of a failure names the tests, because the end of a run is what people see first.
-fn in_browsers() -> Outcome {
+fn in_browsers() -> TaskResult {
     let failed = process::root().join("e2e/results/failed.txt");
     let _ = std::fs::remove_file(&failed);
     browser::script("test", "about 6 minutes").map_err(|reason| {
@@ -179,13 +179,13 @@ fn in_browsers() -> Outcome {
 }
 
 /// What others get: the npm package, and the folder for a public address.
-fn published() -> Outcome {
+fn published() -> TaskResult {
     package::make(None)?;
     site::make()?;
     browser::script("package", "about 1 minute")
 }
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let stages: Vec<&Stage> = STAGES.iter().filter(|stage| is_chosen(stage.half, flags)).collect();
     let needs: Vec<&Tool> = stages.iter().flat_map(|stage| stage.needs.concat()).collect();
     let missing = tools::install(&needs);
@@ -200,7 +200,7 @@ pub(crate) fn run(flags: &Flags) -> Outcome {
         .map(|&stage| thread::spawn(move || timed(stage.run)));
     for stage in stages {
         match begun.take_if(|_| stage.name == PAGE_BUILD) {
-            Some(build) => report.lines.push(Line {
+            Some(build) => report.lines.push(StageResult {
                 stage: stage.name,
                 verdict: build.join().expect("a stage does not panic"),
             }),
@@ -226,16 +226,16 @@ const NEXT_LINE: &str = "\n                        ";
 
 #[derive(Default)]
 struct Report {
-    lines: Vec<Line>,
+    lines: Vec<StageResult>,
     forbids_skips: bool,
 }
 
-struct Line {
+struct StageResult {
     stage: &'static str,
-    verdict: Verdict,
+    verdict: StageVerdict,
 }
 
-enum Verdict {
+enum StageVerdict {
     Passed(Duration),
     Failed(Duration, String),
     NotRun(String),
@@ -246,12 +246,12 @@ impl Report {
     fn add(&mut self, stage: &Stage, missing: &[Missing]) {
         let absence = stage.toolchain.and_then(Toolchain::absence);
         let verdict = match (self.obstacle(stage, missing), absence) {
-            (Some(obstacle), _) => Verdict::NotRun(obstacle),
-            (None, Some(absence)) if self.forbids_skips => Verdict::NotRun(absence),
-            (None, Some(absence)) => Verdict::Skipped(absence),
+            (Some(obstacle), _) => StageVerdict::NotRun(obstacle),
+            (None, Some(absence)) if self.forbids_skips => StageVerdict::NotRun(absence),
+            (None, Some(absence)) => StageVerdict::Skipped(absence),
             (None, None) => timed(stage.run),
         };
-        self.lines.push(Line {
+        self.lines.push(StageResult {
             stage: stage.name,
             verdict,
         });
@@ -265,7 +265,7 @@ impl Report {
             return Some(tools.join(NEXT_LINE));
         }
         let before = stage.after?;
-        let passed = |line: &Line| line.stage == before && line.verdict.is_pass();
+        let passed = |line: &StageResult| line.stage == before && line.verdict.is_pass();
         (!self.lines.iter().any(passed)).then(|| format!("it needs the stage `{before}`"))
     }
 
@@ -282,11 +282,12 @@ impl Report {
     }
 
     fn failures(&self) -> usize {
-        let has_failed = |line: &&Line| matches!(line.verdict, Verdict::Failed(..) | Verdict::NotRun(_));
+        let has_failed =
+            |line: &&StageResult| matches!(line.verdict, StageVerdict::Failed(..) | StageVerdict::NotRun(_));
         self.lines.iter().filter(has_failed).count()
     }
 
-    fn outcome(&self) -> Outcome {
+    fn outcome(&self) -> TaskResult {
         match self.failures() {
             0 => Ok(()),
             1 => Err("one stage did not pass".to_owned()),
@@ -295,31 +296,31 @@ impl Report {
     }
 }
 
-impl fmt::Display for Line {
+impl fmt::Display for StageResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let stage = self.stage;
         match &self.verdict {
-            Verdict::Passed(took) => write!(f, "passed   {stage:<14} {}", say::duration(*took)),
-            Verdict::Failed(took, reason) => {
+            StageVerdict::Passed(took) => write!(f, "passed   {stage:<14} {}", say::duration(*took)),
+            StageVerdict::Failed(took, reason) => {
                 write!(f, "FAILED   {stage:<14} {}: {reason}", say::duration(*took))
             }
-            Verdict::NotRun(reason) => write!(f, "NOT RUN  {stage:<14} {reason}"),
-            Verdict::Skipped(reason) => write!(f, "SKIPPED  {stage:<14} {reason}"),
+            StageVerdict::NotRun(reason) => write!(f, "NOT RUN  {stage:<14} {reason}"),
+            StageVerdict::Skipped(reason) => write!(f, "SKIPPED  {stage:<14} {reason}"),
         }
     }
 }
 
-impl Verdict {
+impl StageVerdict {
     fn is_pass(&self) -> bool {
-        matches!(self, Verdict::Passed(_))
+        matches!(self, StageVerdict::Passed(_))
     }
 }
 
-fn timed(run: fn() -> Outcome) -> Verdict {
+fn timed(run: fn() -> TaskResult) -> StageVerdict {
     let started = Instant::now();
     match run() {
-        Ok(()) => Verdict::Passed(started.elapsed()),
-        Err(reason) => Verdict::Failed(started.elapsed(), reason),
+        Ok(()) => StageVerdict::Passed(started.elapsed()),
+        Err(reason) => StageVerdict::Failed(started.elapsed(), reason),
     }
 }
 
@@ -379,7 +380,7 @@ mod tests {
         let last = |report: Report| report.lines.into_iter().last().expect("a line").verdict;
         assert!(last(report(&[&PASSES, &after("passes")])).is_pass());
         let verdict = last(report(&[&FAILS, &after("fails")]));
-        assert!(matches!(verdict, Verdict::NotRun(reason) if reason.contains("`fails`")));
+        assert!(matches!(verdict, StageVerdict::NotRun(reason) if reason.contains("`fails`")));
         let summary = report(&[&FAILS, &after("fails")]).summary();
         assert!(
             summary.contains("FAILED   fails") && summary.contains("NOT RUN  after"),

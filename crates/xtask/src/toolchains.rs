@@ -4,7 +4,7 @@
 //! Those tests are marked `#[ignore]`, so they never pass without running. The end of a test's name says which toolchain it
 //! needs.
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
 pub(crate) struct Toolchain {
@@ -50,7 +50,7 @@ impl Toolchain {
         (!self.probes.iter().any(answers)).then(|| format!("{} is not installed", self.name))
     }
 
-    pub(crate) fn test(&self) -> Outcome {
+    pub(crate) fn test(&self) -> TaskResult {
         say::step(&format!("tests that need {}: about 10 seconds", self.name));
         let list = process::read(process::cargo(TEST).args(["--list", "--format=terse"]))?;
         process::run(process::cargo(TEST).arg("--exact").args(self.tests_in(&list)?))

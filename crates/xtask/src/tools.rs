@@ -14,12 +14,12 @@ mod rustup;
 use std::ffi::OsString;
 use std::fmt;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 use apt::Package;
 use crates::Program;
 use npm::Folder;
-use rustup::{Component, Target};
+use rustup::{Component, RustTarget};
 
 pub(crate) struct Tool {
     /// Includes the version if it is pinned.
@@ -32,7 +32,7 @@ pub(crate) struct Tool {
 
 /// Which installer provides it.
 enum Source {
-    Target(Target),
+    Target(RustTarget),
     Component(Component),
     Program(Program),
     Folder(Folder),
@@ -43,14 +43,14 @@ pub(crate) const WASM_TARGET: Tool = Tool {
     name: "the Rust target wasm32-unknown-unknown",
     purpose: "the page is WebAssembly",
     takes: "about 10 seconds",
-    source: Source::Target(Target("wasm32-unknown-unknown")),
+    source: Source::Target(RustTarget("wasm32-unknown-unknown")),
 };
 
 pub(crate) const BARE_METAL_TARGET: Tool = Tool {
     name: "the Rust target thumbv7em-none-eabihf",
     purpose: "raft-core must build where there is no standard library",
     takes: "about 10 seconds",
-    source: Source::Target(Target("thumbv7em-none-eabihf")),
+    source: Source::Target(RustTarget("thumbv7em-none-eabihf")),
 };
 
 pub(crate) const RUSTFMT: Tool = Tool {
@@ -281,7 +281,7 @@ impl fmt::Display for Missing {
 }
 
 /// Installs missing tools. The error names those that could not be installed.
-pub(crate) fn require(tools: &[&Tool]) -> Outcome {
+pub(crate) fn require(tools: &[&Tool]) -> TaskResult {
     let missing = install(tools);
     if missing.is_empty() {
         return Ok(());
@@ -368,7 +368,7 @@ impl Tool {
         }
     }
 
-    fn install(&self) -> Outcome {
+    fn install(&self) -> TaskResult {
         match &self.source {
             Source::Target(target) => target.install(),
             Source::Component(component) => component.install(),

@@ -4,13 +4,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
 /// The exit code if nothing could be read.
 const UNREADABLE: i32 = 2;
 
-pub(crate) fn run(flags: &Flags) -> Outcome {
+pub(crate) fn run(flags: &Flags) -> TaskResult {
     let program = format!("target/release/raft-trace{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(program).is_file() {
         say::note("building the reader of traces: less than a minute, once");

@@ -2,10 +2,10 @@
 //! without each one.
 
 use crate::args::Flags;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 use crate::say;
 
-pub(crate) fn run(_: &Flags) -> Outcome {
+pub(crate) fn run(_: &Flags) -> TaskResult {
     say::step("model checking the core: about 2 minutes to build, up to an hour to run on two cores");
     process::run(process::cargo(
         "run --release --locked --package raft-evidence -- verify",

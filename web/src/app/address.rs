@@ -3,7 +3,7 @@
 use raft_playground::model::example::TOUR;
 
 use super::App;
-use super::host::Host;
+use super::host::ElementScript;
 
 /// The values currently in the address.
 pub(super) struct Address {
@@ -16,7 +16,7 @@ pub(super) struct Address {
 impl App {
     /// Writes the seed and the cluster's options to the address, so that a reload restores them. An example defines its
     /// own cluster, so its link omits them.
-    pub(super) fn sync_options_to_address(&mut self, host: &Host) {
+    pub(super) fn sync_options_to_address(&mut self, host: &ElementScript) {
         let session = self.session.get_mut();
         let (mut seed, mut options) = (session.seed().to_string(), session.options());
         if session.shows_example() {
@@ -49,7 +49,7 @@ impl App {
     }
 
     /// Writes the open example to the address, so that it can be linked to.
-    pub(super) fn sync_example_to_address(&mut self, host: &Host) {
+    pub(super) fn sync_example_to_address(&mut self, host: &ElementScript) {
         let open = self.drawing.scene.example.as_ref();
         let open = open.filter(|open| !open.has_left && !open.example.id.is_empty());
         let address = open.map_or("", |open| &open.address);

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use raft_playground::model::{Scene, Server};
+use raft_playground::model::{Scene, ServerView};
 use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ const ROUNDING_US_MAX: u64 = 100;
 pub(super) struct Drawing {
     pub(super) scene: Rc<Scene>,
     /// The servers as they are rendered: without what moves in them.
-    pub(super) servers: Rc<[Server]>,
+    pub(super) servers: Rc<[ServerView]>,
     pub(super) phase: Phase,
     /// The time of the last frame or report; none if another history has begun since.
     pub(super) ran_to_us: Cell<Option<u64>>,
@@ -190,7 +190,7 @@ impl App {
 }
 
 /// Whether servers differ only in what moves.
-fn have_same_structure(some: &[Server], others: &[Server]) -> bool {
+fn have_same_structure(some: &[ServerView], others: &[ServerView]) -> bool {
     let mut pairs = some.iter().zip(others);
     some.len() == others.len() && pairs.all(|(one, other)| one.differs_in_motion_only(other))
 }

@@ -10,9 +10,9 @@ use wasm_bindgen::JsValue;
 
 /// The script of the element: called with the name of an event and its detail.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Host(pub(crate) js_sys::Function);
+pub(crate) struct ElementScript(pub(crate) js_sys::Function);
 
-impl Host {
+impl ElementScript {
     /// Reports a setting that the user has changed, as an attribute's name and value.
     pub(crate) fn setting_changed(&self, name: &str, value: &str) {
         self.notify("chosen", &[name, value]);

@@ -19,11 +19,11 @@ const SLICE_MS: f64 = 16.0;
 const SHOWN_AFTER_MS: f64 = 400.0;
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
-type Progress = RefCell<Option<Text>>;
+type ProgressText = RefCell<Option<Text>>;
 
 /// The playground's current job, if any. Starting a new job cancels the previous one.
 #[derive(Default)]
-pub(super) struct Job(RefCell<Rc<Progress>>);
+pub(super) struct Job(RefCell<Rc<ProgressText>>);
 
 impl Job {
     pub(super) fn begin(&self, app: &Scope<App>) -> JobRunner {
@@ -48,7 +48,7 @@ impl Job {
 /// The handle through which a running job yields, reports progress and delivers its result.
 pub(super) struct JobRunner {
     /// Dropped when the job is cancelled.
-    progress: Weak<Progress>,
+    progress: Weak<ProgressText>,
     app: Scope<App>,
     yield_at_ms: f64,
     show_at_ms: f64,

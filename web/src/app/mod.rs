@@ -43,7 +43,7 @@ use crate::app::announcer::Announcer;
 use crate::app::drawing::{Drawing, Pace, Phase};
 use crate::app::examples::{Examples, Loading};
 use crate::app::frames::Frames;
-use crate::app::host::{Host, Locale};
+use crate::app::host::{ElementScript, Locale};
 use crate::app::job::Job;
 use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
@@ -63,7 +63,7 @@ pub(crate) struct AppProps {
     pub(crate) options: Options,
     /// The width and height of the mount point.
     pub(crate) size: (f64, f64),
-    pub(crate) host: Host,
+    pub(crate) host: ElementScript,
     pub(crate) renderer: CanvasRenderer,
     pub(crate) handle: mount_point::PlaygroundHandle,
 }

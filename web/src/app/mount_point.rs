@@ -12,18 +12,18 @@ use crate::app::{App, AppProps, Msg};
 
 /// Sends messages to one playground.
 #[derive(Clone, Default)]
-pub(crate) struct PlaygroundHandle(Rc<RefCell<State>>);
+pub(crate) struct PlaygroundHandle(Rc<RefCell<MountState>>);
 
-enum State {
+enum MountState {
     /// Messages are queued until the playground has been created.
     Waiting(Vec<Msg>),
     Running(Scope<App>),
     Stopped,
 }
 
-impl Default for State {
-    fn default() -> State {
-        State::Waiting(Vec::new())
+impl Default for MountState {
+    fn default() -> MountState {
+        MountState::Waiting(Vec::new())
     }
 }
 
@@ -36,27 +36,27 @@ impl PartialEq for PlaygroundHandle {
 impl PlaygroundHandle {
     pub(crate) fn get(&self) -> Option<Scope<App>> {
         match &*self.0.borrow() {
-            State::Running(app) => Some(app.clone()),
+            MountState::Running(app) => Some(app.clone()),
             _ => None,
         }
     }
 
     pub(crate) fn send(&self, msg: Msg) {
         match &mut *self.0.borrow_mut() {
-            State::Waiting(messages) => messages.push(msg),
-            State::Running(app) => app.send_message(msg),
-            State::Stopped => {}
+            MountState::Waiting(messages) => messages.push(msg),
+            MountState::Running(app) => app.send_message(msg),
+            MountState::Stopped => {}
         }
     }
 
     pub(crate) fn started(&self, app: &Scope<App>) {
-        if let State::Waiting(messages) = self.0.replace(State::Running(app.clone())) {
+        if let MountState::Waiting(messages) = self.0.replace(MountState::Running(app.clone())) {
             app.send_message_batch(messages);
         }
     }
 
     pub(crate) fn stopped(&self) {
-        self.0.replace(State::Stopped);
+        self.0.replace(MountState::Stopped);
     }
 }
 

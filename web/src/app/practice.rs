@@ -6,7 +6,7 @@ use raft_playground::model::example::{Example, Library, NEXT_PUZZLE};
 use raft_playground::session::Session;
 use serde::Serialize;
 
-use super::host::Host;
+use super::host::ElementScript;
 use crate::ui::solved::Solved;
 
 /// The detail of the event `solved`.
@@ -28,7 +28,7 @@ pub(super) fn find(library: &Library, id: &str) -> Option<Rc<Example>> {
 }
 
 /// Records a newly solved puzzle and notifies the script.
-pub(super) fn report(session: &mut Session, host: &Host, is_full_page: bool) {
+pub(super) fn report(session: &mut Session, host: &ElementScript, is_full_page: bool) {
     let Some(solution) = session.take_solution() else {
         return;
     };

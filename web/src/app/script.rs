@@ -2,7 +2,7 @@
 
 use js_sys::{Function, Reflect, Uint8Array};
 use playground_text::{Lang, Text};
-use raft_playground::view::{File, Played, Script};
+use raft_playground::view::{OpenedFile, Played, ScenarioRun};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::Msg;
@@ -21,7 +21,7 @@ pub(super) async fn play(scenario: UserScenario, lang: Lang, position: Option<Po
 
 /// Returns `Ok(None)` if the job is cancelled.
 async fn run(scenario: UserScenario, lang: Lang, runner: &mut JobRunner) -> Result<Option<Box<Played>>, Text> {
-    let mut script = Script::new(&scenario.text, lang)?;
+    let mut script = ScenarioRun::new(&scenario.text, lang)?;
     while script.advance() {
         if !runner.checkpoint(|| script.progress()).await {
             return Ok(None);
@@ -38,10 +38,10 @@ pub(super) async fn identify(file: JsValue, lang: Lang, runner: JobRunner) {
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
     let bytes = get("bytes").unchecked_into::<Uint8Array>().to_vec();
-    match File::identify(&bytes, &|label, _| call("decode", label)?.as_string(), lang) {
-        Ok(File::Scenario(text)) => drop(call("scenario", &text)),
-        Ok(File::Other(text)) => drop(call("other", &text)),
-        Ok(File::Trace) => drop(call("other", "")),
+    match OpenedFile::identify(&bytes, &|label, _| call("decode", label)?.as_string(), lang) {
+        Ok(OpenedFile::Scenario(text)) => drop(call("scenario", &text)),
+        Ok(OpenedFile::Other(text)) => drop(call("other", &text)),
+        Ok(OpenedFile::Trace) => drop(call("other", "")),
         Err(why) => runner.finish(Msg::Failed(why)),
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::Lang;
 use raft_playground::lesson::homework_suffix;
 use raft_playground::model::{
-    Client, Link, LogEntry, LogRow, Message, MessageKind, Property, Scene, Server, VoteState,
+    ClientView, LinkView, LogEntry, LogRow, MessageKind, MessageView, Property, Scene, ServerView, VoteState,
 };
 use raft_playground::session::Session;
 use serde::{Serialize, Serializer};
@@ -120,7 +120,7 @@ pub(crate) fn snapshot(app: &App) -> JsValue {
 
 impl Snapshot {
     fn of(now_us: u64, is_stopped: bool, session: &Session, scene: &Scene, lang: Lang) -> Snapshot {
-        let directions = |link: &Link| {
+        let directions = |link: &LinkView| {
             [
                 link.cut_a_to_b.then_some([link.a, link.b]),
                 link.cut_b_to_a.then_some([link.b, link.a]),
@@ -157,7 +157,7 @@ impl Snapshot {
     }
 }
 
-fn server_snapshot(server: &Server, row: &LogRow, lang: Lang) -> ServerSnapshot {
+fn server_snapshot(server: &ServerView, row: &LogRow, lang: Lang) -> ServerSnapshot {
     let granted = server.votes.iter().filter(|mark| mark.state == VoteState::Granted);
     ServerSnapshot {
         id: server.id,
@@ -190,7 +190,7 @@ fn entry_snapshot(index: u64, entry: &LogEntry) -> EntrySnapshot {
     }
 }
 
-fn message_snapshot(message: &Message, lang: Lang) -> MessageSnapshot {
+fn message_snapshot(message: &MessageView, lang: Lang) -> MessageSnapshot {
     MessageSnapshot {
         id: message.id,
         from: message.from,
@@ -221,7 +221,7 @@ fn message_snapshot(message: &Message, lang: Lang) -> MessageSnapshot {
     }
 }
 
-fn client_snapshot(client: &Client) -> ClientSnapshot {
+fn client_snapshot(client: &ClientView) -> ClientSnapshot {
     let call = client.call.as_ref();
     ClientSnapshot {
         id: client.id,

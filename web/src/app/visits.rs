@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use raft_playground::lesson::{Lesson, LessonProgress, LinkTarget, Navigation, Visit};
-use raft_playground::model::practice::Reply;
+use raft_playground::model::practice::ExerciseInput;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ impl App {
             session.update(Action::SetSlowdown { milli });
         }
         if visit.asks_questions {
-            session.update(Action::Reply(Reply::ToggleQuestions));
+            session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         }
         (classroom.is_pointing, classroom.awaits_own_attempt) = (visit.is_pointing, visit.is_own_attempt);
         (self.appearance.is_lecture, classroom.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);

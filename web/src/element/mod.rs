@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};
 
-use crate::app::host::Host;
+use crate::app::host::ElementScript;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
 use crate::app::{App, AppProps, AttributeChange, Msg, examples};
@@ -89,7 +89,7 @@ impl Playground {
         let settings = AppProps {
             options: Attributes(attributes).parse(),
             size: (area.width(), area.height()),
-            host: Host(notify),
+            host: ElementScript(notify),
             renderer: renderer.unchecked_into(),
             handle: self.app.clone(),
         };

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use playground_text::{Lang, controls, examples, practice as words};
 use raft_playground::model::example::Library;
-use raft_playground::model::practice::Outcome;
+use raft_playground::model::practice::AttemptResult;
 use raft_playground::session::{CheckedLink, ClassList};
 use web_sys::{HtmlDialogElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -69,7 +69,9 @@ impl Component for Class {
     fn view(&self, ctx: &Context<Class>) -> Html {
         let Props { library, ui } = ctx.props();
         let (lang, rows) = (ui.lang, &self.list.rows);
-        let solved = rows.iter().filter(|row| matches!(row.outcome, Outcome::Solved { .. }));
+        let solved = rows
+            .iter()
+            .filter(|row| matches!(row.outcome, AttemptResult::Solved { .. }));
         let status = match (rows.len() as u64, self.list.waiting() as u64) {
             _ if library.is_none() => Some(examples::loading()),
             (0, 0) => None,
@@ -104,9 +106,9 @@ impl Component for Class {
 
 fn row(row: &CheckedLink, lang: Lang) -> Html {
     let (class, sign, result) = match &row.outcome {
-        Outcome::Solved { moves } => (Some("solved"), "✓ ", words::solved_in(*moves)),
-        Outcome::Open { moves } => (None, "✗ ", words::not_solved(*moves)),
-        Outcome::Void(why) => (None, "✗ ", why.clone()),
+        AttemptResult::Solved { moves } => (Some("solved"), "✓ ", words::solved_in(*moves)),
+        AttemptResult::Open { moves } => (None, "✗ ", words::not_solved(*moves)),
+        AttemptResult::Void(why) => (None, "✗ ", why.clone()),
     };
     html! {
         <tr>

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use playground_text::{Text, controls};
-use raft_playground::model::details::{Details, Line};
+use raft_playground::model::details::{Details, EventLine};
 use raft_playground::model::practice::Practice;
 use raft_playground::model::{LogRow, Selection};
 use raft_playground::session::{Action, Command};
@@ -125,7 +125,7 @@ pub(crate) fn panel_heading(can_go_back: bool, title: Html, buttons: Html, ui: &
 }
 
 /// An event, with a button that goes to its time.
-pub(crate) fn event_item(line: &Line, ui: &Ui) -> Html {
+pub(crate) fn event_item(line: &EventLine, ui: &Ui) -> Html {
     let event = line.event;
     let on_click = ui.click(Action::GoToEvent { event });
     let (when, what) = (controls::clock(line.at_us).text(ui.lang), line.what.text(ui.lang));

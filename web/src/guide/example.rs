@@ -6,7 +6,7 @@ use playground_text::{Lang, Text, examples as words, lesson, practice, story};
 use raft_playground::layout::{Ring, client_place, tenths};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, Kind, Library, OpenExample, Stop, TOUR};
-use raft_playground::model::practice::{Reply, Subject};
+use raft_playground::model::practice::{ExerciseInput, Subject};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -93,7 +93,7 @@ fn caption(props: &Props) -> Html {
         <>
             { verdict(props) }
             { for stop.text.lines().map(|line| html! { <p class={stop.is_question.then_some("question")}>{ line.to_owned() }</p> }) }
-            if let Some((all, _)) = stop.choices() { { prediction::choices(all, props.guess.filter(|_| open.is_running), Reply::Choose, ui) } }
+            if let Some((all, _)) = stop.choices() { { prediction::choices(all, props.guess.filter(|_| open.is_running), ExerciseInput::Choose, ui) } }
             { goals::list(stop.goals(), &props.percents, ui.lang) }
             if open.subject == Some(Subject::NoOp) { <p class="look">{ words::empty_entry().text(ui.lang) }</p> }
             if let Some(look_at) = look_at(stop, entries, logs.is_none()).filter(|_| !open.is_tour() && !is_compared) { <p class="look">{ look_at.text(ui.lang) }</p> }

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, figure as words, story};
-use raft_playground::model::cluster::Cluster;
+use raft_playground::model::cluster::ClusterSettings;
 use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::source::Source;
@@ -18,7 +18,7 @@ use crate::ui::{Intent, Part, Ui, dom};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) lights: Rc<Lights>,
-    pub(crate) cluster: Rc<Cluster>,
+    pub(crate) cluster: Rc<ClusterSettings>,
     /// The hovered or focused clause. Its source is shown instead of the active clause's.
     pub(crate) pointed: Option<Clause>,
     /// Why the open puzzle allows no switch.
@@ -31,7 +31,7 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let lang = props.ui.lang;
     let row = |&clause: &Clause| {
-        let row = Row {
+        let row = FigureRow {
             clause,
             light: props.lights.of(clause).cloned(),
             is_quoted: props.lights.quoted.as_ref().is_some_and(|it| it.act.clause == clause),
@@ -60,7 +60,7 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 #[derive(PartialEq)]
-struct Row {
+struct FigureRow {
     clause: Clause,
     light: Option<Light>,
     is_quoted: bool,
@@ -70,8 +70,8 @@ struct Row {
     ui: Ui,
 }
 
-fn row(row: &Row) -> Html {
-    let Row { clause, is_on, .. } = *row;
+fn row(row: &FigureRow) -> Html {
+    let FigureRow { clause, is_on, .. } = *row;
     let (ui, rule) = (&row.ui, clause.rule());
     let switched = rule.filter(|_| row.refusal.is_none() && !row.is_readonly);
     let about = match rule {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use playground_text::{controls, properties as words};
 use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{Property, Seen, Selection, Violation};
+use raft_playground::model::{Property, Seen, Selection, ViolationView};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ fn item(property: &Property, props: &Props) -> Html {
 }
 
 /// Which disabled rules may have caused the violation, and buttons that go to it and explain it.
-fn cause(violation: &Violation, props: &Props) -> Html {
+fn cause(violation: &ViolationView, props: &Props) -> Html {
     let (lang, event) = (props.ui.lang, violation.event);
     html! {
         <>

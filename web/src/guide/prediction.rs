@@ -1,14 +1,19 @@
 //! Predictions: a question's choices, the verdict on the guess, and the panel for questions about the running cluster.
 
 use playground_text::{Lang, controls, practice as words};
-use raft_playground::model::practice::{Prediction, Reply};
+use raft_playground::model::practice::{ExerciseInput, Prediction};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;
 
 /// A button for each choice. After a guess, the buttons remain until the answer is shown.
-pub(crate) fn choices(all: &[impl AsRef<str>], guess: Option<usize>, reply: fn(usize) -> Reply, ui: &Ui) -> Html {
+pub(crate) fn choices(
+    all: &[impl AsRef<str>],
+    guess: Option<usize>,
+    reply: fn(usize) -> ExerciseInput,
+    ui: &Ui,
+) -> Html {
     html! {
         <div class="choices" role="group" aria-label={words::your_guess().text(ui.lang)}>
             { for all.iter().enumerate().map(|(index, choice)| html! {
@@ -36,8 +41,8 @@ pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
         <section class="panel prediction" aria-label={question.clone()}>
             <div class="heading">
                 <h2>{ words::what_next().text(ui.lang) }</h2>
-                <button class="plain" onclick={ui.click(Action::Reply(Reply::ToggleQuestions))}>{ words::stop_asking().text(ui.lang) }</button>
-                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(Reply::Dismiss).into()) }
+                <button class="plain" onclick={ui.click(Action::Reply(ExerciseInput::ToggleQuestions))}>{ words::stop_asking().text(ui.lang) }</button>
+                { ui.icon_button(&controls::close(), "icon plain close", "×", Action::Reply(ExerciseInput::Dismiss).into()) }
             </div>
             <p class="question">{ question }</p>
             <div aria-live="polite">
@@ -49,7 +54,7 @@ pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
             if prediction.answer.is_some() {
                 <button class="primary" onclick={ui.click(Action::Play)}>{ words::go_on().text(ui.lang) }</button>
             } else {
-                { choices(&all, prediction.guess, Reply::Predict, ui) }
+                { choices(&all, prediction.guess, ExerciseInput::Predict, ui) }
             }
         </section>
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, examples, practice as words};
 use raft_playground::model::example::{Example, Library, OpenExample};
-use raft_playground::model::practice::{Attempt, Outcome, Reply};
+use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -33,19 +33,19 @@ pub(crate) fn view(props: &Props) -> Html {
     let (Some(puzzle), [task, .., end]) = (example.puzzle(), &*example.stops) else {
         return Html::default();
     };
-    let is_solved = matches!(attempt.outcome, Outcome::Solved { .. });
+    let is_solved = matches!(attempt.outcome, AttemptResult::Solved { .. });
     html! {
         <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
             <div class="progress">
                 <span class="number">{ number(props).text(lang) }</span>
-                if let Outcome::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
+                if let AttemptResult::Open { moves } = attempt.outcome { <span class="moves">{ words::moves(moves, puzzle.moves).text(lang) }</span> }
                 { ui.icon_button(&examples::close(), "icon close", "✕", Action::CloseExample.into()) }
             </div>
             <div class="said told" tabindex="0" role="group" aria-label={example.title.to_string()}>
                 <h2>{ example.title.to_string() }</h2>
                 if !is_solved { <p>{ task.text.to_string() }</p> }
                 <div class="latest" aria-live="polite">
-                    if let Outcome::Solved { moves } = attempt.outcome {
+                    if let AttemptResult::Solved { moves } = attempt.outcome {
                         <p class="result">
                             <b><span aria-hidden="true">{ "✓ " }</span>{ words::solved_in(moves).text(lang) }</b>
                             { " " }<span>{ compare_with_best(moves, puzzle.moves).text(lang) }</span>
@@ -88,12 +88,14 @@ fn feedback(props: &Props) -> Html {
     let Props { open, attempt, ui, .. } = props;
     let (class, feedback) = match (&attempt.refusal, &attempt.outcome) {
         (Some(why), _) => ("refusal", Some(why.clone())),
-        (_, Outcome::Void(why)) if attempt.is_from_link => ("refusal", Some(words::link_does_not_count(why.clone()))),
-        (_, Outcome::Void(why)) => ("refusal", Some(words::does_not_count(why.clone()))),
-        (_, Outcome::Solved { .. }) if props.share_status != ShareStatus::Nothing => {
+        (_, AttemptResult::Void(why)) if attempt.is_from_link => {
+            ("refusal", Some(words::link_does_not_count(why.clone())))
+        }
+        (_, AttemptResult::Void(why)) => ("refusal", Some(words::does_not_count(why.clone()))),
+        (_, AttemptResult::Solved { .. }) if props.share_status != ShareStatus::Nothing => {
             return share::result(&props.share_status, ui);
         }
-        (_, Outcome::Solved { .. }) => (
+        (_, AttemptResult::Solved { .. }) => (
             "task",
             (props.library.is_some() && is_complete(props)).then(words::all_solved),
         ),
@@ -116,8 +118,8 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
     };
     let again = |class, name| button(class, name, Action::GoToStop(0).into());
     match attempt.outcome {
-        Outcome::Solved { .. } if attempt.is_from_link => vec![again(Some("primary"), words::solve_yourself())],
-        Outcome::Solved { .. } => {
+        AttemptResult::Solved { .. } if attempt.is_from_link => vec![again(Some("primary"), words::solve_yourself())],
+        AttemptResult::Solved { .. } => {
             let open = |example| Action::OpenExample { example, stop: 0 }.into();
             let next = next(props).map(|next| button(Some("primary next"), words::next_puzzle(), open(next)));
             let copy = button(None, words::copy_solution(), Intent::Share("link"));
@@ -125,10 +127,10 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
                 .chain([copy, again(None, words::start_again())])
                 .collect()
         }
-        Outcome::Void(_) => vec![again(Some("primary"), words::start_again())],
-        Outcome::Open { .. } => {
+        AttemptResult::Void(_) => vec![again(Some("primary"), words::start_again())],
+        AttemptResult::Open { .. } => {
             let help = match has_hint && !attempt.shows_hint {
-                true => button(None, words::hint(), Action::Reply(Reply::ShowHint).into()),
+                true => button(None, words::hint(), Action::Reply(ExerciseInput::ShowHint).into()),
                 false => button(None, words::show_solution(), Action::NextStop.into()),
             };
             vec![help, again(None, words::start_again())]

@@ -1,7 +1,7 @@
 //! A trace's summary below the ring, and the panel with the guarantees that it violates.
 
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{Broken, Cause, TraceHandle};
+use raft_playground::model::trace::{Broken, TraceCause, TraceHandle};
 use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -108,7 +108,7 @@ fn broken(broken: &Broken, ui: &Ui) -> Html {
 }
 
 /// A button that goes to the moment of a cause.
-fn step(step: &Cause, ui: &Ui) -> Html {
+fn step(step: &TraceCause, ui: &Ui) -> Html {
     let (lang, event) = (ui.lang, step.event);
     let [name, rest] = step.what.name_and_rest(lang);
     html! {

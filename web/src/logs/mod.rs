@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, logs, ring};
 use raft_playground::layout;
-use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, Server};
+use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use web_sys::Element;
@@ -37,7 +37,7 @@ const MORE_EMS: f64 = 2.0;
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) logs: Rc<[LogRow]>,
-    pub(crate) servers: Rc<[Server]>,
+    pub(crate) servers: Rc<[ServerView]>,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,

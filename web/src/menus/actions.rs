@@ -2,7 +2,7 @@
 
 use playground_text::{Text, cluster, controls as words, details, practice, share, story};
 use raft_playground::model::network::Preset;
-use raft_playground::model::practice::{Reply, RowButton};
+use raft_playground::model::practice::{ExerciseInput, RowButton};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -83,7 +83,7 @@ pub(crate) fn more(state: &RowState) -> Html {
             { item(Some("to-read"), words::read(&state.next_read), read_hint, READ.on_click(ui).filter(|_| state.why_not(RowButton::Read).is_none())) }
             { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
             { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
-            { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(Reply::ToggleQuestions)))) }
+            { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(ExerciseInput::ToggleQuestions)))) }
             { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
             <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.lang) }</button></li>
             // Shown only if the header has no room for this button.

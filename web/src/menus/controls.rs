@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, help};
 use raft_playground::model::practice::{Practice, RowButton};
-use raft_playground::model::{Link, Scene, Selection};
+use raft_playground::model::{LinkView, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
@@ -233,7 +233,7 @@ impl RowState {
             next_read: scene.next_read.clone(),
             leaders: scene.leaders.clone(),
             servers: scene.servers.len() as u64,
-            is_cut: scene.links.iter().any(Link::is_cut),
+            is_cut: scene.links.iter().any(LinkView::is_cut),
             undo: scene.undo.clone(),
             practice: scene.practice.clone(),
             draws_line,

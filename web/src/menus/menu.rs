@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use playground_text::{practice, server};
-use raft_playground::model::menu::{Item, Row, ServerMenu};
+use raft_playground::model::menu::{MenuItem, MenuRow, ServerMenu};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
     }
 }
 
-fn row(row: &Row, ui: &Ui) -> Html {
+fn row(row: &MenuRow, ui: &Ui) -> Html {
     // Touch screens have no tooltips.
     let allowed = row.items.iter().filter(|item| item.forbidden.is_none());
     let why_not = allowed.filter_map(|item| item.why_not.as_ref());
@@ -56,7 +56,7 @@ fn row(row: &Row, ui: &Ui) -> Html {
     }
 }
 
-fn item(item: &Item, ui: &Ui) -> Html {
+fn item(item: &MenuItem, ui: &Ui) -> Html {
     let lang = ui.lang;
     let (action, ui) = (item.action.clone(), ui.clone());
     let why_not = item.forbidden.as_ref().or(item.why_not.as_ref());

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules};
 use raft_playground::layout::SERVERS_MAX;
-use raft_playground::model::cluster::{Cluster, SNAPSHOTS, Switch, WRITES};
+use raft_playground::model::cluster::{ClusterSettings, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::Setting;
 use raft_playground::model::practice::Practice;
 use raft_playground::model::rules::{RULES, rule_texts};
@@ -17,7 +17,7 @@ use crate::ui::{Intent, Tab, Ui};
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) cluster: Rc<Cluster>,
+    pub(crate) cluster: Rc<ClusterSettings>,
     /// How all links and disks are set.
     pub(crate) settings: Rc<[Setting]>,
     pub(crate) practice: Option<Rc<Practice>>,

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
 use raft_playground::model::example::{Kind, Library};
-use raft_playground::model::{Scene, Server};
+use raft_playground::model::{Scene, ServerView};
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ pub(crate) struct Page<'a> {
     pub(crate) ui: &'a Ui,
     pub(crate) scene: &'a Scene,
     /// The servers of the scene without what moves in them.
-    pub(crate) servers: &'a Rc<[Server]>,
+    pub(crate) servers: &'a Rc<[ServerView]>,
     pub(crate) seed: u64,
     pub(crate) appearance: Appearance,
     pub(crate) panels: &'a Panels,

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, controls, ring};
 use raft_playground::layout::{Tenths, share, tenths};
-use raft_playground::model::{Scene, Server, TimerKind};
+use raft_playground::model::{Scene, ServerView, TimerKind};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
@@ -74,7 +74,7 @@ struct Moving {
     element: Element,
     kind: MovingKind,
     /// The value that was written last, so that it is not written again. `None` if a value is due in any frame.
-    value: Option<Value>,
+    value: Option<WrittenValue>,
     /// Only for the kinds that have [`keyframes`].
     animation: Option<ScrubbedAnimation>,
 }
@@ -95,7 +95,7 @@ enum MovingKind {
 
 /// A value, rounded as it is written.
 #[derive(Clone, Copy, PartialEq)]
-enum Value {
+enum WrittenValue {
     Length(Tenths),
     Milliseconds(u64),
     Countdown(TimerKind, u64),
@@ -146,7 +146,7 @@ impl Painter {
         self.scene = Rc::clone(scene);
         self.lang = lang;
         let servers =
-            |shows: fn(&Server) -> bool| (0..).zip(scene.servers.iter()).filter(move |(_, server)| shows(server));
+            |shows: fn(&ServerView) -> bool| (0..).zip(scene.servers.iter()).filter(move |(_, server)| shows(server));
         self.canvas.borrow_mut().attach(root, lang);
         self.find(
             &mut before,
@@ -314,12 +314,12 @@ impl Moving {
                     return;
                 };
                 let ms = timer.deadline_us.saturating_sub(now.us) / 1_000;
-                let goes_on = matches!(self.value, Some(Value::Countdown(kind, last))
+                let goes_on = matches!(self.value, Some(WrittenValue::Countdown(kind, last))
                     if kind == timer.kind && ms <= last + COUNTDOWN_RESET_MS_MIN);
                 if !countdowns_due && goes_on {
                     return;
                 }
-                if self.replace_value(Value::Countdown(timer.kind, ms)) {
+                if self.replace_value(WrittenValue::Countdown(timer.kind, ms)) {
                     let text = match timer.kind {
                         TimerKind::Election => ring::timeout_in(ms),
                         TimerKind::ElectionDelay => ring::election_in(ms),
@@ -329,7 +329,7 @@ impl Moving {
                 }
             }
             MovingKind::Clock => {
-                if self.replace_value(Value::Milliseconds(now.us / 1_000)) {
+                if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
                     dom::write_text(&self.element, &controls::seconds(now.us).text(lang));
                 }
             }
@@ -343,20 +343,20 @@ impl Moving {
                 } else {
                     tenths(-9.0)
                 };
-                if self.replace_value(Value::Length(along)) {
+                if self.replace_value(WrittenValue::Length(along)) {
                     self.set("x", buffer, format_args!("{along}%"));
                 }
             }
             MovingKind::DiagramFuture => {
                 let Some(diagram) = &scene.diagram else { return };
                 let along = tenths(share(now.end_us, diagram.from_us, diagram.to_us) * 100.0);
-                if self.replace_value(Value::Length(along)) {
+                if self.replace_value(WrittenValue::Length(along)) {
                     self.set("x", buffer, format_args!("{along}%"));
                 }
             }
             MovingKind::LanesFuture => self.seek(share(now.end_us, 0, scene.span_us)),
             MovingKind::Slider => {
-                if self.replace_value(Value::Milliseconds(now.us / 1_000)) {
+                if self.replace_value(WrittenValue::Milliseconds(now.us / 1_000)) {
                     self.set("aria-valuenow", buffer, format_args!("{}", now.us / 1_000));
                     let mut spoken = controls::seconds_of(now.us, scene.span_us / 1_000).text(lang);
                     let latest = scene.story.iter().find(|line| line.at_us <= now.us);
@@ -371,7 +371,7 @@ impl Moving {
 
     fn seek(&mut self, progress: f64) {
         let step = AnimationProgress::at(progress);
-        if self.replace_value(Value::AnimationProgress(step))
+        if self.replace_value(WrittenValue::AnimationProgress(step))
             && let Some(animation) = &self.animation
         {
             animation.seek(step);
@@ -379,7 +379,7 @@ impl Moving {
     }
 
     /// Remembers the value to write. Returns whether it differs from the last one.
-    fn replace_value(&mut self, value: Value) -> bool {
+    fn replace_value(&mut self, value: WrittenValue) -> bool {
         self.value.replace(value) != Some(value)
     }
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use raft_playground::lesson::LessonProgress;
 use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
-use raft_playground::model::practice::{Hint, Outcome, Subject};
-use raft_playground::model::{LogRow, Role, Scene, Selection, Server};
+use raft_playground::model::practice::{AttemptResult, Hint, Subject};
+use raft_playground::model::{LogRow, Role, Scene, Selection, ServerView};
 
 use super::Page;
 use super::options::PartSet;
@@ -284,7 +284,7 @@ fn solved(page: &Page) -> Solved {
 
 /// Whether the cluster has not started yet.
 fn is_new(scene: &Scene) -> bool {
-    let waits = |server: &Server| server.term == 0 && server.role == Role::Follower;
+    let waits = |server: &ServerView| server.term == 0 && server.role == Role::Follower;
     !scene.playing && scene.servers.iter().all(waits)
 }
 
@@ -318,7 +318,7 @@ fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
 fn current_stop(scene: &Scene) -> Option<&Stop> {
     let open = scene.example.as_ref();
     let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
-    let has_moved = attempt.is_some_and(|attempt| attempt.outcome != Outcome::Open { moves: 0 });
+    let has_moved = attempt.is_some_and(|attempt| attempt.outcome != AttemptResult::Open { moves: 0 });
     open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
         .stop()
 }

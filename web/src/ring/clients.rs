@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, ring, story};
 use raft_playground::layout::{Point, RING_WIDTH, client_place, shortened, tenths};
-use raft_playground::model::{Answer, Client, Selection};
+use raft_playground::model::{AnswerView, ClientView, Selection};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::ui::{Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) clients: Rc<[Client]>,
+    pub(crate) clients: Rc<[ClientView]>,
     pub(crate) selection: Selection,
     pub(crate) ui: Ui,
 }
@@ -35,7 +35,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-fn item(client: &Client, props: &Props) -> Html {
+fn item(client: &ClientView, props: &Props) -> Html {
     let (id, lang) = (client.id, props.ui.lang);
     let selection = Selection::Client(id);
     let Point { x, y } = client_place(id);
@@ -72,18 +72,18 @@ fn item(client: &Client, props: &Props) -> Html {
 }
 
 /// The line below a client: `x=3 …` while it waits, then `✓ x=3` after a write or `x → 3` after a read.
-fn line(client: &Client) -> String {
+fn line(client: &ClientView) -> String {
     match (&client.call, &client.answer) {
         (Some(call), _) => [&*call.label, " …"].concat(),
-        (None, Some(Answer::Written(label))) => ["✓ ", label].concat(),
-        (None, Some(Answer::NotWritten(label))) => ["✗ ", label].concat(),
-        (None, Some(Answer::Value { key, value })) => [key, " → ", value.as_deref().unwrap_or("∅")].concat(),
+        (None, Some(AnswerView::Written(label))) => ["✓ ", label].concat(),
+        (None, Some(AnswerView::NotWritten(label))) => ["✗ ", label].concat(),
+        (None, Some(AnswerView::Value { key, value })) => [key, " → ", value.as_deref().unwrap_or("∅")].concat(),
         (None, None) => String::new(),
     }
 }
 
 /// Everything about a client, for screen readers.
-fn name(client: &Client, lang: Lang) -> String {
+fn name(client: &ClientView, lang: Lang) -> String {
     let line = line(client);
     let whose = if client.is_own {
         ring::own_client()

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, cluster};
 use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, point_in_ring, tenths};
-use raft_playground::model::{Link, Selection};
+use raft_playground::model::{LinkView, Selection};
 use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ const REACH_PX: f64 = 14.0;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) links: Rc<[Link]>,
+    pub(crate) links: Rc<[LinkView]>,
     pub(crate) servers: usize,
     /// The ends of the selected link, if one is.
     pub(crate) selected: Option<(u64, u64)>,
@@ -86,8 +86,8 @@ fn highlight_nearest(servers: usize) -> Callback<PointerEvent> {
 }
 
 /// The crosses of a link, where messages are lost.
-fn crosses(link: &Link, ring: &Ring) -> Html {
-    let Link { a, b, .. } = *link;
+fn crosses(link: &LinkView, ring: &Ring) -> Html {
+    let LinkView { a, b, .. } = *link;
     let [middle, at_b, at_a] = ring.crosses(a, b);
     match (link.cut_a_to_b, link.cut_b_to_a) {
         (false, false) => Html::default(),
@@ -97,9 +97,9 @@ fn crosses(link: &Link, ring: &Ring) -> Html {
     }
 }
 
-fn link(link: &Link, ring: &Ring, selected: bool, tab_stop: bool, props: &Props) -> Html {
+fn link(link: &LinkView, ring: &Ring, selected: bool, tab_stop: bool, props: &Props) -> Html {
     let ui = &props.ui;
-    let Link { a, b, .. } = *link;
+    let LinkView { a, b, .. } = *link;
     let (from, to) = ring.link(a, b);
     let line = |class: &'static str| {
         let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(|at| tenths(at).to_string());
@@ -178,8 +178,8 @@ fn one_way(middle: Point, end: Point, heading: f64) -> Html {
 }
 
 /// A link and its state, for screen readers.
-fn name(link: &Link, lang: Lang) -> String {
-    let Link { a, b, .. } = *link;
+fn name(link: &LinkView, lang: Lang) -> String {
+    let LinkView { a, b, .. } = *link;
     let state = match (link.cut_a_to_b, link.cut_b_to_a) {
         (false, false) => cluster::link_works(),
         (true, true) => cluster::link_cut(),

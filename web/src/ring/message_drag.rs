@@ -8,7 +8,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use raft_playground::layout::Point;
-use raft_playground::model::{Message, Selection};
+use raft_playground::model::{MessageView, Selection};
 use raft_playground::session::{Action, Command, MessageId};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event, EventTarget, MouseEvent, PointerEvent, ShadowRoot};
@@ -49,7 +49,7 @@ struct DragState {
 
 struct PressedMessage {
     /// The message as it was when it was pressed.
-    message: Message,
+    message: MessageView,
     pointer_id: i32,
     /// Where it was pressed.
     from: Point,

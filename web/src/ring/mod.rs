@@ -18,15 +18,15 @@ use std::rc::Rc;
 
 use playground_text::ring as words;
 use raft_playground::layout::{RING_HEIGHT, RING_WIDTH, tenths};
-use raft_playground::model::{Link, Role, Selection, Server};
+use raft_playground::model::{LinkView, Role, Selection, ServerView};
 use yew::prelude::*;
 
 use crate::ui::{Draw, Intent, Part, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) servers: Rc<[Server]>,
-    pub(crate) links: Rc<[Link]>,
+    pub(crate) servers: Rc<[ServerView]>,
+    pub(crate) links: Rc<[LinkView]>,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
@@ -72,7 +72,7 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// What moves: a canvas, see [`crate::ring::ring_canvas`], and above it the words of the servers with their countdowns.
-pub(crate) fn motion((servers, ui): &(Rc<[Server]>, Ui)) -> Html {
+pub(crate) fn motion((servers, ui): &(Rc<[ServerView]>, Ui)) -> Html {
     html! {
         <>
             <div class="motion" aria-hidden="true" />

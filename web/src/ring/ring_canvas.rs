@@ -12,7 +12,7 @@ use std::rc::{Rc, Weak};
 
 use playground_text::Lang;
 use raft_playground::layout::{Point, Ring, timer_left};
-use raft_playground::model::{Message, Role, Scene, Server, TimerKind};
+use raft_playground::model::{MessageView, Role, Scene, ServerView, TimerKind};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
@@ -82,7 +82,7 @@ struct Draft<'a> {
 
 /// What a press at some place means.
 pub(crate) enum HitTarget {
-    Message(Message),
+    Message(MessageView),
     /// It was meant for a message that has moved on.
     Missed,
     Elsewhere,
@@ -340,7 +340,7 @@ impl CanvasMoment {
         }
     }
 
-    fn draw_timer(&self, draft: &mut Draft<'_>, server: &Server) {
+    fn draw_timer(&self, draft: &mut Draft<'_>, server: &ServerView) {
         let Some(timer) = &server.timer else { return };
         let style = draft.style;
         let radius = server::timer_radius(server, &self.ring) * style.unit;
@@ -354,7 +354,7 @@ impl CanvasMoment {
 }
 
 /// The width of the arc of a timer, in units of the ring, and its colour.
-fn timer_stroke(server: &Server, kind: TimerKind) -> (f64, Colour) {
+fn timer_stroke(server: &ServerView, kind: TimerKind) -> (f64, Colour) {
     let colour = if kind == TimerKind::ElectionDelay {
         Colour::Link
     } else if server.paused {

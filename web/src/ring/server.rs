@@ -2,7 +2,7 @@
 
 use playground_text::{Lang, Text, ring as words, story as names};
 use raft_playground::layout::{NamePlace, Point, Ring, SERVERS_MAX, polygon, tenths};
-use raft_playground::model::{DiskState, Membership, Role, Selection, Server, TimerKind, VoteState};
+use raft_playground::model::{DiskState, Membership, Role, Selection, ServerView, TimerKind, VoteState};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use crate::ui::{Intent, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) server: Server,
+    pub(crate) server: ServerView,
     /// How many servers the ring has.
     pub(crate) servers: usize,
     pub(crate) selected: bool,
@@ -77,7 +77,7 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// A server's labels, drawn above the messages. Clicking them selects the server.
-pub(crate) fn words(&(ref server, servers, ref ui): &(Server, usize, Ui)) -> Html {
+pub(crate) fn words(&(ref server, servers, ref ui): &(ServerView, usize, Ui)) -> Html {
     let ring = Ring::new(servers);
     let Point { x, y } = ring.place(server.id);
     let id = server.id;
@@ -99,7 +99,7 @@ pub(crate) fn words(&(ref server, servers, ref ui): &(Server, usize, Ui)) -> Htm
 }
 
 /// Whether the line below a server is the countdown of its timer.
-pub(crate) fn shows_countdown(server: &Server) -> bool {
+pub(crate) fn shows_countdown(server: &ServerView) -> bool {
     server.timer.is_some() && server.conditions().is_empty() && matches!(server.role, Role::Follower | Role::Leader)
 }
 
@@ -145,12 +145,12 @@ pub(crate) fn shape(role: Role, radius: f64) -> Html {
 }
 
 /// How far from the middle of a server its timer is.
-pub(crate) fn timer_radius(server: &Server, ring: &Ring) -> f64 {
+pub(crate) fn timer_radius(server: &ServerView, ring: &Ring) -> f64 {
     ring.radius + if server.role == Role::Follower { 2.0 } else { 10.0 }
 }
 
 /// The circle along which the timer of a server runs. The timer itself is on the canvas above the ring.
-fn timer_track(server: &Server, ring: &Ring) -> Html {
+fn timer_track(server: &ServerView, ring: &Ring) -> Html {
     let Some(timer) = &server.timer else {
         return Html::default();
     };
@@ -167,7 +167,7 @@ fn timer_track(server: &Server, ring: &Ring) -> Html {
 }
 
 /// The text inside a server: its term, and the candidate that it voted for.
-fn term_and_vote(server: &Server, ring: &Ring, lang: Lang) -> Html {
+fn term_and_vote(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     // A trace may not report the server's term.
     if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
         return Html::default();
@@ -211,7 +211,7 @@ pub(crate) fn volatile(left: f64, right: f64, half_height: f64) -> Html {
 }
 
 /// The votes of a candidate around its term, each in the direction of its voter. A click explains the vote.
-fn votes(server: &Server, ring: &Ring, ui: &Ui) -> Html {
+fn votes(server: &ServerView, ring: &Ring, ui: &Ui) -> Html {
     let candidate = server.id;
     let votes = server.votes.iter().map(|mark| {
         let Point { x, y } = ring.vote_mark(mark.from);
@@ -245,7 +245,7 @@ pub(crate) fn clock(fast: bool) -> Html {
 }
 
 /// The badges at the edge: paused or transferring leadership, a clock that drifts, and a slow or stalled disk.
-fn badges(server: &Server, ring: &Ring, lang: Lang) -> Html {
+fn badges(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     if server.role == Role::Crashed {
         return Html::default();
     }
@@ -288,7 +288,7 @@ fn at_edge((right, down): (f64, f64), ring: &Ring) -> Point {
 }
 
 /// Whether the disk badge of a server is visible only while it writes. That of a slow disk is always visible.
-pub(crate) fn shows_disk_writes(server: &Server) -> bool {
+pub(crate) fn shows_disk_writes(server: &ServerView) -> bool {
     server.role != Role::Crashed && server.disk == DiskState::Normal
 }
 
@@ -302,7 +302,7 @@ pub(crate) fn disk_badge(server: u64, ring: &Ring) -> Point {
 }
 
 /// The class, text and path of the badge, if the disk is slow or stalled.
-fn disk(server: &Server) -> Option<(&'static str, Text, &'static str)> {
+fn disk(server: &ServerView) -> Option<(&'static str, Text, &'static str)> {
     match server.disk {
         DiskState::Normal => None,
         DiskState::Slow => Some(("slow-disk", words::disk_slow(), DISK)),
@@ -311,7 +311,7 @@ fn disk(server: &Server) -> Option<(&'static str, Text, &'static str)> {
 }
 
 /// Among many servers, only the name has room.
-fn name_beside(server: &Server, ring: &Ring, lang: Lang) -> Html {
+fn name_beside(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     let Some(NamePlace { at, side }) = ring.name_place(server.id) else {
         return Html::default();
     };
@@ -327,7 +327,7 @@ fn name_beside(server: &Server, ring: &Ring, lang: Lang) -> Html {
     }
 }
 
-fn label(server: &Server, ring: &Ring, lang: Lang) -> Html {
+fn label(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     let role = server.title().text(lang);
     let (above, dense) = (ring.label_above(server.id), ring.is_dense());
     let line = match (server.role, server.kept) {
@@ -388,7 +388,7 @@ fn label_y(server: u64, ring: &Ring) -> String {
 }
 
 /// How many votes a candidate has. Its own vote counts once it is on disk, and the candidate waits for that first.
-fn tally(server: &Server, in_short: bool) -> Text {
+fn tally(server: &ServerView, in_short: bool) -> Text {
     let mut votes = server.votes.iter();
     if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
         return if in_short {
@@ -407,7 +407,7 @@ fn tally(server: &Server, in_short: bool) -> Text {
 }
 
 /// What its shape means, and what a click does.
-fn tooltip(server: &Server, lang: Lang) -> String {
+fn tooltip(server: &ServerView, lang: Lang) -> String {
     match server.role {
         // It cannot be crashed or restarted.
         _ if server.status.is_some() => return name(server, lang),
@@ -418,7 +418,7 @@ fn tooltip(server: &Server, lang: Lang) -> String {
 }
 
 /// Everything about a server, for screen readers.
-fn name(server: &Server, lang: Lang) -> String {
+fn name(server: &ServerView, lang: Lang) -> String {
     let role = server.role.word();
     let facts = words::server_facts(
         server.name.clone(),

@@ -3,7 +3,7 @@
 
 use js_sys::Array;
 use raft_playground::layout::Ring;
-use raft_playground::model::{Message, MessageKind};
+use raft_playground::model::{MessageKind, MessageView};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ImageBitmap, OffscreenCanvas, OffscreenCanvasRenderingContext2d, Path2d};
 
@@ -34,7 +34,7 @@ pub(crate) enum Shape {
 
 impl Shape {
     /// The shapes that show a message, one above the other.
-    pub(crate) fn of(message: &Message, ring: &Ring) -> [Option<Shape>; 2] {
+    pub(crate) fn of(message: &MessageView, ring: &Ring) -> [Option<Shape>; 2] {
         let points = glyph::glyph(message.kind).pointer.is_some();
         let bearing = points.then(|| ring.bearing(message.from, message.to));
         let (kind, entries) = match message.kind {

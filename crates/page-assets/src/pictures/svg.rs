@@ -5,7 +5,7 @@ use std::fmt::Write;
 use playground_text::{Lang, controls, ring as words};
 use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon};
 use raft_playground::model::figure::FIGURE;
-use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, Server, VoteState};
+use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, ServerView, VoteState};
 use raft_playground::palette::{Theme, custom_properties, term_class, term_rules};
 
 /// The ring has room for clients and messages above and below, which are not drawn.
@@ -77,7 +77,7 @@ fn begin(width: f64, height: f64) -> String {
     )
 }
 
-fn draw_server(server: &Server, ring: &Ring, now_us: u64, lang: Lang) -> String {
+fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, lang: Lang) -> String {
     let (Point { x, y }, radius) = (ring.place(server.id), ring.radius);
     let number = format!("<text class='number' y='9'>{}</text>", server.term);
     let shape = match server.role {

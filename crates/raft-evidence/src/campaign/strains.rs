@@ -5,7 +5,7 @@ use raft_core::Body;
 use raft_sim::{ClientId, Command, DiskConfig, InFlight, MessageId, NodeId, Packet, Server, World};
 
 use super::standing::WRITERS;
-use super::{Campaign, MS, PhaseResult, Problem};
+use super::{Campaign, Finding, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, is_led};
 use crate::swarm::pick;
 
@@ -66,7 +66,7 @@ impl Campaign {
         let mut has_asked = false;
         while !has_asked || self.waits(large) {
             if self.world.now() >= deadline {
-                return Err(Problem::NoAnswer);
+                return Err(Finding::NoAnswer);
             }
             if !has_asked && self.world.now() >= asks_at {
                 self.values += 1;

@@ -3,7 +3,7 @@
 use raft_experiments::Curve;
 use raft_experiments::downtime::PUBLISHED_CSV;
 
-use super::Line;
+use super::TimeoutRange;
 
 /// The author and the licence of the measurements. They must be named wherever the data is shown.
 pub const ATTRIBUTION: &str =
@@ -14,7 +14,7 @@ pub const ATTRIBUTION: &str =
 /// # Panics
 ///
 /// If there is none.
-pub fn published(line: &Line) -> Curve {
+pub fn published(line: &TimeoutRange) -> Curve {
     let name = line.to_string().replace('–', "-");
     let rows = PUBLISHED_CSV.lines().filter(|row| !row.starts_with('#')).skip(1);
     let points = rows.filter_map(|row| {

@@ -5,9 +5,9 @@ use std::fmt;
 use raft_experiments::Curve;
 use raft_experiments::downtime::WAIT_US_MAX;
 
-use super::{LINES, Line, published};
+use super::{LINES, TimeoutRange, published};
 
-/// The head of the table that the [`Row`]s form, in milliseconds.
+/// The head of the table that the [`CurveComparison`]s form, in milliseconds.
 pub const HEAD: &str = concat!(
     "                     median                  p90                  p99                 mean   median\n",
     "timeout     ours  published      ours  published      ours  published      ours  published    ratio"
@@ -15,16 +15,16 @@ pub const HEAD: &str = concat!(
 
 /// A line of the figure: our curve and the published one.
 #[derive(Clone, Debug)]
-pub struct Row {
-    pub line: Line,
+pub struct CurveComparison {
+    pub line: TimeoutRange,
     pub ours: Curve,
     pub published: Curve,
 }
 
-impl Row {
-    pub fn new(line: Line, ours: Curve) -> Row {
+impl CurveComparison {
+    pub fn new(line: TimeoutRange, ours: Curve) -> CurveComparison {
         let published = published(&line);
-        Row { line, ours, published }
+        CurveComparison { line, ours, published }
     }
 
     /// Whether the medians are close enough.
@@ -33,9 +33,9 @@ impl Row {
     }
 }
 
-impl fmt::Display for Row {
+impl fmt::Display for CurveComparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Row { line, ours, published } = self;
+        let CurveComparison { line, ours, published } = self;
         write!(f, "{line:<7}")?;
         let figures: [fn(&Curve) -> f64; 4] = [Curve::median, |c| c.quantile(0.9), |c| c.quantile(0.99), Curve::mean];
         for figure in figures {
@@ -62,7 +62,7 @@ fn ms(ms: f64) -> String {
 }
 
 /// Compares what the dissertation says about its curves with ours. `rows` has the order of [`LINES`].
-pub fn summary(rows: &[Row; LINES.len()]) -> String {
+pub fn summary(rows: &[CurveComparison; LINES.len()]) -> String {
     let [none, _, five_ms, _, fifty_ms, _] = rows;
     format!(
         "Published: without randomness \"consistently\" over 10 s. Ours: {:.0} % of the trials over 10 s.\n\
@@ -81,7 +81,7 @@ mod tests {
     #[test]
     fn a_row_says_how_near_it_is() {
         let of = |ms: u64| Curve::of_trials(vec![Some(ms * 1_000)]);
-        let row = |line: Line, ours: Curve| Row::new(line, ours).to_string();
+        let row = |line: TimeoutRange, ours: Curve| CurveComparison::new(line, ours).to_string();
         let [none, .., widest] = LINES;
         assert!(row(widest, of(171)).ends_with("1.00   within 10 %: yes"));
         assert!(row(widest, of(342)).ends_with("2.00   within 10 %: NO"));

@@ -24,7 +24,7 @@ pub struct Bound {
     /// How many crashes there are. Servers restart immediately.
     pub crashes: u8,
     /// The requests to leaders, in this order. Each can come at any time.
-    pub requests: Vec<Request>,
+    pub requests: Vec<LeaderRequest>,
     /// Whether disk writes take time, so that a crash can lose them. If not, they are durable immediately.
     pub slow_disks: bool,
     /// The entries of earlier terms in the logs at the start, from server 1 on.
@@ -34,7 +34,7 @@ pub struct Bound {
 
 /// A request to a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum LeaderRequest {
     /// A new command.
     Write,
     /// A membership change.
@@ -80,7 +80,12 @@ impl Bound {
 
     /// Whether the servers differ only in their numbers.
     pub(super) fn servers_are_alike(&self) -> bool {
-        let names_nobody = |request: &Request| matches!(request, Request::Write | Request::Compact | Request::Read);
+        let names_nobody = |request: &LeaderRequest| {
+            matches!(
+                request,
+                LeaderRequest::Write | LeaderRequest::Compact | LeaderRequest::Read
+            )
+        };
         self.voters == self.servers
             && self.campaigners == self.servers
             && self.logs.is_empty()
@@ -146,20 +151,20 @@ fn count(count: u8, one: &str, many: &str) -> String {
     }
 }
 
-impl fmt::Display for Request {
+impl fmt::Display for LeaderRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Write => f.write_str("a write"),
-            Request::Members(Change::AddVoter(id)) => write!(f, "a change that makes S{id} a voter"),
-            Request::Members(Change::AddLearner(id)) => write!(f, "a change that makes S{id} a learner"),
-            Request::Members(Change::Remove(id)) => write!(f, "a change that removes S{id}"),
-            Request::Members(Change::Replace(next)) => {
+            LeaderRequest::Write => f.write_str("a write"),
+            LeaderRequest::Members(Change::AddVoter(id)) => write!(f, "a change that makes S{id} a voter"),
+            LeaderRequest::Members(Change::AddLearner(id)) => write!(f, "a change that makes S{id} a learner"),
+            LeaderRequest::Members(Change::Remove(id)) => write!(f, "a change that removes S{id}"),
+            LeaderRequest::Members(Change::Replace(next)) => {
                 f.write_str("a change of the voters to")?;
                 next.voters().iter().try_for_each(|id| write!(f, " S{id}"))
             }
-            Request::Compact => f.write_str("a compaction"),
-            Request::Transfer(to) => write!(f, "a transfer of leadership to S{to}"),
-            Request::Read => f.write_str("a read"),
+            LeaderRequest::Compact => f.write_str("a compaction"),
+            LeaderRequest::Transfer(to) => write!(f, "a transfer of leadership to S{to}"),
+            LeaderRequest::Read => f.write_str("a read"),
         }
     }
 }

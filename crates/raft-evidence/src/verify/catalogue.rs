@@ -2,7 +2,7 @@
 
 use raft_core::{Change, Configuration, ElectionStyle, Entry, NodeId, Payload, Rule, Rules, Term};
 
-use super::bound::{Bound, Request};
+use super::bound::{Bound, LeaderRequest};
 
 /// A rule, and a bound in which a property is violated without it.
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ pub fn bounds() -> Vec<Bound> {
             Bound {
                 timeouts: 2,
                 slow_disks: true,
-                requests: vec![Request::Write],
+                requests: vec![LeaderRequest::Write],
                 ..bound("a write with slow disks")
             },
             Bound {
@@ -49,7 +49,7 @@ pub fn bounds() -> Vec<Bound> {
             },
             Bound {
                 timeouts: 2,
-                requests: vec![Request::Write, Request::Read],
+                requests: vec![LeaderRequest::Write, LeaderRequest::Read],
                 ..bound("a read after a write")
             },
             Bound {
@@ -74,32 +74,32 @@ pub fn bounds() -> Vec<Bound> {
         compacting(Bound {
             timeouts: 2,
             heartbeats: 1,
-            requests: vec![Request::Compact],
+            requests: vec![LeaderRequest::Compact],
             ..bound("a snapshot")
         }),
         Bound {
             timeouts: 2,
             crashes: 1,
-            requests: vec![Request::Transfer(NodeId(2))],
+            requests: vec![LeaderRequest::Transfer(NodeId(2))],
             ..bound("a transfer of leadership")
         },
         Bound {
             servers: 4,
             campaigners: 2,
             timeouts: 2,
-            requests: vec![Request::Members(Change::AddVoter(NodeId(4)))],
+            requests: vec![LeaderRequest::Members(Change::AddVoter(NodeId(4)))],
             ..bound("one more voter")
         },
         Bound {
             timeouts: 2,
             crashes: 1,
-            requests: vec![Request::Members(Change::Remove(NodeId(1)))],
+            requests: vec![LeaderRequest::Members(Change::Remove(NodeId(1)))],
             ..bound("removing the leader")
         },
         Bound {
             timeouts: 2,
             crashes: 1,
-            requests: vec![Request::Members(Change::Replace(Configuration::new([NodeId(2)])))],
+            requests: vec![LeaderRequest::Members(Change::Replace(Configuration::new([NodeId(2)])))],
             ..bound("joint consensus")
         },
     ];
@@ -114,7 +114,7 @@ pub fn small_bounds() -> Vec<Bound> {
         [
             Bound {
                 timeouts: 2,
-                requests: vec![Request::Write],
+                requests: vec![LeaderRequest::Write],
                 ..bound("a write through two terms")
             },
             Bound {
@@ -127,7 +127,7 @@ pub fn small_bounds() -> Vec<Bound> {
     });
     let reads = Bound {
         timeouts: 2,
-        requests: vec![Request::Read],
+        requests: vec![LeaderRequest::Read],
         ..Bound::new("a read through two terms", ElectionStyle::Standard)
     };
     of_either_style.concat().into_iter().chain([reads]).collect()
@@ -193,7 +193,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             Rule::ConfirmLeadershipForReads,
             LINEARIZABLE_READS,
             Bound {
-                requests: vec![Request::Read],
+                requests: vec![LeaderRequest::Read],
                 ..elections(2)
             },
         ),
@@ -201,7 +201,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             Rule::OwnTermBeforeReads,
             LINEARIZABLE_READS,
             Bound {
-                requests: vec![Request::Read],
+                requests: vec![LeaderRequest::Read],
                 ..elections(2)
             },
         ),
@@ -213,7 +213,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
                 servers: 5,
                 voters: 4,
                 campaigners: 2,
-                requests: vec![Request::Members(Change::Remove(NodeId(1)))],
+                requests: vec![LeaderRequest::Members(Change::Remove(NodeId(1)))],
                 logs: vec![
                     [no_ops(&[1]), vec![entry(1, members(&[1, 2, 3, 4, 5]))]].concat(),
                     no_ops(&[1]),
@@ -228,7 +228,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             ELECTION_SAFETY,
             Bound {
                 crashes: 1,
-                requests: vec![Request::Members(Change::Replace(Configuration::new([NodeId(1)])))],
+                requests: vec![LeaderRequest::Members(Change::Replace(Configuration::new([NodeId(1)])))],
                 ..elections(3)
             },
         ),
@@ -237,7 +237,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             Rule::ConfigurationWhenAppended,
             LEADER_COMPLETENESS,
             Bound {
-                requests: vec![Request::Write],
+                requests: vec![LeaderRequest::Write],
                 logs: vec![
                     [no_ops(&[1]), vec![entry(1, members(&[1, 2])), entry(1, members(&[1]))]].concat(),
                     [no_ops(&[1]), vec![entry(1, members(&[1, 2])), entry(1, members(&[1]))]].concat(),
@@ -257,7 +257,7 @@ fn elections(timeouts: u8) -> Bound {
 
 fn writes(timeouts: u8, writes: usize) -> Bound {
     Bound {
-        requests: vec![Request::Write; writes],
+        requests: vec![LeaderRequest::Write; writes],
         ..elections(timeouts)
     }
 }

@@ -5,11 +5,11 @@ use raft_core::{Effect, Entry, Index, Log};
 use raft_playground::view::report::{self, Decision};
 use stateright::Path;
 
-use super::model::{Action, Cluster};
-use super::state::State;
+use super::model::{ClusterModel, Transition};
+use super::state::ClusterState;
 
 /// Describes each step, and the violation at the end.
-pub(super) fn describe(cluster: &Cluster, property: &str, path: Path<State, Action>) -> Vec<String> {
+pub(super) fn describe(cluster: &ClusterModel, property: &str, path: Path<ClusterState, Transition>) -> Vec<String> {
     let steps = path.into_vec();
     let mut lines: Vec<String> = steps
         .iter()
@@ -22,7 +22,7 @@ pub(super) fn describe(cluster: &Cluster, property: &str, path: Path<State, Acti
 }
 
 /// What happens to a server, and below it each of its decisions.
-fn step(cluster: &Cluster, state: &State, action: Action) -> String {
+fn step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     let mut lines = vec![event(cluster, state, action)];
     let (mut effects, mut missing) = (Vec::new(), Vec::new());
     cluster.act(state, action, Some(&mut missing), &mut |node, effect| {
@@ -38,17 +38,17 @@ fn step(cluster: &Cluster, state: &State, action: Action) -> String {
     lines.join("\n          ")
 }
 
-fn event(cluster: &Cluster, state: &State, action: Action) -> String {
+fn event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     match action {
-        Action::Timer(id) => events::timer_ran_out(id.0).text(Lang::En),
-        Action::Arrival(envelope) => report::message(&cluster.messages.message(envelope)),
-        Action::Durable(id) => report::durable(id, &state.server(id).writes[0])
+        Transition::Timer(id) => events::timer_ran_out(id.0).text(Lang::En),
+        Transition::Arrival(envelope) => report::message(&cluster.messages.message(envelope)),
+        Transition::Durable(id) => report::durable(id, &state.server(id).writes[0])
             .unwrap_or_else(|| events::write_durable(id.0, 1).text(Lang::En)),
-        Action::Crash { server, written } => {
+        Transition::Crash { server, written } => {
             let lost = state.server(server).writes.len() - written;
             format!("S{server} crashed and restarted; pending writes: {written} saved, {lost} lost")
         }
-        Action::Request(id) => {
+        Transition::Request(id) => {
             let request = &cluster.bound.requests[usize::from(state.used.requests)];
             format!("S{id} received the request for {request}")
         }
@@ -72,7 +72,7 @@ fn log(log: &Log<u64>) -> String {
 }
 
 /// Describes the violation in a state.
-fn violation(property: &str, end: &State) -> String {
+fn violation(property: &str, end: &ClusterState) -> String {
     let logs = end
         .servers
         .iter()

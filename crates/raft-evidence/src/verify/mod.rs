@@ -45,10 +45,10 @@ mod run;
 mod server;
 mod state;
 
-pub use bound::{Bound, Request};
+pub use bound::{Bound, LeaderRequest};
 pub use catalogue::{NeededRule, bounds, needed_rules, small_bounds};
-pub use model::{Action, Cluster};
+pub use model::{ClusterModel, Transition};
 pub use network::Envelope;
 pub use report::verify;
-pub use run::{Explored, Outcome, Search, run};
-pub use state::State;
+pub use run::{Exploration, Explored, SearchOrder, run};
+pub use state::ClusterState;

@@ -9,16 +9,16 @@ use raft_core::{
 };
 use stateright::{Model, Property};
 
-use super::bound::{Bound, Request};
+use super::bound::{Bound, LeaderRequest};
 use super::fingerprint::Fingerprinted;
-use super::network::{Envelope, Messages, Network};
+use super::network::{Envelope, Messages, SentMessages};
 use super::properties::{self, Discoveries};
-use super::server::{CallContext, Server, SharedServer};
-use super::state::{Committed, History, State, Used, server_slot};
+use super::server::{CallContext, ModelServer, SharedServer};
+use super::state::{ClusterState, Committed, ObservedPast, Used, server_slot};
 
 /// A cluster within a bound.
 #[derive(Debug)]
-pub struct Cluster {
+pub struct ClusterModel {
     pub(super) bound: Bound,
     pub(super) messages: Messages,
     /// Whether dead messages are removed.
@@ -31,7 +31,7 @@ pub struct Cluster {
 
 /// An event in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum Transition {
     /// The next timer of a server expires.
     Timer(NodeId),
     /// A message arrives. It can arrive again later.
@@ -57,10 +57,10 @@ pub(super) struct Coverage {
     pub(super) snapshot: AtomicBool,
 }
 
-impl Cluster {
+impl ClusterModel {
     /// A cluster before its start.
-    pub fn new(bound: Bound) -> Cluster {
-        Cluster {
+    pub fn new(bound: Bound) -> ClusterModel {
+        ClusterModel {
             // Without this rule an old reply can still have an effect.
             removes_dead: bound.settings.rules.has(Rule::MatchVoteTerm),
             is_symmetric: bound.servers_are_alike(),
@@ -74,22 +74,22 @@ impl Cluster {
     /// The state after an action; `None` if nothing changes. Calls `observe` for each effect.
     pub(super) fn act(
         &self,
-        state: &State,
-        action: Action,
+        state: &ClusterState,
+        action: Transition,
         missing_rules: Option<&mut Vec<MissingRules<u64>>>,
         observe: &mut dyn FnMut(&Node<u64>, &Effect<u64>),
-    ) -> Option<State> {
+    ) -> Option<ClusterState> {
         let (id, input) = match action {
-            Action::Timer(id) | Action::Durable(id) => (id, None),
-            Action::Crash { server, written } => return self.crash(state, action, server, written),
-            Action::Arrival(envelope) => {
+            Transition::Timer(id) | Transition::Durable(id) => (id, None),
+            Transition::Crash { server, written } => return self.crash(state, action, server, written),
+            Transition::Arrival(envelope) => {
                 let message = self.messages.message(envelope);
                 (message.to, Some(Input::Message(message)))
             }
-            Action::Request(id) => (id, Some(self.request(state, id))),
+            Transition::Request(id) => (id, Some(self.request(state, id))),
         };
         let before = state.server(id);
-        let mut after = Server::clone(before);
+        let mut after = ModelServer::clone(before);
         let mut history = Cow::Borrowed(&*state.history);
         if let Some(Input::Read { id, .. }) = input {
             let committed = Index(history.committed.len() as u64);
@@ -112,7 +112,7 @@ impl Cluster {
         };
         match (action, input) {
             (_, Some(input)) => after.step(input, &mut context),
-            (Action::Timer(_), None) => after.tick(&mut context),
+            (Transition::Timer(_), None) => after.tick(&mut context),
             (_, None) => after.persist(&mut context),
         }
         while !self.bound.slow_disks && !after.writes.is_empty() {
@@ -129,12 +129,12 @@ impl Cluster {
     /// The state after one server has changed; `None` if nothing changes.
     fn state_after(
         &self,
-        state: &State,
-        action: Action,
-        server: Server,
-        history: Cow<'_, History>,
+        state: &ClusterState,
+        action: Transition,
+        server: ModelServer,
+        history: Cow<'_, ObservedPast>,
         outgoing: &[Envelope],
-    ) -> Option<State> {
+    ) -> Option<ClusterState> {
         let id = server.node.id();
         let mut servers = state.servers.clone();
         // Most messages that arrive again change nothing. This comparison is cheaper than the fingerprint of a server.
@@ -151,7 +151,7 @@ impl Cluster {
             Cow::Owned(history) => Fingerprinted::new(history),
         };
         let used = used_after(state, action, &state.server(id).node);
-        Some(State {
+        Some(ClusterState {
             servers,
             network,
             used,
@@ -159,7 +159,7 @@ impl Cluster {
         })
     }
 
-    fn crash(&self, state: &State, action: Action, id: NodeId, written: usize) -> Option<State> {
+    fn crash(&self, state: &ClusterState, action: Transition, id: NodeId, written: usize) -> Option<ClusterState> {
         let server = state.server(id);
         let next = self.state_after(
             state,
@@ -178,7 +178,12 @@ impl Cluster {
     }
 
     /// The network after a server has sent messages or changed its state.
-    fn network_after(&self, servers: &[SharedServer], network: &Arc<Network>, outgoing: &[Envelope]) -> Arc<Network> {
+    fn network_after(
+        &self,
+        servers: &[SharedServer],
+        network: &Arc<SentMessages>,
+        outgoing: &[Envelope],
+    ) -> Arc<SentMessages> {
         let mut network = Arc::clone(network);
         for &message in outgoing {
             if !network.contains(message) {
@@ -194,7 +199,7 @@ impl Cluster {
 
     /// The last server that can act now. Servers that have not acted are alike if the bound does not name them, so it
     /// is enough if the first of them acts.
-    fn last_to_act(&self, state: &State) -> NodeId {
+    fn last_to_act(&self, state: &ClusterState) -> NodeId {
         let servers = self.bound.servers;
         match self.is_symmetric {
             true => NodeId(servers.min(state.used.last_actor + 1)),
@@ -202,7 +207,7 @@ impl Cluster {
         }
     }
 
-    fn can_time_out(&self, state: &State, node: &Node<u64>) -> bool {
+    fn can_time_out(&self, state: &ClusterState, node: &Node<u64>) -> bool {
         match node.role() {
             Role::Leader(_) => state.used.heartbeats < self.bound.heartbeats,
             _ if node.id().0 > self.bound.campaigners => false,
@@ -211,17 +216,17 @@ impl Cluster {
         }
     }
 
-    fn request(&self, state: &State, id: NodeId) -> Input<u64> {
+    fn request(&self, state: &ClusterState, id: NodeId) -> Input<u64> {
         let number = state.used.requests;
         match &self.bound.requests[usize::from(number)] {
-            Request::Write => Input::Propose(u64::from(number) + 1),
-            Request::Members(change) => Input::ChangeMembers(change.clone()),
-            Request::Compact => Input::Compact {
+            LeaderRequest::Write => Input::Propose(u64::from(number) + 1),
+            LeaderRequest::Members(change) => Input::ChangeMembers(change.clone()),
+            LeaderRequest::Compact => Input::Compact {
                 index: state.server(id).node.commit_index(),
                 data: Vec::new(),
             },
-            Request::Transfer(to) => Input::TransferLeadership { to: *to },
-            Request::Read => Input::Read {
+            LeaderRequest::Transfer(to) => Input::TransferLeadership { to: *to },
+            LeaderRequest::Read => Input::Read {
                 id: ReadId(u64::from(number)),
                 mode: ReadMode::ReadIndex,
             },
@@ -230,23 +235,23 @@ impl Cluster {
 }
 
 /// The used part of the bound after an action.
-fn used_after(state: &State, action: Action, before: &Node<u64>) -> Used {
+fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> Used {
     let mut used = state.used;
     match (action, before.role()) {
-        (Action::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
+        (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
         // The delay of a two-stage election belongs to the timeout before it.
-        (Action::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
-        (Action::Timer(_), _) => used.timeouts += 1,
-        (Action::Request(_), _) => used.requests += 1,
-        (Action::Crash { .. }, _) => used.crashes += 1,
-        (Action::Arrival(_) | Action::Durable(_), _) => {}
+        (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
+        (Transition::Timer(_), _) => used.timeouts += 1,
+        (Transition::Request(_), _) => used.requests += 1,
+        (Transition::Crash { .. }, _) => used.crashes += 1,
+        (Transition::Arrival(_) | Transition::Durable(_), _) => {}
     }
     used.last_actor = used.last_actor.max(before.id().0);
     used
 }
 
 /// Updates the observer's history after an effect.
-fn record_effect(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effect<u64>) {
+fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64>, effect: Effect<u64>) {
     let known = |index: Index| {
         let position = usize::try_from(index.0 - 1).expect("the first index is 1");
         history.committed.get(position).map(|known| &known.entry)
@@ -284,7 +289,7 @@ fn record_effect(history: &mut Cow<'_, History>, node: &Node<u64>, effect: Effec
 }
 
 /// Notes if a leader has changed or removed entries of its own log.
-fn record_log_change(history: &mut Cow<'_, History>, before: &Node<u64>, after: &Node<u64>) {
+fn record_log_change(history: &mut Cow<'_, ObservedPast>, before: &Node<u64>, after: &Node<u64>) {
     let leadership = |node: &Node<u64>| node.leader_state().map(|_| node.current_term());
     let still_leads = leadership(before).is_some() && leadership(before) == leadership(after);
     if still_leads && !properties::continues(after.log(), before.log()) {
@@ -292,50 +297,50 @@ fn record_log_change(history: &mut Cow<'_, History>, before: &Node<u64>, after: 
     }
 }
 
-impl Model for Cluster {
-    type State = State;
-    type Action = Action;
+impl Model for ClusterModel {
+    type State = ClusterState;
+    type Action = Transition;
 
-    fn init_states(&self) -> Vec<State> {
+    fn init_states(&self) -> Vec<ClusterState> {
         let start = |id| {
-            let server = Server::start(id, self.bound.settings.clone(), self.bound.disk(id));
+            let server = ModelServer::start(id, self.bound.settings.clone(), self.bound.disk(id));
             Fingerprinted::new(server)
         };
-        vec![State {
+        vec![ClusterState {
             servers: self.bound.ids().map(start).collect(),
             network: Arc::default(),
             used: Used::default(),
-            history: Fingerprinted::new(History::default()),
+            history: Fingerprinted::new(ObservedPast::default()),
         }]
     }
 
-    fn actions(&self, state: &State, actions: &mut Vec<Action>) {
+    fn actions(&self, state: &ClusterState, actions: &mut Vec<Transition>) {
         let last = self.last_to_act(state);
         let servers = &state.servers[..server_slot(last) + 1];
         for server in servers {
             let id = server.node.id();
             if self.can_time_out(state, &server.node) {
-                actions.push(Action::Timer(id));
+                actions.push(Transition::Timer(id));
             }
             if !server.writes.is_empty() {
-                actions.push(Action::Durable(id));
+                actions.push(Transition::Durable(id));
             }
             if server.node.leader_state().is_some() && usize::from(state.used.requests) < self.bound.requests.len() {
-                actions.push(Action::Request(id));
+                actions.push(Transition::Request(id));
             }
         }
         let arriving = state.network.iter().filter(|envelope| envelope.to() <= last);
-        actions.extend(arriving.map(Action::Arrival));
+        actions.extend(arriving.map(Transition::Arrival));
         if state.used.crashes < self.bound.crashes {
             for server in servers {
                 let id = server.node.id();
-                let crash = |written| Action::Crash { server: id, written };
+                let crash = |written| Transition::Crash { server: id, written };
                 actions.extend((0..=server.writes.len()).map(crash));
             }
         }
     }
 
-    fn next_state(&self, state: &State, action: Action) -> Option<State> {
+    fn next_state(&self, state: &ClusterState, action: Transition) -> Option<ClusterState> {
         let next = self.act(state, action, None, &mut |_, _| {})?;
         self.record_duplicate(&next, action);
         Some(next)
@@ -343,7 +348,7 @@ impl Model for Cluster {
 
     /// A candidate counts replies, for a rule that can be switched off, and replies can be duplicated without end.
     /// Above the number of servers the count makes no difference.
-    fn within_boundary(&self, state: &State) -> bool {
+    fn within_boundary(&self, state: &ClusterState) -> bool {
         let grants = |node: &Node<u64>| node.candidate_state().map_or(0, |candidate| candidate.grants);
         state
             .servers
@@ -351,15 +356,15 @@ impl Model for Cluster {
             .all(|server| grants(&server.node) <= self.bound.servers)
     }
 
-    fn properties(&self) -> Vec<Property<Cluster>> {
+    fn properties(&self) -> Vec<Property<ClusterModel>> {
         properties::all(&self.bound)
     }
 }
 
-impl Cluster {
+impl ClusterModel {
     /// Notes if a message still has an effect when it arrives a second time.
-    fn record_duplicate(&self, next: &State, action: Action) {
-        if let Action::Arrival(_) = action
+    fn record_duplicate(&self, next: &ClusterState, action: Transition) {
+        if let Transition::Arrival(_) = action
             && !self.seen.duplicated.load(Ordering::Relaxed)
             && self.act(next, action, None, &mut |_, _| {}).is_some()
         {
@@ -378,9 +383,9 @@ mod tests {
     use super::*;
 
     /// All reachable states.
-    fn reached(cluster: &Cluster) -> HashSet<State> {
+    fn reached(cluster: &ClusterModel) -> HashSet<ClusterState> {
         let mut open = cluster.init_states();
-        let mut reached: HashSet<State> = open.iter().cloned().collect();
+        let mut reached: HashSet<ClusterState> = open.iter().cloned().collect();
         while let Some(state) = open.pop() {
             let next = cluster.next_states(&state).into_iter();
             for state in next.filter(|state| cluster.within_boundary(state)) {
@@ -393,12 +398,12 @@ mod tests {
     }
 
     /// Compares the reachable states with and without an optimization, in some respect.
-    fn compare<T: Eq + Hash>(leave_out: fn(&mut Cluster), respect: fn(&State) -> T) {
+    fn compare<T: Eq + Hash>(leave_out: fn(&mut ClusterModel), respect: fn(&ClusterState) -> T) {
         for style in [ElectionStyle::Standard, ElectionStyle::TWO_STAGE] {
             for (timeouts, crashes, slow_disks, requests) in [
                 (2, 0, false, vec![]),
                 (1, 1, true, vec![]),
-                (1, 0, true, vec![Request::Write]),
+                (1, 0, true, vec![LeaderRequest::Write]),
             ] {
                 let bound = Bound {
                     timeouts,
@@ -407,11 +412,11 @@ mod tests {
                     requests,
                     ..Bound::new("a test", style)
                 };
-                let mut cluster = Cluster::new(bound.clone());
+                let mut cluster = ClusterModel::new(bound.clone());
                 let sparing = reached(&cluster);
                 leave_out(&mut cluster);
                 let all = reached(&cluster);
-                let of = |states: &HashSet<State>| states.iter().map(respect).collect::<HashSet<T>>();
+                let of = |states: &HashSet<ClusterState>| states.iter().map(respect).collect::<HashSet<T>>();
                 assert!(of(&sparing) == of(&all), "{bound}: something is not reached");
                 assert!(sparing.len() < all.len(), "{bound}: nothing is spared");
             }
@@ -425,7 +430,7 @@ mod tests {
 
     #[test]
     fn symmetry_reduction_preserves_states() {
-        let nameless = |state: &State| {
+        let nameless = |state: &ClusterState| {
             let servers = state.servers.iter().map(|server| {
                 let node = &server.node;
                 let votes_for_itself = node.voted_for().map(|id| id == node.id());

@@ -7,7 +7,7 @@ use std::sync::RwLock;
 
 use raft_core::{Body, Leader, Message, NodeId, Role, Term};
 
-use super::server::Server;
+use super::server::ModelServer;
 
 /// A short form of a message, with the fields that are needed most often. Equal messages have equal envelopes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -48,7 +48,7 @@ impl Envelope {
     /// the receiver is not a candidate or leader of that term and will not become one. It is also true for an
     /// acknowledgement of less than the leader already knows: the later acknowledgement has the same effects. Requests
     /// of earlier terms are answered, so they are not dead.
-    pub(super) fn is_dead(self, Server { node, disk, .. }: &Server) -> bool {
+    pub(super) fn is_dead(self, ModelServer { node, disk, .. }: &ModelServer) -> bool {
         let (term, durable) = (Term(self.term.into()), disk.hard_state.current_term);
         let is_over = term < durable || term == durable && node.current_term() == term;
         match (self.kind, node.role()) {
@@ -78,11 +78,11 @@ impl Acknowledged {
 
 /// The messages that have been sent and can still have an effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Network {
+pub(super) struct SentMessages {
     sent: Vec<Envelope>,
 }
 
-impl Network {
+impl SentMessages {
     pub(super) fn contains(&self, envelope: Envelope) -> bool {
         self.sent.binary_search(&envelope).is_ok()
     }

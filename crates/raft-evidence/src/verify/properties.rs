@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use raft_core::{Index, Log, Role};
 use stateright::Property;
 
-use super::bound::{Bound, Request};
-use super::model::Cluster;
+use super::bound::{Bound, LeaderRequest};
+use super::model::ClusterModel;
 use super::server::SharedServer;
-use super::state::State;
+use super::state::ClusterState;
 
 /// The properties that have been discovered so far. The checker evaluates them in every state and stores the last
 /// discovery, which is expensive, so only the first one is reported to it.
@@ -19,10 +19,10 @@ pub(super) struct Discoveries {
     sometimes: [AtomicBool; SOMETIMES.len()],
 }
 
-type Condition = fn(&Cluster, &State) -> bool;
+type StateCheck = fn(&ClusterModel, &ClusterState) -> bool;
 
 /// The safety properties of figure 3, and the linearizability of reads (§8).
-const ALWAYS: [(&str, Condition); 6] = [
+const ALWAYS: [(&str, StateCheck); 6] = [
     ("Election Safety", election_safety),
     ("Leader Append-Only", |_, state| !state.history.rewrote),
     ("Log Matching", log_matching),
@@ -32,7 +32,7 @@ const ALWAYS: [(&str, Condition); 6] = [
 ];
 
 /// Examples that a run must see.
-const SOMETIMES: [(&str, Condition); 10] = [
+const SOMETIMES: [(&str, StateCheck); 10] = [
     ("a server leads", |_, state| !state.history.leaders.is_empty()),
     ("an entry is committed", |_, state| !state.history.committed.is_empty()),
     ("a message has an effect again", |cluster, _| {
@@ -56,10 +56,10 @@ const SOMETIMES: [(&str, Condition); 10] = [
 ];
 
 /// All properties of a run.
-pub(super) fn all(bound: &Bound) -> Vec<Property<Cluster>> {
+pub(super) fn all(bound: &Bound) -> Vec<Property<ClusterModel>> {
     let two_elections = bound.timeouts > 1;
     let slow_crashes = bound.crashes > 0 && bound.slow_disks;
-    let reads = bound.requests.contains(&Request::Read);
+    let reads = bound.requests.contains(&LeaderRequest::Read);
     vec![
         always::<0>(),
         always::<1>(),
@@ -77,19 +77,19 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<Cluster>> {
     .chain(slow_crashes.then(sometimes::<5>))
     .chain(slow_crashes.then(sometimes::<6>))
     .chain((!bound.requests.is_empty()).then(sometimes::<7>))
-    .chain(bound.requests.contains(&Request::Compact).then(sometimes::<8>))
+    .chain(bound.requests.contains(&LeaderRequest::Compact).then(sometimes::<8>))
     .chain(reads.then(sometimes::<9>))
     .collect()
 }
 
-fn always<const N: usize>() -> Property<Cluster> {
+fn always<const N: usize>() -> Property<ClusterModel> {
     Property::always(ALWAYS[N].0, |cluster, state| {
         let found = &cluster.found.always[N];
         (ALWAYS[N].1)(cluster, state) || found.swap(true, Ordering::Relaxed)
     })
 }
 
-fn sometimes<const N: usize>() -> Property<Cluster> {
+fn sometimes<const N: usize>() -> Property<ClusterModel> {
     Property::sometimes(SOMETIMES[N].0, |cluster, state| {
         let found = &cluster.found.sometimes[N];
         !found.load(Ordering::Relaxed) && (SOMETIMES[N].1)(cluster, state) && !found.swap(true, Ordering::Relaxed)
@@ -97,14 +97,14 @@ fn sometimes<const N: usize>() -> Property<Cluster> {
 }
 
 /// "At most one leader can be elected in a given term" (§5.2).
-fn election_safety(_: &Cluster, state: &State) -> bool {
+fn election_safety(_: &ClusterModel, state: &ClusterState) -> bool {
     let terms = state.history.leaders.windows(2);
     terms.into_iter().all(|two| two[0].0 != two[1].0)
 }
 
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through
 /// the given index" (§5.3).
-fn log_matching(_: &Cluster, state: &State) -> bool {
+fn log_matching(_: &ClusterModel, state: &ClusterState) -> bool {
     let logs = || state.servers.iter().map(|server| server.node.log());
     logs()
         .enumerate()
@@ -125,7 +125,7 @@ fn logs_match(one: &Log<u64>, other: &Log<u64>) -> bool {
 
 /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
 /// higher-numbered terms" (§5.4).
-fn leader_completeness(_: &Cluster, state: &State) -> bool {
+fn leader_completeness(_: &ClusterModel, state: &ClusterState) -> bool {
     let leaders = state
         .servers
         .iter()
@@ -151,7 +151,7 @@ pub(super) fn continues(after: &Log<u64>, before: &Log<u64>) -> bool {
             .all(|(before, after)| before == after)
 }
 
-fn two_candidates_at_once(_: &Cluster, state: &State) -> bool {
+fn two_candidates_at_once(_: &ClusterModel, state: &ClusterState) -> bool {
     let standing = |server: &&SharedServer| matches!(server.node.role(), Role::Candidate(_));
     let mut terms = state
         .servers

@@ -6,7 +6,7 @@ use raft_core::ElectionStyle;
 
 use super::bound::Bound;
 use super::catalogue::{NeededRule, bounds, needed_rules};
-use super::run::{Explored, Outcome, Search, run};
+use super::run::{Exploration, Explored, SearchOrder, run};
 
 /// Runs everything. Returns whether all results are as expected: no violation with all rules on, all examples seen, and
 /// a violation without each rule.
@@ -15,7 +15,7 @@ pub fn verify() -> bool {
     let (bounds, needed_rules) = (bounds(), needed_rules());
     println!("With all rules on: every interleaving within the bound, with the real node.");
     println!("Messages are lost, delayed, reordered and duplicated without limit.");
-    let explored: Vec<Outcome> = bounds.iter().map(explore).collect();
+    let explored: Vec<Exploration> = bounds.iter().map(explore).collect();
     println!("\nWithout one rule: the shortest path to a violation. With the rule there is none in as many steps.");
     let confirmed = needed_rules.iter().filter(|needed| check_needed(needed)).count();
     let held = explored.iter().filter(|outcome| outcome.holds()).count();
@@ -30,9 +30,9 @@ pub fn verify() -> bool {
     held == bounds.len() && confirmed == needed_rules.len()
 }
 
-fn explore(bound: &Bound) -> Outcome {
+fn explore(bound: &Bound) -> Exploration {
     println!("\n{}, {} election: {bound}", bound.name, style(bound));
-    let outcome = run(bound, Search::Everything, &mut print_progress);
+    let outcome = run(bound, SearchOrder::Everything, &mut print_progress);
     println!("  {}", figures(&outcome.explored));
     for property in &outcome.held {
         println!("  holds: {property}");
@@ -48,7 +48,7 @@ fn explore(bound: &Bound) -> Outcome {
 fn check_needed(needed: &NeededRule) -> bool {
     let NeededRule { rule, breaks, bound } = needed;
     println!("\nwithout {}, {} election: {bound}", rule.id(), style(bound));
-    let search = Search::ShortestViolation(breaks);
+    let search = SearchOrder::ShortestViolation(breaks);
     let off = run(&needed.without_rule(), search, &mut print_progress);
     let Some((_, steps)) = off.violated.iter().find(|(property, _)| property == breaks) else {
         println!("  NOT FOUND: {breaks} holds; {}", figures(&off.explored));
@@ -57,7 +57,7 @@ fn check_needed(needed: &NeededRule) -> bool {
     println!("  {breaks} is violated; found among {}", figures(&off.explored));
     print_steps(steps);
     // The last line describes the violation and is not a step.
-    let on = run(bound, Search::Steps(steps.len() - 1), &mut print_progress);
+    let on = run(bound, SearchOrder::Steps(steps.len() - 1), &mut print_progress);
     let holds = on.violated.is_empty();
     let verdict = if holds {
         "no property is violated in as many steps"
@@ -75,7 +75,7 @@ fn print_progress(explored: &Explored) {
     println!("  … {}", figures(explored));
 }
 
-fn print_problems(outcome: &Outcome) {
+fn print_problems(outcome: &Exploration) {
     for (property, steps) in &outcome.violated {
         print_violation(property, steps);
     }

@@ -7,11 +7,11 @@ use stateright::{Checker, Expectation, HasDiscoveries, Model, Property};
 
 use super::bound::Bound;
 use super::counterexample;
-use super::model::Cluster;
+use super::model::ClusterModel;
 
 /// The result of a run.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct Exploration {
     pub explored: Explored,
     /// The violated properties, each with the steps that lead to the violation and a description.
     pub violated: Vec<(&'static str, Vec<String>)>,
@@ -23,7 +23,7 @@ pub struct Outcome {
     pub missed: Vec<&'static str>,
 }
 
-impl Outcome {
+impl Exploration {
     /// Whether no property is violated and all examples were seen.
     pub fn holds(&self) -> bool {
         self.violated.is_empty() && self.missed.is_empty()
@@ -45,7 +45,7 @@ pub struct Explored {
 
 /// How to explore the states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Search {
+pub enum SearchOrder {
     /// All states, depth first, on two threads: this takes the least memory.
     Everything,
     /// Breadth first until this property is violated: this finds the shortest path.
@@ -55,20 +55,20 @@ pub enum Search {
 }
 
 /// Explores a bound. Calls `on_progress` with the progress every few seconds.
-pub fn run(bound: &Bound, search: Search, on_progress: &mut dyn FnMut(&Explored)) -> Outcome {
-    let checker = Cluster::new(bound.clone()).checker();
+pub fn run(bound: &Bound, search: SearchOrder, on_progress: &mut dyn FnMut(&Explored)) -> Exploration {
+    let checker = ClusterModel::new(bound.clone()).checker();
     match search {
-        Search::Everything => watch(checker.threads(2).spawn_dfs(), on_progress),
-        Search::ShortestViolation(property) => {
+        SearchOrder::Everything => watch(checker.threads(2).spawn_dfs(), on_progress),
+        SearchOrder::ShortestViolation(property) => {
             let violated = HasDiscoveries::AllOf([property].into());
             watch(checker.finish_when(violated).spawn_bfs(), on_progress)
         }
         // The checker counts states instead of steps, and excludes the maximum.
-        Search::Steps(steps) => watch(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
+        SearchOrder::Steps(steps) => watch(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
     }
 }
 
-fn watch(mut checker: impl Checker<Cluster>, on_progress: &mut dyn FnMut(&Explored)) -> Outcome {
+fn watch(mut checker: impl Checker<ClusterModel>, on_progress: &mut dyn FnMut(&Explored)) -> Exploration {
     const PAUSE: Duration = Duration::from_millis(5);
     const BETWEEN_REPORTS: Duration = Duration::from_secs(10);
     let started = Clock::now();
@@ -87,7 +87,7 @@ fn watch(mut checker: impl Checker<Cluster>, on_progress: &mut dyn FnMut(&Explor
     outcome(&checker, started)
 }
 
-fn explored(checker: &impl Checker<Cluster>, started: Clock) -> Explored {
+fn explored(checker: &impl Checker<ClusterModel>, started: Clock) -> Explored {
     Explored {
         states: checker.unique_state_count(),
         steps: checker.state_count(),
@@ -96,11 +96,11 @@ fn explored(checker: &impl Checker<Cluster>, started: Clock) -> Explored {
     }
 }
 
-fn outcome(checker: &impl Checker<Cluster>, started: Clock) -> Outcome {
+fn outcome(checker: &impl Checker<ClusterModel>, started: Clock) -> Exploration {
     let explored = explored(checker, started);
     let cluster = checker.model();
     let mut found = checker.discoveries();
-    let mut outcome = Outcome {
+    let mut outcome = Exploration {
         explored,
         violated: Vec::new(),
         held: Vec::new(),

@@ -1,7 +1,7 @@
 //! A server of the model: the real node, its disk, its writes in progress, and the messages that wait for one of them.
 //!
 //! The clock of the host is at the end of time. All deadlines are there, too ([`Instant::after_us`] goes no further),
-//! so a timer is either not armed or due. [`Server::tick`] lets it expire whenever the checker chooses, and states do
+//! so a timer is either not armed or due. [`ModelServer::tick`] lets it expire whenever the checker chooses, and states do
 //! not differ in when a timer was set.
 
 use std::collections::VecDeque;
@@ -16,7 +16,7 @@ const END_OF_TIME: Instant = Instant(u64::MAX);
 /// A server. It is always up: a server that is down receives nothing, which is also a possible interleaving of one that
 /// is up.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Server {
+pub(super) struct ModelServer {
     pub(super) node: Node<u64>,
     /// What survives a crash.
     pub(super) disk: Stable<u64>,
@@ -37,9 +37,9 @@ pub(super) struct CallContext<'a> {
     pub(super) observe: &'a mut dyn FnMut(&Node<u64>, Effect<u64>),
 }
 
-impl Server {
+impl ModelServer {
     /// Starts a server, for the first time or after a crash.
-    pub(super) fn start(id: NodeId, settings: Settings, disk: Stable<u64>) -> Server {
+    pub(super) fn start(id: NodeId, settings: Settings, disk: Stable<u64>) -> ModelServer {
         let mut node = Node::new(id, settings, disk.clone(), 0);
         // The first call tells the node the time. Reporting that nothing has become durable has no other effect.
         let nothing = Input::Persisted { seq: Seq(0) };
@@ -47,7 +47,7 @@ impl Server {
         node.step(END_OF_TIME, nothing, &mut effects);
         assert!(effects.is_empty(), "nothing is due when a server starts");
         node.normalize();
-        Server {
+        ModelServer {
             node,
             disk,
             writes: VecDeque::new(),
@@ -57,12 +57,12 @@ impl Server {
 
     /// The server after a crash. The oldest `written` writes are on disk, although the node was never told; the others
     /// are lost, with the messages that waited for them.
-    pub(super) fn crash(&self, written: usize) -> Server {
+    pub(super) fn crash(&self, written: usize) -> ModelServer {
         let mut disk = self.disk.clone();
         for write in self.writes.iter().take(written) {
             disk.write(write.clone());
         }
-        Server::start(self.node.id(), self.node.settings().clone(), disk)
+        ModelServer::start(self.node.id(), self.node.settings().clone(), disk)
     }
 
     /// Lets the next timer expire.
@@ -111,4 +111,4 @@ impl Server {
 }
 
 /// Shared between all states in which the server is unchanged.
-pub(super) type SharedServer = Fingerprinted<Server>;
+pub(super) type SharedServer = Fingerprinted<ModelServer>;

@@ -5,17 +5,17 @@ use std::sync::Arc;
 use raft_core::{Entry, Index, NodeId, ReadId, Term};
 
 use super::fingerprint::Fingerprinted;
-use super::network::Network;
+use super::network::SentMessages;
 use super::server::SharedServer;
 
 /// Everything that the future depends on, and what the properties need to know about the past.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct State {
+pub struct ClusterState {
     /// Sorted by ID.
     pub(super) servers: Vec<SharedServer>,
-    pub(super) network: Arc<Network>,
+    pub(super) network: Arc<SentMessages>,
     pub(super) used: Used,
-    pub(super) history: Fingerprinted<History>,
+    pub(super) history: Fingerprinted<ObservedPast>,
 }
 
 /// The used part of the bound.
@@ -31,7 +31,7 @@ pub(super) struct Used {
 
 /// What an observer outside the cluster remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct History {
+pub(super) struct ObservedPast {
     /// All leaders with their terms, sorted.
     pub(super) leaders: Vec<(Term, NodeId)>,
     /// The committed entries, from index 1 on.
@@ -56,7 +56,7 @@ pub(super) struct Committed {
     pub(super) in_term: Term,
 }
 
-impl State {
+impl ClusterState {
     pub(super) fn server(&self, id: NodeId) -> &SharedServer {
         &self.servers[server_slot(id)]
     }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use raft_core::{Node, Random};
 use raft_sim::{ClientId, Command, Config, DiskConfig, Index, Instant, Links, NetworkConfig, NodeId, Server, World};
 
-use super::{Settings, WAIT_US_MAX, everybody_follows};
+use super::{DowntimeSettings, WAIT_US_MAX, everybody_follows};
 use crate::recorder::Recorder;
 
 /// The time of a disk write, in microseconds.
@@ -29,7 +29,7 @@ const SET_UP_US_MAX: u64 = 600_000_000;
 pub(super) const LEAD_US: u64 = 20_000;
 
 /// The cluster right after the crash.
-pub(super) fn crash_leader(settings: Settings, seed: u64) -> Recorder {
+pub(super) fn crash_leader(settings: DowntimeSettings, seed: u64) -> Recorder {
     let mut random = Random::new(seed);
     let mut setup = Setup::elect_leader(settings, seed, &mut random);
     setup.make_logs_differ();
@@ -42,7 +42,7 @@ pub(super) fn crash_leader(settings: Settings, seed: u64) -> Recorder {
     setup.cluster
 }
 
-impl Settings {
+impl DowntimeSettings {
     fn heartbeat_interval_us(self) -> u64 {
         self.timeout_us_min / 2
     }
@@ -88,7 +88,7 @@ impl Settings {
 
 struct Setup {
     cluster: Recorder,
-    settings: Settings,
+    settings: DowntimeSettings,
     seed: u64,
     /// The server that will crash.
     leader: NodeId,
@@ -97,7 +97,7 @@ struct Setup {
 }
 
 impl Setup {
-    fn elect_leader(settings: Settings, seed: u64, random: &mut Random) -> Setup {
+    fn elect_leader(settings: DowntimeSettings, seed: u64, random: &mut Random) -> Setup {
         let mut setup = Setup {
             cluster: Recorder::new(settings.config(), random.next_u64()),
             settings,
@@ -208,10 +208,10 @@ mod tests {
     #[test]
     fn logs_have_different_lengths_and_timers_start_together() {
         for seed in 0..140 {
-            let settings = Settings {
+            let settings = DowntimeSettings {
                 servers: 3 + seed % 7,
                 latency_us: [1_000, 3_000, 20_000, 70_000][seed as usize % 4],
-                ..Settings::PAPER
+                ..DowntimeSettings::PAPER
             };
             let mut setup = Setup::elect_leader(settings, seed, &mut Random::new(seed));
             setup.make_logs_differ();

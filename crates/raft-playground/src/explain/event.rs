@@ -7,7 +7,7 @@ mod words;
 
 use raft_sim::{EventId, EventKind, Timeline};
 
-use self::causes::{Cause, causes, chain};
+use self::causes::{EventCause, causes, chain};
 pub(crate) use self::votes::select_vote;
 pub(crate) use self::words::{durable, generic_text};
 use super::reason;
@@ -40,7 +40,7 @@ impl EventDetails {
             },
             why,
             section,
-            causes: causes.into_iter().map(Cause::line).collect(),
+            causes: causes.into_iter().map(EventCause::line).collect(),
             root,
         })
     }

@@ -5,7 +5,7 @@ use raft_core::{Body, Entry, Node, Role as CoreRole};
 use raft_sim::{InFlight, Packet, kv};
 
 use super::refusals::log_end;
-use crate::model::{Message, MessageKind, Role, label};
+use crate::model::{MessageKind, MessageView, Role, label};
 
 pub(crate) fn role(server: &raft_sim::Server) -> Role {
     match server.node().map(Node::role) {
@@ -25,7 +25,7 @@ pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_
     }
 }
 
-pub(crate) fn message((in_flight, message): (&InFlight, &raft_core::Message<kv::Command>)) -> Message {
+pub(crate) fn message((in_flight, message): (&InFlight, &raft_core::Message<kv::Command>)) -> MessageView {
     let ends = [message.from.0, message.to.0, message.term.0];
     message_in_flight(in_flight, ends, kind(message), text(message, label::entry_name))
 }
@@ -35,8 +35,8 @@ pub(crate) fn message_in_flight(
     [from, to, term]: [u64; 3],
     kind: MessageKind,
     text: Text,
-) -> Message {
-    Message {
+) -> MessageView {
+    MessageView {
         id: in_flight.id.0,
         from,
         to,

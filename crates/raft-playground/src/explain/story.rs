@@ -38,7 +38,7 @@ pub(crate) const STORY_US: u64 = 60_000_000;
 #[derive(Debug)]
 pub(crate) struct Narrator {
     /// All lines about the events `from..=to`, oldest first.
-    lines: Vec<Line>,
+    lines: Vec<StoryLine>,
     from: u64,
     to: u64,
     /// The times that these events cover.
@@ -80,7 +80,7 @@ impl StateBefore {
 
 /// A line with its event.
 #[derive(Debug)]
-pub(crate) struct Line {
+pub(crate) struct StoryLine {
     pub(crate) event: Event,
     pub(crate) story: Story,
 }
@@ -134,7 +134,7 @@ impl Narrator {
                 .filter(|story| !self.is_repeated(event, story, timeline))
             {
                 let event = event.clone();
-                self.lines.push(Line { event, story });
+                self.lines.push(StoryLine { event, story });
             }
         }
         self.before.update(timeline);
@@ -167,12 +167,12 @@ impl Narrator {
     }
 
     /// The lines about the events after `after`, up to and including `until`.
-    pub(crate) fn lines_between(&self, after: u64, until: u64) -> &[Line] {
+    pub(crate) fn lines_between(&self, after: u64, until: u64) -> &[StoryLine] {
         let (first, last) = (self.count_up_to(after), self.count_up_to(until));
         &self.lines[first.min(last)..last]
     }
 
-    pub(crate) fn line(&self, event: u64) -> Option<&Line> {
+    pub(crate) fn line(&self, event: u64) -> Option<&StoryLine> {
         match self.lines_between(event.checked_sub(1)?, event) {
             [line] => Some(line),
             _ => None,
@@ -180,7 +180,7 @@ impl Narrator {
     }
 
     /// The first line about a step, and about `who` if given.
-    pub(crate) fn line_of_step(&self, step: u64, who: Option<Actor>) -> Option<&Line> {
+    pub(crate) fn line_of_step(&self, step: u64, who: Option<Actor>) -> Option<&StoryLine> {
         let first = self.lines.partition_point(|line| line.event.step < step);
         let mut lines = self.lines[first..].iter().take_while(|line| line.event.step == step);
         lines.find(|line| who.is_none_or(|who| line.story.who == who))
@@ -203,7 +203,7 @@ impl Narrator {
             (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,
         };
-        let is_same = |line: &Line| (&line.story.what, &line.story.why) == (&story.what, &story.why);
+        let is_same = |line: &StoryLine| (&line.story.what, &line.story.why) == (&story.what, &story.why);
         // The same disabled rule can affect every heartbeat.
         if story.missing_rule.is_some()
             && matches!(

@@ -1,7 +1,7 @@
 //! Messages in flight: where each one is, and which one the pointer is on.
 
 use super::{Point, Ring, SERVERS_MAX, client_place, share};
-use crate::model::{Actor, Message};
+use crate::model::{Actor, MessageView};
 
 /// Distance of messages from the line between two servers, so that the two directions do not collide.
 const LANE_OFFSET: f64 = 8.0;
@@ -34,12 +34,12 @@ pub struct Placed {
 impl Ring {
     /// Where a message is at a time. It moves from edge to edge, on the right-hand side of the line between the
     /// servers.
-    pub fn message(&self, message: &Message, now_us: u64) -> Placed {
+    pub fn message(&self, message: &MessageView, now_us: u64) -> Placed {
         self.message_along(message, share(now_us, message.sent_us, message.arrives_us))
     }
 
     /// Where a message is after this share of its path.
-    fn message_along(&self, message: &Message, way: f64) -> Placed {
+    fn message_along(&self, message: &MessageView, way: f64) -> Placed {
         let (from, to) = self.path(message);
         // A lost message fades and falls off its path.
         let fallen = if message.lost {
@@ -56,7 +56,7 @@ impl Ring {
     }
 
     /// The start and the end of a message's path.
-    pub fn path(&self, message: &Message) -> (Point, Point) {
+    pub fn path(&self, message: &MessageView) -> (Point, Point) {
         let (from, to) = message.ends();
         let ((from, from_edge), (to, to_edge)) = (self.endpoint(from), self.endpoint(to));
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -114,11 +114,11 @@ impl Ring {
     /// is that from the last part of its path: what it has moved in `moved_us`, if that is not long.
     pub fn nearest_message<'a>(
         &self,
-        messages: impl Iterator<Item = &'a Message>,
+        messages: impl Iterator<Item = &'a MessageView>,
         now_us: u64,
         moved_us: u64,
         point: Point,
-    ) -> Option<(&'a Message, f64)> {
+    ) -> Option<(&'a MessageView, f64)> {
         let visible = messages.filter_map(|message| {
             let now = self.message(message, now_us);
             let before = self.message(message, now_us.saturating_sub(moved_us)).at;
@@ -135,7 +135,7 @@ impl Ring {
 
     /// The delay with which the message would now be where it was dragged, back along its path. 0 if it was dragged
     /// forward.
-    pub fn held_back_us(&self, message: &Message, now_us: u64, point: Point) -> u64 {
+    pub fn held_back_us(&self, message: &MessageView, now_us: u64, point: Point) -> u64 {
         let (from, to) = self.path(message);
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let along = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy).max(1.0);
@@ -198,8 +198,8 @@ mod tests {
     use super::*;
     use crate::model::MessageKind;
 
-    fn message(from: u64, to: u64) -> Message {
-        Message {
+    fn message(from: u64, to: u64) -> MessageView {
+        MessageView {
             id: 1,
             from,
             to,
@@ -231,11 +231,11 @@ mod tests {
         for servers in 3..=SERVERS_MAX {
             let ring = Ring::new(servers);
             for server in 1..=servers as u64 {
-                let request = Message {
+                let request = MessageView {
                     kind: MessageKind::Request,
                     ..message(1, server)
                 };
-                let answer = Message {
+                let answer = MessageView {
                     kind: MessageKind::Answer,
                     ..message(server, 1)
                 };
@@ -283,7 +283,7 @@ mod tests {
     #[test]
     fn a_message_that_will_be_lost_fades_out_halfway() {
         let ring = Ring::new(3);
-        let lost = Message {
+        let lost = MessageView {
             lost: true,
             ..message(1, 2)
         };
@@ -295,7 +295,7 @@ mod tests {
     #[test]
     fn a_lost_message_falls_off_its_path() {
         let ring = Ring::new(3);
-        let lost = Message {
+        let lost = MessageView {
             lost: true,
             ..message(1, 2)
         };
@@ -306,7 +306,7 @@ mod tests {
     #[test]
     fn the_nearest_message_is_found() {
         let ring = Ring::new(5);
-        let both = [message(1, 3), Message { id: 2, ..message(1, 4) }];
+        let both = [message(1, 3), MessageView { id: 2, ..message(1, 4) }];
         let at = ring.message(&both[1], 1_500).at;
         let near = Point {
             x: at.x + 3.0,
@@ -335,7 +335,7 @@ mod tests {
 
     #[test]
     fn a_message_that_has_faded_is_not_found() {
-        let lost = Message {
+        let lost = MessageView {
             lost: true,
             ..message(1, 2)
         };
@@ -354,7 +354,7 @@ mod tests {
             by_us.abs_diff(1_000) <= 2,
             "half of the time for a quarter of the way: {by_us}"
         );
-        let late = Message {
+        let late = MessageView {
             arrives_us: dragged.arrives_us + by_us,
             ..dragged.clone()
         };

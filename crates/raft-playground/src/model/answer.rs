@@ -8,7 +8,7 @@ use raft_sim::{Operation, kv};
 use super::label;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum AnswerView {
     /// The write, as in `x=8`, was applied.
     Written(Rc<str>),
     /// The compare-and-set, as in `x=2→3`, found another value than expected.
@@ -19,13 +19,13 @@ pub enum Answer {
     },
 }
 
-impl Answer {
-    pub(crate) fn of(operation: &Operation, answer: &kv::Answer) -> Answer {
+impl AnswerView {
+    pub(crate) fn of(operation: &Operation, answer: &kv::Answer) -> AnswerView {
         let label = label::operation(operation);
         match answer {
-            kv::Answer::Written => Answer::Written(label),
-            kv::Answer::NotAsExpected => Answer::NotWritten(label),
-            kv::Answer::Value(value) => Answer::Value {
+            kv::Answer::Written => AnswerView::Written(label),
+            kv::Answer::NotAsExpected => AnswerView::NotWritten(label),
+            kv::Answer::Value(value) => AnswerView::Value {
                 key: label,
                 value: value.as_deref().map(Into::into),
             },
@@ -34,13 +34,13 @@ impl Answer {
 
     pub fn text(&self) -> Text {
         match self {
-            Answer::Written(label) => story::written(label),
-            Answer::NotWritten(label) => story::not_written(label),
-            Answer::Value {
+            AnswerView::Written(label) => story::written(label),
+            AnswerView::NotWritten(label) => story::not_written(label),
+            AnswerView::Value {
                 key,
                 value: Some(value),
             } => story::value(key, value),
-            Answer::Value { key, value: None } => story::no_value(key),
+            AnswerView::Value { key, value: None } => story::no_value(key),
         }
     }
 }

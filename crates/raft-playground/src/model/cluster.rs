@@ -64,7 +64,7 @@ impl Switch {
 
 /// The current settings of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cluster {
+pub struct ClusterSettings {
     /// The number of servers at the start.
     pub servers: u64,
     /// Writes of the automatic workload.
@@ -76,9 +76,9 @@ pub struct Cluster {
     pub off: Vec<Rule>,
 }
 
-impl Default for Cluster {
-    fn default() -> Cluster {
-        Cluster {
+impl Default for ClusterSettings {
+    fn default() -> ClusterSettings {
+        ClusterSettings {
             servers: 0,
             writes_per_second: 0,
             snapshot_every: 0,
@@ -88,7 +88,7 @@ impl Default for Cluster {
     }
 }
 
-impl Cluster {
+impl ClusterSettings {
     /// A warning while any rule is off.
     pub fn warning(&self) -> Option<Text> {
         let off = self.off.len() as u64;

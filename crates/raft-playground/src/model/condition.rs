@@ -2,7 +2,7 @@
 
 use playground_text::{Text, ring, trace};
 
-use super::{Role, Server};
+use super::{Role, ServerView};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Membership {
@@ -26,8 +26,8 @@ pub enum DiskState {
     Stalled,
 }
 
-impl Server {
-    /// Everything unusual about it, the most important first. Its membership is missing here because [`Server::title`]
+impl ServerView {
+    /// Everything unusual about it, the most important first. Its membership is missing here because [`ServerView::title`]
     /// shows it.
     pub fn conditions(&self) -> Vec<Text> {
         let conditions = [
@@ -70,7 +70,7 @@ impl Server {
     }
 
     /// The candidate for which a follower voted in this term; the follower itself if it was a candidate and lost.
-    /// Candidates show their own vote in [`Server::votes`].
+    /// Candidates show their own vote in [`ServerView::votes`].
     pub fn follower_vote(&self) -> Option<u64> {
         self.voted_for.filter(|_| self.role == Role::Follower)
     }

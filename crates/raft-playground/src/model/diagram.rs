@@ -16,7 +16,7 @@ pub struct Diagram {
     /// Whether it can be zoomed in, and out.
     pub zooms: [bool; 2],
     /// By ascending server number.
-    pub rows: Rc<[Row]>,
+    pub rows: Rc<[DiagramRow]>,
     /// By ascending [`Arrow::event`].
     pub arrows: Rc<[Arrow]>,
     pub points: Rc<[Point]>,
@@ -25,7 +25,7 @@ pub struct Diagram {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct DiagramRow {
     pub server: u64,
     pub name: Text,
     /// Its roles and terms within the window.

@@ -1,7 +1,7 @@
 //! The links between the servers.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Link {
+pub struct LinkView {
     /// The server with the lower number.
     pub a: u64,
     /// The server with the higher number.
@@ -12,7 +12,7 @@ pub struct Link {
     pub has_own_settings: bool,
 }
 
-impl Link {
+impl LinkView {
     /// In either direction.
     pub fn is_cut(&self) -> bool {
         self.cut_a_to_b || self.cut_b_to_a

@@ -27,7 +27,7 @@ pub struct LogRow {
     /// The indexes at which the leader has a different entry, ascending.
     pub differing: Rc<[u64]>,
     /// nextIndex and matchIndex, if a leader tracks this server.
-    pub progress: Option<Progress>,
+    pub progress: Option<ProgressView>,
     /// The state machine, sorted by key.
     pub state: Rc<[(Rc<str>, Rc<str>)]>,
     /// The keys that have another value on the leader, or none.
@@ -43,7 +43,7 @@ impl LogRow {
     }
 
     /// The leader's progress for this follower, unless the follower is fully caught up.
-    pub fn lag(&self) -> Option<Progress> {
+    pub fn lag(&self) -> Option<ProgressView> {
         let last = self.last_index();
         self.progress
             .filter(|progress| (progress.match_index, progress.next_index) != (last, last + 1))
@@ -57,7 +57,7 @@ impl LogRow {
 
 /// What a leader tracks for a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct ProgressView {
     pub next_index: u64,
     /// The highest entry known to be on the follower's disk; 0 if none is.
     pub match_index: u64,

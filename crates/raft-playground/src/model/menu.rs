@@ -8,20 +8,20 @@ use super::Action;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerMenu {
     pub server: u64,
-    pub rows: Vec<Row>,
+    pub rows: Vec<MenuRow>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct MenuRow {
     /// The heading of several items, as in "Disk".
     pub name: Option<Text>,
     /// Whether a line separates it from the previous row.
     pub begins_group: bool,
-    pub items: Vec<Item>,
+    pub items: Vec<MenuItem>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Item {
+pub struct MenuItem {
     pub name: Text,
     /// An explanation, if the name needs one.
     pub hint: Option<Text>,

@@ -6,9 +6,9 @@ use super::Actor;
 
 /// A message in flight, between servers or between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Message {
+pub struct MessageView {
     pub id: u64,
-    /// The number of a client for [`MessageKind::Request`], else of a server. See [`Message::ends`].
+    /// The number of a client for [`MessageKind::Request`], else of a server. See [`MessageView::ends`].
     pub from: u64,
     /// The number of a client for answers and rejections of requests, else of a server.
     pub to: u64,
@@ -24,7 +24,7 @@ pub struct Message {
     pub text: Text,
 }
 
-impl Message {
+impl MessageView {
     /// The sender and the receiver.
     pub fn ends(&self) -> (Actor, Actor) {
         let (from, to) = (self.from, self.to);

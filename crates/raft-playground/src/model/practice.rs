@@ -35,7 +35,7 @@ pub struct Puzzle {
 
 /// What the reader does about an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reply {
+pub enum ExerciseInput {
     /// Chooses an answer to the question of the open example, and runs on.
     Choose(usize),
     /// Chooses an answer to the question about the running cluster.
@@ -90,7 +90,7 @@ pub enum RowButton {
 /// An attempt at a puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    pub outcome: Outcome,
+    pub outcome: AttemptResult,
     /// What the reader may do.
     pub allowed: Vec<Text>,
     pub shows_hint: bool,
@@ -102,7 +102,7 @@ pub struct Attempt {
 
 /// The result of an attempt so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum AttemptResult {
     Open {
         moves: u64,
     },

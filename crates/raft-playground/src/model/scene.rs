@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::Text;
 
 use super::branches::Branches;
-use super::cluster::Cluster;
+use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::diagram::Diagram;
 use super::example::OpenExample;
@@ -14,23 +14,23 @@ use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{Practice, Prediction};
 use super::trace::TraceHandle;
-use super::{Client, Lane, Link, LogRow, Mark, Message, Property, Seen, Server, Story};
+use super::{ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, Seen, ServerView, Story};
 
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
     /// By ascending number.
-    pub servers: Rc<[Server]>,
+    pub servers: Rc<[ServerView]>,
     /// By ascending numbers of both servers.
-    pub links: Rc<[Link]>,
+    pub links: Rc<[LinkView]>,
     /// The sliders for all links and disks.
     pub settings: Rc<[Setting]>,
-    pub cluster: Rc<Cluster>,
+    pub cluster: Rc<ClusterSettings>,
     /// Messages in flight between servers, by ascending id.
-    pub messages: Rc<[Message]>,
+    pub messages: Rc<[MessageView]>,
     /// Messages in flight from and to clients, by ascending id.
-    pub requests: Rc<[Message]>,
+    pub requests: Rc<[MessageView]>,
     /// The clients that have made a request, by ascending number.
-    pub clients: Rc<[Client]>,
+    pub clients: Rc<[ClientView]>,
     /// One row per server, in the order of `servers`.
     pub logs: Rc<[LogRow]>,
     /// The latest lines of the story, newest first.
@@ -183,12 +183,12 @@ impl Scene {
     }
 
     /// All messages in flight: first those between servers, then those from and to clients.
-    pub fn in_flight(&self) -> impl Iterator<Item = &Message> {
+    pub fn in_flight(&self) -> impl Iterator<Item = &MessageView> {
         self.messages.iter().chain(self.requests.iter())
     }
 
     /// The selected message, if it is still in flight.
-    pub fn selected_message(&self) -> Option<&Message> {
+    pub fn selected_message(&self) -> Option<&MessageView> {
         let Selection::Message(id) = self.selection else {
             return None;
         };

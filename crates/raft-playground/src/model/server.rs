@@ -7,7 +7,7 @@ use playground_text::{Text, ring};
 use super::{DiskState, Membership};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Server {
+pub struct ServerView {
     /// Counts from 1.
     pub id: u64,
     /// `S1`, or what a trace calls it.
@@ -48,12 +48,12 @@ pub struct Server {
     pub status: Option<Text>,
 }
 
-impl Server {
+impl ServerView {
     /// Whether two servers differ only in the time of their timer and in disk activity.
-    pub fn differs_in_motion_only(&self, other: &Server) -> bool {
+    pub fn differs_in_motion_only(&self, other: &ServerView) -> bool {
         self.timer.map(|timer| timer.kind) == other.timer.map(|timer| timer.kind)
             && *other
-                == Server {
+                == ServerView {
                     timer: other.timer,
                     writing: other.writing,
                     ..self.clone()

@@ -3,7 +3,7 @@
 use playground_text::{Text, logs, ring};
 
 use super::log::NO_OP_LABEL;
-use super::{DiskState, Link, LogRow, Membership, MessageKind, Role, Scene, Server, VoteState};
+use super::{DiskState, LinkView, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
 
 /// How many entries at the end of each log count as visible.
 const ENTRIES: usize = 12;
@@ -136,7 +136,7 @@ impl Scene {
         ];
         let has_role = |role: &Role| self.servers.iter().any(|server| server.role == *role);
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
-        let any = |has_sign: fn(&Server) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
+        let any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
         signs.extend(any(|server| server.role != Role::Crashed, Sign::Term));
         signs.extend(any(|server| server.follower_vote().is_some(), Sign::VotedFor));
         signs.extend(any(|server| server.timer.is_some(), Sign::Timer));
@@ -151,8 +151,8 @@ impl Scene {
         let votes = self.servers.iter().flat_map(|server| server.votes.iter());
         signs.extend(votes.map(|vote| Sign::Vote(vote.state)));
         signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
-        let any = |has_sign: fn(&Link) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
-        signs.extend(any(Link::is_cut, Sign::LinkCut));
+        let any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
+        signs.extend(any(LinkView::is_cut, Sign::LinkCut));
         signs.extend(any(|link| link.has_own_settings && !link.is_cut(), Sign::LinkSetAlone));
         signs.extend(self.servers.iter().flat_map(unusual));
         deduplicated(signs)
@@ -175,7 +175,7 @@ fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
     kept
 }
 
-fn unusual(server: &Server) -> impl Iterator<Item = Sign> {
+fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
     let is_crashed = server.role == Role::Crashed;
     let signs = [
         server.paused.then_some(Sign::Paused),

@@ -62,7 +62,7 @@ pub struct Broken {
     pub name: Text,
     pub meaning: Text,
     /// What led to it, oldest first. The last one broke the guarantee.
-    pub steps: Rc<[Cause]>,
+    pub steps: Rc<[TraceCause]>,
     /// The usual cause of such a violation.
     pub usually: Option<Text>,
     /// The rule that prevents it, and the id of the rule's example.
@@ -70,7 +70,7 @@ pub struct Broken {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
+pub struct TraceCause {
     pub event: u64,
     pub at_us: u64,
     /// Begins with the name of a server.

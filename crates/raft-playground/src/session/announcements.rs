@@ -4,7 +4,7 @@ use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline};
 
 use super::Session;
-use crate::explain::story::{Line, Narrator};
+use crate::explain::story::{Narrator, StoryLine};
 use crate::model::StoryKind;
 use crate::model::details::EventDetails;
 
@@ -50,7 +50,7 @@ impl Session {
         let done = self.narration.last_action.take().and_then(|done| self.describe(done));
         // Automatic clients commit all the time.
         let is_quiet = self.timeline.recording().config.workload.is_none();
-        let is_result = |line: &&Line| {
+        let is_result = |line: &&StoryLine| {
             matches!(line.event.kind, EventKind::Returned { .. }) || is_quiet && line.story.kind == StoryKind::Committed
         };
         let lines = self.unannounced_lines();
@@ -64,7 +64,7 @@ impl Session {
         done.into_iter().chain(reasons).chain(results).collect()
     }
 
-    pub(super) fn unannounced_lines(&self) -> &[Line] {
+    pub(super) fn unannounced_lines(&self) -> &[StoryLine] {
         let narration = &self.narration;
         narration
             .narrator
@@ -75,7 +75,7 @@ impl Session {
         let line = |step| Some(self.narration.narrator.line_of_step(step, None)?.story.what.clone());
         let change = || self.last_change_name().map(controls::done);
         // Notices already report these, in chronological order.
-        let is_notice = |line: &Line| matches!(line.story.kind, StoryKind::Crashed | StoryKind::Restarted);
+        let is_notice = |line: &StoryLine| matches!(line.story.kind, StoryKind::Crashed | StoryKind::Restarted);
         match done {
             LastAction::Stepped => line(self.world().steps()).or_else(|| self.first_event_of_step()),
             LastAction::Command(step) if self.narration.narrator.line_of_step(step, None).is_some_and(is_notice) => {

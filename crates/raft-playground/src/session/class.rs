@@ -8,8 +8,8 @@ use playground_text::{Lang, practice as words};
 
 use super::check_solution;
 use crate::model::example::{Example, Library};
-use crate::model::practice::Outcome;
-use crate::view::Script;
+use crate::model::practice::AttemptResult;
+use crate::view::ScenarioRun;
 use crate::view::link_list::{Submission, read_links};
 
 /// A pasted list of links, and the results so far.
@@ -29,7 +29,7 @@ pub struct CheckedLink {
     pub puzzle: String,
     /// What follows the `#` in a link that shows the attempt.
     pub link: Option<String>,
-    pub outcome: Outcome,
+    pub outcome: AttemptResult,
 }
 
 impl ClassList {
@@ -53,9 +53,9 @@ impl ClassList {
             .as_ref()
             .and_then(|(id, _)| library.find(id).or_else(|| self.custom(id, lang)));
         let outcome = match (&link, &puzzle) {
-            (None, _) => Outcome::Void(words::no_link()),
-            (_, None) => Outcome::Void(words::no_puzzle()),
-            (Some((_, code)), _) if code.is_empty() => Outcome::Void(words::no_moves()),
+            (None, _) => AttemptResult::Void(words::no_link()),
+            (_, None) => AttemptResult::Void(words::no_puzzle()),
+            (Some((_, code)), _) if code.is_empty() => AttemptResult::Void(words::no_moves()),
             (Some((_, code)), Some(puzzle)) => check_solution(puzzle, code),
         };
         self.rows.push(CheckedLink {
@@ -78,7 +78,7 @@ impl ClassList {
     fn custom(&mut self, id: &str, lang: Lang) -> Option<Rc<Example>> {
         let play = || {
             let text = raft_sim::example_text(id)?;
-            let mut example = Script::new(&text, lang).ok()?.finish(lang).ok()?.example;
+            let mut example = ScenarioRun::new(&text, lang).ok()?.finish(lang).ok()?.example;
             let mut hasher = DefaultHasher::new();
             // The same puzzle keeps its mark when an editor changes its line endings.
             text.lines().for_each(|line| line.hash(&mut hasher));

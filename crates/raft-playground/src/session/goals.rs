@@ -12,7 +12,7 @@ use raft_sim::{Moment, Recording};
 use super::Session;
 use super::phrases::{StopCondition, Wait};
 use crate::model::Selection;
-use crate::model::practice::{Exercise, Hint, Practice, Reply};
+use crate::model::practice::{Exercise, ExerciseInput, Hint, Practice};
 
 /// Another solution may take two elections longer than the known one.
 const PATIENCE_US: u64 = 600_000;
@@ -115,13 +115,13 @@ impl Session {
         self.scene_cache.invalidate_all();
     }
 
-    pub(super) fn reply(&mut self, reply: Reply) {
+    pub(super) fn reply(&mut self, reply: ExerciseInput) {
         match reply {
-            Reply::Choose(choice) => self.choose(choice),
-            Reply::Predict(choice) => self.predict(choice),
-            Reply::Dismiss => self.questions.close(),
-            Reply::ToggleQuestions => self.questions.toggle(),
-            Reply::ShowHint => {
+            ExerciseInput::Choose(choice) => self.choose(choice),
+            ExerciseInput::Predict(choice) => self.predict(choice),
+            ExerciseInput::Dismiss => self.questions.close(),
+            ExerciseInput::ToggleQuestions => self.questions.toggle(),
+            ExerciseInput::ShowHint => {
                 if let Some(attempt) = self.goal_attempt_mut() {
                     attempt.shows_hint = true;
                 }

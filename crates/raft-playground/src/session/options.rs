@@ -6,7 +6,7 @@ use raft_sim::{Config, ConfigError, Timeline};
 
 use super::cluster::workload;
 use super::{Session, WRITES_PER_SECOND_MAX};
-use crate::model::cluster::{Cluster, Switch};
+use crate::model::cluster::{ClusterSettings, Switch};
 use crate::model::network::{Dial, Setting};
 use crate::view::{links, switch_refusal};
 
@@ -64,7 +64,7 @@ impl Session {
     pub fn options(&self) -> Vec<(&'static str, String)> {
         let next = self.next_cluster();
         let world = next.as_ref().map_or(self.world(), Timeline::world);
-        let (default, now) = (Config::default(), Cluster::of(world));
+        let (default, now) = (Config::default(), ClusterSettings::of(world));
         let number = |value: u64, default: u64| match value == default {
             true => String::new(),
             false => value.to_string(),

@@ -13,7 +13,7 @@ use super::{Session, sharing, speed};
 use crate::model::example::Example;
 use crate::model::menu::ServerMenu;
 use crate::model::network::Preset;
-use crate::model::practice::{Attempt, Outcome, Practice, RowButton};
+use crate::model::practice::{Attempt, AttemptResult, Practice, RowButton};
 use crate::model::{Action, Selection};
 use crate::view::{menu, objections};
 
@@ -37,16 +37,16 @@ pub struct Solution {
 }
 
 /// Checks the code in a link to a solution.
-pub fn check_solution(puzzle: &Example, code: &str) -> Outcome {
+pub fn check_solution(puzzle: &Example, code: &str) -> AttemptResult {
     let Some(mut attempt) = Code::decode(&puzzle.code)
         .ok()
         .and_then(|own| begin(puzzle, &own.recording))
     else {
-        return Outcome::Void(words::no_puzzle());
+        return AttemptResult::Void(words::no_puzzle());
     };
     match read_proof(code) {
         Ok((recording, until)) => objections::outcome(attempt.judge.verdict(&recording, until)),
-        Err(why) => Outcome::Void(why),
+        Err(why) => AttemptResult::Void(why),
     }
 }
 
@@ -105,7 +105,7 @@ impl Session {
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
             // Such a history may not be safe to replay.
             verdict @ (Verdict::OtherStart | Verdict::Forged) => {
-                if let Outcome::Void(why) = objections::outcome(verdict) {
+                if let AttemptResult::Void(why) = objections::outcome(verdict) {
                     attempt.refusal = Some(words::link_does_not_count(why));
                 }
                 return;

@@ -2,7 +2,7 @@
 
 use playground_text::{Text, controls, problems};
 use raft_core::Instant;
-use raft_sim::{Code, CodeError, CodeSection, Conversion, Moment, Problem, Timeline, TraceHash};
+use raft_sim::{Code, CodeError, CodeProblem, CodeSection, Conversion, Moment, Timeline, TraceHash};
 
 use super::Session;
 
@@ -146,7 +146,7 @@ pub fn link_problem(error: &CodeError) -> Text {
         }
         CodeError::Torn
         | CodeError::Wrong {
-            problem: Problem::EndsEarly,
+            problem: CodeProblem::EndsEarly,
             ..
         } => problems::link_cut_off(),
         CodeError::Damaged => problems::link_damaged(),
@@ -166,18 +166,18 @@ fn place_in_link(place: CodeSection) -> Text {
     }
 }
 
-fn wrong_in_link(problem: Problem) -> Text {
+fn wrong_in_link(problem: CodeProblem) -> Text {
     match problem {
-        Problem::EndsEarly => problems::link_cut_off(),
-        Problem::GoesOn => problems::too_much(),
-        Problem::NumberTooLarge => problems::number_too_large(),
-        Problem::Unknown { tag, .. } => problems::number_unknown(tag),
-        Problem::TooMany { count, max } => problems::too_many(count, max),
-        Problem::NotUtf8 => problems::not_utf8(),
-        Problem::NumberAsText => problems::number_as_text(),
-        Problem::OutOfOrder => problems::out_of_order(),
-        Problem::Config(_) => problems::impossible_cluster(),
-        Problem::Settings(_) => problems::impossible_settings(),
+        CodeProblem::EndsEarly => problems::link_cut_off(),
+        CodeProblem::GoesOn => problems::too_much(),
+        CodeProblem::NumberTooLarge => problems::number_too_large(),
+        CodeProblem::Unknown { tag, .. } => problems::number_unknown(tag),
+        CodeProblem::TooMany { count, max } => problems::too_many(count, max),
+        CodeProblem::NotUtf8 => problems::not_utf8(),
+        CodeProblem::NumberAsText => problems::number_as_text(),
+        CodeProblem::OutOfOrder => problems::out_of_order(),
+        CodeProblem::Config(_) => problems::impossible_cluster(),
+        CodeProblem::Settings(_) => problems::impossible_settings(),
     }
 }
 
@@ -264,7 +264,7 @@ mod tests {
         check(
             CodeError::Wrong {
                 place: CodeSection::Command { nth: 12 },
-                problem: Problem::NumberTooLarge,
+                problem: CodeProblem::NumberTooLarge,
             },
             "This link cannot be opened: a number is too large in command 12.",
             "这个链接打不开：第 12 条命令中有一个数太大。",

@@ -8,13 +8,13 @@ use raft_trace::{History, Violation};
 
 use super::event_id;
 use crate::model::rules::rule_texts;
-use crate::model::trace::{Broken, Cause};
+use crate::model::trace::{Broken, TraceCause};
 
 pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, first: &Violation) -> Broken {
     let [name, meaning] = guarantee(violation.guarantee);
     let step = |step: &raft_trace::Step| {
         let event = &history.events()[step.event as usize];
-        Cause {
+        TraceCause {
             event: event_id(step.event),
             at_us: event.at_us,
             what: sentence(history, names, step),

@@ -4,7 +4,7 @@ use raft_trace::{Flight, MessageId};
 
 use super::messages::{is_lost, kind, text};
 use super::overview::{Note, NoteKind};
-use super::{Run, event_id};
+use super::{PreparedRun, event_id};
 use crate::model::diagram::{Arrow, Diagram, Fate, Point, PointKind};
 use crate::view::diagram::{Window, row, thin_out, thin_out_points};
 
@@ -14,12 +14,12 @@ const INITIAL_ITEMS: u64 = 60;
 const MESSAGES_MAX: usize = 4_000;
 
 /// The window in which the diagram begins.
-pub(super) fn window(run: &Run) -> Window {
+pub(super) fn window(run: &PreparedRun) -> Window {
     let items = (run.history.messages().len() + run.overview.notes.len()) as u64;
     Window::up_to(run.end_us(), run.end_us() * INITIAL_ITEMS / items.max(INITIAL_ITEMS))
 }
 
-pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<u64>) -> Diagram {
+pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected: Option<u64>) -> Diagram {
     let [from_us, to_us] = window.range_us(now_us);
     let events = run.history.events();
     let at_us = |event: u32| events.get(event as usize).map_or(u64::MAX, |event| event.at_us);
@@ -75,7 +75,7 @@ pub(super) fn diagram(run: &Run, window: &Window, now_us: u64, selected: Option<
     }
 }
 
-fn arrow(run: &Run, id: MessageId, flight: &Flight) -> Option<Arrow> {
+fn arrow(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<Arrow> {
     let (from, to) = (flight.message.from?, flight.message.to?);
     let sent = flight.sent?;
     let at_us = |event: u32| run.history.events().get(event as usize).map(|event| event.at_us);
@@ -98,7 +98,7 @@ fn arrow(run: &Run, id: MessageId, flight: &Flight) -> Option<Arrow> {
     })
 }
 
-fn point(run: &Run, note: &Note) -> Option<Point> {
+fn point(run: &PreparedRun, note: &Note) -> Option<Point> {
     let kind = match note.what {
         NoteKind::Elected(_) => PointKind::Elected,
         NoteKind::BecameCandidate(_) => PointKind::BecameCandidate,
@@ -117,7 +117,7 @@ fn point(run: &Run, note: &Note) -> Option<Point> {
 }
 
 /// A point at an event, with a placeholder kind and text.
-fn point_at(run: &Run, event: u32) -> Point {
+fn point_at(run: &PreparedRun, event: u32) -> Point {
     let happened = &run.history.events()[event as usize];
     Point {
         event: event_id(event),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::Arg;
 use raft_trace::{EntryId, History, Log, Server, State};
 
-use super::Run;
+use super::PreparedRun;
 use super::ring::leaders;
 use crate::layout::shortened;
 use crate::model::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, RecordedLog};
@@ -17,22 +17,22 @@ const COMPARED: u64 = 2_000;
 
 /// The logs at the cursor. One that has not changed keeps its `Rc`, by which the page knows it.
 #[derive(Default)]
-pub(super) struct Logs(Vec<Rc<Entries>>);
+pub(super) struct SharedLogs(Vec<Rc<TraceEntries>>);
 
-struct Entries {
+struct TraceEntries {
     history: Rc<History>,
     log: Log,
     commit: u64,
 }
 
-impl Logs {
-    pub(super) fn rows(&mut self, run: &Run, state: &State) -> Vec<LogRow> {
+impl SharedLogs {
+    pub(super) fn rows(&mut self, run: &PreparedRun, state: &State) -> Vec<LogRow> {
         let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1].log);
         let rows = (1..).zip(state.servers());
         rows.map(|(id, server)| self.row(run, id, server, leader)).collect()
     }
 
-    fn row(&mut self, run: &Run, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
+    fn row(&mut self, run: &PreparedRun, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
         let commit = server.commit.unwrap_or(0);
         let offset = id as usize - 1;
         let last = self
@@ -40,7 +40,7 @@ impl Logs {
             .get(offset)
             .filter(|last| last.commit == commit && last.log == server.log);
         let entries = last.cloned().unwrap_or_else(|| {
-            Rc::new(Entries {
+            Rc::new(TraceEntries {
                 history: run.history.clone(),
                 log: server.log.clone(),
                 commit,
@@ -71,7 +71,7 @@ impl Logs {
 }
 
 /// The indexes at which the leader has another entry.
-fn differing(run: &Run, log: &Log, leader: &Log) -> Rc<[u64]> {
+fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
     let both = log.iter_from(last.saturating_sub(COMPARED));
     let differs = |(index, mine): (u64, EntryId)| {
@@ -81,7 +81,7 @@ fn differing(run: &Run, log: &Log, leader: &Log) -> Rc<[u64]> {
     both.filter_map(differs).collect()
 }
 
-impl RecordedLog for Entries {
+impl RecordedLog for TraceEntries {
     fn count(&self) -> usize {
         (self.log.last_index() - self.log.base()) as usize
     }
@@ -107,7 +107,7 @@ impl RecordedLog for Entries {
     }
 }
 
-impl std::fmt::Debug for Entries {
+impl std::fmt::Debug for TraceEntries {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} entries", self.count())
     }

@@ -3,14 +3,14 @@
 use playground_text::{Text, trace as words};
 use raft_trace::{Change, Flight, MessageId, MessageKind as Kind, State};
 
-use super::Run;
-use crate::model::{Message, MessageKind};
+use super::PreparedRun;
+use crate::model::{MessageKind, MessageView};
 
 /// More than this cannot be told apart in the ring. The latest are shown.
 const IN_FLIGHT_MAX: usize = 100;
 
-pub(super) fn in_flight(run: &Run, state: &State) -> Vec<Message> {
-    let mut messages: Vec<Message> = state
+pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
+    let mut messages: Vec<MessageView> = state
         .in_flight(&run.history)
         .filter_map(|(id, flight)| message(run, id, flight))
         .collect();
@@ -19,11 +19,11 @@ pub(super) fn in_flight(run: &Run, state: &State) -> Vec<Message> {
 }
 
 /// None if the trace does not tell where it comes from, where it goes, or how long that takes.
-pub(super) fn message(run: &Run, id: MessageId, flight: &Flight) -> Option<Message> {
+pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<MessageView> {
     let (from, to) = (flight.message.from?, flight.message.to?);
     let at_us = |event: u32| Some(run.history.events().get(event as usize)?.at_us);
     let (sent_us, arrives_us) = (at_us(flight.sent?)?, at_us(flight.ended)?);
-    (from != to && sent_us < arrives_us).then(|| Message {
+    (from != to && sent_us < arrives_us).then(|| MessageView {
         id: u64::from(id.0) + 1,
         from: u64::from(from.0) + 1,
         to: u64::from(to.0) + 1,
@@ -37,7 +37,7 @@ pub(super) fn message(run: &Run, id: MessageId, flight: &Flight) -> Option<Messa
 }
 
 /// Whether the trace reports the message as lost.
-pub(super) fn is_lost(run: &Run, id: MessageId, flight: &Flight) -> bool {
+pub(super) fn is_lost(run: &PreparedRun, id: MessageId, flight: &Flight) -> bool {
     !flight.arrived && run.history.changes(flight.ended as usize).contains(&Change::Lost(id))
 }
 
@@ -60,7 +60,7 @@ pub(super) fn kind(flight: &Flight) -> MessageKind {
     }
 }
 
-pub(super) fn text(run: &Run, flight: &Flight) -> Text {
+pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
     let message = &flight.message;
     let name = |server: Option<raft_trace::ServerId>| server.map_or("?", |id| &*run.names[usize::from(id.0)]);
     let (from, to) = (name(message.from), name(message.to));

@@ -22,7 +22,7 @@ use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, speed};
 use crate::view::diagram::Window;
 use crate::view::shared::{shared, shared_rc};
-use logs::Logs;
+use logs::SharedLogs;
 use overview::{Note, NoteKind, Overview};
 
 pub use opening::{EVENTS_MAX, MB_MAX, Opening};
@@ -37,7 +37,7 @@ const STORY_LINES: usize = 100;
 /// A trace with a cursor in it.
 pub struct Viewer {
     name: Rc<str>,
-    runs: Vec<Run>,
+    runs: Vec<PreparedRun>,
     run: usize,
     skipped: Vec<Skipped>,
     /// The cluster at the cursor.
@@ -51,7 +51,7 @@ pub struct Viewer {
     selected: Option<u64>,
     window: Window,
     shows_diagram: bool,
-    logs: Logs,
+    logs: SharedLogs,
     last: Rc<Scene>,
     /// Which parts of the last scene are out of date.
     dirty: Dirty,
@@ -59,7 +59,7 @@ pub struct Viewer {
 }
 
 /// One run, with everything that does not depend on the cursor.
-struct Run {
+struct PreparedRun {
     history: Rc<History>,
     names: Vec<Rc<str>>,
     title: Text,
@@ -72,7 +72,7 @@ struct Run {
     overview: Overview,
 }
 
-impl Run {
+impl PreparedRun {
     fn end_us(&self) -> u64 {
         self.history.events().last().map_or(1, |event| event.at_us.max(1))
     }
@@ -110,7 +110,7 @@ impl Dirty {
 
 impl Viewer {
     /// Begins with the first run in which a guarantee is broken, at that moment.
-    fn new(name: Rc<str>, runs: Vec<Run>, skipped: Vec<Skipped>) -> Viewer {
+    fn new(name: Rc<str>, runs: Vec<PreparedRun>, skipped: Vec<Skipped>) -> Viewer {
         let first = runs.iter().position(|run| run.first_broken().is_some()).unwrap_or(0);
         let mut viewer = Viewer {
             name,
@@ -125,7 +125,7 @@ impl Viewer {
             selected: None,
             window: Window::new(1),
             shows_diagram: false,
-            logs: Logs::default(),
+            logs: SharedLogs::default(),
             last: Rc::default(),
             dirty: Dirty::ALL,
             age_us: 0,
@@ -143,11 +143,11 @@ impl Viewer {
         self.playback.pause();
         (self.marked, self.selected) = (None, None);
         self.window = diagram::window(&self.runs[run]);
-        self.logs = Logs::default();
+        self.logs = SharedLogs::default();
         self.go_to(position);
     }
 
-    fn current_run(&self) -> &Run {
+    fn current_run(&self) -> &PreparedRun {
         &self.runs[self.run]
     }
 
@@ -284,7 +284,7 @@ fn role(role: raft_trace::Role) -> Role {
 }
 
 /// The latest lines, newest first, and how many there are before them.
-fn story(run: &Run, position: usize) -> (Vec<Story>, u64) {
+fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < position);
     let from = end.saturating_sub(STORY_LINES);

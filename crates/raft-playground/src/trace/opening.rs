@@ -7,8 +7,8 @@ use raft_trace::describe::{self, grouped};
 use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as TracedRun, Skipped, Verdict};
 
 use super::overview::OverviewBuilder;
-use super::{Run, Viewer, broken, names, with_violations};
-use crate::model::property::{Property, Violation};
+use super::{PreparedRun, Viewer, broken, names, with_violations};
+use crate::model::property::{Property, ViolationView};
 
 /// The largest file that can be opened, in megabytes.
 pub const MB_MAX: u64 = 1_000;
@@ -25,7 +25,7 @@ pub struct Opening {
     bytes: Option<u64>,
     read_bytes: u64,
     phase: OpeningPhase,
-    runs: Vec<Run>,
+    runs: Vec<PreparedRun>,
     skipped: Vec<Skipped>,
 }
 
@@ -164,7 +164,7 @@ impl RunCheck {
         self.overview_builder.advance(&self.history, EVENTS_PER_STEP)
     }
 
-    fn finish(self, number: u64) -> Run {
+    fn finish(self, number: u64) -> PreparedRun {
         let RunCheck {
             run,
             history,
@@ -185,7 +185,7 @@ impl RunCheck {
             let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);
             Property {
-                violation: found.map(|found| Violation {
+                violation: found.map(|found| ViolationView {
                     at_us: history.events()[found.event as usize].at_us,
                     event: super::event_id(found.event),
                     facts: meaning.clone(),
@@ -196,7 +196,7 @@ impl RunCheck {
                 meaning,
             }
         });
-        Run {
+        PreparedRun {
             title: run.name.map_or_else(
                 || words::run_number(number),
                 |name| words::name(&describe::plain(&name)),

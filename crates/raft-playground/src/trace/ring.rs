@@ -5,9 +5,9 @@ use std::rc::Rc;
 use playground_text::{Text, ring as ring_words, trace as words};
 use raft_trace::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
-use super::{Run, role};
+use super::{PreparedRun, role};
 use crate::layout::SERVERS_MAX;
-use crate::model::{DiskState, Link, Membership, Role, Server, VoteMark, VoteState};
+use crate::model::{DiskState, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
 /// The servers that lead, the one with the newest term first.
 pub(super) fn leaders(state: &State) -> Vec<u64> {
@@ -18,7 +18,7 @@ pub(super) fn leaders(state: &State) -> Vec<u64> {
 }
 
 /// Lines from server to server, as long as they can be told apart.
-pub(super) fn links(run: &Run, state: &State) -> Vec<Link> {
+pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
     let servers = state.servers().len();
     if servers > 2 * SERVERS_MAX {
         return Vec::new();
@@ -26,7 +26,7 @@ pub(super) fn links(run: &Run, state: &State) -> Vec<Link> {
     let servers = servers as u64;
     let pairs = (1..=servers).flat_map(|a| (a + 1..=servers).map(move |b| (a, b)));
     let is_cut = |from: u64, to: u64| is_cut(run, state, from as usize - 1, to as usize - 1);
-    let link = |(a, b)| Link {
+    let link = |(a, b)| LinkView {
         a,
         b,
         cut_a_to_b: is_cut(a, b),
@@ -36,12 +36,12 @@ pub(super) fn links(run: &Run, state: &State) -> Vec<Link> {
     pairs.map(link).collect()
 }
 
-fn is_cut(run: &Run, state: &State, from: usize, to: usize) -> bool {
+fn is_cut(run: &PreparedRun, state: &State, from: usize, to: usize) -> bool {
     let cut = state.servers()[from].cut;
     cut.is_some_and(|index| run.history.cut(index).contains(&ServerId(to as u16)))
 }
 
-pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
+pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
     let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1]);
     let members = |server: &TracedServer| {
         server
@@ -75,7 +75,7 @@ pub(super) fn servers(run: &Run, state: &State) -> Vec<Server> {
         let mut others = (0..state.servers().len()).filter(|&other| other != index);
         let is_isolated = state.servers().len() > 1
             && others.all(|other| is_cut(run, state, index, other) && is_cut(run, state, other, index));
-        Server {
+        ServerView {
             id: u64::from(id.0) + 1,
             name: words::name(&run.names[index]),
             role,
@@ -116,7 +116,7 @@ fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteM
 }
 
 /// The text below a server.
-fn status(run: &Run, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
+fn status(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
     let server = state.server(id);
     match (server.role, server.vote) {
         (TracedRole::Leader, _) => {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use playground_text::{Text, ring, server as server_text, story, time};
 use raft_core::NodeId;
 use raft_sim::{
-    ClientDifference, Command, Condition, Difference, DifferingKey, Event, EventKind, ServerSummary, Timeline,
+    ClientDifference, Command, Difference, DifferingKey, Event, EventKind, ServerStatus, ServerSummary, Timeline,
 };
 
 use crate::explain::event::generic_text;
@@ -151,13 +151,13 @@ fn named(server: Option<NodeId>) -> Text {
     server.map_or_else(time::nothing, |server| story::server(server.0))
 }
 
-pub(super) fn condition(condition: Condition) -> Text {
+pub(super) fn condition(condition: ServerStatus) -> Text {
     match condition {
-        Condition::Crashed => ring::crashed(),
-        Condition::Paused => ring::paused(),
-        Condition::Follower => ring::follower(),
-        Condition::PreCandidate => ring::pre_candidate(),
-        Condition::Candidate => ring::candidate(),
-        Condition::Leader => ring::leader(),
+        ServerStatus::Crashed => ring::crashed(),
+        ServerStatus::Paused => ring::paused(),
+        ServerStatus::Follower => ring::follower(),
+        ServerStatus::PreCandidate => ring::pre_candidate(),
+        ServerStatus::Candidate => ring::candidate(),
+        ServerStatus::Leader => ring::leader(),
     }
 }

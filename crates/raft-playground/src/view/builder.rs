@@ -8,19 +8,19 @@ use playground_text::Text;
 use raft_core::Term;
 use raft_sim::{Timeline, World};
 
-use super::clients::{Answers, clients_with_answers};
+use super::clients::{LatestAnswers, clients_with_answers};
 use super::diagram::DiagramView;
 use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
-use super::logs::Logs;
+use super::logs::LogRowBuilder;
 use super::marks::marks;
 use super::properties::{properties, seen};
 use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
 use crate::explain::story::Narrator;
 use crate::model::branches::Branches;
-use crate::model::cluster::Cluster;
+use crate::model::cluster::ClusterSettings;
 use crate::model::details::Details;
 use crate::model::example::OpenExample;
 use crate::model::first_steps::FirstStep;
@@ -57,8 +57,8 @@ pub(crate) struct SessionView {
 #[derive(Debug, Default)]
 pub(crate) struct SceneBuilder {
     last: Rc<Scene>,
-    logs: Logs,
-    answers: Answers,
+    logs: LogRowBuilder,
+    answers: LatestAnswers,
     /// Whether the history has changed since the last scene, so that its event and message ids may now mean something
     /// else.
     history_changed: bool,
@@ -190,8 +190,8 @@ fn leaders(world: &World) -> Vec<u64> {
     leaders.iter().map(|&(_, id)| id).collect()
 }
 
-fn cluster(world: &World, last: &Rc<Cluster>) -> Rc<Cluster> {
-    let cluster = Cluster::of(world);
+fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {
+    let cluster = ClusterSettings::of(world);
     if cluster == **last {
         last.clone()
     } else {

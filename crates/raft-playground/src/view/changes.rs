@@ -6,7 +6,7 @@ use std::rc::Rc;
 use playground_text::{Text, changes as words, controls};
 
 use crate::model::are_equal;
-use crate::model::{Link, Role, Scene, Server};
+use crate::model::{LinkView, Role, Scene, ServerView};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SceneChange {
@@ -66,7 +66,7 @@ pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<
     changes
 }
 
-fn new_role(before: &Server, after: &Server) -> Option<SceneChange> {
+fn new_role(before: &ServerView, after: &ServerView) -> Option<SceneChange> {
     let (kind, text) = match (before.role, after.role) {
         (role, Role::Candidate) if role != Role::Candidate || before.term != after.term => {
             ("campaigned", words::campaigned(after.name.clone(), after.term))
@@ -78,7 +78,7 @@ fn new_role(before: &Server, after: &Server) -> Option<SceneChange> {
     Some(SceneChange { kind, server, text })
 }
 
-fn has_new_cut(before: &[Link], after: &[Link]) -> bool {
+fn has_new_cut(before: &[LinkView], after: &[LinkView]) -> bool {
     after.iter().filter(|link| link.is_cut()).any(|link| {
         let old = before.iter().find(|old| (old.a, old.b) == (link.a, link.b));
         old.is_none_or(|old| link.cut_a_to_b && !old.cut_a_to_b || link.cut_b_to_a && !old.cut_b_to_a)

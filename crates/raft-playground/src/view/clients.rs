@@ -2,23 +2,23 @@
 
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
 
-use crate::model::{Answer, Call, Client, label};
+use crate::model::{AnswerView, ClientView, PendingCall, label};
 use crate::view::queries::workload_clients;
 
-pub(super) fn clients(timeline: &Timeline) -> Vec<Client> {
-    let mut answers = Answers::default();
+pub(super) fn clients(timeline: &Timeline) -> Vec<ClientView> {
+    let mut answers = LatestAnswers::default();
     answers.update(timeline);
     clients_with_answers(timeline, &answers)
 }
 
-pub(super) fn clients_with_answers(timeline: &Timeline, answers: &Answers) -> Vec<Client> {
+pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers) -> Vec<ClientView> {
     let world = timeline.world();
     let workload = workload_clients(world);
-    let client = |client: &raft_sim::Client| Client {
+    let client = |client: &raft_sim::Client| ClientView {
         id: client.id().0,
         is_own: client.id().0 > workload,
         answer: answers.of(client.id()),
-        call: client.call().map(|call| Call {
+        call: client.call().map(|call| PendingCall {
             label: label::operation(&call.operation),
             asked: call.asked.0,
             tries: call.tries,
@@ -30,14 +30,14 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &Answers) -> Ve
 
 /// The last answer that each client received, brought up to date with each new event.
 #[derive(Debug, Default)]
-pub(super) struct Answers {
-    latest: Vec<(ClientId, Answer)>,
+pub(super) struct LatestAnswers {
+    latest: Vec<(ClientId, AnswerView)>,
     /// The last event that has been looked at.
     seen: Option<Event>,
 }
 
-impl Answers {
-    fn of(&self, client: ClientId) -> Option<Answer> {
+impl LatestAnswers {
+    fn of(&self, client: ClientId) -> Option<AnswerView> {
         let mut latest = self.latest.iter();
         let (_, answer) = latest.find(|(who, _)| *who == client)?;
         Some(answer.clone())
@@ -59,7 +59,7 @@ impl Answers {
         });
         // Backwards, because only the latest answer of each client counts.
         let clients = timeline.world().clients().len();
-        let mut newer: Vec<(ClientId, Answer)> = Vec::new();
+        let mut newer: Vec<(ClientId, AnswerView)> = Vec::new();
         for event in events[from..].iter().rev() {
             if newer.len() == clients {
                 break;
@@ -80,11 +80,11 @@ impl Answers {
 }
 
 /// The answer to a request, with the label of the request.
-pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, answer: &kv::Answer) -> Answer {
+pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, answer: &kv::Answer) -> AnswerView {
     match operation(timeline, client, serial) {
-        Some(operation) => Answer::of(operation, answer),
+        Some(operation) => AnswerView::of(operation, answer),
         // The events no longer go back to the request.
-        None => Answer::Written("…".into()),
+        None => AnswerView::Written("…".into()),
     }
 }
 

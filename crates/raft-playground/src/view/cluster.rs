@@ -6,7 +6,7 @@ use playground_text::{Text, cluster};
 use raft_core::{ElectionStyle, Settings, SettingsError};
 use raft_sim::{Command, Config, World};
 
-use crate::model::cluster::{Cluster, Switch};
+use crate::model::cluster::{ClusterSettings, Switch};
 use crate::view::queries::disabled_rules;
 
 /// The clock drift that leases allow for, in millionths.
@@ -61,14 +61,14 @@ impl Switch {
     }
 }
 
-impl Cluster {
-    pub(crate) fn of(world: &World) -> Cluster {
+impl ClusterSettings {
+    pub(crate) fn of(world: &World) -> ClusterSettings {
         let config: &Config = world.config();
         let writes = config
             .workload
             .as_ref()
             .map(|workload| workload.clients * 1_000_000 / workload.interval_us);
-        Cluster {
+        ClusterSettings {
             servers: config.servers,
             writes_per_second: writes.unwrap_or(0),
             snapshot_every: config.snapshot_every.unwrap_or(0),

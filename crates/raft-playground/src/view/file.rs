@@ -6,7 +6,7 @@ use raft_scenario::{Decoder, Scenario, decode};
 use super::script::in_language;
 
 #[derive(Debug, PartialEq, Eq)]
-pub enum File {
+pub enum OpenedFile {
     /// Perhaps with mistakes.
     Scenario(String),
     /// Or a format that the reader of traces knows more about.
@@ -15,9 +15,9 @@ pub enum File {
     Other(String),
 }
 
-impl File {
+impl OpenedFile {
     /// Fails if a scenario or a document cannot be decoded.
-    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, lang: Lang) -> Result<File, Text> {
+    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, lang: Lang) -> Result<OpenedFile, Text> {
         let decoded = decode(bytes, decoder);
         let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");
         let text = decoded.as_ref().map_or_else(|_| lossy(), |saved| saved.text.clone());
@@ -26,13 +26,13 @@ impl File {
             .iter()
             .any(|mark| text.contains(mark));
         match decoded {
-            Ok(_) if Scenario::parse(&text).is_ok() => Ok(File::Scenario(text)),
-            _ if has_events => Ok(File::Trace),
-            Ok(_) if Scenario::is_meant(&text) => Ok(File::Scenario(text)),
+            Ok(_) if Scenario::parse(&text).is_ok() => Ok(OpenedFile::Scenario(text)),
+            _ if has_events => Ok(OpenedFile::Trace),
+            Ok(_) if Scenario::is_meant(&text) => Ok(OpenedFile::Scenario(text)),
             Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(&in_language(&why, lang))),
             // JSON, or no text at all.
-            _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(File::Trace),
-            _ => Ok(File::Other(text)),
+            _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(OpenedFile::Trace),
+            _ => Ok(OpenedFile::Other(text)),
         }
     }
 }
@@ -41,9 +41,9 @@ impl File {
 mod tests {
     use super::*;
 
-    fn identify(bytes: &[u8]) -> Result<File, String> {
+    fn identify(bytes: &[u8]) -> Result<OpenedFile, String> {
         let decoder = |label: &str, bytes: &[u8]| String::from_utf8(bytes.to_vec()).ok().filter(|_| label == "UTF-8");
-        File::identify(bytes, &decoder, Lang::Zh).map_err(|why| why.text(Lang::Zh))
+        OpenedFile::identify(bytes, &decoder, Lang::Zh).map_err(|why| why.text(Lang::Zh))
     }
 
     #[test]
@@ -55,7 +55,7 @@ mod tests {
             "title: Like #example=tour\nat 5 ms: explode",
             "No title\nat 5 ms: crash S2",
         ] {
-            assert_eq!(identify(text.as_bytes()), Ok(File::Scenario(text.into())));
+            assert_eq!(identify(text.as_bytes()), Ok(OpenedFile::Scenario(text.into())));
         }
     }
 
@@ -66,11 +66,11 @@ mod tests {
             b"\x1f\x8b\x08\0",
             b"PK\x03\x04",
         ] {
-            assert_eq!(identify(bytes), Ok(File::Trace));
+            assert_eq!(identify(bytes), Ok(OpenedFile::Trace));
         }
         assert_eq!(
             identify(b"See #example=tour"),
-            Ok(File::Other("See #example=tour".into()))
+            Ok(OpenedFile::Other("See #example=tour".into()))
         );
         assert!(identify(b"title: D\xe9j\xe0").unwrap_err().contains("请另存为 UTF-8"));
         assert!(identify(b"{\\rtf1 title: t}").unwrap_err().contains("富文本"));

@@ -8,7 +8,7 @@ use raft_sim::{InFlight, Operation, Packet, Request, RetryReason, Timeline};
 
 use super::clients::{answer_to, operation};
 use crate::explain::flight::{between_servers, message, message_in_flight};
-use crate::model::{Message, MessageKind, Scene, label};
+use crate::model::{MessageKind, MessageView, Scene, label};
 
 /// The messages between servers, and those between clients and servers, each by ascending id. The message that the user
 /// drags (`dragged`) is shown with its delay. Unchanged messages are copied from `known`.
@@ -16,7 +16,7 @@ pub(crate) fn in_flight(
     timeline: &Timeline,
     dragged: Option<(u64, u64)>,
     known: Option<&Scene>,
-) -> (Vec<Message>, Vec<Message>) {
+) -> (Vec<MessageView>, Vec<MessageView>) {
     let (mut messages, mut requests) = (Vec::new(), Vec::new());
     let (known_messages, known_requests) = known.map_or((&[][..], &[][..]), |last| (&last.messages, &last.requests));
     for packet in timeline.world().in_flight() {
@@ -33,11 +33,11 @@ pub(crate) fn in_flight(
         let before = before.map(|index| &previous[index]).filter(|message| {
             (message.sent_us, message.arrives_us, message.lost) == (packet.sent_at.0, arrives_us, packet.lost)
         });
-        let message = before.cloned().unwrap_or_else(|| Message {
+        let message = before.cloned().unwrap_or_else(|| MessageView {
             arrives_us,
             ..to_message(timeline, packet)
         });
-        let index = list.partition_point(|other: &Message| other.id < message.id);
+        let index = list.partition_point(|other: &MessageView| other.id < message.id);
         list.insert(index, message);
     }
     (messages, requests)
@@ -59,7 +59,7 @@ pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     kinds
 }
 
-fn to_message(timeline: &Timeline, in_flight: &InFlight) -> Message {
+fn to_message(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
     match between_servers(in_flight) {
         Some(found) => message(found),
         None => request(timeline, in_flight),
@@ -67,7 +67,7 @@ fn to_message(timeline: &Timeline, in_flight: &InFlight) -> Message {
 }
 
 /// A request of a client, or the answer to one.
-fn request(timeline: &Timeline, in_flight: &InFlight) -> Message {
+fn request(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
     let (from, to, kind, text) = match &in_flight.packet {
         Packet::Reply(reply) => {
             let (server, client) = (reply.from.0, reply.client.0);

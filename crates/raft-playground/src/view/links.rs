@@ -3,10 +3,10 @@
 use raft_core::NodeId;
 use raft_sim::{Config, DiskConfig, World};
 
-use crate::model::Link;
+use crate::model::LinkView;
 use crate::model::network::{Dial, Setting};
 
-pub(super) fn links(world: &World) -> Vec<Link> {
+pub(super) fn links(world: &World) -> Vec<LinkView> {
     let ids = world.servers().iter().map(raft_sim::Server::id);
     let pairs = ids
         .clone()
@@ -14,10 +14,10 @@ pub(super) fn links(world: &World) -> Vec<Link> {
     pairs.map(|(a, b)| link(world, a, b)).collect()
 }
 
-pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> Link {
+pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> LinkView {
     let network = world.network();
     let has_own_settings = |from, to| network.link(from, to) != network.all();
-    Link {
+    LinkView {
         a: a.0,
         b: b.0,
         cut_a_to_b: network.is_cut(a, b),

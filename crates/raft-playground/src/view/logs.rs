@@ -6,16 +6,16 @@ use raft_core::{Index, Node, NodeId, Rule, Snapshot};
 use raft_sim::{World, kv};
 
 use super::differences;
-use crate::model::{LogEntries, LogRow, Progress, SimulatedLog};
+use crate::model::{LogEntries, LogRow, ProgressView, SimulatedLog};
 use crate::view::queries::leader_node;
 
 /// Builds the rows, and remembers the leader with which they were compared.
 #[derive(Debug, Default)]
-pub(super) struct Logs {
+pub(super) struct LogRowBuilder {
     compared_with: Option<NodeId>,
 }
 
-impl Logs {
+impl LogRowBuilder {
     pub(super) fn rows(&mut self, world: &World, last: &[LogRow]) -> Vec<LogRow> {
         let leader = leader_node(world);
         let before = last.iter().map(Some).chain(std::iter::repeat(None));
@@ -57,18 +57,22 @@ fn log_row(server: &raft_sim::Server, leader: Option<&Node<kv::Command>>, last: 
     }
 }
 
-fn progress(leader: &Node<kv::Command>, follower: NodeId) -> Option<Progress> {
-    leader.leader_state()?.progress.get(follower).map(|progress| Progress {
-        next_index: progress.next_index.0,
-        match_index: progress.match_index.0,
-    })
+fn progress(leader: &Node<kv::Command>, follower: NodeId) -> Option<ProgressView> {
+    leader
+        .leader_state()?
+        .progress
+        .get(follower)
+        .map(|progress| ProgressView {
+            next_index: progress.next_index.0,
+            match_index: progress.match_index.0,
+        })
 }
 
-type State = Rc<[(Rc<str>, Rc<str>)]>;
+type KeyValues = Rc<[(Rc<str>, Rc<str>)]>;
 
-fn state(state: Option<&kv::State>, last: Option<&State>) -> State {
-    let pairs = || state.into_iter().flat_map(kv::State::iter);
-    let is_same = |last: &&State| {
+fn state(state: Option<&kv::Store>, last: Option<&KeyValues>) -> KeyValues {
+    let pairs = || state.into_iter().flat_map(kv::Store::iter);
+    let is_same = |last: &&KeyValues| {
         let last = last.iter().map(|(key, value)| (&**key, &**value));
         last.eq(pairs().map(|(key, value)| (&**key, &**value)))
     };

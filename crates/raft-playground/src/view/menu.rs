@@ -5,7 +5,7 @@ use raft_core::{Change, NodeId, ReadMode};
 use raft_sim::{Command, Config, DiskConfig, World};
 
 use crate::model::Action;
-use crate::model::menu::{Item, Row, ServerMenu};
+use crate::model::menu::{MenuItem, MenuRow, ServerMenu};
 use crate::model::practice::Practice;
 use crate::view::queries::{is_isolated, leader_node, other_servers};
 
@@ -19,9 +19,9 @@ const SLOW_DISK_US: u64 = 50_000;
 /// Whether an obstacle applies, and the text that explains it.
 type Obstacle = (bool, fn() -> Text);
 
-impl Item {
-    fn new(name: Text, action: Action) -> Item {
-        Item {
+impl MenuItem {
+    fn new(name: Text, action: Action) -> MenuItem {
+        MenuItem {
             name,
             hint: None,
             chosen: None,
@@ -31,12 +31,12 @@ impl Item {
         }
     }
 
-    fn of(name: Text, command: Command) -> Item {
-        Item::new(name, Action::Do(command))
+    fn of(name: Text, command: Command) -> MenuItem {
+        MenuItem::new(name, Action::Do(command))
     }
 
     /// Keeps the first reason that applies.
-    fn unless<const N: usize>(mut self, reasons: [Obstacle; N]) -> Item {
+    fn unless<const N: usize>(mut self, reasons: [Obstacle; N]) -> MenuItem {
         self.why_not = reasons.into_iter().find_map(|(holds, why)| holds.then(why));
         self
     }
@@ -57,7 +57,7 @@ impl ServerMenu {
     }
 }
 
-fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
+fn rows(world: &World, server: &raft_sim::Server) -> Vec<MenuRow> {
     let id = server.id();
     let is_down = server.node().is_none();
     let is_paused = server.is_paused();
@@ -71,30 +71,30 @@ fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
     let change_in_progress: Obstacle = (!members.outgoing().is_empty(), words::change_in_progress);
     let down: Obstacle = (is_down, words::is_down);
     let paused: Obstacle = (is_paused, words::is_paused);
-    let row = |begins_group, item| Row {
+    let row = |begins_group, item| MenuRow {
         name: None,
         begins_group,
         items: vec![item],
     };
     let crash = if is_down {
-        Item::of(words::restart(), Command::Restart { server: id })
+        MenuItem::of(words::restart(), Command::Restart { server: id })
     } else {
-        Item::of(words::crash(), Command::Crash { server: id })
+        MenuItem::of(words::crash(), Command::Crash { server: id })
     };
     let pause = if is_paused {
-        Item::of(words::resume(), Command::Resume { server: id })
+        MenuItem::of(words::resume(), Command::Resume { server: id })
     } else {
-        Item::of(words::pause(), Command::Pause { server: id }).unless([down])
+        MenuItem::of(words::pause(), Command::Pause { server: id }).unless([down])
     };
-    let time_out = Item::of(words::time_out(), Command::TimeOut { server: id }).unless([down, paused]);
-    let write = Item::new(words::write_here(), Action::WriteNextTo { server: id.0 });
+    let time_out = MenuItem::of(words::time_out(), Command::TimeOut { server: id }).unless([down, paused]);
+    let write = MenuItem::new(words::write_here(), Action::WriteNextTo { server: id.0 });
     let isolate = if is_isolated(world, id) {
-        Item::new(words::reconnect(), Action::Isolate { server: id.0 })
+        MenuItem::new(words::reconnect(), Action::Isolate { server: id.0 })
     } else {
         let is_alone: Obstacle = (world.servers().len() < 2, words::no_other_server);
-        Item::new(words::isolate(), Action::Isolate { server: id.0 }).unless([is_alone])
+        MenuItem::new(words::isolate(), Action::Isolate { server: id.0 }).unless([is_alone])
     };
-    let transfer = Item::of(words::transfer(), Command::TransferLeadership { to: id }).unless([
+    let transfer = MenuItem::of(words::transfer(), Command::TransferLeadership { to: id }).unless([
         no_leader,
         (leader == Some(id), words::leads_already),
         (!is_voter, words::only_voters_lead),
@@ -108,24 +108,24 @@ fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
     let nothing_new = server
         .node()
         .is_some_and(|node| node.commit_index() <= node.snapshot().last.index);
-    let snapshot = Item::of(words::take_snapshot(), Command::TakeSnapshot { server: id }).unless([
+    let snapshot = MenuItem::of(words::take_snapshot(), Command::TakeSnapshot { server: id }).unless([
         down,
         paused,
         (nothing_new, words::nothing_to_compact),
     ]);
-    let erase = Item::of(words::erase_disk(), Command::EraseDisk { server: id });
+    let erase = MenuItem::of(words::erase_disk(), Command::EraseDisk { server: id });
     let change =
-        |name, change| Item::of(name, Command::ChangeMembers { change }).unless([no_leader, change_in_progress]);
+        |name, change| MenuItem::of(name, Command::ChangeMembers { change }).unless([no_leader, change_in_progress]);
     let vote = if is_voter {
         let change = Change::AddLearner(id);
-        let item = Item::of(words::make_learner(), Command::ChangeMembers { change });
+        let item = MenuItem::of(words::make_learner(), Command::ChangeMembers { change });
         item.unless([no_leader, change_in_progress, (is_only_voter, words::only_voter)])
     } else {
         change(words::make_voter(), Change::AddVoter(id))
     };
     let learn = (!is_voter && !is_learner).then(|| change(words::make_learner(), Change::AddLearner(id)));
     let removal = Change::Remove(id);
-    let remove = Item::of(words::remove(), Command::ChangeMembers { change: removal }).unless([
+    let remove = MenuItem::of(words::remove(), Command::ChangeMembers { change: removal }).unless([
         no_leader,
         change_in_progress,
         (!is_voter && !is_learner, words::not_a_member),
@@ -159,13 +159,13 @@ fn rows(world: &World, server: &raft_sim::Server) -> Vec<Row> {
     rows
 }
 
-fn reads(world: &World, id: NodeId) -> Row {
-    let read = |name, hint, mode| Item {
+fn reads(world: &World, id: NodeId) -> MenuRow {
+    let read = |name, hint, mode| MenuItem {
         hint: Some(hint),
-        ..Item::new(name, Action::ReadFrom { server: id.0, mode })
+        ..MenuItem::new(name, Action::ReadFrom { server: id.0, mode })
     };
     let no_leases: Obstacle = (world.settings().lease_drift_ppm_max.is_none(), words::no_leases);
-    Row {
+    MenuRow {
         name: Some(words::read_here()),
         begins_group: false,
         items: vec![
@@ -176,13 +176,13 @@ fn reads(world: &World, id: NodeId) -> Row {
     }
 }
 
-fn clocks(world: &World, server: NodeId) -> Row {
+fn clocks(world: &World, server: NodeId) -> MenuRow {
     let drift = world.server(server).map_or(0, |server| server.clock().drift_ppm());
-    let clock = |name, ppm: i64| Item {
+    let clock = |name, ppm: i64| MenuItem {
         chosen: Some(drift.signum() == ppm.signum()),
-        ..Item::of(name, Command::SetDrift { server, ppm })
+        ..MenuItem::of(name, Command::SetDrift { server, ppm })
     };
-    Row {
+    MenuRow {
         name: Some(words::clock()),
         begins_group: true,
         items: vec![
@@ -193,7 +193,7 @@ fn clocks(world: &World, server: NodeId) -> Row {
     }
 }
 
-fn disks(world: &World, server: NodeId) -> Row {
+fn disks(world: &World, server: NodeId) -> MenuRow {
     let usual = world.config().disk.clone();
     let disk = world.server(server).map(raft_sim::Server::disk);
     let is_stalled = disk.is_some_and(raft_sim::Disk::is_stalled);
@@ -202,12 +202,12 @@ fn disks(world: &World, server: NodeId) -> Row {
         write_us_min: SLOW_DISK_US,
         write_us_max: SLOW_DISK_US,
     };
-    let state = |name, chosen, action| Item {
+    let state = |name, chosen, action| MenuItem {
         chosen: Some(chosen),
-        ..Item::new(name, action)
+        ..MenuItem::new(name, action)
     };
     let set = |disk| Action::SetDisk { server: server.0, disk };
-    Row {
+    MenuRow {
         name: Some(words::disk()),
         begins_group: false,
         items: vec![

@@ -37,10 +37,10 @@ pub(crate) use cluster::refusal as switch_refusal;
 pub(crate) use details::followed;
 pub(crate) use diagram::DiagramView;
 pub use draw_scheduler::{DrawReason, DrawScheduler};
-pub use file::File;
+pub use file::OpenedFile;
 pub(crate) use in_flight::{in_flight, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;
 pub(crate) use script::in_language;
-pub use script::{Played, Script};
+pub use script::{Played, ScenarioRun};

@@ -3,15 +3,15 @@
 use playground_text::{Text, practice as words, story};
 use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
 
-use crate::model::practice::Outcome;
+use crate::model::practice::AttemptResult;
 
-pub(crate) fn outcome(verdict: Verdict) -> Outcome {
+pub(crate) fn outcome(verdict: Verdict) -> AttemptResult {
     match verdict {
-        Verdict::Open { moves } => Outcome::Open { moves },
-        Verdict::Solved { moves, .. } => Outcome::Solved { moves },
-        Verdict::OtherStart => Outcome::Void(words::other_start()),
-        Verdict::Forged => Outcome::Void(words::forged()),
-        Verdict::NotAllowed(objection) => Outcome::Void(words::in_move(objection.nth, why_not(objection))),
+        Verdict::Open { moves } => AttemptResult::Open { moves },
+        Verdict::Solved { moves, .. } => AttemptResult::Solved { moves },
+        Verdict::OtherStart => AttemptResult::Void(words::other_start()),
+        Verdict::Forged => AttemptResult::Void(words::forged()),
+        Verdict::NotAllowed(objection) => AttemptResult::Void(words::in_move(objection.nth, why_not(objection))),
     }
 }
 

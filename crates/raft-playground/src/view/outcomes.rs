@@ -10,7 +10,7 @@ use raft_core::session::{ClientId, Serial};
 use raft_sim::kv::Answer;
 use raft_sim::linearizability::Linearizability;
 use raft_sim::{
-    Condition, Event, EventId, EventKind, Instant, Moment, Operation, Property, PropertyKind, Recording, Server,
+    Event, EventId, EventKind, Instant, Moment, Operation, Property, PropertyKind, Recording, Server, ServerStatus,
     ServerSummary, Timeline, World,
 };
 
@@ -18,11 +18,11 @@ use crate::model::{label, property};
 use crate::view::branches::condition;
 
 /// A name, and both texts.
-type Row = [Rc<str>; 3];
+type ComparedRow = [Rc<str>; 3];
 
 /// Compares two histories. Also gives the clients that were told different things.
-pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<Row>, Vec<u64>) {
-    let row = |name: Text, text: &dyn Fn(&HistoryEnd) -> String| -> Row {
+pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<ComparedRow>, Vec<u64>) {
+    let row = |name: Text, text: &dyn Fn(&HistoryEnd) -> String| -> ComparedRow {
         let [off, on] = ends.each_ref().map(|end| text(end).into());
         [name.text(lang).into(), off, on]
     };
@@ -34,7 +34,7 @@ pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<Row>, Vec<u64
     let answers = clients
         .iter()
         .map(|client| row(words::told(client.0), &|end| end.answers(*client, lang)));
-    let mut rows: Vec<Row> = std::iter::once(guarantees).chain(answers).collect();
+    let mut rows: Vec<ComparedRow> = std::iter::once(guarantees).chain(answers).collect();
     for detail in [Detail::Writes, Detail::Log, Detail::CommitIndex] {
         // The finer details only if nothing else differs.
         if matches!(detail, Detail::Writes) || rows.len() == 1 {
@@ -46,8 +46,8 @@ pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<Row>, Vec<u64
 }
 
 /// One row for servers that end in the same way.
-fn merge(rows: Vec<Row>) -> Vec<Row> {
-    let mut merged: Vec<Row> = Vec::new();
+fn merge(rows: Vec<ComparedRow>) -> Vec<ComparedRow> {
+    let mut merged: Vec<ComparedRow> = Vec::new();
     for [name, off, on] in rows {
         match merged.iter_mut().find(|row| row[1..] == [off.clone(), on.clone()]) {
             Some(same) => same[0] = [&same[0], ", ", &name].concat().into(),
@@ -60,10 +60,10 @@ fn merge(rows: Vec<Row>) -> Vec<Row> {
 /// A history at its end.
 pub(super) struct HistoryEnd {
     timeline: Timeline,
-    calls: Vec<Call>,
+    calls: Vec<ComparedCall>,
 }
 
-struct Call {
+struct ComparedCall {
     client: ClientId,
     serial: Serial,
     operation: Operation,
@@ -108,11 +108,11 @@ impl HistoryEnd {
         answers.join("\n")
     }
 
-    fn answer(&self, call: &Call) -> Text {
+    fn answer(&self, call: &ComparedCall) -> Text {
         let Some(answer) = &call.answer else {
             return words::no_answer_yet(&label::operation(&call.operation));
         };
-        let answer = crate::model::Answer::of(&call.operation, answer).text();
+        let answer = crate::model::AnswerView::of(&call.operation, answer).text();
         match &call.answer {
             _ if call.is_wrong => words::told_wrongly(answer),
             Some(Answer::Written) if self.has_lost(call) => words::told_but_lost(answer),
@@ -121,7 +121,7 @@ impl HistoryEnd {
     }
 
     /// Whether the leader does not know an acknowledged write.
-    fn has_lost(&self, call: &Call) -> bool {
+    fn has_lost(&self, call: &ComparedCall) -> bool {
         let leader = self.world().leader().and_then(|leader| self.world().server(leader));
         leader.is_some_and(|leader| {
             let mut log = leader.log().iter_from(Index(1));
@@ -136,7 +136,7 @@ impl HistoryEnd {
     }
 }
 
-fn note(calls: &mut Vec<Call>, checker: &mut Linearizability, event: &Event) {
+fn note(calls: &mut Vec<ComparedCall>, checker: &mut Linearizability, event: &Event) {
     match &event.kind {
         EventKind::Called {
             client,
@@ -144,7 +144,7 @@ fn note(calls: &mut Vec<Call>, checker: &mut Linearizability, event: &Event) {
             operation,
         } => {
             checker.called(*client, *serial, operation);
-            calls.push(Call {
+            calls.push(ComparedCall {
                 client: *client,
                 serial: *serial,
                 operation: operation.clone(),
@@ -194,14 +194,14 @@ enum Detail {
 }
 
 /// A server that does not end in the same way: `leader, term 2: x=1`.
-fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<Row> {
+fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<ComparedRow> {
     let [off, on] = ends.each_ref().map(|end| end.world().server(id));
     let servers = [off?, on?];
     let details = servers.map(|server| detail.of(server, lang));
     let differs = details[0] != details[1];
     // The terms of the others follow from those of the leaders.
     let roles = servers.map(ServerSummary::of).map(|it| {
-        let is_leader = it.condition == Condition::Leader;
+        let is_leader = it.condition == ServerStatus::Leader;
         (it.condition, is_leader.then_some(it.term))
     });
     if !differs && roles[0] == roles[1] {

@@ -7,9 +7,9 @@ use raft_core::Rule;
 use raft_sim::{Command, Event, EventId, EventKind, Property as SimProperty, PropertyKind, Recording, Timeline, World};
 
 use super::details;
-use crate::model::details::Line;
+use crate::model::details::EventLine;
 use crate::model::property::{contradiction, name, says};
-use crate::model::{Property, Seen, Violation};
+use crate::model::{Property, Seen, ViolationView};
 use crate::view::queries::disabled_rules;
 
 pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<Property> {
@@ -23,7 +23,7 @@ pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<
     let property = |property| Property {
         name: name(property),
         meaning: says(property),
-        violation: violation(property).map(|violation| Violation {
+        violation: violation(property).map(|violation| ViolationView {
             at_us: violation.at.0,
             event: violation.event.0,
             facts: contradiction(violation.facts),
@@ -57,7 +57,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
 }
 
 /// The answers to clients that contradict each other in a violation.
-fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[Line]> {
+fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLine]> {
     let calls = violation.facts.map(|fact| fact.call());
     if calls == [None; 2] {
         return Rc::default();

@@ -10,7 +10,7 @@ pub use crate::explain::rule_off::rule_is_off;
 use crate::explain::story::Narrator;
 use crate::explain::{event, flight};
 use crate::model::StoryKind::{Crashed, Elected, Restarted};
-use crate::model::details::{EventDetails, Line};
+use crate::model::details::{EventDetails, EventLine};
 
 /// This many of the latest events are listed in full, preceded by up to as many earlier commands, crashes, elections
 /// and decisions that a disabled rule changed.
@@ -39,7 +39,7 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
     for property in properties(&timeline, None) {
         let Some(violation) = property.violation else { continue };
         let [name, facts] = [property.name, violation.facts].map(|text| text.sentence(Lang::En));
-        let line = |line: &Line| timed(line.at_us, &line.what.text(Lang::En));
+        let line = |line: &EventLine| timed(line.at_us, &line.what.text(Lang::En));
         lines.extend([format!("{name} is violated:"), timed(violation.at_us, &facts)]);
         lines.extend(violation.answers.iter().map(line));
         lines.push("What led to it, latest first:".to_owned());

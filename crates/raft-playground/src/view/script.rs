@@ -13,7 +13,7 @@ const STEPS_PER_PIECE: u64 = 200;
 const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 
 /// A scenario that is being played.
-pub struct Script {
+pub struct ScenarioRun {
     scenario: Scenario,
     phase: ScriptPhase,
     /// The first run, if it failed and the script is being played as for an old link.
@@ -47,13 +47,13 @@ pub struct Played {
     pub timeline: Option<Box<Timeline>>,
 }
 
-impl Script {
+impl ScenarioRun {
     /// Fails if the text is not a valid scenario.
-    pub fn new(text: &str, lang: Lang) -> Result<Script, Text> {
+    pub fn new(text: &str, lang: Lang) -> Result<ScenarioRun, Text> {
         let scenario =
             Scenario::parse(text).map_err(|error| problems::bad_file(&in_language(&error.to_string(), lang)))?;
         let phase = ScriptPhase::Playing(Some(Box::new(scenario.begin())));
-        Ok(Script {
+        Ok(ScenarioRun {
             scenario,
             phase,
             failed_run: None,
@@ -218,7 +218,7 @@ mod tests {
     use super::*;
 
     fn play(text: &str, lang: Lang) -> Played {
-        let script = Script::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let script = ScenarioRun::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         script
             .finish(lang)
             .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)))
@@ -277,7 +277,7 @@ mod tests {
     #[test]
     fn a_long_history_comes_with_the_example() {
         let busy = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\nat 30 s\n    say: Done.";
-        let mut script = Script::new(busy, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+        let mut script = ScenarioRun::new(busy, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         let mut progress = Vec::new();
         while script.advance() {
             progress.push(script.progress().text(Lang::En));
@@ -298,8 +298,8 @@ mod tests {
     #[test]
     fn a_script_too_large_for_a_link_is_reported() {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
-        let script =
-            Script::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En).unwrap_or_else(|_| panic!("it is read"));
+        let script = ScenarioRun::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En)
+            .unwrap_or_else(|_| panic!("it is read"));
         let problem = script.finish(Lang::En).err().expect("it is too long").text(Lang::En);
         assert!(problem.contains("10000"), "{problem}");
     }

@@ -9,10 +9,10 @@ use raft_sim::{Clock, World, kv};
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
-use crate::model::{DiskState, Membership, Role, Server, Timer, TimerKind};
+use crate::model::{DiskState, Membership, Role, ServerView, Timer, TimerKind};
 use crate::view::queries::{is_isolated, leader_node};
 
-pub(super) fn servers(world: &World, last: &[Server]) -> Vec<Server> {
+pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
     let last = last.iter().map(Some).chain(std::iter::repeat(None));
     let servers = world.servers().iter().zip(last);
     servers
@@ -22,7 +22,7 @@ pub(super) fn servers(world: &World, last: &[Server]) -> Vec<Server> {
 
 /// Keeps the last counts of entries. The ring does not show them, and its labels for screen readers can wait until the
 /// logs are drawn again.
-pub(super) fn keep_entry_counts(servers: &mut [Server], last: &[Server]) {
+pub(super) fn keep_entry_counts(servers: &mut [ServerView], last: &[ServerView]) {
     for (server, last) in servers.iter_mut().zip(last) {
         if server.role == last.role {
             (server.log_len, server.commit_index) = (last.log_len, last.commit_index);
@@ -30,14 +30,19 @@ pub(super) fn keep_entry_counts(servers: &mut [Server], last: &[Server]) {
     }
 }
 
-pub(crate) fn server(world: &World, server: &raft_sim::Server, last: Option<&Server>) -> Server {
+pub(crate) fn server(world: &World, server: &raft_sim::Server, last: Option<&ServerView>) -> ServerView {
     match server.node() {
         Some(node) => running(world, server, node, last),
         None => crashed(world, server),
     }
 }
 
-fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, last: Option<&Server>) -> Server {
+fn running(
+    world: &World,
+    server: &raft_sim::Server,
+    node: &Node<kv::Command>,
+    last: Option<&ServerView>,
+) -> ServerView {
     let (timer, known) = match node.role() {
         CoreRole::Follower(follower) => {
             let kind = if follower.waits_to_stand {
@@ -53,7 +58,7 @@ fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, l
     };
     let votes = known.map(|known| votes(world, node, known)).unwrap_or_default();
     let (lost_term, lost_vote) = server.volatile_state();
-    Server {
+    ServerView {
         id: node.id().0,
         role: role(server),
         term: node.current_term().0,
@@ -74,13 +79,13 @@ fn running(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>, l
 }
 
 /// The fields that do not depend on the node; the others are empty.
-fn common_fields(world: &World, server: &raft_sim::Server) -> Server {
+fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
     let id = server.id();
     let leader = leader_node(world);
     let own = server.configuration();
     let configuration = leader.map_or(&own, |leader| leader.configuration());
 
-    Server {
+    ServerView {
         id: id.0,
         name: story::server(id.0),
         role: Role::Crashed,
@@ -129,9 +134,9 @@ fn in_world_time(kind: TimerKind, timer: raft_core::Timer, clock: &Clock, now: I
 }
 
 /// A crashed server: only its disk is left.
-fn crashed(world: &World, server: &raft_sim::Server) -> Server {
+fn crashed(world: &World, server: &raft_sim::Server) -> ServerView {
     let disk = server.disk().stable();
-    Server {
+    ServerView {
         id: server.id().0,
         term: disk.hard_state.current_term.0,
         majority: world.servers().len() as u64 / 2 + 1,

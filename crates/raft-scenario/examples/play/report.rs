@@ -49,7 +49,7 @@ fn condition(server: &Server) -> String {
     if !terms.is_empty() {
         parts.push(format!("log {} ({} committed)", terms.join(" "), node.commit_index()));
     }
-    let state = server.state().into_iter().flat_map(raft_sim::kv::State::iter);
+    let state = server.state().into_iter().flat_map(raft_sim::kv::Store::iter);
     parts.extend(state.map(|(key, value)| format!("{key}={value}")));
     parts.join(", ")
 }

@@ -1,6 +1,6 @@
 //! Parses conditions. What they say about a server is parsed in `server`.
 
-use super::{ClientState, Condition, EventFilter, Members, Membership, ServerState};
+use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
@@ -84,7 +84,7 @@ impl Condition {
             return property(line).map(Condition::Seen);
         }
         if line.accept_any(&["the members are", "members are"]) {
-            return Members::parse(line).map(Condition::Members);
+            return MemberList::parse(line).map(Condition::Members);
         }
         if line.accept("the disk of") {
             let who = ServerSelector::parse_joined(line)?;

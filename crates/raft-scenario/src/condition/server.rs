@@ -1,17 +1,17 @@
 //! Parses what a condition says about a server.
 
-use super::{Belief, DenialReason, EventFilter, Members, Membership, MessageFate, ServerEvent, ServerState};
+use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
 use crate::error::ParseError;
-use crate::instruction::{Request, members};
+use crate::instruction::{AdminRequest, members};
 use crate::line::Line;
 use crate::message_filter::MessageFilter;
 use crate::refusal::describe_request;
 use crate::server_selector::ServerSelector;
 
-impl Members {
-    pub(super) fn parse(line: &mut Line<'_>) -> Result<Members, ParseError> {
+impl MemberList {
+    pub(super) fn parse(line: &mut Line<'_>) -> Result<MemberList, ParseError> {
         let (members, names_learners) = members(line)?;
-        Ok(Members {
+        Ok(MemberList {
             ids: members.members().collect(),
             learners: names_learners.then(|| members.learners().to_vec()),
         })
@@ -163,7 +163,7 @@ impl Belief {
     fn parse(line: &mut Line<'_>) -> Result<Belief, ParseError> {
         let _is_optional = line.accept("that");
         if line.accept_any(&["the members are", "members are"]) {
-            return Members::parse(line).map(Belief::Members);
+            return MemberList::parse(line).map(Belief::Members);
         }
         if line.accept_any(&["nobody leads", "there is no leader"]) {
             return Ok(Belief::Leader(None));
@@ -229,7 +229,7 @@ impl EventFilter {
             with_peer(ServerEvent::RejectedEntries, line)?
         } else if line.accept("refused to") {
             let start = *line;
-            let request = Request::parse(line)?.and_then(|(request, _)| request.plain_command());
+            let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
             let what = request.and_then(|command| describe_request(&command));
             let what = what.ok_or_else(|| start.expected("a request, like \"remove S3\""))?;
             plain(ServerEvent::RefusedTo(what))

@@ -13,7 +13,7 @@ use raft_sim::{Command, Server, World};
 
 /// Something that a leader is asked to do, and may refuse.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum AdminRequest {
     /// Add a voter, or make a learner a voter.
     AddVoter(ServerSelector),
     /// Add a learner, or make a voter a learner.
@@ -37,7 +37,7 @@ impl Instruction {
             line.expect("to")?;
         }
         let may_be_refused = asked.is_none() && line.accept("try to");
-        match Request::parse(line)? {
+        match AdminRequest::parse(line)? {
             Some((request, at)) => Ok(Some(Instruction::Request {
                 request,
                 at: asked.or(at),
@@ -52,43 +52,43 @@ impl Instruction {
     }
 }
 
-impl Request {
+impl AdminRequest {
     /// Also returns the server that is asked, if it is not the leader. `None` if the line does not begin with a
     /// request.
-    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(Request, Option<ServerSelector>)>, ParseError> {
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
         let request = if line.accept("add learner") {
-            Request::AddLearner(one(line)?)
+            AdminRequest::AddLearner(one(line)?)
         } else if line.accept("add voter") {
-            Request::AddVoter(one(line)?)
+            AdminRequest::AddVoter(one(line)?)
         } else if line.accept_any(&["add", "make"]) {
             let who = one(line)?;
             match line.accept_any(&["as a learner", "as learner", "a learner"]) {
-                true => Request::AddLearner(who),
+                true => AdminRequest::AddLearner(who),
                 false => {
                     let _is_usual = line.accept_any(&["as a voter", "as voter", "a voter"]);
-                    Request::AddVoter(who)
+                    AdminRequest::AddVoter(who)
                 }
             }
         } else if line.accept("remove") {
-            Request::Remove(one(line)?)
+            AdminRequest::Remove(one(line)?)
         } else if line.accept_any(&[
             "replace members by",
             "replace the members by",
             "change members to",
             "change the members to",
         ]) {
-            Request::Replace(members(line)?.0)
+            AdminRequest::Replace(members(line)?.0)
         } else if line.accept("replace") {
             let old = one(line)?;
             line.expect("by")?;
-            Request::Exchange(old, one(line)?)
+            AdminRequest::Exchange(old, one(line)?)
         } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
             if line.accept("from") {
                 from = Some(ServerSelector::parse(line)?);
             }
             line.expect("to")?;
-            Request::Transfer(ServerSelector::parse(line)?)
+            AdminRequest::Transfer(ServerSelector::parse(line)?)
         } else {
             return Ok(None);
         };
@@ -124,18 +124,18 @@ impl Request {
         let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect();
         Ok(match self {
             // Servers that are added may not exist yet.
-            Request::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
-            Request::AddLearner(who) => each(who.named(world)?, Change::AddLearner),
-            Request::Remove(who) => each(who.resolve(world)?, Change::Remove),
-            Request::Replace(next) => vec![change(Change::Replace(next.clone()))],
-            Request::Exchange(old, new) => {
+            AdminRequest::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
+            AdminRequest::AddLearner(who) => each(who.named(world)?, Change::AddLearner),
+            AdminRequest::Remove(who) => each(who.resolve(world)?, Change::Remove),
+            AdminRequest::Replace(next) => vec![change(Change::Replace(next.clone()))],
+            AdminRequest::Exchange(old, new) => {
                 let (old, new) = (old.resolve(world)?, new.named(world)?);
                 let now = configuration(world).leave_joint();
                 let next = old.into_iter().fold(now, |now, id| now.without(id));
                 let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
                 vec![change(Change::Replace(next))]
             }
-            Request::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
+            AdminRequest::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
         })
     }
 
@@ -143,11 +143,11 @@ impl Request {
     pub(crate) fn plain_command(&self) -> Option<Command> {
         let change = |change| Some(Command::ChangeMembers { change });
         match *self {
-            Request::AddVoter(ServerSelector::Server(id)) => change(Change::AddVoter(id)),
-            Request::AddLearner(ServerSelector::Server(id)) => change(Change::AddLearner(id)),
-            Request::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
-            Request::Replace(ref next) => change(Change::Replace(next.clone())),
-            Request::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),
+            AdminRequest::AddVoter(ServerSelector::Server(id)) => change(Change::AddVoter(id)),
+            AdminRequest::AddLearner(ServerSelector::Server(id)) => change(Change::AddLearner(id)),
+            AdminRequest::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
+            AdminRequest::Replace(ref next) => change(Change::Replace(next.clone())),
+            AdminRequest::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),
             _ => None,
         }
     }

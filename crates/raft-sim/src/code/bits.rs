@@ -2,7 +2,7 @@
 //!
 //! The first bit is the lowest one of the first byte, as in deflate, which uses the same writer.
 
-use super::Problem;
+use super::CodeProblem;
 
 #[derive(Default)]
 pub(super) struct BitWriter {
@@ -74,7 +74,7 @@ pub(super) struct BitReader<'a> {
     /// How many bits have been read.
     read: usize,
     /// The first problem.
-    problem: Option<Problem>,
+    problem: Option<CodeProblem>,
 }
 
 impl BitReader<'_> {
@@ -87,12 +87,12 @@ impl BitReader<'_> {
     }
 
     /// Records a problem, unless there was an earlier one.
-    pub(super) fn fail(&mut self, problem: Problem) {
+    pub(super) fn fail(&mut self, problem: CodeProblem) {
         self.problem.get_or_insert(problem);
     }
 
     /// Returns the first problem, if there was one.
-    pub(super) fn check(&self) -> Result<(), Problem> {
+    pub(super) fn check(&self) -> Result<(), CodeProblem> {
         self.problem.map_or(Ok(()), Err)
     }
 
@@ -106,7 +106,7 @@ impl BitReader<'_> {
         for offset in 0..count {
             let byte = self.bytes.get(self.read / 8).filter(|_| self.problem.is_none());
             let Some(byte) = byte else {
-                self.fail(Problem::EndsEarly);
+                self.fail(CodeProblem::EndsEarly);
                 return 0;
             };
             value |= u64::from(byte >> (self.read % 8) & 1) << offset;
@@ -120,7 +120,7 @@ impl BitReader<'_> {
         while self.bit() {
             size += 1;
             if size > u64::BITS {
-                self.fail(Problem::NumberTooLarge);
+                self.fail(CodeProblem::NumberTooLarge);
             }
         }
         // How many numbers have a shorter size: 2^size - 2^first. It wraps correctly for a size of 64 bits.
@@ -132,17 +132,17 @@ impl BitReader<'_> {
     /// Unwraps a number. `None` is recorded as a number that is too large.
     pub(super) fn or_too_large(&mut self, number: Option<u64>) -> u64 {
         if number.is_none() {
-            self.fail(Problem::NumberTooLarge);
+            self.fail(CodeProblem::NumberTooLarge);
         }
         number.filter(|_| self.problem.is_none()).unwrap_or(0)
     }
 
     /// Checks that everything has been read, except for the zeros that fill the last byte.
-    pub(super) fn end(mut self) -> Result<(), Problem> {
+    pub(super) fn end(mut self) -> Result<(), CodeProblem> {
         self.check()?;
         let left = self.bytes.len() * 8 - self.read;
         let is_padding = left < 8 && self.bits(left as u32) == 0;
-        if is_padding { Ok(()) } else { Err(Problem::GoesOn) }
+        if is_padding { Ok(()) } else { Err(CodeProblem::GoesOn) }
     }
 }
 
@@ -182,7 +182,7 @@ mod tests {
     fn a_number_above_all_numbers_is_refused() {
         let mut reader = BitReader::new(&[0xff; 99]);
         assert_eq!(reader.number(0), 0);
-        assert_eq!(reader.check(), Err(Problem::NumberTooLarge));
+        assert_eq!(reader.check(), Err(CodeProblem::NumberTooLarge));
         let mut writer = BitWriter::default();
         writer.bits(u64::MAX, 64);
         writer.bit(false);
@@ -190,7 +190,7 @@ mod tests {
         let bytes = writer.into_bytes();
         let mut reader = BitReader::new(&bytes);
         assert_eq!(reader.number(0), 0);
-        assert_eq!(reader.check(), Err(Problem::NumberTooLarge));
+        assert_eq!(reader.check(), Err(CodeProblem::NumberTooLarge));
     }
 
     #[test]
@@ -200,16 +200,16 @@ mod tests {
         assert_eq!(reader.check(), Ok(()));
         assert_eq!(reader.bits(5), 0);
         assert_eq!(reader.number(7), 0);
-        reader.fail(Problem::NotUtf8);
-        assert_eq!(reader.check(), Err(Problem::EndsEarly));
-        assert_eq!(reader.end(), Err(Problem::EndsEarly));
+        reader.fail(CodeProblem::NotUtf8);
+        assert_eq!(reader.check(), Err(CodeProblem::EndsEarly));
+        assert_eq!(reader.end(), Err(CodeProblem::EndsEarly));
     }
 
     #[test]
     fn extra_bits_are_an_error() {
-        assert_eq!(BitReader::new(&[0]).end(), Err(Problem::GoesOn));
+        assert_eq!(BitReader::new(&[0]).end(), Err(CodeProblem::GoesOn));
         let mut reader = BitReader::new(&[0b10]);
         assert!(!reader.bit());
-        assert_eq!(reader.end(), Err(Problem::GoesOn));
+        assert_eq!(reader.end(), Err(CodeProblem::GoesOn));
     }
 }

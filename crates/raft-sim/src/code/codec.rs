@@ -3,7 +3,7 @@
 use raft_core::NodeId;
 use raft_core::session::ClientId;
 
-use super::Problem;
+use super::CodeProblem;
 use super::bits::{BitReader, BitWriter};
 use super::texts::TextContext;
 use crate::MessageId;
@@ -116,7 +116,7 @@ impl Codec for usize {
     fn take(r: &mut Reader<'_>) -> usize {
         let number = u64::take(r);
         usize::try_from(number).unwrap_or_else(|_| {
-            r.bits.fail(Problem::NumberTooLarge);
+            r.bits.fail(CodeProblem::NumberTooLarge);
             0
         })
     }
@@ -136,7 +136,7 @@ impl Codec for i64 {
             false => 0i64.checked_add_unsigned(size),
         };
         number.unwrap_or_else(|| {
-            r.bits.fail(Problem::NumberTooLarge);
+            r.bits.fail(CodeProblem::NumberTooLarge);
             0
         })
     }
@@ -176,7 +176,7 @@ impl<P: Codec> Codec for Vec<P> {
     fn take(r: &mut Reader<'_>) -> Vec<P> {
         let count = r.bits.number(2);
         if count > LIST_MAX {
-            r.bits.fail(Problem::TooMany { count, max: LIST_MAX });
+            r.bits.fail(CodeProblem::TooMany { count, max: LIST_MAX });
         }
         (0..count.min(LIST_MAX)).map(|_| P::take(r)).collect()
     }

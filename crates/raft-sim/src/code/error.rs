@@ -39,7 +39,7 @@ pub enum CodeError {
         /// The section with the problem.
         place: CodeSection,
         /// What is wrong there.
-        problem: Problem,
+        problem: CodeProblem,
     },
 }
 
@@ -65,7 +65,7 @@ pub enum CodeSection {
 
 /// What is wrong with a section of a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Problem {
+pub enum CodeProblem {
     /// The code ends in the middle of the section.
     EndsEarly,
     /// The code has more bits than it should.
@@ -143,7 +143,7 @@ impl fmt::Display for CodeSection {
     }
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for CodeProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::EndsEarly => f.write_str("the code ends early"),

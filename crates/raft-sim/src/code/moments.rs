@@ -9,7 +9,7 @@ use std::iter;
 
 use raft_core::Instant;
 
-use super::Problem;
+use super::CodeProblem;
 use super::bits::number_len;
 use super::codec::{Reader, Writer, unzigzag, zigzag};
 use crate::{Command, Moment};
@@ -99,7 +99,7 @@ impl MomentFormat {
         let steps = expected_steps(last, Instant(at)).wrapping_add(extra);
         let step = last.step.checked_add(steps);
         if offset >= us_per_tick || at < last.at.0 || step.is_none() {
-            r.bits.fail(Problem::OutOfOrder);
+            r.bits.fail(CodeProblem::OutOfOrder);
         }
         Moment {
             step: step.unwrap_or(last.step),

@@ -10,11 +10,11 @@ use std::sync::Arc;
 
 use raft_core::{Change, Configuration, ElectionStyle, NodeId, ReadMode, Rule, Rules, Settings};
 
-use super::Problem;
+use super::CodeProblem;
 use super::codec::{Codec, Reader, Writer};
 use crate::client::Operation;
 use crate::command::Links;
-use crate::config::{Disk, Network};
+use crate::config::{DiskConfig, NetworkConfig};
 use crate::{Command, Config, Workload, kv};
 
 /// Implements [`Codec`] for an enum, by the tags of its variants: first those with named fields, then those with a
@@ -42,7 +42,7 @@ macro_rules! by_tag {
                     $($tag => $type::$variant { $($field: Codec::take(r)),* },)*
                     $($tuple_tag => $type::$tuple(Codec::take(r)),)*
                     tag => {
-                        r.bits.fail(Problem::Unknown { what: $what, tag });
+                        r.bits.fail(CodeProblem::Unknown { what: $what, tag });
                         // Tag zero always exists, and the reader returns zeros now.
                         Self::take(r)
                     }
@@ -77,7 +77,7 @@ macro_rules! by_field {
                     match last {
                         _ if gap == 0 => return this,
                         $($tag => this.$field = Codec::take(r),)*
-                        tag => r.bits.fail(Problem::Unknown { what: $what, tag }),
+                        tag => r.bits.fail(CodeProblem::Unknown { what: $what, tag }),
                     }
                 }
             }
@@ -168,7 +168,7 @@ by_field!(Config, "field of the configuration", usual_config(), {
     8 = former_leaders_answer,
 });
 
-by_field!(Network, "field of the network", usual_config().network, {
+by_field!(NetworkConfig, "field of the network", usual_config().network, {
     1 = latency_us_min,
     2 = latency_us_max,
     3 = loss_ppm,
@@ -176,7 +176,7 @@ by_field!(Network, "field of the network", usual_config().network, {
     5 = reordering_ppm,
 });
 
-by_field!(Disk, "field of the disk", usual_config().disk, {
+by_field!(DiskConfig, "field of the disk", usual_config().disk, {
     1 = write_us_min,
     2 = write_us_max,
 });
@@ -212,14 +212,14 @@ fn usual_config() -> Config {
     Config {
         servers: 5,
         raft: usual_settings(),
-        network: Network {
+        network: NetworkConfig {
             latency_us_min: 10_000,
             latency_us_max: 15_000,
             loss_ppm: 0,
             duplication_ppm: 0,
             reordering_ppm: 0,
         },
-        disk: Disk {
+        disk: DiskConfig {
             write_us_min: 2_000,
             write_us_max: 4_000,
         },
@@ -311,7 +311,7 @@ impl Codec for Rule {
     fn take(r: &mut Reader<'_>) -> Rule {
         let tag = r.bits.number(5);
         rule_of(tag).unwrap_or_else(|| {
-            r.bits.fail(Problem::Unknown { what: "rule", tag });
+            r.bits.fail(CodeProblem::Unknown { what: "rule", tag });
             Rule::OneVotePerTerm
         })
     }
@@ -339,7 +339,7 @@ impl Codec for Arc<Settings> {
     fn take(r: &mut Reader<'_>) -> Arc<Settings> {
         let settings = Settings::take(r);
         if let Err(error) = settings.check() {
-            r.bits.fail(Problem::Settings(error));
+            r.bits.fail(CodeProblem::Settings(error));
         }
         Arc::new(settings)
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::NodeId;
 use raft_core::session::ClientId;
 
-use super::Problem;
+use super::CodeProblem;
 use super::codec::{Codec, Reader, Writer, unzigzag, zigzag};
 use crate::client::Operation;
 use crate::{Command, kv};
@@ -116,7 +116,7 @@ impl Codec for Arc<str> {
         }
         let word = r.context.words.get(tag as usize).filter(|_| tag <= known);
         word.cloned().unwrap_or_else(|| {
-            r.bits.fail(Problem::Unknown { what: "text", tag });
+            r.bits.fail(CodeProblem::Unknown { what: "text", tag });
             "".into()
         })
     }
@@ -132,11 +132,11 @@ fn take_word(r: &mut Reader<'_>) -> Arc<str> {
         }
     }
     let word = String::from_utf8(bytes).unwrap_or_else(|_| {
-        r.bits.fail(Problem::NotUtf8);
+        r.bits.fail(CodeProblem::NotUtf8);
         String::new()
     });
     if as_number(&word).is_some() {
-        r.bits.fail(Problem::NumberAsText);
+        r.bits.fail(CodeProblem::NumberAsText);
     }
     word.into()
 }

@@ -60,9 +60,9 @@ impl Operation {
 /// What the latest answers say, latest first: at most two values that the key had, and one that it did not have. Two
 /// different values are enough: at least one of them contradicts any other answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Answers(Vec<(CallId, Constraint)>);
+pub(super) struct AnswerConstraints(Vec<(CallId, Constraint)>);
 
-impl Answers {
+impl AnswerConstraints {
     pub(super) fn note(&mut self, call: CallId, constraint: Constraint) {
         self.0.retain(|(_, earlier)| *earlier != constraint);
         self.0.insert(0, (call, constraint));

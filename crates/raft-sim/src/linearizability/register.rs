@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::answers::{Answers, Constraint, Value};
+use super::answers::{AnswerConstraints, Constraint, Value};
 use super::explanation::{CallState, Explanation, remove_covered};
-use super::search::{Search, TooManyExplanations};
+use super::search::{ExplanationSearch, TooManyExplanations};
 use super::{Against, CallId, Linearizability};
 use crate::client::Operation;
 use crate::kv::{Answer, Write};
@@ -28,7 +28,7 @@ pub(super) struct Register {
     /// All explanations, sorted. Empty while the key is not being checked.
     pub(super) explanations: Vec<Explanation>,
     /// What the answers so far say about the value.
-    pub(super) answers: Answers,
+    pub(super) answers: AnswerConstraints,
     /// Whether no other call was open when the latest one started.
     pub(super) alone: bool,
 }
@@ -39,7 +39,7 @@ pub(super) struct OpenCall {
     pub(super) id: CallId,
     pub(super) operation: Operation,
     /// What the answers before its start say about the value.
-    pub(super) answers: Answers,
+    pub(super) answers: AnswerConstraints,
     /// The latest compare-and-set that has returned since, and that replaced the value which this one expects.
     pub(super) rival: Option<CallId>,
     /// The latest call that has returned since, and that saw the value which this one writes.
@@ -52,7 +52,7 @@ impl Register {
             key,
             open: Vec::new(),
             explanations: vec![Explanation::of(None)],
-            answers: Answers::default(),
+            answers: AnswerConstraints::default(),
             alone: false,
         }
     }
@@ -98,7 +98,7 @@ impl Register {
 
     /// All explanations in which the call returns this answer.
     fn explain(&self, pos: usize, answer: &Answer) -> Result<Vec<Explanation>, TooManyExplanations> {
-        let mut search = Search {
+        let mut search = ExplanationSearch {
             open: &self.open,
             pos,
             steps: 0,

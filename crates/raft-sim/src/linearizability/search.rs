@@ -16,7 +16,7 @@ const VALUES_PER_STEP: usize = 16;
 pub(super) struct TooManyExplanations;
 
 /// Searches for all explanations in which a call returns a given answer.
-pub(super) struct Search<'a> {
+pub(super) struct ExplanationSearch<'a> {
     pub(super) open: &'a [OpenCall],
     /// The position of the call that returns.
     pub(super) pos: usize,
@@ -26,7 +26,7 @@ pub(super) struct Search<'a> {
     pub(super) found: Vec<Explanation>,
 }
 
-impl Search<'_> {
+impl ExplanationSearch<'_> {
     /// Finds the shortest extensions of an explanation in which the call returns this answer.
     pub(super) fn extend(&mut self, from: &Explanation, answer: &Answer) -> Result<(), TooManyExplanations> {
         let pos = self.pos;

@@ -11,13 +11,13 @@ use crate::kv::Write;
 
 /// Runs a script and collects the violations. Calls are named by their client and their number.
 #[derive(Default)]
-struct Script {
+struct CallScript {
     checker: Linearizability,
     serials: [u64; 20],
     wrong: Vec<String>,
 }
 
-impl Script {
+impl CallScript {
     fn run(&mut self, lines: &[&str]) {
         for line in lines {
             self.run_line(line);
@@ -69,7 +69,7 @@ fn text(violation: NotLinearizable) -> String {
 }
 
 fn check(lines: &[&str], expected: &[&str]) {
-    let mut script = Script::default();
+    let mut script = CallScript::default();
     script.run(lines);
     assert_eq!(script.wrong, expected);
 }
@@ -238,7 +238,7 @@ fn an_answer_that_does_not_belong_to_the_call() {
 
 #[test]
 fn checking_resumes_after_a_violation() {
-    let mut script = Script::default();
+    let mut script = CallScript::default();
     let lines = [
         "1 put x 1",
         "1 done",
@@ -261,7 +261,7 @@ fn checking_resumes_after_a_violation() {
 
 #[test]
 fn sixteen_open_writes_need_few_explanations() {
-    let mut script = Script::default();
+    let mut script = CallScript::default();
     (1..=16).for_each(|client| script.run_line(&format!("{client} put x {client}")));
     for client in 1..=16 {
         script.run_line(&format!("{client} done"));
@@ -272,7 +272,7 @@ fn sixteen_open_writes_need_few_explanations() {
 
 #[test]
 fn a_key_with_too_many_explanations_is_not_checked() {
-    let mut script = Script::default();
+    let mut script = CallScript::default();
     script.run(&["1 put x a", "1 done", "1 put x c"]);
     (2..=9).for_each(|client| script.run_line(&format!("{client} cas x a b")));
     (10..=16).for_each(|client| script.run_line(&format!("{client} cas x b a")));
@@ -289,7 +289,7 @@ fn a_key_with_too_many_explanations_is_not_checked() {
 
 #[test]
 fn a_read_that_stays_open_is_not_checked() {
-    let mut script = Script::default();
+    let mut script = CallScript::default();
     script.run_line("1 read x");
     for value in 0..2 * Linearizability::VALUES_MAX {
         script.run_line(&format!("2 put x {value}"));

@@ -6,7 +6,7 @@ use raft_core::session::Outcome;
 use raft_core::{Effect, Effects, Entry, Index, Message, MissingRules, Payload, Reason, Seq, Snapshot, Term, Write};
 
 use super::nodes::leadership;
-use super::{Cause, World};
+use super::{InputCause, World};
 use crate::event_queue::Scheduled;
 use crate::{EventId, EventKind, Observer, Properties, RetryReason, kv};
 
@@ -18,7 +18,7 @@ impl World {
         effects: &mut Effects<kv::Command>,
         missing: &MissingRules<kv::Command>,
         led_before: Option<(Term, Index)>,
-        cause: Cause,
+        cause: InputCause,
         observer: &mut dyn Observer,
     ) {
         let id = Some(self.servers[pos].id());
@@ -172,7 +172,7 @@ impl World {
             .running
             .as_mut()
             .expect("only a running node restores");
-        running.state = kv::State::restore(&snapshot.data);
+        running.state = kv::Store::restore(&snapshot.data);
         let last = snapshot.last;
         // A snapshot does not say whether these writes were applied. In an old link their clients time out and ask again.
         if !self.config.former_leaders_answer {

@@ -2,7 +2,7 @@
 
 use raft_core::{Index, Input, Instant, MissingRules, Node, Role, Term};
 
-use super::{Cause, World};
+use super::{InputCause, World};
 use crate::{EventId, EventKind, Observer, Properties, Server, kv};
 
 impl World {
@@ -31,7 +31,7 @@ impl World {
         &mut self,
         pos: usize,
         input: Option<Input<kv::Command>>,
-        cause: impl Into<Cause>,
+        cause: impl Into<InputCause>,
         observer: &mut dyn Observer,
     ) {
         let cause = cause.into();

@@ -3,7 +3,7 @@
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Input, Node, ReadId, Refusal, Term};
 
-use super::{Cause, World};
+use super::{InputCause, World};
 use crate::client::{Operation, Reply, Request, RetryReason};
 use crate::server::{WaitingRead, WaitingWrite};
 use crate::{EventId, EventKind, Observer, Packet, kv};
@@ -37,7 +37,7 @@ impl World {
                 Input::Read { id, mode }
             }
         };
-        let cause = Cause {
+        let cause = InputCause {
             event: delivered,
             request: Some((client, serial)),
         };

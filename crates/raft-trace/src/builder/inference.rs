@@ -10,7 +10,7 @@ use super::Builder;
 use super::logs::UNKNOWN_MAX;
 use crate::history::{Change, EntryId, Message, MessageId, MessageKind, Role, ServerId};
 use crate::order::Order;
-use crate::statement::{Fact, ReportedMessage, ReportedState, Statements};
+use crate::statement::{Claim, ReportedMessage, ReportedState, Statements};
 
 /// How many unanswered requests are remembered per server.
 const PENDING_MAX: usize = 256;
@@ -51,16 +51,16 @@ impl Inference {
         let facts = || order.iter().flat_map(|&(record, _)| from.facts_of(record as usize));
         let messages = || {
             facts().filter_map(|fact| match *fact {
-                Fact::Sent(id) | Fact::Received(id) => Some(&from.messages[id as usize].message),
+                Claim::Sent(id) | Claim::Received(id) => Some(&from.messages[id as usize].message),
                 _ => None,
             })
         };
         let is_reply = |id: u32| from.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
         Inference {
-            has_replies: facts().any(|fact| matches!(*fact, Fact::Sent(id) if is_reply(id))),
-            has_commits: facts().any(|fact| matches!(fact, Fact::Commit(_))),
-            has_lengths: facts().any(|fact| matches!(fact, Fact::LastIndex(_))),
-            has_replication: facts().any(|fact| matches!(fact, Fact::Received(_)))
+            has_replies: facts().any(|fact| matches!(*fact, Claim::Sent(id) if is_reply(id))),
+            has_commits: facts().any(|fact| matches!(fact, Claim::Commit(_))),
+            has_lengths: facts().any(|fact| matches!(fact, Claim::LastIndex(_))),
+            has_replication: facts().any(|fact| matches!(fact, Claim::Received(_)))
                 && messages().any(|it| it.kind == MessageKind::AppendEntries && it.index.is_some())
                 && messages().any(|it| it.kind == MessageKind::AppendEntriesReply && it.accepts.is_some()),
             followers: vec![Follower::default(); servers],

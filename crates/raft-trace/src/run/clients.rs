@@ -12,12 +12,12 @@ use super::server::{Reply, name};
 /// Each request has a client of its own, which never tries again. Ids count from 1.
 #[derive(Default)]
 pub(super) struct Clients {
-    requests: Vec<Request>,
+    requests: Vec<ClientRequest>,
     /// The history: each request's index when it is made (`false`) and when it is answered (`true`).
     order: Vec<(usize, bool)>,
 }
 
-struct Request {
+struct ClientRequest {
     is_write: bool,
     server: usize,
     at_us: u64,
@@ -38,7 +38,7 @@ impl Clients {
     /// Returns the id.
     pub(super) fn request(&mut self, at_us: u64, server: usize, is_write: bool) -> u64 {
         self.order.push((self.requests.len(), false));
-        self.requests.push(Request {
+        self.requests.push(ClientRequest {
             is_write,
             server,
             at_us,

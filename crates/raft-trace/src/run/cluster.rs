@@ -13,23 +13,23 @@ pub(super) const USE_VIRTUAL_TIME: &str =
 
 pub(super) type Make<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 
-pub(super) struct Cluster<'a> {
+pub(super) struct RunningCluster<'a> {
     make: Make<'a>,
     servers: Vec<Option<Box<dyn Server>>>,
     /// Records every call while it is `Some`.
-    pub(super) calls: Option<Vec<Call>>,
+    pub(super) calls: Option<Vec<ServerCall>>,
 }
 
-pub(super) struct Call {
+pub(super) struct ServerCall {
     pub(super) server: usize,
     pub(super) at_us: u64,
     pub(super) input: Input,
     pub(super) answer: Answer,
 }
 
-impl<'a> Cluster<'a> {
-    pub(super) fn new(make: Make<'a>) -> Cluster<'a> {
-        Cluster {
+impl<'a> RunningCluster<'a> {
+    pub(super) fn new(make: Make<'a>) -> RunningCluster<'a> {
+        RunningCluster {
             make,
             servers: Vec::new(),
             calls: None,
@@ -54,7 +54,7 @@ impl<'a> Cluster<'a> {
             )));
         }
         if let Some(calls) = &mut self.calls {
-            calls.push(Call {
+            calls.push(ServerCall {
                 server,
                 at_us: now_us,
                 input: input.clone(),

@@ -25,7 +25,7 @@ pub enum Finding {
     Flood,
 }
 
-pub(super) struct Verdict {
+pub(super) struct Judgement {
     pub(super) finding: Finding,
     pub(super) at_us: u64,
     pub(super) text: String,
@@ -58,7 +58,7 @@ fn needless_truncation(history: &History) -> Option<String> {
 }
 
 /// A broken guarantee comes first: everything else can be its consequence.
-pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
+pub(super) fn judge(played: &Played) -> Result<Option<Judgement>, Error> {
     let trace = read(&played.trace);
     if let Some(history) = trace.runs.first().map(|run| &run.history)
         && let Some(first) = check(history).first()
@@ -66,7 +66,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
         let text = report(&trace).text;
         // Without the lines that count events and violations.
         let lines: Vec<&str> = text.lines().skip(1).collect();
-        return Ok(Some(Verdict {
+        return Ok(Some(Judgement {
             finding: Finding::Broken(first.guarantee),
             at_us: history.events()[first.event as usize].at_us,
             text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
@@ -80,7 +80,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
             wrong.headline,
             timed(&wrong.facts)
         );
-        return Ok(Some(Verdict {
+        return Ok(Some(Judgement {
             finding: Finding::NotLinearizable,
             at_us: wrong.at_us,
             text,
@@ -113,7 +113,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
             (finding, 0, text)
         }
     };
-    Ok(Some(Verdict {
+    Ok(Some(Judgement {
         finding,
         at_us: played.end_us,
         text,
@@ -121,7 +121,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Verdict>, Error> {
     }))
 }
 
-impl Verdict {
+impl Judgement {
     /// The trace of the run, with this verdict in it.
     pub(super) fn trace(&self, played: &Played) -> String {
         let note = |server| {

@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use super::cluster::{Call, Cluster, Make, USE_VIRTUAL_TIME, error};
+use super::cluster::{Make, RunningCluster, ServerCall, USE_VIRTUAL_TIME, error};
 use super::protocol::difference;
-use super::script::Script;
+use super::script::FaultScript;
 use super::server::{Answer, Error, Failure, Input, name};
 use super::world::{Halt, play};
 use crate::Role;
@@ -17,7 +17,7 @@ const ALARMS_MAX: usize = 20_000;
 const SLEEP: Duration = Duration::from_millis(300);
 
 /// The median of the times after which a server that hears nothing starts an election.
-pub(super) fn timeout_us(cluster: &mut Cluster<'_>) -> Result<u64, Error> {
+pub(super) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     let mut times = Vec::new();
     for seed in 1..=5 {
         match first_election_us(cluster, seed)? {
@@ -35,7 +35,7 @@ pub(super) fn timeout_us(cluster: &mut Cluster<'_>) -> Result<u64, Error> {
 }
 
 /// The inner error says why there is no election.
-fn first_election_us(cluster: &mut Cluster<'_>, seed: u64) -> Result<Result<u64, String>, Error> {
+fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Result<u64, String>, Error> {
     let (mut now_us, mut wake_us) = (0, call(cluster, 0, &start(seed))?.wake_us);
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
@@ -71,7 +71,7 @@ fn start(seed: u64) -> Input {
     }
 }
 
-fn call(cluster: &mut Cluster<'_>, now_us: u64, input: &Input) -> Result<Answer, Error> {
+fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<Answer, Error> {
     cluster.call(0, now_us, input).map_err(|failure| match failure {
         Failure::Stopped(words) => error(0, now_us, input, &format!("stopped: {words}")),
         Failure::Unusable(problem) => error(0, now_us, input, &problem),
@@ -79,8 +79,12 @@ fn call(cluster: &mut Cluster<'_>, now_us: u64, input: &Input) -> Result<Answer,
 }
 
 /// Plays a script on servers that have run before, and on new ones. Their answers must be the same.
-pub(super) fn check_determinism(script: &Script, used: &mut Cluster<'_>, make: Make<'_>) -> Result<(), Error> {
-    let calls = |cluster: &mut Cluster<'_>| {
+pub(super) fn check_determinism(
+    script: &FaultScript,
+    used: &mut RunningCluster<'_>,
+    make: Make<'_>,
+) -> Result<(), Error> {
+    let calls = |cluster: &mut RunningCluster<'_>| {
         cluster.calls = Some(Vec::new());
         let (played, calls) = (play(script, cluster), cluster.calls.take());
         match played.halt {
@@ -88,8 +92,8 @@ pub(super) fn check_determinism(script: &Script, used: &mut Cluster<'_>, make: M
             _ => Ok(calls.unwrap_or_default()),
         }
     };
-    let (first, second) = (calls(used)?, calls(&mut Cluster::new(make))?);
-    let differs = |(a, b): (&Call, &Call)| {
+    let (first, second) = (calls(used)?, calls(&mut RunningCluster::new(make))?);
+    let differs = |(a, b): (&ServerCall, &ServerCall)| {
         let (field, [once, then]) = (a.answer != b.answer).then(|| difference([&a.answer, &b.answer]))??;
         let problem = format!(
             "is not deterministic: after the same inputs, its `{field}` differs.\n  once: {once}\n  then: {then}\n  The usual \
@@ -110,7 +114,7 @@ pub(super) fn in_seed(seed: u64, error: &Error) -> Error {
 
 /// Sleeps while virtual time is frozen, and reports if the server notices. This takes seconds, so it only runs to
 /// explain a problem that has already appeared.
-fn real_clock(cluster: &mut Cluster<'_>) -> Option<Error> {
+fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
     let mut follows_sleep = true;
     for _ in 0..2 {
         let began = Instant::now();

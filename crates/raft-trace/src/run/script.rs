@@ -1,12 +1,12 @@
 //! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the trace.
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Script {
+pub(super) struct FaultScript {
     pub(super) seed: u64,
     pub(super) servers: usize,
     /// A typical election timeout: the measure of all other times.
     pub(super) timeout_us: u64,
-    pub(super) network: Network,
+    pub(super) network: NetworkFaults,
     /// How long a write takes.
     pub(super) disk_us: u64,
     /// In the order of their times.
@@ -18,7 +18,7 @@ pub(super) struct Script {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Network {
+pub(super) struct NetworkFaults {
     pub(super) latency_us: u64,
     /// The most extra delay per message, which reorders messages.
     pub(super) jitter_us: u64,
@@ -31,8 +31,8 @@ pub(super) struct Network {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct ScriptStep {
     pub(super) at_us: u64,
-    pub(super) target: Target,
-    pub(super) action: Action,
+    pub(super) target: StepTarget,
+    pub(super) action: StepAction,
 }
 
 /// A set of servers, one bit for each.
@@ -40,7 +40,7 @@ pub(super) type Group = u64;
 
 /// The servers that a step affects. A role survives shrinking better than a name does.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Target {
+pub(super) enum StepTarget {
     Servers(Group),
     /// Every server that claims to lead, or these servers if none does.
     Leaders(Group),
@@ -61,7 +61,7 @@ pub(super) enum Trigger {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Action {
+pub(super) enum StepAction {
     Write,
     Read,
     Crash {

@@ -5,10 +5,10 @@ use std::ops::Range;
 use std::sync::{Mutex, PoisonError};
 use std::thread;
 
-use super::cluster::Cluster;
+use super::cluster::RunningCluster;
 use super::judge::{Finding, judge, timed};
 use super::probe::{self, in_seed};
-use super::script::Script;
+use super::script::FaultScript;
 use super::server::{Error, Server};
 use super::shrink::{Case, shrink};
 use super::swarm::{Fault, Swarm};
@@ -125,7 +125,7 @@ pub fn search(
             "An election timeout takes from a millisecond to ten minutes.".to_string(),
         ));
     }
-    let mut cluster = Cluster::new(make);
+    let mut cluster = RunningCluster::new(make);
     let timeout_us = options.timeout_us.map_or_else(|| probe::timeout_us(&mut cluster), Ok)?;
     let swarm = Swarm {
         servers: options.servers,
@@ -141,8 +141,9 @@ pub fn search(
     thread::scope(|scope| {
         for _ in 1..options.jobs {
             // If the system has no more threads, the others play these seeds.
-            let _ =
-                thread::Builder::new().spawn_scoped(scope, || work(&swarm, &mut Cluster::new(make), &shared, progress));
+            let _ = thread::Builder::new().spawn_scoped(scope, || {
+                work(&swarm, &mut RunningCluster::new(make), &shared, progress);
+            });
         }
         work(&swarm, &mut cluster, &shared, progress);
     });
@@ -151,7 +152,7 @@ pub fn search(
         return Ok(Outcome::Passed(totals));
     };
     let (seed, steps) = (case.script.seed, case.script.steps.len());
-    if play(&case.script, &mut Cluster::new(make)).trace != case.played.trace {
+    if play(&case.script, &mut RunningCluster::new(make)).trace != case.played.trace {
         probe::check_determinism(&case.script, &mut cluster, make)?;
         return Err(Error(format!(
             "Seed {seed}: the servers are not deterministic. This happened once, but not again with new servers; does `start` \
@@ -178,7 +179,7 @@ pub fn search(
 
 fn work(
     swarm: &Swarm<'_>,
-    cluster: &mut Cluster<'_>,
+    cluster: &mut RunningCluster<'_>,
     shared: &Mutex<SharedState>,
     progress: &(dyn Fn(Progress) + Sync),
 ) {
@@ -209,7 +210,7 @@ fn work(
 }
 
 /// The size of the cluster, and the faults that last for the whole script.
-fn describe_conditions(script: &Script) -> String {
+fn describe_conditions(script: &FaultScript) -> String {
     let network = script.network;
     let share = |percent: u64, fate: &str| (percent, format!("{percent} % of the messages {fate}"));
     let disk_ms = script.disk_us.div_ceil(1_000);

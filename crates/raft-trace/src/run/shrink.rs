@@ -2,9 +2,9 @@
 
 use std::time::{Duration, Instant};
 
-use super::cluster::Cluster;
-use super::judge::{Finding, Verdict, judge};
-use super::script::Script;
+use super::cluster::RunningCluster;
+use super::judge::{Finding, Judgement, judge};
+use super::script::FaultScript;
 use super::world::{Played, play};
 
 const PLAYS_MAX: u32 = 600;
@@ -13,14 +13,14 @@ const TIME_MAX: Duration = Duration::from_secs(30);
 
 /// A script with a finding.
 pub(super) struct Case {
-    pub(super) script: Script,
+    pub(super) script: FaultScript,
     pub(super) played: Played,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: Judgement,
 }
 
 struct Shrinker<'a, 'b> {
     best: Case,
-    cluster: &'a mut Cluster<'b>,
+    cluster: &'a mut RunningCluster<'b>,
     plays: u32,
     deadline: Instant,
     /// Receives the number of steps that are left.
@@ -28,7 +28,7 @@ struct Shrinker<'a, 'b> {
 }
 
 /// `servers` is the smallest cluster size to try.
-pub(super) fn shrink(case: Case, servers: usize, cluster: &mut Cluster<'_>, progress: &dyn Fn(usize)) -> Case {
+pub(super) fn shrink(case: Case, servers: usize, cluster: &mut RunningCluster<'_>, progress: &dyn Fn(usize)) -> Case {
     let mut shrinker = Shrinker {
         best: case,
         cluster,
@@ -44,7 +44,7 @@ pub(super) fn shrink(case: Case, servers: usize, cluster: &mut Cluster<'_>, prog
 impl Shrinker<'_, '_> {
     /// Returns whether anything is simpler now.
     fn simplify(&mut self) -> bool {
-        let changes: [fn(&mut Script); 6] = [
+        let changes: [fn(&mut FaultScript); 6] = [
             |script| script.network.loss_percent = 0,
             |script| script.network.repeat_percent = 0,
             |script| script.network.late_percent = 0,
@@ -77,7 +77,7 @@ impl Shrinker<'_, '_> {
         self.best.script.steps.len() < before
     }
 
-    fn attempt(&mut self, change: impl FnOnce(&mut Script)) -> bool {
+    fn attempt(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
         let mut script = self.best.script.clone();
         change(&mut script);
         if script == self.best.script || self.plays >= PLAYS_MAX || Instant::now() > self.deadline {
@@ -98,7 +98,7 @@ impl Shrinker<'_, '_> {
     fn cut_end(&mut self) {
         let Case { script, verdict, .. } = &self.best;
         if verdict.at_us < script.end_us && !matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress) {
-            let mut script = Script {
+            let mut script = FaultScript {
                 end_us: verdict.at_us + 1,
                 heals: false,
                 ..script.clone()
@@ -110,7 +110,7 @@ impl Shrinker<'_, '_> {
     }
 
     /// Plays a script, and keeps it if it has the same finding.
-    fn adopt(&mut self, script: Script) -> bool {
+    fn adopt(&mut self, script: FaultScript) -> bool {
         self.plays += 1;
         let played = play(&script, self.cluster);
         match judge(&played) {

@@ -5,7 +5,7 @@
 
 use raft_core::Random;
 
-use super::script::{Action, Group, Network, Script, ScriptStep, Target, Trigger};
+use super::script::{FaultScript, Group, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,37 +60,45 @@ pub(super) struct Swarm<'a> {
     pub(super) without: &'a [Fault],
 }
 
-type Draw = fn(&mut Sampler) -> (Target, Action);
+type Draw = fn(&mut Sampler) -> (StepTarget, StepAction);
 
 /// The kinds of steps.
 const KINDS: &[(Fault, Draw)] = &[
-    (Fault::Crashes, |rng| (Target::Servers(rng.one()), rng.crash())),
-    (Fault::Crashes, |rng| (Target::Leaders(0), rng.crash())),
-    (Fault::Crashes, |rng| (Target::Servers(rng.some()), rng.restart())),
-    (Fault::Crashes, |rng| (Target::Servers(Group::MAX), rng.restart())),
-    (Fault::Crashes, |rng| (Target::Next(Trigger::Voted), rng.restart())),
-    (Fault::Crashes, |rng| (Target::Next(Trigger::Appended), rng.restart())),
-    (Fault::Crashes, |rng| (Target::Next(Trigger::Committed), rng.crash())),
+    (Fault::Crashes, |rng| (StepTarget::Servers(rng.one()), rng.crash())),
+    (Fault::Crashes, |rng| (StepTarget::Leaders(0), rng.crash())),
+    (Fault::Crashes, |rng| (StepTarget::Servers(rng.some()), rng.restart())),
+    (Fault::Crashes, |rng| (StepTarget::Servers(Group::MAX), rng.restart())),
+    (Fault::Crashes, |rng| (StepTarget::Next(Trigger::Voted), rng.restart())),
+    (Fault::Crashes, |rng| {
+        (StepTarget::Next(Trigger::Appended), rng.restart())
+    }),
+    (Fault::Crashes, |rng| {
+        (StepTarget::Next(Trigger::Committed), rng.crash())
+    }),
     // Servers that resume together time out together, and compete for the same term.
-    (Fault::Pauses, |rng| (Target::Servers(rng.some()), rng.pause())),
-    (Fault::Pauses, |rng| (Target::Leaders(0), rng.pause())),
-    (Fault::SlowDisks, |rng| (Target::Servers(rng.one()), rng.slow_disk())),
-    (Fault::Partitions, |rng| (Target::Servers(rng.some()), Action::Isolate)),
-    (Fault::Partitions, |_| (Target::Leaders(0), Action::Isolate)),
+    (Fault::Pauses, |rng| (StepTarget::Servers(rng.some()), rng.pause())),
+    (Fault::Pauses, |rng| (StepTarget::Leaders(0), rng.pause())),
+    (Fault::SlowDisks, |rng| {
+        (StepTarget::Servers(rng.one()), rng.slow_disk())
+    }),
     (Fault::Partitions, |rng| {
-        (Target::Servers(rng.one()), Action::Cut(rng.some()))
+        (StepTarget::Servers(rng.some()), StepAction::Isolate)
     }),
-    (Fault::Partitions, |_| (Target::Servers(0), Action::Heal)),
+    (Fault::Partitions, |_| (StepTarget::Leaders(0), StepAction::Isolate)),
+    (Fault::Partitions, |rng| {
+        (StepTarget::Servers(rng.one()), StepAction::Cut(rng.some()))
+    }),
+    (Fault::Partitions, |_| (StepTarget::Servers(0), StepAction::Heal)),
     (Fault::Partitions, |_| {
-        (Target::Next(Trigger::Elected), Action::IsolateWithWrite)
+        (StepTarget::Next(Trigger::Elected), StepAction::IsolateWithWrite)
     }),
     (Fault::Partitions, |_| {
-        (Target::Next(Trigger::Committed), Action::Isolate)
+        (StepTarget::Next(Trigger::Committed), StepAction::Isolate)
     }),
 ];
 
 impl Swarm<'_> {
-    pub(super) fn draw(&self, seed: u64) -> Script {
+    pub(super) fn draw(&self, seed: u64) -> FaultScript {
         let mut rng = Sampler {
             random: Random::new(seed),
             servers: 0,
@@ -106,14 +114,14 @@ impl Swarm<'_> {
         steps.extend(requests(&mut rng, request_percent, end_us));
         steps.sort_by_key(|step| step.at_us);
         let mut some = |fault, values: [u64; 4]| rng.pick(values) * u64::from(self.has(fault));
-        let network = Network {
+        let network = NetworkFaults {
             latency_us: self.timeout_us / 50 + 1,
             jitter_us: self.timeout_us * some(Fault::Reordering, [1, 3, 10, 25]) / 100,
             loss_percent: some(Fault::Loss, [0, 0, 5, 20]),
             repeat_percent: some(Fault::Repeats, [0, 0, 5, 20]),
             late_percent: some(Fault::Reordering, [0, 0, 5, 25]),
         };
-        Script {
+        FaultScript {
             seed,
             servers: rng.servers,
             timeout_us: self.timeout_us,
@@ -156,14 +164,14 @@ fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
     let times = rng.times(250, end_us);
     let step = |at_us| {
         let (trigger, action) = rng.pick([
-            (Trigger::Elected, Action::IsolateWithWrite),
-            (Trigger::Elected, Action::IsolateWithWrite),
-            (Trigger::Committed, Action::Isolate),
-            (Trigger::Committed, Action::IsolateWithWrite),
+            (Trigger::Elected, StepAction::IsolateWithWrite),
+            (Trigger::Elected, StepAction::IsolateWithWrite),
+            (Trigger::Committed, StepAction::Isolate),
+            (Trigger::Committed, StepAction::IsolateWithWrite),
         ]);
         ScriptStep {
             at_us,
-            target: Target::Next(trigger),
+            target: StepTarget::Next(trigger),
             action,
         }
     };
@@ -173,12 +181,15 @@ fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
 fn requests(rng: &mut Sampler, pause_percent: u64, end_us: u64) -> Vec<ScriptStep> {
     let times = rng.times(pause_percent, end_us);
     let step = |at_us| {
-        let (any, action) = (rng.one(), rng.pick([Action::Write, Action::Write, Action::Read]));
+        let (any, action) = (
+            rng.one(),
+            rng.pick([StepAction::Write, StepAction::Write, StepAction::Read]),
+        );
         let target = rng.pick([
-            Target::Leaders(any),
-            Target::Leaders(any),
-            Target::Leaders(any),
-            Target::Servers(any),
+            StepTarget::Leaders(any),
+            StepTarget::Leaders(any),
+            StepTarget::Leaders(any),
+            StepTarget::Servers(any),
         ]);
         ScriptStep { at_us, target, action }
     };
@@ -215,26 +226,26 @@ impl Sampler {
         self.random.between(1, (1 << self.servers) - 1)
     }
 
-    fn crash(&mut self) -> Action {
-        Action::Crash {
+    fn crash(&mut self) -> StepAction {
+        StepAction::Crash {
             down_us: self.up_to(400),
         }
     }
 
     /// The server is back before the messages that are on their way to it.
-    fn restart(&mut self) -> Action {
-        Action::Crash {
+    fn restart(&mut self) -> StepAction {
+        StepAction::Crash {
             down_us: self.up_to(2) / 4,
         }
     }
 
-    fn slow_disk(&mut self) -> Action {
+    fn slow_disk(&mut self) -> StepAction {
         let write_us = self.up_to(50);
-        Action::SlowDisk { write_us }
+        StepAction::SlowDisk { write_us }
     }
 
-    fn pause(&mut self) -> Action {
-        Action::Pause {
+    fn pause(&mut self) -> StepAction {
+        StepAction::Pause {
             us: self.timeout_us + self.up_to(150),
         }
     }

@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 use raft_core::Random;
 
 use super::clients::Clients;
-use super::cluster::Cluster;
+use super::cluster::RunningCluster;
 use super::recorder::Recorder;
 use super::recovery::{Recovery, RecoveryStep, Stuck};
-use super::script::{Action, Group, Network, Script, Trigger};
+use super::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
 use super::server::Error;
-use hosts::Host;
+use hosts::ServerHost;
 use network::Packet;
 
 /// The result of playing a script.
@@ -46,10 +46,10 @@ pub(super) enum Halt {
     Unusable(Error),
 }
 
-enum Event {
+enum ScheduledEvent {
     ScriptStep(usize),
     /// The action of a step that waited for this server.
-    TriggeredFault(usize, Action),
+    TriggeredFault(usize, StepAction),
     Arrive(Packet),
     /// The server's alarm is due, or its pause is over.
     Wake(usize),
@@ -60,34 +60,34 @@ enum Event {
     CheckRecovery,
 }
 
-struct World<'a, 'b> {
-    script: &'a Script,
-    cluster: &'a mut Cluster<'b>,
+struct VirtualWorld<'a, 'b> {
+    script: &'a FaultScript,
+    cluster: &'a mut RunningCluster<'b>,
     now_us: u64,
     /// By time, and then in the order in which they were scheduled.
-    queue: BTreeMap<(u64, u64), Event>,
+    queue: BTreeMap<(u64, u64), ScheduledEvent>,
     scheduled: u64,
-    hosts: Vec<Host>,
-    network: Network,
+    hosts: Vec<ServerHost>,
+    network: NetworkFaults,
     /// For each server, those that its messages do not reach.
     cut: Vec<Group>,
     in_flight: u64,
     /// The steps that wait for a server to do something, oldest first.
-    waiting: Vec<(Trigger, Action)>,
+    waiting: Vec<(Trigger, StepAction)>,
     recorder: Recorder,
     clients: Clients,
     story: Vec<(u64, String)>,
     counts: Counts,
 }
 
-pub(super) fn play(script: &Script, cluster: &mut Cluster<'_>) -> Played {
-    let mut world = World {
+pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Played {
+    let mut world = VirtualWorld {
         script,
         cluster,
         now_us: 0,
         queue: BTreeMap::new(),
         scheduled: 0,
-        hosts: (0..script.servers).map(|_| Host::new(script)).collect(),
+        hosts: (0..script.servers).map(|_| ServerHost::new(script)).collect(),
         network: script.network,
         cut: vec![0; script.servers],
         in_flight: 0,
@@ -108,32 +108,36 @@ pub(super) fn play(script: &Script, cluster: &mut Cluster<'_>) -> Played {
     }
 }
 
-impl World<'_, '_> {
+impl VirtualWorld<'_, '_> {
     fn run(&mut self) -> Result<(), Halt> {
         for server in 0..self.script.servers {
-            self.schedule(0, Event::Start(server, 0));
+            self.schedule(0, ScheduledEvent::Start(server, 0));
         }
         for (index, step) in self.script.steps.iter().enumerate() {
-            self.schedule(step.at_us, Event::ScriptStep(index));
+            self.schedule(step.at_us, ScheduledEvent::ScriptStep(index));
         }
-        self.schedule(self.script.end_us, Event::Heal);
+        self.schedule(self.script.end_us, ScheduledEvent::Heal);
         let mut recovery = Recovery::new(self.script.end_us);
         while let Some(((at_us, _), event)) = self.queue.pop_first() {
             self.now_us = at_us;
             match event {
-                Event::ScriptStep(index) => self.step(self.script.steps[index])?,
-                Event::TriggeredFault(server, action) => self.act(1 << server, action)?,
-                Event::Arrive(packet) => self.arrive(packet)?,
-                Event::Wake(server) => self.work(server)?,
-                Event::Saved(server, crashes) if crashes == self.hosts[server].crashes => self.saved(server)?,
-                Event::Start(server, crashes) if crashes == self.hosts[server].crashes => self.start(server)?,
-                Event::Saved(..) | Event::Start(..) => (),
-                Event::Heal if !self.script.heals => break,
-                Event::Heal => {
-                    self.heal()?;
-                    self.schedule(self.script.timeout_us, Event::CheckRecovery);
+                ScheduledEvent::ScriptStep(index) => self.step(self.script.steps[index])?,
+                ScheduledEvent::TriggeredFault(server, action) => self.act(1 << server, action)?,
+                ScheduledEvent::Arrive(packet) => self.arrive(packet)?,
+                ScheduledEvent::Wake(server) => self.work(server)?,
+                ScheduledEvent::Saved(server, crashes) if crashes == self.hosts[server].crashes => {
+                    self.saved(server)?;
                 }
-                Event::CheckRecovery => {
+                ScheduledEvent::Start(server, crashes) if crashes == self.hosts[server].crashes => {
+                    self.start(server)?;
+                }
+                ScheduledEvent::Saved(..) | ScheduledEvent::Start(..) => (),
+                ScheduledEvent::Heal if !self.script.heals => break,
+                ScheduledEvent::Heal => {
+                    self.heal()?;
+                    self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
+                }
+                ScheduledEvent::CheckRecovery => {
                     match recovery.check(&self.recorder.servers, &self.clients) {
                         RecoveryStep::Done => break,
                         RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
@@ -143,14 +147,14 @@ impl World<'_, '_> {
                         }
                         RecoveryStep::Wait => (),
                     }
-                    self.schedule(self.script.timeout_us, Event::CheckRecovery);
+                    self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
                 }
             }
         }
         Ok(())
     }
 
-    fn schedule(&mut self, after_us: u64, event: Event) {
+    fn schedule(&mut self, after_us: u64, event: ScheduledEvent) {
         self.scheduled += 1;
         self.queue.insert((self.now_us + after_us, self.scheduled), event);
     }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::process;
 
 /// A text file of the repository.
-pub(super) struct File {
+pub(super) struct TextFile {
     /// Absolute.
     pub(super) path: PathBuf,
     pub(super) text: String,
@@ -27,14 +27,14 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
 /// All text files in a folder and its subfolders, sorted by path.
 ///
 /// `git ls-files` would save 20 lines, but fail in a source archive.
-pub(super) fn files_below(folder: &Path) -> Result<Vec<File>, String> {
+pub(super) fn files_below(folder: &Path) -> Result<Vec<TextFile>, String> {
     let mut files = Vec::new();
     walk(folder, &mut files).map_err(|error| format!("cannot read {}: {error}", folder.display()))?;
     files.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(files)
 }
 
-fn walk(folder: &Path, files: &mut Vec<File>) -> std::io::Result<()> {
+fn walk(folder: &Path, files: &mut Vec<TextFile>) -> std::io::Result<()> {
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;
         let name = entry.file_name();
@@ -48,7 +48,7 @@ fn walk(folder: &Path, files: &mut Vec<File>) -> std::io::Result<()> {
         } else if kind.is_file() {
             // Files that are not UTF-8 are pictures.
             if let Ok(text) = String::from_utf8(std::fs::read(entry.path())?) {
-                files.push(File {
+                files.push(TextFile {
                     path: entry.path(),
                     text,
                 });

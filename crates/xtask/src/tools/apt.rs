@@ -7,7 +7,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Once;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
 pub(super) struct Package {
     pub(super) name: &'static str,
@@ -40,7 +40,7 @@ impl Package {
         self.program().is_some_and(|program| is_snap(Path::new(&program)))
     }
 
-    pub(super) fn install(&self) -> Outcome {
+    pub(super) fn install(&self) -> TaskResult {
         if process::find("apt-get", &process::path()).is_none() {
             return Err("this is not Debian or Ubuntu".to_owned());
         }

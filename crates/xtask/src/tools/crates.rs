@@ -7,7 +7,7 @@ use std::ffi::OsStr;
 use std::path::PathBuf;
 
 use super::names_version;
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
 pub(super) struct Program {
     /// The name of the crate.
@@ -40,7 +40,7 @@ impl Program {
         })
     }
 
-    pub(super) fn install(&self) -> Outcome {
+    pub(super) fn install(&self) -> TaskResult {
         let cache = cache();
         std::fs::create_dir_all(&cache)
             .map_err(|error| format!("cannot make the folder {}: {error}", cache.display()))?;

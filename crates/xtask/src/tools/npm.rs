@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
 /// A folder of the repository with a `package-lock.json`.
 pub(super) struct Folder(pub(super) &'static str);
@@ -16,7 +16,7 @@ impl Folder {
         matches!((lock, installed), (Ok(lock), Ok(installed)) if lock == installed)
     }
 
-    pub(super) fn install(&self) -> Outcome {
+    pub(super) fn install(&self) -> TaskResult {
         let lock = self.path().join("package-lock.json");
         if !lock.is_file() {
             return Err(format!("{} does not exist", lock.display()));

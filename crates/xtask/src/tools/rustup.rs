@@ -4,11 +4,11 @@
 
 use std::path::Path;
 
-use crate::process::{self, Outcome};
+use crate::process::{self, TaskResult};
 
-pub(super) struct Target(pub(super) &'static str);
+pub(super) struct RustTarget(pub(super) &'static str);
 
-impl Target {
+impl RustTarget {
     pub(super) fn is_ready(&self) -> bool {
         // Asks rustc, because the toolchain may have been installed without rustup.
         let sysroot = process::try_read(process::program("rustc").args(["--print", "sysroot"]));
@@ -22,7 +22,7 @@ impl Target {
         sysroot.is_some_and(libraries)
     }
 
-    pub(super) fn install(&self) -> Outcome {
+    pub(super) fn install(&self) -> TaskResult {
         process::run(process::program("rustup").args(["target", "add", self.0]))
     }
 
@@ -41,7 +41,7 @@ impl Component {
         process::try_read(process::cargo(&format!("{command} --version"))).is_some()
     }
 
-    pub(super) fn install(&self) -> Outcome {
+    pub(super) fn install(&self) -> TaskResult {
         process::run(process::program("rustup").args(["component", "add", self.0]))
     }
 

@@ -2,7 +2,7 @@
 
 use playground_text::{Text, controls, details as words};
 use raft_playground::model::details::MessageDetails;
-use raft_playground::model::{Actor, Message, Selection};
+use raft_playground::model::{Actor, MessageView, Selection};
 use raft_playground::session::{Action, Command, MessageId};
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     };
     let moment = |name: Text, us: u64| (name.text(lang), controls::seconds(us).text(lang));
     let moments = [moment(words::sent(), message.sent_us), moment(end, message.ends_us())];
-    let copy = |copy: &Message| {
+    let copy = |copy: &MessageView| {
         let word = if copy.lost {
             words::copy_is_lost()
         } else {

@@ -1,7 +1,7 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
 use playground_text::{Lang, controls, logs, ring, server as words, story as names};
-use raft_playground::model::details::{Field, FieldName, Fields, ServerDetails};
+use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     }
 }
 
-fn section(section: &Fields, lang: Lang) -> Html {
+fn section(section: &FieldSection, lang: Lang) -> Html {
     html! {
         <details open={section.is_open}>
             <summary>{ section.name.text(lang) }</summary>

@@ -4,7 +4,7 @@
 use std::f64::consts::TAU;
 
 use raft_playground::layout::{Point, Ring, tenths, timer_left};
-use raft_playground::model::{Message, MessageKind, Server};
+use raft_playground::model::{MessageKind, MessageView, ServerView};
 use web_sys::Element;
 
 use super::{CanvasMoment, RingCanvas, timer_stroke};
@@ -38,7 +38,7 @@ impl RingCanvas {
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-fn timer(to: &Element, server: &Server, shown: &CanvasMoment, style: &CanvasStyle) -> Option<Element> {
+fn timer(to: &Element, server: &ServerView, shown: &CanvasMoment, style: &CanvasStyle) -> Option<Element> {
     let timer = server.timer.as_ref()?;
     let (width, colour) = timer_stroke(server, timer.kind);
     let radius = server::timer_radius(server, &shown.ring);
@@ -59,7 +59,7 @@ fn timer(to: &Element, server: &Server, shown: &CanvasMoment, style: &CanvasStyl
     )
 }
 
-fn message(to: &Element, message: &Message, ring: &Ring, now_us: u64, style: &CanvasStyle) -> Option<()> {
+fn message(to: &Element, message: &MessageView, ring: &Ring, now_us: u64, style: &CanvasStyle) -> Option<()> {
     let (placed, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
     let (transform, opacity) = (transform_to(placed.at, style.shapes), digits(placed.opacity));
     let attributes = [("class", glyph.class), ("transform", &transform), ("opacity", &opacity)];

@@ -6,8 +6,8 @@ use raft_sim::{Command, Event, EventId, EventKind, Milestone, MilestoneKind, Tim
 
 use super::retry;
 use super::words::event_text;
-use crate::explain::story::{Line as StoryLine, Narrator, starts_election};
-use crate::model::details::{Line, RootCause, Statement};
+use crate::explain::story::{Narrator, StoryLine, starts_election};
+use crate::model::details::{EventLine, RootCause, Statement};
 use crate::model::{Actor, StoryKind, label};
 
 /// The maximum length of a chain of causes.
@@ -16,7 +16,7 @@ const EVENTS_MAX: usize = 200;
 const LINES_MAX: usize = 40;
 
 /// A cause of an event.
-pub(super) struct Cause {
+pub(super) struct EventCause {
     event: u64,
     at_us: u64,
     what: Text,
@@ -24,9 +24,9 @@ pub(super) struct Cause {
     by_hand: bool,
 }
 
-impl Cause {
-    fn new(line: &StoryLine, by_hand: bool) -> Cause {
-        Cause {
+impl EventCause {
+    fn new(line: &StoryLine, by_hand: bool) -> EventCause {
+        EventCause {
             event: line.story.event,
             at_us: line.story.at_us,
             what: line.story.what.clone(),
@@ -34,13 +34,13 @@ impl Cause {
         }
     }
 
-    pub(super) fn line(self) -> Line {
+    pub(super) fn line(self) -> EventLine {
         let statement = if self.by_hand {
             Statement::ByHand
         } else {
             Statement::Plain
         };
-        Line {
+        EventLine {
             event: self.event,
             at_us: self.at_us,
             what: statement(self.what),
@@ -54,7 +54,7 @@ pub(super) fn causes(
     narrator: &Narrator,
     event: &Event,
     before: &[Event],
-) -> (Vec<Cause>, RootCause) {
+) -> (Vec<EventCause>, RootCause) {
     let (mut causes, mut others) = chain_of_lines(timeline, narrator, event, before);
     others.extend(reconnection(timeline, narrator, event));
     others.extend(disk_fault(narrator, event, before));
@@ -62,7 +62,7 @@ pub(super) fn causes(
         others.extend(rules_off(narrator, event));
     }
     let unanswered = retry::why_unanswered(timeline, narrator, event, before);
-    others.extend(unanswered.map(|line| Cause::new(line, true)));
+    others.extend(unanswered.map(|line| EventCause::new(line, true)));
     let first = before.last().unwrap_or(event);
     let root = if causes.len() > LINES_MAX || first.cause.is_some() {
         RootCause::NotShown
@@ -178,9 +178,9 @@ fn chain_of_lines(
     narrator: &Narrator,
     event: &Event,
     before: &[Event],
-) -> (Vec<Cause>, Vec<Cause>) {
-    let mut causes: Vec<Cause> = Vec::new();
-    let mut others: Vec<Cause> = earlier_decision(timeline, narrator, event).into_iter().collect();
+) -> (Vec<EventCause>, Vec<EventCause>) {
+    let mut causes: Vec<EventCause> = Vec::new();
+    let mut others: Vec<EventCause> = earlier_decision(timeline, narrator, event).into_iter().collect();
     let (mut later, mut last_step) = (event, event.step);
     let mut rest = before;
     while let Some((cause, before)) = rest.split_first().filter(|_| causes.len() <= LINES_MAX) {
@@ -217,8 +217,8 @@ fn chain_of_lines(
             .take_while(|it| it.step == last_step);
         let by_hand = step.any(is_command);
         causes.push(match story_line {
-            Some(line) => Cause::new(line, by_hand),
-            None => Cause {
+            Some(line) => EventCause::new(line, by_hand),
+            None => EventCause {
                 event: cause.id.0,
                 at_us: cause.at.0,
                 what: first_asked(cause, effect).unwrap_or_else(|| event_text(timeline, cause, before.first())),
@@ -257,7 +257,12 @@ fn who(event: &Event) -> Option<Actor> {
 
 /// Why a server received nothing more from the sender of its last message before its election timer ran out. The simulator does not record
 /// this as a cause of the timeout, but it is what users ask.
-fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, timeout: &Event, heard: &Event) -> Option<Cause> {
+fn why_leader_was_silent(
+    timeline: &Timeline,
+    narrator: &Narrator,
+    timeout: &Event,
+    heard: &Event,
+) -> Option<EventCause> {
     let (EventKind::TimerFired, EventKind::Delivered { from, .. }) = (&timeout.kind, &heard.kind) else {
         return None;
     };
@@ -294,12 +299,12 @@ fn why_leader_was_silent(timeline: &Timeline, narrator: &Narrator, timeout: &Eve
     let mut decisions = timeline.decisions(timeout.id).into_iter();
     decisions
         .any(|reason| campaigns(&reason))
-        .then(|| Cause::new(silenced, true))
+        .then(|| EventCause::new(silenced, true))
 }
 
 /// An earlier decision that mattered for an event: the vote that a server had already given, or a milestone of the same
 /// step.
-fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<Cause> {
+fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<EventCause> {
     if let Some(Reason::VoteDenied {
         by: VoteDenial::AlreadyVoted { for_ },
         ..
@@ -308,11 +313,11 @@ fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> 
         return vote(narrator, event, event.server?, for_);
     }
     let own = underlying_milestone(timeline, event).filter(|of| of.moment.step == event.step)?;
-    narrator.line(own.event.0).map(|line| Cause::new(line, false))
+    narrator.line(own.event.0).map(|line| EventCause::new(line, false))
 }
 
 /// The last vote of a server for a candidate before an event.
-fn vote(narrator: &Narrator, before: &Event, voter: NodeId, candidate: NodeId) -> Option<Cause> {
+fn vote(narrator: &Narrator, before: &Event, voter: NodeId, candidate: NodeId) -> Option<EventCause> {
     let mut lines = narrator.lines_between(0, before.id.0).iter().rev();
     let voted = lines.find(|line| {
         let is_vote = match line.event.kind {
@@ -321,11 +326,11 @@ fn vote(narrator: &Narrator, before: &Event, voter: NodeId, candidate: NodeId) -
         };
         is_vote && line.event.server == Some(voter)
     });
-    voted.map(|line| Cause::new(line, false))
+    voted.map(|line| EventCause::new(line, false))
 }
 
 /// The action that made a disk write fail.
-fn disk_fault(narrator: &Narrator, event: &Event, before: &[Event]) -> Option<Cause> {
+fn disk_fault(narrator: &Narrator, event: &Event, before: &[Event]) -> Option<EventCause> {
     let mut events = std::iter::once(event).chain(before);
     let failed = events.find(|event| matches!(event.kind, EventKind::WriteFailed { .. }))?;
     let mut lines = narrator.lines_between(0, failed.id.0).iter().rev();
@@ -333,11 +338,11 @@ fn disk_fault(narrator: &Narrator, event: &Event, before: &[Event]) -> Option<Ca
         EventKind::Commanded(Command::FailWrite { server }) => failed.server == Some(server),
         _ => false,
     });
-    fault.map(|line| Cause::new(line, true))
+    fault.map(|line| EventCause::new(line, true))
 }
 
 /// The last action that made a server reachable again, so that it could learn of a commit or a term.
-fn reconnection(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<Cause> {
+fn reconnection(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<EventCause> {
     let of = underlying_milestone(timeline, event)?;
     let server = event.server?;
     let mut lines = narrator.lines_between(of.event.0, event.id.0).iter().rev();
@@ -347,11 +352,11 @@ fn reconnection(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Opti
         EventKind::Resumed => line.event.server == Some(server),
         _ => line.story.kind == StoryKind::Restarted && line.event.server == Some(server),
     });
-    reconnected.map(|line| Cause::new(line, true))
+    reconnected.map(|line| EventCause::new(line, true))
 }
 
 /// The last time that each rule was switched off. The damage can remain after a rule is switched on again.
-fn rules_off(narrator: &Narrator, event: &Event) -> Vec<Cause> {
+fn rules_off(narrator: &Narrator, event: &Event) -> Vec<EventCause> {
     let mut known: Vec<Rule> = Vec::new();
     let lines = narrator.lines_between(0, event.id.0).iter().rev();
     let switched_off = lines.filter(|line| match line.event.kind {
@@ -361,5 +366,5 @@ fn rules_off(narrator: &Narrator, event: &Event) -> Vec<Cause> {
         }
         _ => false,
     });
-    switched_off.map(|line| Cause::new(line, true)).collect()
+    switched_off.map(|line| EventCause::new(line, true)).collect()
 }

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
 
-use crate::explain::story::{Line, Narrator};
+use crate::explain::story::{Narrator, StoryLine};
 
 /// The line about the user's action that lost or delayed the request or the answer, or that kept the server from
 /// answering.
@@ -15,7 +15,7 @@ pub(super) fn why_unanswered<'a>(
     narrator: &'a Narrator,
     event: &Event,
     causes: &[Event],
-) -> Option<&'a Line> {
+) -> Option<&'a StoryLine> {
     if !matches!(event.kind, EventKind::ClientTimedOut { .. }) {
         return None;
     }
@@ -83,7 +83,12 @@ pub(super) fn why_unanswered<'a>(
 const LONG_US: u64 = 100_000;
 
 /// The line about the last command before an event that sets a certain value, if the value is at least `least`.
-fn latest(narrator: &Narrator, before: EventId, least: u64, value: impl Fn(&Command) -> Option<u64>) -> Option<&Line> {
+fn latest(
+    narrator: &Narrator,
+    before: EventId,
+    least: u64,
+    value: impl Fn(&Command) -> Option<u64>,
+) -> Option<&StoryLine> {
     let mut lines = narrator.lines_between(0, before.0).iter().rev();
     let (line, value) = lines.find_map(|line| match &line.event.kind {
         EventKind::Commanded(command) => Some((line, value(command)?)),
@@ -144,13 +149,13 @@ fn server_fault<'a>(
     server: NodeId,
     operation: Option<&Operation>,
     until: EventId,
-) -> Option<&'a Line> {
+) -> Option<&'a StoryLine> {
     // The configuration and the rules at that time.
     let (configuration, rules) = timeline.configuration_after(gave_up, server)?;
     let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
     let members: Vec<NodeId> = configuration.members().collect();
     let mut faults = Faults::default();
-    let mut blamed: Option<&Line> = None;
+    let mut blamed: Option<&StoryLine> = None;
     let mut found = None;
     for line in narrator.lines_between(0, until.0) {
         faults.update(&line.event, &members);

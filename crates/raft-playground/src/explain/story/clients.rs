@@ -7,7 +7,7 @@ use raft_sim::{ClientId, Event, EventKind, Operation, RetryReason, Serial, kv};
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
-use crate::model::{Actor, Answer, Role, Story, label};
+use crate::model::{Actor, AnswerView, Role, Story, label};
 
 impl StepContext<'_> {
     /// The request for which a client waited before the step.
@@ -83,7 +83,7 @@ impl StepContext<'_> {
         let story = |what: Text| Story::new(event, Actor::Server(server), what);
         match result {
             Ok(answer) => {
-                let what = story::answered(server, client.0, Answer::of(operation, answer).text());
+                let what = story::answered(server, client.0, AnswerView::of(operation, answer).text());
                 let (why, section) = match answer {
                     kv::Answer::Written => (reasons::committed_and_applied(), Paper("5.3")),
                     kv::Answer::NotAsExpected => (reasons::not_as_expected(), Paper("5.3")),
@@ -150,7 +150,7 @@ impl StepContext<'_> {
         event: &Event,
         client: ClientId,
         from: NodeId,
-        answer: &Answer,
+        answer: &AnswerView,
         is_outdated: bool,
     ) -> Option<Story> {
         let story = |what: Text| Story::new(event, Actor::Client(client.0), what);

@@ -8,7 +8,7 @@ use super::StateBefore;
 use super::decisions::plain_line;
 use crate::explain::flight;
 use crate::model::Section::Paper;
-use crate::model::{Actor, Answer, Role, Story, StoryKind, label, property};
+use crate::model::{Actor, AnswerView, Role, Story, StoryKind, label, property};
 
 /// A step of the history, with the state before it.
 pub(super) struct StepContext<'a> {
@@ -75,7 +75,7 @@ impl StepContext<'_> {
                 },
                 _,
             ) => {
-                let answer = Answer::of(self.operation(*client, *serial)?, answer);
+                let answer = AnswerView::of(self.operation(*client, *serial)?, answer);
                 self.returned(event, *client, *from, &answer, *stale)
             }
             (EventKind::TurnedAway { client, from, .. }, _) => self.turned_away(event, *client, *from),

@@ -234,7 +234,7 @@ impl StoryTest {
     }
 
     fn lines_from(&self, line: usize) -> Vec<String> {
-        let words = |line: &Line| {
+        let words = |line: &StoryLine| {
             let why = line
                 .story
                 .why

@@ -131,7 +131,7 @@ fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
         events
             .take_while(|it| it.id.0 > before.events())
             .for_each(|it| past.note(it));
-        for Line { event, story } in narrator.lines_between(before.events(), u64::MAX) {
+        for StoryLine { event, story } in narrator.lines_between(before.events(), u64::MAX) {
             let why = story.why.as_ref().map(|why| why.text(Lang::En)).unwrap_or_default();
             for (words, is_true) in past.claims(event, &before, timeline.world()).unwrap_or_default() {
                 assert!(
@@ -191,7 +191,7 @@ fn last_heartbeats_explain_who_times_out_first() {
         timeline.step_forward();
         narrator.update(&timeline);
     }
-    let deadline_us = |line: &&Line| {
+    let deadline_us = |line: &&StoryLine| {
         let what = line.story.what.text(Lang::En);
         let (_, ms) = what.split_once("restarted its election timer: ").expect(&what);
         line.story.at_us + 1_000 * ms.trim_end_matches(" ms").parse::<u64>().unwrap()

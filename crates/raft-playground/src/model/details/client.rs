@@ -4,26 +4,26 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, events};
 
-use crate::model::Client;
+use crate::model::ClientView;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientDetails {
-    pub client: Client,
+    pub client: ClientView,
     /// The server that the client believes to be the leader.
     pub known_leader: Option<u64>,
     /// Its recorded requests and answers, newest first.
-    pub history: Rc<[Line]>,
+    pub history: Rc<[EventLine]>,
 }
 
 /// A text about an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct EventLine {
     pub event: u64,
     pub at_us: u64,
     pub what: Statement,
 }
 
-/// The text of a [`Line`].
+/// The text of a [`EventLine`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     Plain(Text),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::Line;
+use super::EventLine;
 use crate::model::Selection;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub struct EntryDetails {
     /// The client and the serial number of the write that it contains.
     pub write: Option<(u64, u64)>,
     /// The event in which a leader appended it, or if that is no longer recorded, committed it.
-    pub origin: Option<Line>,
+    pub origin: Option<EventLine>,
     /// The entries before and after it in the log.
     pub neighbours: [Option<Selection>; 2],
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::Line;
+use super::EventLine;
 use crate::model::Section;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub struct EventDetails {
     pub why: Option<Text>,
     pub section: Option<Section>,
     /// Latest first.
-    pub causes: Rc<[Line]>,
+    pub causes: Rc<[EventLine]>,
     pub root: RootCause,
 }
 

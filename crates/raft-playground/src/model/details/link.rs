@@ -1,10 +1,10 @@
 //! The details of a link.
 
-use crate::model::Link;
+use crate::model::LinkView;
 use crate::model::network::Setting;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkDetails {
-    pub link: Link,
+    pub link: LinkView,
     pub settings: Vec<Setting>,
 }

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use crate::model::{Message, Section};
+use crate::model::{MessageView, Section};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageDetails {
-    pub message: Message,
+    pub message: MessageView,
     /// The event in which it was sent.
     pub sent: u64,
     /// Why it was sent, and where to read about it.
@@ -17,7 +17,7 @@ pub struct MessageDetails {
     pub title: Text,
     pub fields: Rc<[MessageField]>,
     /// Its duplicates that are also in flight, by ascending id.
-    pub copies: Rc<[Message]>,
+    pub copies: Rc<[MessageView]>,
     /// Its position among the messages in flight, from 1, and their number.
     pub nth: (u64, u64),
 }

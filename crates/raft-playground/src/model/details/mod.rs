@@ -8,12 +8,12 @@ mod message;
 mod server;
 mod write;
 
-pub use client::{ClientDetails, Line, Statement};
+pub use client::{ClientDetails, EventLine, Statement};
 pub use entry::EntryDetails;
 pub use event::{EventDetails, RootCause};
 pub use link::LinkDetails;
 pub use message::{MessageDetails, MessageField};
-pub use server::{Field, FieldName, Fields, Peer, RoleChange, RoleDiagram, RoleState, ServerDetails};
+pub use server::{Field, FieldName, FieldSection, Peer, RoleChange, RoleDiagram, RoleState, ServerDetails};
 pub use write::{WriteDetails, WriteOutcome, WriteStage};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ pub struct ServerDetails {
     pub title: Text,
     pub term: u64,
     pub diagram: RoleDiagram,
-    pub sections: Vec<Fields>,
+    pub sections: Vec<FieldSection>,
     /// The keys and values of its state machine.
     pub state: Vec<(String, String)>,
     /// For a leader: what it tracks for each follower.
@@ -22,7 +22,7 @@ pub struct ServerDetails {
 
 /// A section of fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fields {
+pub struct FieldSection {
     pub name: Text,
     /// Whether it is open at first.
     pub is_open: bool,

@@ -3,7 +3,7 @@
 use playground_text::{events, story};
 use raft_sim::{ClientId, Event, EventKind, Timeline};
 
-use crate::model::details::{ClientDetails, Line};
+use crate::model::details::{ClientDetails, EventLine};
 use crate::model::label;
 use crate::view::clients::{answer_to, clients, operation};
 
@@ -28,7 +28,7 @@ impl ClientDetails {
 }
 
 /// An answer that a client received.
-pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<Line> {
+pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<EventLine> {
     match event.kind {
         EventKind::Returned { client, .. } => line(timeline, client.0, event),
         _ => None,
@@ -36,7 +36,7 @@ pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<Line> {
 }
 
 /// The line of an event in the history of a client, if it is about that client.
-fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<Line> {
+fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<EventLine> {
     let (client, what) = match &event.kind {
         EventKind::Asked { client, serial, to, .. } => {
             let operation = operation(timeline, *client, *serial)?;
@@ -60,7 +60,7 @@ fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<Line> {
         EventKind::ClientTimedOut { client, .. } => (client, events::client_timed_out(client.0)),
         _ => return None,
     };
-    (*client == ClientId(id)).then(|| Line {
+    (*client == ClientId(id)).then(|| EventLine {
         event: event.id.0,
         at_us: event.at.0,
         what: what.into(),

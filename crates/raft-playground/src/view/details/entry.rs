@@ -4,7 +4,7 @@ use playground_text::{Text, logs};
 use raft_core::{Index, Node, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Event, EventKind, MilestoneKind, Server, Timeline, World, kv};
 
-use crate::model::details::{EntryDetails, Line};
+use crate::model::details::{EntryDetails, EventLine};
 use crate::model::{Selection, label};
 use crate::view::queries::{leader_node, running_nodes};
 
@@ -181,12 +181,12 @@ fn leader_term(timeline: &Timeline, leader: NodeId, event: &Event) -> Option<Ter
 }
 
 /// The event in which a leader committed it first.
-fn committed(timeline: &Timeline, at: Index) -> Option<Line> {
+fn committed(timeline: &Timeline, at: Index) -> Option<EventLine> {
     let until = timeline.world().events();
     let reached = timeline.milestones().iter();
     let mut reached = reached.take_while(|milestone| milestone.event.0 <= until);
     let found = reached.find(|it| matches!(it.kind, MilestoneKind::Committed(index) if index >= at))?;
-    Some(Line {
+    Some(EventLine {
         event: found.event.0,
         at_us: found.moment.at.0,
         what: logs::committed_by(found.server.unwrap_or_default().0).into(),
@@ -194,12 +194,12 @@ fn committed(timeline: &Timeline, at: Index) -> Option<Line> {
 }
 
 /// The event in which a leader appended it.
-fn appended(timeline: &Timeline, at: Index, of: Term) -> Option<Line> {
+fn appended(timeline: &Timeline, at: Index, of: Term) -> Option<EventLine> {
     let mut events = timeline.events().iter();
     let event = events.find(
         |event| matches!(event.kind, EventKind::Because(Reason::Appended { index, term }) if (index, term) == (at, of)),
     )?;
-    Some(Line {
+    Some(EventLine {
         event: event.id.0,
         at_us: event.at.0,
         what: logs::appended_by(event.server.unwrap_or_default().0).into(),

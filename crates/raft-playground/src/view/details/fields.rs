@@ -3,7 +3,7 @@
 use playground_text::{Text, server as words, story};
 use raft_core::NodeId;
 
-use crate::model::details::{Field, FieldName, Fields};
+use crate::model::details::{Field, FieldName, FieldSection};
 
 #[derive(Default)]
 pub(super) struct FieldList(Vec<Field>);
@@ -42,8 +42,8 @@ impl FieldList {
     }
 
     /// The section under its heading, unless it is empty.
-    pub(super) fn headed(self, name: Text, is_open: bool) -> Option<Fields> {
-        (!self.0.is_empty()).then_some(Fields {
+    pub(super) fn headed(self, name: Text, is_open: bool) -> Option<FieldSection> {
+        (!self.0.is_empty()).then_some(FieldSection {
             name,
             is_open,
             fields: self.0,

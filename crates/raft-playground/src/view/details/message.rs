@@ -9,7 +9,7 @@ use raft_sim::{InFlight, Packet, Timeline, kv};
 use crate::explain::flight::between_servers;
 use crate::explain::reason;
 use crate::model::details::{MessageDetails, MessageField};
-use crate::model::{Message, label};
+use crate::model::{MessageView, label};
 use crate::view::in_flight;
 
 impl MessageDetails {
@@ -18,7 +18,7 @@ impl MessageDetails {
         let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
         let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
-        let mut duplicates: Vec<Message> = messages.into_iter().chain(requests).collect();
+        let mut duplicates: Vec<MessageView> = messages.into_iter().chain(requests).collect();
         let message = duplicates.iter().find(|message| message.id == id)?.clone();
         let is_copy = |it: &&InFlight| it.origin == packet.origin && it.id != packet.id;
         let copies = timeline.world().in_flight().filter(is_copy);

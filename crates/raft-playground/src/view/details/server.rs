@@ -10,7 +10,7 @@ use super::disk::{crashes, on_disk};
 use super::fields::{FieldList, servers};
 use crate::explain::flight::role;
 use crate::model::VoteMark;
-use crate::model::details::{Fields, Peer, RoleDiagram, ServerDetails};
+use crate::model::details::{FieldSection, Peer, RoleDiagram, ServerDetails};
 use crate::view::votes;
 
 impl ServerDetails {
@@ -25,7 +25,7 @@ impl ServerDetails {
             term: node.map_or(disk.hard_state.current_term, Node::current_term).0,
             diagram: RoleDiagram::of(timeline, server),
             sections: sections(timeline, server),
-            state: (server.state().into_iter().flat_map(kv::State::iter))
+            state: (server.state().into_iter().flat_map(kv::Store::iter))
                 .map(|(key, value)| (key.to_string(), value.to_string()))
                 .collect(),
             peers: node.map(peers).unwrap_or_default(),
@@ -35,7 +35,7 @@ impl ServerDetails {
     }
 }
 
-fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<Fields> {
+fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<FieldSection> {
     let mut disk = on_disk(timeline.world(), server);
     crashes(&mut disk, timeline, server);
     let sections = [

@@ -16,7 +16,7 @@ use self::events::record_event;
 pub(crate) use self::thinning::{thin_out, thin_out_points};
 pub(crate) use self::window::{Window, ZOOM_LEVELS};
 use crate::model::Lane;
-use crate::model::diagram::{Arrow, Diagram, Piece, Point, Row};
+use crate::model::diagram::{Arrow, Diagram, DiagramRow, Piece, Point};
 
 /// Messages sent this long before the window may arrive in it.
 const BEFORE_US: u64 = 200_000;
@@ -121,7 +121,7 @@ impl DiagramView {
 }
 
 /// The stretches of a lane that can be seen in the window.
-pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> Row {
+pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> DiagramRow {
     let first = lane
         .stretches
         .partition_point(|stretch| stretch.from_us <= from_us)
@@ -141,7 +141,7 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> Row {
     let least_us = (to_us - from_us) / 2_000;
     let pieces = pieces.take_while(|piece| piece.from_us < to_us);
     let visible = pieces.filter(|piece| piece.until_us > piece.from_us + least_us);
-    Row {
+    DiagramRow {
         server: lane.server,
         name: lane.name.clone(),
         stretches: visible.collect(),

@@ -2,70 +2,70 @@
 
 use serde_json::Value;
 
-use super::hosts::Task;
-use super::{Event, Halt, World};
+use super::hosts::HostTask;
+use super::{Halt, ScheduledEvent, VirtualWorld};
 use crate::Role;
-use crate::run::script::{Action, Group, Network, ScriptStep, Target, members};
+use crate::run::script::{Group, NetworkFaults, ScriptStep, StepAction, StepTarget, members};
 use crate::run::server::{Input, name};
 
-impl World<'_, '_> {
+impl VirtualWorld<'_, '_> {
     pub(super) fn step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
         let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
         match target {
-            Target::Leaders(_) if leaders != 0 => self.act(leaders, action),
-            Target::Servers(group) | Target::Leaders(group) => self.act(group, action),
-            Target::Next(trigger) => {
+            StepTarget::Leaders(_) if leaders != 0 => self.act(leaders, action),
+            StepTarget::Servers(group) | StepTarget::Leaders(group) => self.act(group, action),
+            StepTarget::Next(trigger) => {
                 self.waiting.push((trigger, action));
                 Ok(())
             }
         }
     }
 
-    pub(super) fn act(&mut self, group: Group, action: Action) -> Result<(), Halt> {
+    pub(super) fn act(&mut self, group: Group, action: StepAction) -> Result<(), Halt> {
         let (servers, all) = (self.script.servers, self.servers_where(|_| true));
         let (group, up) = (
             group & all,
             group & self.servers_where(|server| self.hosts[server].is_up),
         );
         match action {
-            Action::Write | Action::Read => {
+            StepAction::Write | StepAction::Read => {
                 for server in members(up, servers) {
-                    self.request(server, action == Action::Write)?;
+                    self.request(server, action == StepAction::Write)?;
                 }
             }
-            Action::Crash { down_us } => {
+            StepAction::Crash { down_us } => {
                 self.narrate(up, |target| format!("crash of {target} for {}", duration(down_us)));
                 for server in members(up, servers) {
                     self.crash(server);
-                    self.schedule(down_us, Event::Start(server, self.hosts[server].crashes));
+                    self.schedule(down_us, ScheduledEvent::Start(server, self.hosts[server].crashes));
                 }
             }
-            Action::Pause { us } => {
+            StepAction::Pause { us } => {
                 self.narrate(up, |target| format!("pause of {target} for {}", duration(us)));
                 for server in members(up, servers) {
                     self.hosts[server].paused_until_us = self.now_us + us;
                     self.recorder
                         .note(self.now_us, server, &format!("pause for {}", duration(us)));
-                    self.schedule(us, Event::Wake(server));
+                    self.schedule(us, ScheduledEvent::Wake(server));
                 }
             }
-            Action::SlowDisk { write_us } => {
+            StepAction::SlowDisk { write_us } => {
                 self.narrate(group, |target| {
                     format!("the disk of {target} takes {} for a write", duration(write_us))
                 });
                 members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
             }
-            Action::Isolate | Action::IsolateWithWrite if group != 0 && group != all => {
+            StepAction::Isolate | StepAction::IsolateWithWrite if group != 0 && group != all => {
                 if self.set_links(|server, _| if group >> server & 1 == 1 { all & !group } else { group }) {
                     let others = self.names(all & !group).join(", ");
                     self.narrate(group, |target| format!("partition: {target} | {others}"));
                 }
-                if action == Action::IsolateWithWrite {
-                    self.act(group, Action::Write)?;
+                if action == StepAction::IsolateWithWrite {
+                    self.act(group, StepAction::Write)?;
                 }
             }
-            Action::Isolate | Action::IsolateWithWrite => (),
-            Action::Cut(others) => {
+            StepAction::Isolate | StepAction::IsolateWithWrite => (),
+            StepAction::Cut(others) => {
                 let others = others & all & !group;
                 if self.set_links(|server, cut| if group >> server & 1 == 1 { cut | others } else { cut }) {
                     let others = self.names(others).join(", ");
@@ -74,7 +74,7 @@ impl World<'_, '_> {
                     });
                 }
             }
-            Action::Heal => {
+            StepAction::Heal => {
                 if self.set_links(|_, _| 0) {
                     self.story.push((self.now_us, "all links work again".to_string()));
                 }
@@ -93,7 +93,7 @@ impl World<'_, '_> {
         if self.now_us <= self.script.end_us {
             self.narrate(1 << server, |target| format!("{kind} {id} to {target}"));
         }
-        self.deliver(server, Task { input, message: None })
+        self.deliver(server, HostTask { input, message: None })
     }
 
     /// Ends all faults.
@@ -101,7 +101,7 @@ impl World<'_, '_> {
         self.story.push((self.now_us, "everything is healed".to_string()));
         self.waiting.clear();
         self.set_links(|_, _| 0);
-        self.network = Network {
+        self.network = NetworkFaults {
             loss_percent: 0,
             repeat_percent: 0,
             late_percent: 0,

@@ -5,12 +5,12 @@ use std::collections::VecDeque;
 
 use serde_json::Value;
 
-use super::{Event, Halt, World};
+use super::{Halt, ScheduledEvent, VirtualWorld};
 use crate::Role;
 use crate::run::cluster::{USE_VIRTUAL_TIME, error};
 use crate::run::protocol::short;
 use crate::run::recorder::arrival;
-use crate::run::script::{Script, Trigger};
+use crate::run::script::{FaultScript, Trigger};
 use crate::run::server::{Answer, Failure, Input, index_of, name};
 
 /// This many alarms in a row, each less than [`BUSY_US`] after the last, count as a busy loop.
@@ -18,7 +18,7 @@ const BUSY_ALARMS_MAX: u64 = 1_000;
 const BUSY_US: u64 = 10;
 
 #[derive(Default)]
-pub(super) struct Host {
+pub(super) struct ServerHost {
     pub(super) is_up: bool,
     pub(super) crashes: u64,
     pub(super) disk_us: u64,
@@ -28,34 +28,34 @@ pub(super) struct Host {
     disk: Value,
     alarm_us: Option<u64>,
     busy_alarms: u64,
-    inbox: VecDeque<Task>,
+    inbox: VecDeque<HostTask>,
     /// The answer whose `save` the disk is writing.
     saving: Option<PendingSave>,
 }
 
-pub(super) struct Task {
+pub(super) struct HostTask {
     pub(super) input: Input,
     /// The sender and the id of a message.
     pub(super) message: Option<(usize, u64)>,
 }
 
 struct PendingSave {
-    task: Task,
+    task: HostTask,
     answer: Answer,
     is_recorded: bool,
 }
 
-impl Host {
-    pub(super) fn new(script: &Script) -> Host {
-        Host {
+impl ServerHost {
+    pub(super) fn new(script: &FaultScript) -> ServerHost {
+        ServerHost {
             disk_us: script.disk_us,
             sent: vec![0; script.servers],
-            ..Host::default()
+            ..ServerHost::default()
         }
     }
 }
 
-impl World<'_, '_> {
+impl VirtualWorld<'_, '_> {
     pub(super) fn start(&mut self, server: usize) -> Result<(), Halt> {
         if std::mem::replace(&mut self.hosts[server].is_up, true) {
             return Ok(());
@@ -68,7 +68,7 @@ impl World<'_, '_> {
             seed: self.rng_for(key).next_u64() >> 33,
             saved: self.hosts[server].disk.clone(),
         };
-        self.call(server, Task { input, message: None })
+        self.call(server, HostTask { input, message: None })
     }
 
     pub(super) fn crash(&mut self, server: usize) {
@@ -93,7 +93,7 @@ impl World<'_, '_> {
         self.counts.crashes += 1;
     }
 
-    pub(super) fn deliver(&mut self, server: usize, task: Task) -> Result<(), Halt> {
+    pub(super) fn deliver(&mut self, server: usize, task: HostTask) -> Result<(), Halt> {
         self.hosts[server].inbox.push_back(task);
         self.work(server)
     }
@@ -106,7 +106,7 @@ impl World<'_, '_> {
                 return Ok(());
             }
             let alarm = host.alarm_us.take_if(|at_us| *at_us <= self.now_us);
-            let alarm = alarm.map(|_| Task {
+            let alarm = alarm.map(|_| HostTask {
                 input: Input::Time,
                 message: None,
             });
@@ -117,7 +117,7 @@ impl World<'_, '_> {
         }
     }
 
-    fn call(&mut self, server: usize, task: Task) -> Result<(), Halt> {
+    fn call(&mut self, server: usize, task: HostTask) -> Result<(), Halt> {
         let now_us = self.now_us;
         let unusable = |problem: &str| Halt::Unusable(error(server, now_us, &task.input, problem));
         let mut answer = match self.cluster.call(server, now_us, &task.input) {
@@ -154,7 +154,7 @@ impl World<'_, '_> {
             return self.complete(server, saving);
         }
         self.hosts[server].saving = Some(saving);
-        self.schedule(write_us, Event::Saved(server, self.hosts[server].crashes));
+        self.schedule(write_us, ScheduledEvent::Saved(server, self.hosts[server].crashes));
         Ok(())
     }
 
@@ -194,7 +194,7 @@ impl World<'_, '_> {
             self.counts.commits += u64::from(trigger == Trigger::Committed);
             if let Some(index) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
                 let (_, action) = self.waiting.remove(index);
-                self.schedule(0, Event::TriggeredFault(server, action));
+                self.schedule(0, ScheduledEvent::TriggeredFault(server, action));
             }
         }
     }
@@ -226,14 +226,14 @@ impl World<'_, '_> {
             ));
         }
         if host.alarm_us.replace(self.now_us + after_us) != Some(self.now_us + after_us) {
-            self.schedule(after_us, Event::Wake(server));
+            self.schedule(after_us, ScheduledEvent::Wake(server));
         }
         Ok(())
     }
 }
 
 /// The fields of a trace that say why a server was called.
-fn cause(task: &Task) -> String {
+fn cause(task: &HostTask) -> String {
     match (&task.input, task.message) {
         (_, Some((from, id))) => arrival("receive", from, id),
         (Input::Start { .. }, _) => r#","event":"start""#.to_string(),

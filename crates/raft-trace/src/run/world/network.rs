@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::hosts::Task;
-use super::{Event, Halt, World};
+use super::hosts::HostTask;
+use super::{Halt, ScheduledEvent, VirtualWorld};
 use crate::describe::grouped;
 use crate::run::protocol::short;
 use crate::run::recorder::arrival;
@@ -21,7 +21,7 @@ pub(super) struct Packet {
     message: Option<Value>,
 }
 
-impl World<'_, '_> {
+impl VirtualWorld<'_, '_> {
     pub(super) fn send_all(&mut self, from: usize, messages: Vec<Value>) -> Result<(), Halt> {
         for mut message in messages {
             let Some(to) = message["to"].as_str().and_then(index_of) else {
@@ -53,7 +53,7 @@ impl World<'_, '_> {
         let id = self.counts.messages;
         self.recorder.send(self.now_us, [from, to], id, &message);
         let message = (!is_lost).then_some(message);
-        self.schedule(delay_us, Event::Arrive(Packet { from, to, id, message }));
+        self.schedule(delay_us, ScheduledEvent::Arrive(Packet { from, to, id, message }));
     }
 
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
@@ -76,7 +76,7 @@ impl World<'_, '_> {
         match message.filter(|_| self.hosts[to].is_up && self.cut[from] >> to & 1 == 0) {
             Some(message) => {
                 let (input, message) = (Input::Receive(message), Some((from, id)));
-                self.deliver(to, Task { input, message })
+                self.deliver(to, HostTask { input, message })
             }
             None => {
                 self.recorder.line(self.now_us, to, arrival("lose", from, id));

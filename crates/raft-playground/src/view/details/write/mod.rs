@@ -65,14 +65,14 @@ impl WriteDetails {
 }
 
 /// The write that a selection follows.
-pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Write> {
+pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<FollowedWrite> {
     let events = timeline.events().iter().rev();
     let mut called = events.filter_map(|event| match &event.kind {
         EventKind::Called {
             client,
             serial,
             operation: operation @ Operation::Write(_),
-        } => Some(Write::new(*client, *serial, operation.clone())),
+        } => Some(FollowedWrite::new(*client, *serial, operation.clone())),
         _ => None,
     });
     let mut own = user_writes(timeline).into_iter().map(|(_, write)| write);
@@ -88,7 +88,7 @@ pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Writ
 
 /// The writes of the user's clients that have begun before the cursor, in order, each with the time of its command.
 /// They can be found however long ago they were.
-fn user_writes(timeline: &Timeline) -> Vec<(Instant, Write)> {
+fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
     let (world, in_workload) = (timeline.world(), workload_clients(timeline.world()));
     let mut requests = Vec::new();
     let mut serials = [0; Config::CLIENTS_MAX as usize + 1];
@@ -101,7 +101,10 @@ fn user_writes(timeline: &Timeline) -> Vec<(Instant, Write)> {
             && let Some(serial) = serials.get_mut(client.0 as usize)
         {
             *serial += 1;
-            requests.push((moment.at, Write::new(*client, Serial(*serial), operation.clone())));
+            requests.push((
+                moment.at,
+                FollowedWrite::new(*client, Serial(*serial), operation.clone()),
+            ));
         }
     }
     requests.retain(|(_, write)| {
@@ -114,13 +117,13 @@ fn user_writes(timeline: &Timeline) -> Vec<(Instant, Write)> {
 }
 
 /// The writes in the log of each server, with their indexes.
-fn logged_writes(world: &World) -> impl Iterator<Item = (Index, Write)> {
+fn logged_writes(world: &World) -> impl Iterator<Item = (Index, FollowedWrite)> {
     let logs = world.servers().iter().map(raft_sim::Server::log);
     let entries = logs.flat_map(|log| log.iter_from(log.first_index()));
     entries.filter_map(|(index, entry)| match &entry.payload {
         Payload::Command(command) => {
             let operation = Operation::Write(command.write.clone());
-            Some((index, Write::new(command.client, command.serial, operation)))
+            Some((index, FollowedWrite::new(command.client, command.serial, operation)))
         }
         _ => None,
     })
@@ -132,7 +135,7 @@ const AROUND_US: u64 = 1_000_000;
 const REPLAYED_US_MAX: u64 = 10_000_000;
 
 /// The events about a write that the timeline does not remember any more, and the latest events.
-fn old_events(timeline: &Timeline, write: &Write) -> Vec<Event> {
+fn old_events(timeline: &Timeline, write: &FollowedWrite) -> Vec<Event> {
     let mut own = user_writes(timeline).into_iter();
     let asked = own.find_map(|(at, other)| write.is(other.client, other.serial).then_some(at));
     let mut logged = logged_writes(timeline.world());
@@ -160,15 +163,15 @@ fn old_events(timeline: &Timeline, write: &Write) -> Vec<Event> {
 const STORED: usize = 3;
 
 /// A request of a client to write.
-pub(crate) struct Write {
+pub(crate) struct FollowedWrite {
     client: ClientId,
     serial: Serial,
     operation: Operation,
 }
 
-impl Write {
-    fn new(client: ClientId, serial: Serial, operation: Operation) -> Write {
-        Write {
+impl FollowedWrite {
+    fn new(client: ClientId, serial: Serial, operation: Operation) -> FollowedWrite {
+        FollowedWrite {
             client,
             serial,
             operation,

@@ -3,7 +3,7 @@
 use raft_core::{Index, NodeId, Term};
 use raft_sim::{Event, EventId, EventKind, RetryReason};
 
-use super::Write;
+use super::FollowedWrite;
 use super::stages::first_applied;
 
 /// The position of an entry, and the leader that appended it.
@@ -43,7 +43,7 @@ pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Opti
         .copied()
 }
 
-pub(super) fn request_history(events: &[Event], write: &Write) -> RequestHistory {
+pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> RequestHistory {
     let mut request = RequestHistory::default();
     for event in events {
         match &event.kind {

@@ -6,7 +6,7 @@ use playground_text::{Text, write as words};
 use raft_core::{NodeId, Reason, Rules, Seq};
 use raft_sim::{Event, EventId, EventKind, RetryReason, World};
 
-use super::Write;
+use super::FollowedWrite;
 use super::outcome::outcome;
 use super::request_history::{
     AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, request_history,
@@ -15,7 +15,7 @@ use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
 
-pub(super) fn write_details(world: &World, events: &[Event], write: &Write) -> WriteDetails {
+pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWrite) -> WriteDetails {
     let request = request_history(events, write);
     let position = deciding_entry(&request, events);
     let outcome = outcome(world, &request, position.map(|(_, position)| position), events);
