@@ -1,7 +1,7 @@
-// A lively moment: a leader and a candidate, a crashed server, entries of several terms, messages on their way.
-// Pictures are made of it, and whatever has to hold however full the page is, is looked at there.
+// A lively moment: a leader and a candidate, a crashed server, entries from several terms, and messages in flight.
+// Screenshots use it, and so do checks that must hold however full the page is.
 
-/** Brings a playground there; runs in the page. Always the same moment, as long as histories are the same. */
+/** Takes a playground to that moment; runs in the page. The moment only changes if histories do. */
 export async function goToLivelyMoment(element) {
   await element.ready;
   element.pause();
@@ -10,7 +10,7 @@ export async function goToLivelyMoment(element) {
     const has = (role) => servers.some((server) => server.role === role);
     return leader && has('candidate') && has('crashed') && messages.length >= 6;
   };
-  // Two leaders crash, the first of them comes back; the moment is when two have stood for the third election at once.
+  // Two leaders crash and the first one restarts; then two candidates run in the third election at once.
   const tell = () => {
     element.seek(600_000);
     const first = element.snapshot().leader;
@@ -28,7 +28,7 @@ export async function goToLivelyMoment(element) {
     element.restart(first);
     element.seek(1_900_000);
     element.write('z', '9');
-    // It has just come to the leader, and not to its disk.
+    // The write has just reached the leader, but not its disk.
     element.seek(1_916_000);
     element.crash(second);
     for (let us = 2_000_000; us < 2_400_000; us += 2_000) {
@@ -41,5 +41,5 @@ export async function goToLivelyMoment(element) {
     element.seed = seed;
     if (tell()) return;
   }
-  throw new Error('no history of the first two hundred has such a moment');
+  throw new Error('none of the first 200 seeds has such a moment');
 }

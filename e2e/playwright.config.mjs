@@ -1,4 +1,4 @@
-// How the functional tests in tests/ meet the page: in the browsers of this machine,
+// How the functional tests in tests/ load the page: in this machine's browsers,
 // served from ../dist as `cargo xtask build` left it. Playwright's own browsers are
 // never downloaded.
 //
@@ -40,10 +40,10 @@ export const firefox = {
 export default defineConfig({
   testDir: 'tests',
   outputDir: 'results',
-  // A test that passes at the second try is a test that failed.
+  // A test that only passes on a retry has failed.
   retries: 0,
   forbidOnly: true,
-  // The page is a real-time picture: two at once do no harm, more would be a load on a small machine.
+  // The page animates in real time: two workers are fine, but more would overload a small machine.
   workers: 2,
   timeout: 60_000,
   expect: { timeout: 15_000 },

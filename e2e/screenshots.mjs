@@ -1,5 +1,5 @@
 // `npm run screenshots`: pictures of a lively moment, wide and narrow, light and dark, in both languages, into
-// screenshots/. To be looked at; nothing compares them.
+// screenshots/. They are for manual review; nothing compares them.
 
 import { mkdirSync, rmSync } from 'node:fs';
 
@@ -26,7 +26,7 @@ function all() {
   return pictures;
 }
 
-/** Firefox shows the same; a few pictures are enough to see that it does. */
+/** Firefox looks the same; a few screenshots are enough to confirm that. */
 function some() {
   return [
     { address: 'index.html', size: [1280, 800], theme: 'light', language: 'en' },

@@ -4,7 +4,7 @@
 //
 // It does what a plain web host does and no more: right types, no listing, no fallback.
 // Answers may be read by any origin, because a sandboxed frame has none of its own.
-// Below /strict/ the same files come with the policy of a careful site.
+// Under /strict/, the same files are served with a strict Content Security Policy.
 
 import { createReadStream, readFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
@@ -40,7 +40,7 @@ const POLICY = [
   "trusted-types 'none'",
 ].join('; ');
 
-/** Serves a folder until the server that it resolves to is closed. Port 0 is any free one. */
+/** Serves a folder until the returned server is closed. Port 0 picks any free port. */
 export function serve(folder, port, { brotli = false } = {}) {
   const root = resolve(folder);
   const compressed = brotli ? new Map() : undefined;
@@ -73,7 +73,7 @@ async function answer(root, request, response, compressed) {
   else createReadStream(found.file).pipe(response);
 }
 
-/** The file that an address means, or nothing. */
+/** The file that a URL refers to, if any. */
 async function find(root, address) {
   const asked = decodeURIComponent(new URL(address, 'http://localhost').pathname);
   const strict = asked.startsWith(STRICT);

@@ -16,7 +16,7 @@ import { serve } from './server.mjs';
 
 const systems = fileURLToPath(new URL('systems', import.meta.url));
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(' ').filter(Boolean) ?? [];
-// Outside the repository, so that no system takes that for its project.
+// Outside the repository, so that no build system mistakes the repository for its project.
 const work = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 /** Further arguments for the build, for systems with several bundlers. */
 const VARIANTS = { next: [['--turbopack'], ['--webpack']] };
@@ -42,7 +42,7 @@ after(async () => {
   rmSync(work, { recursive: true });
 });
 
-/** Uses what each file of the package is needed for. */
+/** Exercises every file of the package. */
 async function use(address) {
   const page = await browser.newPage();
   const problems = [];
@@ -68,7 +68,7 @@ async function use(address) {
 }
 
 for (const name of chosen.length ? chosen : readdirSync(systems)) {
-  test(`it runs in ${name}`, async (context) => {
+  test(`the package runs in ${name}`, async (context) => {
     const site = join(work, name);
     context.after(() => rmSync(site, { recursive: true, force: true }));
     cpSync(join(systems, name), site, { recursive: true });

@@ -1,5 +1,5 @@
-// Walks through the page in WebKit, the engine of every iPhone. Playwright cannot drive the one of Linux, so this
-// speaks WebDriver itself.
+// Walks through the page in WebKit, the engine of every iPhone. Playwright cannot drive Linux's WebKit, so this
+// speaks WebDriver directly.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -26,7 +26,7 @@ function start(program, args, options) {
   return started;
 }
 
-/** Asks the driver. Throws what it answers if that is an error. */
+/** Sends a request to the driver, and throws if it returns an error. */
 async function ask(method, path, body) {
   const answer = await fetch(`http://127.0.0.1:${driverPort}${path}`, {
     method,
@@ -51,10 +51,10 @@ async function until(attempt, what = attempt) {
     if (found) return found;
     await pause(100);
   }
-  throw new Error(`this has not become true: ${what}`);
+  throw new Error(`timed out waiting for: ${what}`);
 }
 
-/** The same for a function in the page. */
+/** Like `until`, for a function that runs in the page. */
 function wait(code, ...args) {
   return until(() => run(code, ...args), code);
 }
@@ -80,7 +80,7 @@ async function click(selector) {
 
 before(async () => {
   server = await serve(fileURLToPath(new URL('../dist', import.meta.url)), 0);
-  // The server of the screen names itself once it is ready.
+  // The X server prints its display number once it is ready.
   const screen = start('Xvfb', ['-displayfd', '3', '-screen', '0', '1280x800x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const [number] = await once(screen.stdio[3], 'data');
   start('WebKitWebDriver', [`--port=${driverPort}`, '--host=127.0.0.1'], {
@@ -112,7 +112,7 @@ async function open(address) {
   await wait((playground) => playground?.matches(':defined'));
   await run((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
   await wait(() => globalThis.isReady);
-  // `window.event` tells nothing of listeners in a shadow tree.
+  // `window.event` is not set for listeners in a shadow tree.
   await run(() => addEventListener('click', () => {
     globalThis.task = 'click';
     setTimeout(() => (globalThis.task = 'a later task'));
@@ -140,7 +140,7 @@ test('in WebKit the page starts, plays, writes, and a click crashes the leader',
   assert.equal(await run(() => document.documentElement.scrollHeight > document.documentElement.clientHeight), false);
 });
 
-test('in WebKit a paused ring shows its timers, and so does its picture', async () => {
+test('in WebKit a paused ring and its SVG export show the timers', async () => {
   await open('example.html');
   await run((playground) => playground.scrollIntoView());
   await wait(({ shadowRoot }) => Boolean(shadowRoot.querySelector('canvas')));
@@ -159,9 +159,9 @@ test('in WebKit a paused ring shows its timers, and so does its picture', async 
   assert.match(svg, />S5</);
 });
 
-test('in WebKit what follows a press happens within it', async () => {
+test('in WebKit copying, choosing a file and opening a tab happen during the click', async () => {
   await open('index.html?seed=7');
-  // Safari counts a press only until its task ends; this engine is more lenient. So the test notes the task of each call.
+  // Safari's user activation ends with the click's task; this engine is more lenient, so record the task of each call.
   await run(() => {
     globalThis.calls = [];
     const note = (name) => globalThis.calls.push(`${name} during ${globalThis.task}`);

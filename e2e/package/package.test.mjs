@@ -1,5 +1,5 @@
-// The npm package as its users meet it: installed into an app, rendered by a server, bundled by Vite, checked by
-// TypeScript. `cargo xtask test` has made it in target/npm.
+// The npm package as its users see it: installed into an app, rendered by a server, bundled by Vite, checked by
+// TypeScript. `cargo xtask test` builds it in target/npm.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -19,14 +19,14 @@ const made = join(app, '../../target/npm');
 const installed = join(app, 'node_modules/raft-playground');
 const work = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 
-/** Runs a program and gives its output, which is also the reason if it fails. */
+/** Runs a program and returns its output, which is also the error message if it fails. */
 function run(program, args, cwd = app) {
   const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8', shell: process.platform === 'win32' });
   assert.equal(status, 0, `${program} ${args.join(' ')}\n${stdout}${stderr}`);
   return stdout;
 }
 
-/** Installs the package from where somebody has put it, and leaves the app's manifest alone. */
+/** Installs the package from the given source without changing the app's manifest. */
 const install = (source) => run('npm', ['install', '--no-save', '--silent', '--allow-git=all', source]);
 
 let packed;
@@ -44,7 +44,7 @@ after(async () => {
   rmSync(work, { recursive: true });
 });
 
-test('the packed file has what it needs and nothing else', () => {
+test('the tarball contains the required files and nothing else', () => {
   const files = readdirSync(installed).sort();
   const texts = files.filter((name) => !name.endsWith('.wasm')).map((name) => readFileSync(join(installed, name), 'utf8'));
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
@@ -58,7 +58,7 @@ test('the packed file has what it needs and nothing else', () => {
   }
 });
 
-test('it installs from a git URL', () => {
+test('the package installs from a git URL', () => {
   const repository = join(work, 'repository');
   const git = (...args) => run('git', ['-c', 'user.name=A', '-c', 'user.email=a@example.org', ...args], repository);
   cpSync(made, repository, { recursive: true });
@@ -70,7 +70,7 @@ test('it installs from a git URL', () => {
   assert.deepEqual(readdirSync(installed), readdirSync(made));
 });
 
-test('a server renders it', async () => {
+test('the element can be rendered on a server', async () => {
   await import('raft-playground');
   const { createElement } = await import('react');
   const { renderToString } = await import('react-dom/server');
@@ -78,11 +78,11 @@ test('a server renders it', async () => {
   assert.equal(html, '<raft-playground seed="7" autoplay="">Five servers.</raft-playground>');
 });
 
-test('its types are strict', () => {
+test('the types pass a strict TypeScript check', () => {
   run(process.execPath, [join(app, '../../node_modules/typescript/bin/tsc'), '--project', app]);
 });
 
-test('its folder is a site', async (context) => {
+test('the package folder can be served as a site', async (context) => {
   const server = await serve(installed, 0);
   context.after(() => server.close());
   const page = await browser.newPage();
@@ -100,13 +100,13 @@ async function open(address) {
   await page.goto(address);
   await page.waitForFunction(() => document.title === '3 servers, term 0');
   assert.deepEqual(failures, []);
-  // What a program loads when somebody asks for it.
+  // The help is loaded on demand.
   await page.locator('raft-playground').getByRole('button', { name: 'Help' }).click();
   await page.getByRole('dialog').waitFor();
   await page.close();
 }
 
-test("Vite's development server finds everything", async () => {
+test("Vite's development server resolves every file", async () => {
   const { createServer } = await import('vite');
   const server = await createServer({ root: app, logLevel: 'warn', server: { host: '127.0.0.1', port: 0 } });
   await server.listen();
@@ -114,7 +114,7 @@ test("Vite's development server finds everything", async () => {
   await server.close();
 });
 
-test('Vite builds it', async () => {
+test('Vite bundles the package', async () => {
   const { build, preview } = await import('vite');
   const settings = { root: app, base: './', logLevel: 'warn', build: { outDir: join(work, 'built'), emptyOutDir: true } };
   await build(settings);

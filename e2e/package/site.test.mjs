@@ -1,4 +1,4 @@
-// The folder for a public address, which `cargo xtask test` has made in target/site.
+// The folder for public hosting, which `cargo xtask test` builds in target/site.
 
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,20 +29,20 @@ after(async () => {
   server?.close();
 });
 
-test('it runs below a path', async () => {
+test('the site runs under a subpath', async () => {
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${server.address().port}/site/`);
   await page.locator('.playground').waitFor();
 });
 
-test('one file opens a trace beside it', async () => {
+test('the single-file build opens a trace next to it', async () => {
   writeFileSync(`${target}site/.run.jsonl`, '{"t":0,"server":"S1","term":1,"role":"leader"}\n{"t":1,"server":"S2","term":1,"role":"leader"}\n');
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${server.address().port}/site/raft-playground.html?trace=.run.jsonl`);
   await page.locator('.playground.trace').waitFor().finally(() => rmSync(`${target}site/.run.jsonl`));
 });
 
-test('each file has its compressed copies', () => {
+test('every file has Brotli and gzip copies', () => {
   const plain = readdirSync(`${target}site`).filter((name) => !/^\.|\.(br|gz)$|from-disk/.test(name));
   assert.ok(plain.includes('index.html') && plain.includes('LICENSES.txt'));
   for (const name of plain) {
@@ -55,7 +55,7 @@ for (const [name, launch] of Object.entries({
   Chromium: () => chromium.launch(settings.chromium.launchOptions),
   Firefox: () => firefox.launch({ channel: settings.firefox.channel, ...settings.firefox.launchOptions }),
 })) {
-  test(`one file runs from a disk in ${name}, alone and in a slide`, async (context) => {
+  test(`the single-file build runs from disk in ${name}, alone and in a slide`, async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
     context.after(() => rmSync(folder, { recursive: true }));
     copyFileSync(`${target}site/raft-playground.html`, join(folder, 'raft-playground.html'));
@@ -80,7 +80,7 @@ for (const [name, launch] of Object.entries({
   });
 }
 
-test('the tutorial runs from the folder on a disk', async () => {
+test('the tutorial runs from a local folder', async () => {
   const page = await browser.newPage();
   await page.goto(pathToFileURL(`${target}site/learn.html`).href);
   await page.getByRole('button', { name: 'It has to wait for a third server' }).click();

@@ -1,13 +1,13 @@
-// For everyone: what axe finds, names and announcements, and windows of any size.
+// Accessibility: axe findings, accessible names, announcements, and windows of any size.
 
 import AxeBuilder from '@axe-core/playwright';
 
 import { goToLivelyMoment } from '../moment.mjs';
 import { expect, Playground, test } from './playground.mjs';
 
-/** What axe finds to be serious or critical, and headings that leave out a level, in the whole page or in a part of the playground: the rule, and the elements. */
+/** Axe's serious and critical findings, plus skipped heading levels, for the page or one part: the rule and the elements. */
 async function findings(page, part) {
-  // It looks at every element, several times: on two busy cores that takes its time.
+  // Axe inspects every element several times, which is slow on two busy cores.
   test.slow();
   // Without the legacy mode axe puts its results together in another page, which takes longer than finding them. It
   // needs that for frames of other origins only, and there are none.
@@ -19,7 +19,7 @@ async function findings(page, part) {
     .map(({ id, help, nodes }) => ({ id, help, nodes: nodes.map(({ target, failureSummary }) => ({ target, failureSummary })) }));
 }
 
-// A theme changes colours, a language changes names: two of the four pairs have all of both.
+// The theme affects colours and the language affects names, so two of the four pairs cover both.
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
   test(`axe finds nothing serious on the page, ${theme}, ${lang} @chromium`, async ({ page }) => {
     const playground = await Playground.openPaused(page, 'index.html');
@@ -55,7 +55,7 @@ for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']]) {
   });
 }
 
-test('axe finds nothing serious in an embedding page, nor in a message @chromium', async ({ page }) => {
+test('axe finds nothing serious in an embedding page or an error message @chromium', async ({ page }) => {
   await Playground.openPaused(page, 'index.html?seed=abc');
   await expect(page.getByRole('alert')).toBeVisible();
   expect(await findings(page, '.problem')).toEqual([]);
@@ -65,7 +65,7 @@ test('axe finds nothing serious in an embedding page, nor in a message @chromium
   expect(await findings(page)).toEqual([]);
 });
 
-test('the name of a server says all @chromium', async ({ page }) => {
+test('the accessible name of a server describes its full state @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate(goToLivelyMoment);
   const { servers } = await playground.snapshot();
@@ -79,7 +79,7 @@ test('the name of a server says all @chromium', async ({ page }) => {
   }
 });
 
-test('elections and crashes are announced, politely and not too often @chromium', async ({ page }) => {
+test('elections and crashes are announced politely and batched @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   const status = playground.host.locator('.unseen[role=status]');
   await playground.hurry();
@@ -100,18 +100,18 @@ test('elections and crashes are announced, politely and not too often @chromium'
       for (const server of [1, 2, 3, 4, 5]) element.crash(server);
     });
   });
-  // Five at once: some are told together, after a pause.
+  // Five crashes at once: some are announced together, after a pause.
   for (const server of [1, 2, 3, 4, 5]) expect(said.join(' ')).toContain(`S${server} crashed`);
   expect(said.length).toBeLessThan(4);
 });
 
-// Small and large laptops, a large screen, a tablet, phones upright and lying, and a laptop at 200 %.
+// Small and large laptops, a large screen, a tablet, phones in portrait and landscape, and a laptop at 200%.
 const WINDOWS = [
   [1024, 640], [1280, 800], [1920, 1080], [768, 1024], [390, 844], [320, 568], [844, 390], [640, 400],
 ];
 
 for (const [lang, only] of [['en', ' @chromium'], ['zh-CN', '']]) {
-  test(`in a window of any size all is in sight, whole and large enough, ${lang}${only} @chromium`, async ({ page }) => {
+  test(`everything is visible, unclipped and large enough at any window size, ${lang}${only} @chromium`, async ({ page }) => {
     const playground = await Playground.openPaused(page);
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
@@ -127,7 +127,7 @@ for (const [lang, only] of [['en', ' @chromium'], ['zh-CN', '']]) {
   });
 }
 
-test('in somebody’s page of any width nothing sticks out, overlaps or is too small', async ({ page }) => {
+test('nothing overflows, overlaps or is too small in an embedding page of any width', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
   for (const lang of ['en', 'zh-CN']) {
@@ -140,7 +140,7 @@ test('in somebody’s page of any width nothing sticks out, overlaps or is too s
   }
 });
 
-/** What is wrong with how the parts of a playground stand in the window. Runs in the page. */
+/** The layout problems of a playground in the current window. Runs in the page. */
 async function faults(element) {
   // The playground measures itself after its size has changed, and draws itself again.
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
@@ -159,7 +159,7 @@ async function faults(element) {
   if (scrollWidth > clientWidth) found.push(`the page is ${scrollWidth} wide in ${clientWidth}`);
   if (isPage && scrollHeight > clientHeight) found.push(`the page is ${scrollHeight} high in ${clientHeight}`);
 
-  // What has to be in sight, and how much of it at least.
+  // The parts that must be visible, and the minimum visible share of each.
   const isArticle = root.querySelector('.article') !== null;
   for (const [part, width, height] of [
     ['.ring', 200, 150], ['.actions', 200, 24], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24], ['.play', 24, 24], ['.clock', 24, 10],
@@ -171,10 +171,10 @@ async function faults(element) {
     }
   }
 
-  // What can be pressed is large enough, inside and not covered; what scrolls inside a part is reached by scrolling.
+  // Every control is large enough, within bounds and uncovered; controls in a scroll area are reached by scrolling.
   for (const part of all('button, input, summary, [role=button], [role=slider]')) {
     const box = part.getBoundingClientRect();
-    // A link is long instead: a click beside its line is not for it.
+    // A link only needs to be long: a click beside its line does not hit it.
     const line = part.querySelector('.link-hit');
     if (line ? Math.hypot(box.width, box.height) < 24 : box.width < 24 || box.height < 24) found.push(`${name(part)} is too small: ${round(box)}`);
     if (part.localName === 'button' && part.scrollWidth > part.clientWidth + 1 && !part.matches('.opens, .entry')) {
@@ -186,8 +186,8 @@ async function faults(element) {
     if (!part.contains(hit) && !hit?.closest('.message')) found.push(`${name(part)} is covered by ${hit && name(hit)}`);
   }
 
-  // No word of the ring lies on another or on a server, or sticks out. The box of a text is higher than its letters, above
-  // all in Firefox with Chinese ones.
+  // No ring label overlaps another label or a server, or overflows. A text's box is taller than its letters,
+  // especially for Chinese in Firefox.
   const letters = ({ left, right, top, bottom }) => ({ left, right, top: top + 8, bottom: bottom - 5 });
   const picture = root.querySelector('.picture').getBoundingClientRect();
   const labels = all('.words .label');

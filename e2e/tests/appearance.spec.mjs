@@ -1,4 +1,4 @@
-// The languages and the themes: what is taken from the reader's settings, and what the buttons change.
+// Languages and themes: what comes from the reader's settings, and what the buttons change.
 
 import { expect, Playground, test } from './playground.mjs';
 
@@ -11,7 +11,7 @@ async function lightness(playground) {
   return (red + green + blue) / 3;
 }
 
-test('the language is switched by a button, everywhere and at once @chromium', async ({ page }) => {
+test('the language button translates the whole page at once @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('中文').click();
@@ -20,7 +20,7 @@ test('the language is switched by a button, everywhere and at once @chromium', a
   await expect(playground.writeButton()).toHaveText('写入 x=1');
   await expect(playground.clock()).toHaveText('1.000 秒');
   await expect(playground.story().first()).toContainText(/[\u4e00-\u9fff]/);
-  // Nothing stays behind: of Latin letters there are only names, units and the words of the paper.
+  // Nothing is left untranslated: the only Latin text is names, units and terms from the paper.
   const kept = /S\d|Raft|Leader|Follower|Candidate|English|ms|match|next|no-op/g;
   const words = await playground.host.locator('.playground').innerText();
   const left = words.replace(kept, '').match(/[A-Za-z]{2,}/g);
@@ -42,7 +42,7 @@ test('a crash in Chinese is narrated in Chinese @chromium', async ({ page }) => 
   await expect(playground.story().first()).toContainText('S3 宕机');
 });
 
-test('the theme is switched by a button @chromium', async ({ page }) => {
+test('the theme button switches the theme @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   expect(await lightness(playground)).toBeGreaterThan(200);
   await playground.button('Dark theme').click();
@@ -51,7 +51,7 @@ test('the theme is switched by a button @chromium', async ({ page }) => {
   await expect.poll(() => lightness(playground)).toBeGreaterThan(200);
 });
 
-test('a reader who changes to dark sees it at once @chromium', async ({ page }) => {
+test('the page follows a system switch to dark mode at once @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   expect(await lightness(playground)).toBeGreaterThan(200);
   await page.emulateMedia({ colorScheme: 'dark' });

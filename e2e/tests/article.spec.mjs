@@ -1,4 +1,4 @@
-// The element in somebody's article: it fits in, loads when the reader comes near, and leaves nothing behind.
+// The element in an article: it fits, loads when the reader scrolls near it, and cleans up after itself.
 
 import { readdirSync } from 'node:fs';
 
@@ -27,7 +27,7 @@ async function add(page, attributes, above = 0) {
   return new Playground(page.locator('#added'));
 }
 
-test('it is no higher than 500 pixels, and Play, the ring and what happened are in sight', async ({ page }) => {
+test('the element is at most 500 px high and shows Play, the ring and the story', async ({ page }) => {
   await page.setViewportSize({ width: 760, height: 900 });
   await page.goto('example.html');
   const place = page.locator('#first');
@@ -44,7 +44,7 @@ test('it is no higher than 500 pixels, and Play, the ring and what happened are 
   }
 });
 
-test('`show` chooses the parts, also while it runs @chromium', async ({ page }) => {
+test('`show` selects the visible parts, even at run time @chromium', async ({ page }) => {
   const first = await openFirst(page);
   const shown = async () => {
     const parts = ['.picture', '.logs', '.story', '.verdict', '.lane-names', '.play', 'header'];
@@ -65,7 +65,7 @@ test('`show` chooses the parts, also while it runs @chromium', async ({ page }) 
   await expect.poll(shown).toEqual(['.picture', '.story', '.play']);
 });
 
-test('an example is open when it is ready @chromium', async ({ page }) => {
+test('the example is already open when `ready` resolves @chromium', async ({ page }) => {
   await page.goto('example.html');
   const added = await add(page, { example: 'split-vote&step=2' });
   await added.ready();
@@ -73,7 +73,7 @@ test('an example is open when it is ready @chromium', async ({ page }) => {
   await expect(added.host.locator('.progress .reached')).toHaveCount(2);
 });
 
-test('far away it costs nothing until the reader comes near, or somebody asks @chromium', async ({ page }) => {
+test('an off-screen element loads only when the reader scrolls near it or a script awaits `ready` @chromium', async ({ page }) => {
   await openFirst(page);
   const far = await add(page, { seed: '7' }, 9_000);
   await frames(page, 30);
@@ -89,11 +89,11 @@ test('far away it costs nothing until the reader comes near, or somebody asks @c
   expect(asked).toBe(5);
 });
 
-test('removed elements leave nothing behind @chromium', async ({ page }) => {
+test('removed elements do not leak @chromium', async ({ page }) => {
   test.slow();
   await openFirst(page);
   const client = await page.context().newCDPSession(page);
-  /** What the browser still has once it has nothing left to throw away; some of it hangs on timers and idle callbacks. */
+  /** The DOM counters once garbage collection has settled; timers and idle callbacks delay some of it. */
   const remaining = async () => {
     let [last, quiet] = [{ nodes: Infinity }, 0];
     while (quiet < 5) {
@@ -128,7 +128,7 @@ test('removed elements leave nothing behind @chromium', async ({ page }) => {
   expect(after.memory).toBe(before.memory);
 });
 
-test('one that was removed continues where it was when it comes back @chromium', async ({ page }) => {
+test('a removed element resumes where it was when it is reinserted @chromium', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -149,7 +149,7 @@ test('one that was removed continues where it was when it comes back @chromium',
   expect(back.servers.map(({ log }) => log.length)).toEqual(shown.servers.map(({ log }) => log.length));
 });
 
-test('what was set before the script came counts, and without a value the default comes back @chromium', async ({ page, watch }) => {
+test('properties set before the script loads apply, and clearing one restores its default @chromium', async ({ page, watch }) => {
   watch.expects(/Did you mean/);
   const warnings = [];
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
@@ -220,7 +220,7 @@ test('it follows the theme of the page', async ({ page }) => {
   await expect(scheme).toHaveCSS('color-scheme', 'light');
 });
 
-test('one press of Tab passes it, and Enter goes inside @chromium', async ({ page }) => {
+test('Tab skips over the element, and Enter moves the focus into it @chromium', async ({ page }) => {
   const first = await openFirst(page);
   await new Playground(page.locator('#second')).ready();
   await page.evaluate(() => {
@@ -241,7 +241,7 @@ test('one press of Tab passes it, and Enter goes inside @chromium', async ({ pag
   expect(await focused()).toBe('first');
 });
 
-test('methods split and heal the network, step, begin again, and give a link and a picture @chromium', async ({ page }) => {
+test('methods partition, heal, step, reset, and export a link and an SVG @chromium', async ({ page }) => {
   const first = await openFirst(page);
   const beginning = await first.snapshot();
   await first.call('seek', 1_000_000);
@@ -260,7 +260,7 @@ test('methods split and heal the network, step, begin again, and give a link and
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
-test('a reader of a `readonly` one watches @chromium', async ({ page }) => {
+test('a `readonly` element does not let the reader change the cluster @chromium', async ({ page }) => {
   const first = await openFirst(page);
   await first.host.evaluate((element) => (element.readOnly = true));
   await expect(first.writeButton()).toBeHidden();
@@ -270,7 +270,7 @@ test('a reader of a `readonly` one watches @chromium', async ({ page }) => {
   expect((await first.snapshot()).servers).toEqual(servers);
 });
 
-test('a reader of a whole `readonly` one starts no other cluster @chromium', async ({ page }) => {
+test('a `readonly` element with all parts shown does not let the reader start a new cluster @chromium', async ({ page }) => {
   await openFirst(page);
   const whole = await add(page, { seed: '7', show: 'all', readonly: '' });
   await whole.ready();
@@ -282,7 +282,7 @@ test('a reader of a whole `readonly` one starts no other cluster @chromium', asy
   expect({ seed, servers: servers.length }).toEqual({ seed: '7', servers: 5 });
 });
 
-test('a frame takes the options from its address and tells its height, sandboxed too', async ({ page }) => {
+test('an iframe takes its options from the URL and reports its height, even when sandboxed', async ({ page }) => {
   await page.goto('example.html');
   const height = await page.evaluate(async () => {
     const frame = document.createElement('iframe');

@@ -2,7 +2,7 @@
 
 import { expect, finger, Playground, test } from './playground.mjs';
 
-/** A leader crashed in one branch, a write in the other; time stands at 1.6 s. */
+/** The leader crashed in one branch, and there is a write in the other; time is paused at 1.6 s. */
 async function forked(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
@@ -28,7 +28,7 @@ async function openDiagram(playground) {
 /** The time at the left edge of the diagram, in seconds. */
 const start = async (diagram) => Number.parseFloat(await diagram.locator('.ticks span').first().textContent());
 
-test('two branches appear side by side, and what differs stands out @chromium', async ({ page }) => {
+test('two branches are compared side by side, with the differences highlighted @chromium', async ({ page }) => {
   const playground = await forked(page);
   const panel = playground.host.locator('.branches');
   await playground.button('2 branches').click();
@@ -36,7 +36,7 @@ test('two branches appear side by side, and what differs stands out @chromium', 
   await panel.getByRole('button', { name: 'Compare' }).click();
   await expect(panel.getByRole('columnheader', { name: 'Shown now' })).toBeVisible();
   await expect(panel.locator('tr.differs', { hasText: 'role' }).first()).toContainText('crashed');
-  // Keys with both values: here x is written, there it is not.
+  // Keys show both values: x is written in one branch but not in the other.
   await expect(panel.locator('tr.differs', { hasText: /^x/ }).first()).toHaveText('x1—');
   await panel.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(panel.getByRole('table')).toHaveCount(0);
@@ -44,7 +44,7 @@ test('two branches appear side by side, and what differs stands out @chromium', 
   await expect(panel).toHaveCount(0);
 });
 
-test('the space-time diagram is walked by keyboard, and leads to each event @chromium', async ({ page }) => {
+test('the keyboard navigates the space-time diagram and jumps to an event @chromium', async ({ page }) => {
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
   await expect(diagram.locator('.arrow').first()).toBeAttached();
@@ -65,7 +65,7 @@ test('the space-time diagram is walked by keyboard, and leads to each event @chr
   expect(await playground.seconds()).toBe(before);
 });
 
-test('dragging the diagram moves its window, and the list says the same as the picture', async ({ page }) => {
+test('dragging pans the diagram, and the event list matches the picture', async ({ page }) => {
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
   const [before, box] = [await start(diagram), await diagram.locator('.space-time').boundingBox()];
@@ -77,7 +77,7 @@ test('dragging the diagram moves its window, and the list says the same as the p
   };
   await drag(18, 300, 500);
   await expect.poll(() => start(diagram)).toBeLessThan(before);
-  // Letting go is no click: time stays where it is, whatever is there.
+  // Releasing a drag is not a click: time does not move, whatever is under the pointer.
   for (const y of [40, 60, 100]) await drag(y, 400, 420);
   expect((await playground.snapshot()).nowUs).toBe(1_600_000);
   await expect(diagram.locator('.chosen')).toBeEmpty();
@@ -92,7 +92,7 @@ test('dragging the diagram moves its window, and the list says the same as the p
   await expect.poll(() => playground.seconds()).toBeCloseTo(Number.parseFloat(said), 2);
 });
 
-test('with Ctrl the wheel zooms the diagram about the pointer, and a click beside an arrow means it @chromium', async ({ page }) => {
+test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow selects it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 3_000_000);
   const diagram = await openDiagram(playground);
@@ -110,10 +110,10 @@ test('with Ctrl the wheel zooms the diagram about the pointer, and a click besid
   await expect(diagram).toContainText('100 ms');
   await expect(playground.button('Follow the cursor')).toBeEnabled();
   expect(await keptFromPage()).toBe(true);
-  // Up and down without it belong to the page.
+  // Without Ctrl, the wheel scrolls the page.
   await page.mouse.wheel(0, 10);
   await expect.poll(keptFromPage).toBe(false);
-  // Beside the middle of an arrow, where its line is not.
+  // Near the middle of an arrow, but off its line.
   const middle = await diagram.locator('.arrow > line').first().evaluate((line) => {
     const { left, top, width, height } = line.getBoundingClientRect();
     return { x: left + width / 2, y: top + height / 2 };
@@ -124,14 +124,14 @@ test('with Ctrl the wheel zooms the diagram about the pointer, and a click besid
   await expect(diagram.getByText('becomes a candidate')).toBeVisible();
 });
 
-test('in the diagram the lines of the servers go on with time, as far as it has come @chromium', async ({ page }) => {
+test('server lines in the diagram grow up to the latest simulated time @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await openDiagram(playground);
-  // Long enough not to move on meanwhile.
+  // Zoom out so that the window does not scroll during the test.
   await playground.button('Zoom out').click();
   await expect(diagramOf(playground)).toContainText('500 ms');
-  /** Where the covered time begins, and where the cursor stands. */
+  /** Where the covered future begins, and where the cursor is. */
   const places = () =>
     playground.host.evaluate(({ shadowRoot }) =>
       ['.ahead rect', '.moment line'].map(
@@ -152,13 +152,13 @@ test('in the diagram the lines of the servers go on with time, as far as it has 
   expect(apart).toBeLessThan(3);
   await playground.call('pause');
   const [end] = await places();
-  // In the past all that is known is uncovered.
+  // After a rewind, everything already simulated stays uncovered.
   await playground.call('seek', 1_000_000);
   await expect.poll(async () => (await places())[1]).toBeLessThan(end - 5);
   expect(Math.abs((await places())[0] - end)).toBeLessThan(2);
 });
 
-test('the diagram appears beside the ring and hides neither the ring, nor a lane, nor Play @chromium', async ({ page }) => {
+test('the diagram opens beside the ring without hiding the ring, a lane or Play @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const box = (selector) => playground.host.locator(selector).first().boundingBox();
   const bottom = async (selector) => {
@@ -171,7 +171,7 @@ test('the diagram appears beside the ring and hides neither the ring, nor a lane
     await playground.set('nodes', String(servers));
     await playground.call('seek', 1_000_000);
     await expect(playground.shapes()).toHaveCount(servers);
-    // What has happened is marked on low lanes too, whole and inside them.
+    // Event marks fit inside the lanes, even when the lanes are thin.
     await expect(playground.host.locator('.marks .elected').first()).toBeAttached();
     const beyond = () =>
       playground.host.evaluate(({ shadowRoot }) => {
@@ -192,7 +192,7 @@ test('the diagram appears beside the ring and hides neither the ring, nor a lane
       .poll(() => playground.host.locator('.ring .outline').evaluateAll((shapes, edge) => shapes.filter((shape) => shape.getBoundingClientRect().bottom > edge).length, edge), where)
       .toBe(0);
 
-    // Time can be dragged all the same.
+    // The timeline still responds to the pointer.
     const below = await box('.lanes');
     await page.mouse.click(below.x + below.width / 4, below.y + below.height / 2);
     await expect.poll(async () => Math.abs((await box('.cursor')).x - below.x - below.width / 4)).toBeLessThan(12);
@@ -201,7 +201,7 @@ test('the diagram appears beside the ring and hides neither the ring, nor a lane
   }
 });
 
-test('on a phone a tab shows the diagram, whole, and what is opened in it is brought up', async ({ page }) => {
+test('on a phone the diagram fits in its tab, and opened sections scroll into view', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   const playground = await forked(page);
   const ring = await playground.host.locator('.picture').boundingBox();
@@ -223,7 +223,7 @@ test('on a phone a tab shows the diagram, whole, and what is opened in it is bro
   await expect(panel.locator('tr.differs').nth(2)).toBeInViewport({ ratio: 1 });
 });
 
-test('a finger drags the diagram @chromium', async ({ page }) => {
+test('the diagram can be dragged by touch @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   const playground = await forked(page);
   const diagram = await openDiagram(playground);
@@ -234,7 +234,7 @@ test('a finger drags the diagram @chromium', async ({ page }) => {
   await expect.poll(() => start(diagram)).toBeLessThan(1.45);
 });
 
-test('a comparison opens at the names of its columns, and keeps them in sight @chromium', async ({ page }) => {
+test('a comparison opens at its column headers and keeps them visible @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const [us, server] of [[1_000_000, 1], [900_000, 2]]) {
     await playground.call('seek', us);

@@ -4,7 +4,7 @@ import { expect, isolated as test, Playground } from './playground.mjs';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, prefs: { 'ui.prefersReducedMotion': 1 } });
 
-test('nothing moves until asked, although the page plays by itself @chromium', async ({ page }) => {
+test('reduced motion disables autoplay @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   expect(await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches)).toBe(true);
   await expect(playground.button('Play')).toBeVisible();
@@ -13,16 +13,16 @@ test('nothing moves until asked, although the page plays by itself @chromium', a
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-test('when asked it steps @chromium', async ({ page }) => {
+test('playback advances in discrete steps @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  // Without this there would be a step with every event too.
+  // At a slower speed, every event would cause a step too.
   await playground.set('speed', '100');
   await playground.button('Play').click();
   await expect.poll(() => playground.movesDuring(60)).toBeGreaterThan(0);
   expect(await playground.movesDuring(60)).toBeLessThan(10);
 });
 
-test('every step shows its time, in the clock, to the ear, and by the timers @chromium', async ({ page }) => {
+test('every step updates the clock, the ARIA value of the slider and the timers @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.set('speed', '100');
@@ -40,7 +40,7 @@ test('every step shows its time, in the clock, to the ear, and by the timers @ch
   }
 });
 
-test('between two steps no message comes, goes or moves @chromium', async ({ page }) => {
+test('messages are not redrawn between steps @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=7');
   await playground.call('seek', 1_000_000);
   await playground.set('writes-per-second', '50');
@@ -58,7 +58,7 @@ test('between two steps no message comes, goes or moves @chromium', async ({ pag
     let [steps, pictures, before] = [0, 0, null];
     for (const end = performance.now() + 3_000; performance.now() < end; ) {
       await new Promise(requestAnimationFrame);
-      // After everybody has painted.
+      // Wait until everything has been painted.
       await new Promise((resolve) => setTimeout(resolve));
       const now = { clock: clock.textContent, messages: messages() };
       if (before && now.clock !== before.clock) steps++;
@@ -72,12 +72,12 @@ test('between two steps no message comes, goes or moves @chromium', async ({ pag
   expect(changes.pictures).toBeLessThanOrEqual(changes.steps + 1);
 });
 
-test('no style is animated @chromium', async ({ page }) => {
+test('no CSS animation runs @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.call('seek', 1_000_000);
   await playground.shape(1).click();
   await expect(playground.label(1)).toContainText('crashed');
-  // What takes a course is an animation that never runs: its time is set.
+  // Paused animations are fine: the page sets their time directly.
   const animations = await playground.host.evaluate((element) => {
     const all = [...element.shadowRoot.getAnimations(), ...document.getAnimations()];
     return all.filter(({ playState }) => playState !== 'paused').length;

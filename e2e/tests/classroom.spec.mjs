@@ -1,4 +1,4 @@
-// Lessons and homework. Where the two keys lead, and what a link has, `crates/raft-playground/src/lesson/tests.rs` tests.
+// Lessons and homework. `crates/raft-playground/src/lesson/tests.rs` tests key navigation and the contents of links.
 
 import { readFile } from 'node:fs/promises';
 
@@ -35,7 +35,7 @@ test('in lecture mode, the menus fit and can be read from the back row @chromium
   expect(await playground.host.evaluate(smallestLetter), 'legend').toBeGreaterThanOrEqual(0.0179);
 });
 
-test('homework keeps its task in a frame and in what is handed in; a picture fills a slide @chromium', async ({ page, context }) => {
+test('homework keeps its task in an iframe and in the submission, and the PNG is 16:9 @chromium', async ({ page, context }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('Lesson').click();

@@ -1,4 +1,4 @@
-// What a reader does to the cluster, with the mouse, and what comes of it.
+// What a reader does to the cluster with the mouse, and the results.
 
 import { expect, others, Playground, test } from './playground.mjs';
 
@@ -15,7 +15,7 @@ test('a click on the leader crashes it, and another one is elected', async ({ pa
   await expect(playground.label(first.server)).toContainText('crashed');
 });
 
-test('a click on a crashed server restarts it, and it follows @chromium', async ({ page }) => {
+test('clicking a crashed server restarts it as a follower @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.hurry();
   const crashed = await playground.leader();
@@ -25,14 +25,14 @@ test('a click on a crashed server restarts it, and it follows @chromium', async 
   await expect(playground.state(leader)).toHaveText('x 1');
   await playground.shape(crashed).click();
   await expect(playground.label(crashed)).toContainText('follower');
-  // What was written while it was down reaches it.
+  // The server catches up on the write that it missed.
   await expect(playground.state(crashed)).toHaveText('x 1');
   const { servers } = await playground.snapshot();
   expect(servers[crashed - 1].leader).toBe(leader);
   expect(servers[crashed - 1].log).toEqual(servers[leader - 1].log);
 });
 
-test('a click on the words beside a server only selects it @chromium', async ({ page }) => {
+test('clicking the label of a server only selects it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.label(3).click();
   await expect.poll(async () => (await playground.snapshot()).selected).toBe(3);
@@ -66,8 +66,8 @@ test('a write is not committed before a majority has it @chromium', async ({ pag
   for (const server of [one, two, three]) await playground.shape(server).click();
   await playground.writeButton().click();
   await expect(playground.entry(last, 2)).toContainText('x=1');
-  // As soon as the leader knows that the last one has it, it would commit if two of five were enough.
-  // More than that one has it once the client, who hears nothing, has asked again.
+  // Once the leader knows that the last follower has the entry, it would commit if two of five were enough.
+  // The follower can have more entries, because the client retries when it gets no answer.
   await expect.poll(async () => (await playground.snapshot()).servers[last - 1].matchIndex).toBeGreaterThanOrEqual(2);
   await expect(playground.entry(leader, 2)).toHaveClass(/\buncommitted\b/);
   await expect(playground.state(leader)).toHaveText('empty');
@@ -76,7 +76,7 @@ test('a write is not committed before a majority has it @chromium', async ({ pag
   for (const server of [leader, one, last]) await expect(playground.state(server)).toHaveText('x 1');
 });
 
-test('without a leader a client asks until somebody leads @chromium', async ({ page }) => {
+test('a client retries until there is a leader @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
   const title = 'There is no leader now: the client asks one server after another.';
@@ -92,7 +92,7 @@ test('without a leader a client asks until somebody leads @chromium', async ({ p
   expect((await playground.snapshot()).clients).toMatchObject([{ id: 1, waitsFor: null, queued: 0 }]);
 });
 
-test('the page around hears of elections, commits, crashes and restarts @chromium', async ({ page }) => {
+test('the host page gets events for elections, commits, crashes and restarts @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await page.evaluate(() => {
     globalThis.heard = [];
@@ -113,7 +113,7 @@ test('the page around hears of elections, commits, crashes and restarts @chromiu
   expect(change.atUs).toBeGreaterThan(0);
 });
 
-test('nine properties hold, and go on holding through crashes @chromium', async ({ page }) => {
+test('all nine properties hold through crashes @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const verdict = playground.host.locator('.verdict');
   await expect(verdict).toHaveText('✓ 9 guarantees hold');

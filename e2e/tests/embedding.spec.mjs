@@ -1,9 +1,9 @@
-// Two playgrounds in somebody's page: each its own cluster, and neither in the way of the other or of the page.
+// Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
 
 import { expect, frames, isolated, others, Playground, test } from './playground.mjs';
 import { VOTES_TWICE } from './traces.mjs';
 
-/** The example page with both of its playgrounds running, with all parts; time stands in them until somebody plays. */
+/** The example page with both playgrounds loaded, showing all parts, and paused. */
 async function openBoth(page, address = 'example.html') {
   await page.goto(address);
   const both = ['first', 'second'].map((id) => new Playground(page.locator(`#${id}`)));
@@ -14,13 +14,13 @@ async function openBoth(page, address = 'example.html') {
   return both;
 }
 
-/** Shows the logs, which have no place of their own in an article. */
+/** Opens the Logs tab: in an article, the logs have no panel of their own. */
 const showLogs = (playground) => playground.host.getByRole('tab', { name: 'Logs' }).click();
 
 /** What a reader sees of a playground. */
 const visible = (playground) => playground.host.locator('.playground').innerText();
 
-test('what the author wrote stays until they run', async ({ page }) => {
+test('fallback content stays until the elements have loaded', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/*.wasm', async (route) => {
@@ -49,7 +49,7 @@ test('every method throws until the first frame is drawn @chromium', async ({ pa
   const early = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
     const answer = new Promise((resolve) => {
-      // The program has just been started then, and has drawn nothing.
+      // At this point the program has just started and has not drawn anything.
       new MutationObserver(() => {
         try {
           resolve(element.snapshot());
@@ -65,7 +65,7 @@ test('every method throws until the first frame is drawn @chromium', async ({ pa
   expect(early).toContain('wait for its promise `ready`');
 });
 
-test('without script the page is what the author wrote @chromium', async ({ browser, baseURL }) => {
+test('without JavaScript the page shows its fallback content @chromium', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, baseURL });
   const page = await context.newPage();
   await page.goto('example.html');
@@ -77,7 +77,7 @@ test('without script the page is what the author wrote @chromium', async ({ brow
   await context.close();
 });
 
-isolated('they share one program, and nothing moves until somebody plays @chromium', async ({ page, watch }) => {
+isolated('elements share one WebAssembly module and start paused @chromium', async ({ page, watch }) => {
   const both = await openBoth(page);
   expect(watch.requests.filter((address) => address.endsWith('.wasm'))).toHaveLength(1);
   for (const playground of both) {
@@ -94,10 +94,10 @@ test('each has its own seed and history @chromium', async ({ page }) => {
   expect(one.traceHash).not.toBe(other.traceHash);
 });
 
-test('a crash in one leaves the other as it was @chromium', async ({ page }) => {
+test('a crash in one element does not affect the other @chromium', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
-  // The parts beside the ring follow one after the other.
+  // The panels beside the ring are updated one at a time.
   await expect(second.host.locator('.story .when').first()).toBeVisible();
   await expect(async () => {
     const before = await visible(second);
@@ -122,7 +122,7 @@ test('both run at once, each at its own speed @chromium', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('speed', '10');
   await second.set('speed', '2');
-  // Both in sight: what is not in sight does not run.
+  // Keep both visible: an off-screen element does not run.
   await page.setViewportSize({ width: 1000, height: 4000 });
   const start = await Promise.all([first, second].map(async (playground) => (await playground.snapshot()).nowUs));
   for (const playground of [first, second]) await playground.call('play');
@@ -135,7 +135,7 @@ test('both run at once, each at its own speed @chromium', async ({ page }) => {
   expect(fast / slow).toBeGreaterThan(2);
 });
 
-test('keys in one do not act on the other, reach the page or scroll it', async ({ page }) => {
+test('keys pressed in one element do not affect the other, reach the page or scroll it', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = await second.snapshot();
@@ -156,7 +156,7 @@ test('keys in one do not act on the other, reach the page or scroll it', async (
   expect(await second.snapshot()).toEqual(shown);
 });
 
-test('keys outside belong to the page @chromium', async ({ page }) => {
+test('keys pressed outside the elements go to the page @chromium', async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call('seek', 1_000_000);
   const shown = [await first.snapshot(), await second.snapshot()];
@@ -170,7 +170,7 @@ test('keys outside belong to the page @chromium', async ({ page }) => {
   expect([await first.snapshot(), await second.snapshot()]).toEqual(shown);
 });
 
-test('the address of the page and its language are not theirs @chromium', async ({ page }) => {
+test('elements neither use nor change the URL and language of the page @chromium', async ({ page }) => {
   const [first] = await openBoth(page, 'example.html?seed=5');
   expect((await first.snapshot()).seed).toBe('1');
   await first.button('中文').click();
@@ -179,7 +179,7 @@ test('the address of the page and its language are not theirs @chromium', async 
   expect(new URL(page.url()).search).toBe('?seed=5');
 });
 
-test('attributes act while it runs @chromium', async ({ page }) => {
+test('attribute changes take effect at run time @chromium', async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.set('lang', 'zh-SG');
   await expect(first.button('播放')).toBeVisible();
@@ -201,7 +201,7 @@ test('attributes act while it runs @chromium', async ({ page }) => {
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'light');
 });
 
-test('attributes that cannot be read are answered in words, and it runs all the same @chromium', async ({ page }) => {
+test('invalid attributes show an error, and the element still runs @chromium', async ({ page }) => {
   await openBoth(page);
   const told = await page.evaluate(async () => {
     const element = document.createElement('raft-playground');
@@ -236,7 +236,7 @@ for (const [name, value, words] of [
   ['theme', 'pink', '“pink” is not a theme'],
   ['show', 'rings', '“rings” is not a part of the playground'],
 ]) {
-  test(`a bad ${name}, set while it runs, is answered in words and changes nothing @chromium`, async ({ page }) => {
+  test(`setting an invalid ${name} at run time shows an error and changes nothing @chromium`, async ({ page }) => {
     const [first, second] = await openBoth(page);
     await first.call('seek', 1_000_000);
     const shown = await first.snapshot();
@@ -252,7 +252,7 @@ for (const [name, value, words] of [
   });
 }
 
-test('one that is moved in the page keeps its history @chromium', async ({ page }) => {
+test('an element keeps its history when it is moved in the page @chromium', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   await first.call('write', 'x', 'kept');
@@ -266,12 +266,12 @@ test('one that is moved in the page keeps its history @chromium', async ({ page 
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
 });
 
-test('methods do what gestures do @chromium', async ({ page }) => {
+test('methods have the same effect as the controls @chromium', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const leader = await first.leader();
   await first.call('write', 'colour', 'blue');
-  // Its request takes a while to the leader.
+  // The request takes a while to reach the leader.
   await first.call('seek', 1_020_000);
   await showLogs(first);
   await expect(first.entry(leader, 2)).toContainText('colour=blue');
@@ -283,13 +283,13 @@ test('methods do what gestures do @chromium', async ({ page }) => {
   await expect(first.button('Pause')).toBeVisible();
   await first.call('pause');
   await expect(first.button('Play')).toBeVisible();
-  // What is up already is not restarted.
+  // Restarting a running server does nothing.
   const shown = await first.snapshot();
   await first.call('restart', leader);
   expect(await first.snapshot()).toEqual(shown);
 });
 
-test('a write says whether somebody leads @chromium', async ({ page }) => {
+test('write() returns whether there is a leader @chromium', async ({ page }) => {
   const [first] = await openBoth(page);
   expect(await first.call('write', 'x', '1')).toBe(false);
   await first.call('seek', 1_000_000);
@@ -298,7 +298,7 @@ test('a write says whether somebody leads @chromium', async ({ page }) => {
   expect(await first.call('write', 'x', '1')).toBe(false);
 });
 
-test('methods throw at wrong arguments, and nothing happens @chromium', async ({ page }) => {
+test('methods throw on invalid arguments and change nothing @chromium', async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call('seek', 1_000_000);
   const shown = await first.snapshot();
@@ -345,7 +345,7 @@ test('methods throw at wrong arguments, and nothing happens @chromium', async ({
   expect(await first.snapshot()).toEqual(shown);
 });
 
-isolated('a browser without checkVisibility and URL.canParse enters an element, and opens its trace @chromium', async ({ page }) => {
+isolated('focus and traces work in a browser without checkVisibility and URL.canParse @chromium', async ({ page }) => {
   await page.addInitScript(() => {
     delete Element.prototype.checkVisibility;
     delete URL.canParse;

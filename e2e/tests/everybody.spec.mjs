@@ -1,8 +1,8 @@
-// The page by keys, by a screen reader, by fingers, and with the reader's own colours and text size.
+// Using the page with a keyboard, a screen reader, touch, and the reader's own colours and text size.
 
 import { expect, isolated, Playground, test } from './playground.mjs';
 
-async function led(page) {
+async function openWithLeader(page) {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   return playground;
@@ -12,8 +12,8 @@ async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-test('a write is announced until its answer, and the slider and the search say little @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('a write and its answer are announced, and slider and search announcements are brief @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   const status = playground.host.locator('.unseen[role=status]');
   await playground.writeButton().press('Enter');
   await expect(status).toContainText('to write x=1');
@@ -26,8 +26,8 @@ test('a write is announced until its answer, and the slider and the search say l
   await expect(playground.host.locator('.examples [aria-live]')).toHaveText(/^\d+ results?$/);
 });
 
-test('keys drop a message, reach the loss of a link, and choose sides @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('the keyboard can drop a message, reach the loss slider of a link, and choose partition sides @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   const card = playground.host.locator('.details');
   await playground.writeButton().press('n');
   await expect(card).toBeFocused();
@@ -48,8 +48,8 @@ test('keys drop a message, reach the loss of a link, and choose sides @chromium'
   await expect(playground.button('Partition')).toBeFocused();
 });
 
-test('the focus stays nearby when its button goes @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('the focus stays nearby when the focused button disappears @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   await playground.call('seek', 500_000);
   await playground.button('Back to the present').press('Enter');
   await expect(playground.host.locator('.transport')).toBeFocused();
@@ -60,8 +60,8 @@ test('the focus stays nearby when its button goes @chromium', async ({ page }) =
   await expect(playground.host.locator('.story')).toBeFocused();
 });
 
-test('neither a rule nor the diagram moves a button @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('toggling a rule or the diagram does not move any button @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   const buttons = playground.host.locator('header .opens, .actions > button, .play');
   const places = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
   const before = await places();
@@ -72,18 +72,18 @@ test('neither a rule nor the diagram moves a button @chromium', async ({ page })
   expect(await places()).toEqual(before);
 });
 
-test('on the smallest phone the tour keeps the ring, and its instruction is in sight @chromium', async ({ page }) => {
+test('on the smallest phone the tour keeps the ring in place and its instruction visible @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
-  const ring = await (await led(page)).host.locator('.picture').boundingBox();
+  const ring = await (await openWithLeader(page)).host.locator('.picture').boundingBox();
   const { host } = await Playground.open(page, 'index.html#example=tour&step=6');
   await expect(host.locator('.task')).toBeInViewport({ ratio: 1 });
   expect(await host.locator('.picture').boundingBox()).toEqual(ring);
 });
 
-isolated('larger text of the browser enlarges the page, which still fits its window @chromium', async ({ page }) => {
+isolated('a larger browser font size enlarges the page, which still fits the window @chromium', async ({ page }) => {
   const browser = await page.context().newCDPSession(page);
   await browser.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
-  const playground = await led(page);
+  const playground = await openWithLeader(page);
   await expect.poll(async () => (await playground.writeButton().boundingBox()).height).toBe(48);
   await expect(playground.slider()).toBeInViewport({ ratio: 1 });
   await playground.shape(3).click({ button: 'right' });
@@ -93,7 +93,7 @@ isolated('larger text of the browser enlarges the page, which still fits its win
 isolated.describe(() => {
   isolated.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  isolated('two fingers on the ring zoom in and out @chromium', async ({ page }) => {
+  isolated('pinching on the ring zooms in and out @chromium', async ({ page }) => {
     await Playground.openPaused(page);
     const browser = await page.context().newCDPSession(page);
     const pinch = async (from, by) => {

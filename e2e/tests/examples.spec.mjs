@@ -1,4 +1,4 @@
-// Examples: found by a question, seen caption by caption, left and taken up again; and whatever can be shared of a moment.
+// Examples: searching, stepping through captions, leaving and resuming; and the ways to share a moment.
 
 import { readFile } from 'node:fs/promises';
 
@@ -30,7 +30,7 @@ test('a question leads to an example, which plays in steps @chromium', async ({ 
   await guide(playground).getByRole('button', { name: '4 of 4' }).click();
   await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but not in one term/);
 
-  // To do something is to leave it, and there is a way back.
+  // Any action leaves the example, and the reader can return to it.
   await guide(playground).getByRole('button', { name: '2 of 4' }).click();
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
@@ -48,7 +48,7 @@ isolated('a link leads to a step, in the language of the reader who opens it @ch
   await expect(guide(playground)).toContainText('一开始都是 Follower');
 });
 
-isolated('a link to a moment between two captions keeps both @chromium', async ({ page, context }) => {
+isolated('a link to a moment between captions keeps the step and the time @chromium', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page, 'index.html#example=partition&step=2');
   await playground.call('seek', 500_000);
@@ -66,11 +66,11 @@ isolated('a link to a moment between two captions keeps both @chromium', async (
   await expect(guide(other)).toContainText('But its client still waits.');
 });
 
-test('a question without an answer leads to the chapters @chromium', async ({ page }) => {
+test('a search without results offers the chapters @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Examples').click();
   await expect(search(playground)).toBeFocused();
-  // These letters are keys of the page.
+  // These letters are also keyboard shortcuts.
   await page.keyboard.type('qwertz wmpf');
   await expect(search(playground)).toHaveValue('qwertz wmpf');
   await expect(playground.host.locator('.examples [role=group]')).toContainText('No example answers this.');
@@ -84,7 +84,7 @@ test('a wrong name in a link is reported @chromium', async ({ page }) => {
   await expect(guide(playground)).toHaveCount(0);
 });
 
-test('each rule shows what breaks without it, and that it does not with it @chromium', async ({ page }) => {
+test('a rule example shows a violation with the rule off and none with it on @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button('Rules').click();
   await playground.host.locator('#rules').getByRole('button', { name: 'Show me what breaks' }).first().click();
@@ -103,7 +103,7 @@ test('each rule shows what breaks without it, and that it does not with it @chro
   await expect(playground.host.locator('.first-steps h2')).toContainText('One of Raft’s guarantees is violated.');
 });
 
-test('on a phone, the tour shows the entries that it speaks of @chromium', async ({ page }) => {
+test('on a phone, the tour shows the entries that it mentions @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const step of [3, 7, 8]) {
     const playground = await Playground.openPaused(page, `index.html#example=tour&step=${step}`);
@@ -168,7 +168,7 @@ when S3 has entry 2 on disk
     说: 它只是晚一点。
 `;
 
-isolated('an example of somebody else is shared and saved with its captions @chromium', async ({ page, context }) => {
+isolated('a custom example is shared and saved with its captions @chromium', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const playground = await Playground.openPaused(page);
   const share = async (name) => {
@@ -201,20 +201,20 @@ isolated('an example of somebody else is shared and saved with its captions @chr
   await open(file);
   await expect(guide(other)).toContainText('It is only late.');
 
-  // What is not as the author says is told, and can be seen.
+  // A failed expectation is reported, and the example still opens.
   await open(Buffer.from(OWN.replace('say: It is only late.', 'expect S3 leads')));
   await expect(page.getByRole('alert')).toContainText('does not do what it says: line 14');
   await expect(guide(other)).toContainText('What about S3?');
 });
 
-test('a caption about entries shows them where there are no logs @chromium', async ({ page }) => {
+test('a caption shows the entries it mentions when the logs are hidden @chromium', async ({ page }) => {
   await page.goto('embed.html?example=commit-own-term-only&lang=en');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.ready();
   await expect(guide(playground).locator('.few-entries')).toContainText('x=1');
 });
 
-isolated('what cannot be copied is shown @chromium', async ({ page }) => {
+isolated('the link is shown as text when copying fails @chromium', async ({ page }) => {
   await page.addInitScript(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed'));
   });

@@ -1,4 +1,4 @@
-// <raft-experiment>: the browser measures what the native code does, and a point of the chart opens as that very trial.
+// <raft-experiment>: the browser's results match the native ones, and a point on the chart opens its trial.
 
 import { readFileSync } from 'node:fs';
 
@@ -6,10 +6,10 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { expect, isolated } from './playground.mjs';
 
-// The tests of crates/raft-experiments find the same.
+// The tests in crates/raft-experiments check the same figures.
 const native = JSON.parse(readFileSync(new URL('../../crates/raft-experiments/data/figures.json', import.meta.url), 'utf8'));
 
-/** Adds an experiment to the example page, in the place of all but its first playground. */
+/** Adds an experiment to the example page, replacing all but its first playground. */
 async function open(page, address, attributes) {
   await page.goto(address);
   await page.evaluate(async (attributes) => {
@@ -36,7 +36,7 @@ async function run(experiment, name) {
   return experiment.page().evaluate(() => window.results.pop());
 }
 
-isolated('a worker finds the native downtimes, and the longest one replays', async ({ page, watch }) => {
+isolated('a worker reproduces the native downtimes, and the longest trial replays', async ({ page, watch }) => {
   const experiment = await open(page, 'example.html', { name: 'downtime', 'timeout-max': '155' });
   const chart = experiment.locator('.chart');
   await expect(chart).toContainText('150–300');
@@ -77,7 +77,7 @@ isolated('a worker finds the native downtimes, and the longest one replays', asy
   expect(replayedUs).toBe(longestUs);
 });
 
-isolated('under a strict policy the page finds the native writes, and Stop keeps what is measured @chromium', async ({ page, watch }) => {
+isolated('under a strict policy the page reproduces the native write counts, and Stop keeps partial results @chromium', async ({ page, watch }) => {
   watch.expects(/trusted-?types?/i);
   const experiment = await open(page, 'strict/example.html', { name: 'throughput', lang: 'zh', for: 'first', clients: '1', servers: '3', latency: '20' });
   const { writesPerSecond } = await run(experiment, '运行');

@@ -1,10 +1,10 @@
-// The figure of the rules: on the page, and in somebody's article.
+// The rules figure, on the full page and in an article.
 
 import { expect, Playground, test } from './playground.mjs';
 
 const ONE_VOTE = /^Grant only one vote/;
 
-test('a rule is lit with its server and its code, and a click switches it off @chromium', async ({ page }) => {
+test('a rule lights up with its server and source code, and a click switches it off @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
   await playground.button('Rules').click();
@@ -21,7 +21,7 @@ test('a rule is lit with its server and its code, and a click switches it off @c
   await expect(rule).toHaveAttribute('aria-checked', 'true');
 });
 
-test('in an article, words switch rules, and the reader sees what breaks @chromium', async ({ page }) => {
+test('in an article, commands switch rules off and the reader sees what breaks @chromium', async ({ page }) => {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">
     <script type="module" src="raft-playground.js"></script>
     <raft-playground show="ring rules controls" seed="7" speed="1" readonly></raft-playground>`;

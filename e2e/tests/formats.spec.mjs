@@ -10,7 +10,7 @@ import { expect, isolated as test, Playground } from './playground.mjs';
 
 const table = JSON.parse(readFileSync(new URL('../../crates/raft-playground/tests/formats.json', import.meta.url), 'utf8'));
 
-test('scenarios are unpacked whoever packed them, and the program reads what this browser packs', async ({ page }) => {
+test('the page unpacks scenarios from any writer, and the program reads what this browser packs', async ({ page }) => {
   const { host } = await Playground.open(page, 'index.html#class');
   await page.route('**/scenario.js', (route) => route.fulfill({ path: fileURLToPath(new URL('../../web/element/scenario.js', import.meta.url)) }));
   const call = (name, argument) => page.evaluate(async ([name, argument]) => (await import('./scenario.js'))[name](argument), [name, argument]);
@@ -22,7 +22,7 @@ test('scenarios are unpacked whoever packed them, and the program reads what thi
   await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText('Solved in 1 move');
 });
 
-test('places and solutions are read as the program writes and reads them @chromium', () => {
+test('link targets and solutions are parsed as in the Rust code @chromium', () => {
   for (const { written, code, example, puzzle } of table.places) {
     expect(parseLink(`https://example.org/#${written}`), written).toEqual(code ? { code } : { example: example ?? { ...puzzle, step: 1 } });
     if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf('=') + 1));
@@ -31,7 +31,7 @@ test('places and solutions are read as the program writes and reads them @chromi
   for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
 });
 
-test('the options of an address give the same cluster as natively @chromium', async ({ page }) => {
+test('URL options give the same cluster as the native build @chromium', async ({ page }) => {
   const { query, changed, atUs, code } = table.address;
   for (const search of [query, changed]) {
     await page.goto('about:blank');
@@ -41,7 +41,7 @@ test('the options of an address give the same cluster as natively @chromium', as
   }
 });
 
-test('the link of a lesson opens each of its moments @chromium', async ({ page }) => {
+test('a lesson link opens each of its moments @chromium', async ({ page }) => {
   const { host } = await Playground.open(page, `index.html#${table.lesson.link}`);
   for (const [index, { title, shows }] of table.lesson.moments.entries()) {
     await host.getByRole('button', { name: `Moment ${index + 1}` }).click();
@@ -51,7 +51,7 @@ test('the link of a lesson opens each of its moments @chromium', async ({ page }
 });
 
 for (const [writer, code] of Object.entries(table.traces.codes)) {
-  test(`the link of a trace opens if the ${writer} wrote it @chromium`, async ({ page }) => {
+  test(`a trace link written by the ${writer} opens @chromium`, async ({ page }) => {
     expect(CODE_LEN_MAX).toBe(table.traces.codeLengthMax);
     const { host } = await Playground.open(page, `index.html#trace=${code}`);
     await expect(host.locator('.broken h2')).toHaveText(table.traces.headline);

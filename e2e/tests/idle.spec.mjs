@@ -1,4 +1,4 @@
-// No work without need: a playground that cannot be seen or stands still asks for no picture of the screen.
+// No needless work: a hidden or paused playground requests no animation frames.
 
 import { expect, isolated as test, Playground } from './playground.mjs';
 
@@ -10,13 +10,13 @@ test.beforeEach(async ({ page }) => {
       count.asked++;
       return own(callback);
     };
-    /** How often the page asks for a picture while so many go by. */
+    /** How many animation frames the page requests during the given number of frames. */
     globalThis.askedDuring = async (frames) => {
       const before = count.asked;
       for (let frame = 0; frame < frames; frame++) await new Promise(own);
       return count.asked - before;
     };
-    // No driver of browsers can cover a window; the page is only told that it is.
+    // Browser drivers cannot hide a window, so the test fakes the visibility state.
     let state = 'visible';
     Object.defineProperty(document, 'visibilityState', { get: () => state });
     Object.defineProperty(document, 'hidden', { get: () => state === 'hidden' });
@@ -28,11 +28,11 @@ test.beforeEach(async ({ page }) => {
 });
 
 const FRAMES = 20;
-// Between messages it asks for every third picture.
+// Between messages, the page requests every third frame.
 const RUNNING = FRAMES / 5;
 const asked = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
-test('while messages fly it asks once for each picture', async ({ page }) => {
+test('every frame is requested once while messages are in flight', async ({ page }) => {
   // At the default speed, with messages in flight all the time.
   const playground = await Playground.open(page, 'index.html?seed=7&writes-per-second=200');
   await playground.call('seek', 1_000_000);
@@ -41,20 +41,20 @@ test('while messages fly it asks once for each picture', async ({ page }) => {
   expect(await asked(page)).toBeLessThanOrEqual(FRAMES + 1);
 });
 
-test('while only timers move it asks for few pictures, and time goes on @chromium', async ({ page }) => {
+test('few frames are requested while only timers move, and time still advances @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=7&nodes=1');
   const { nowUs } = await playground.snapshot();
   await expect.poll(() => asked(page)).toBeLessThan(FRAMES / 2);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs + 20_000);
 });
 
-test('while it plays nearly every picture is another one @chromium', async ({ page }) => {
+test('nearly every frame changes during playback @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.set('speed', '5');
   expect(await playground.movesDuring(60)).toBeGreaterThan(40);
 });
 
-test('while it is paused it does nothing @chromium', async ({ page }) => {
+test('no frames are requested while paused @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.button('Pause').click();
   await expect(playground.button('Play')).toBeVisible();
@@ -63,7 +63,7 @@ test('while it is paused it does nothing @chromium', async ({ page }) => {
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
-test('while the document is hidden it does nothing, and time is paused', async ({ page }) => {
+test('no frames are requested and time stops while the document is hidden', async ({ page }) => {
   const playground = await Playground.open(page);
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
   await page.evaluate(() => globalThis.setVisibility('hidden'));
@@ -76,7 +76,7 @@ test('while the document is hidden it does nothing, and time is paused', async (
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
-test('while it is off the screen it does nothing @chromium', async ({ page }) => {
+test('no frames are requested while off screen @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 500 });
   const playground = await Playground.open(page, 'example.html');
   await playground.host.scrollIntoViewIfNeeded();
@@ -91,7 +91,7 @@ test('while it is off the screen it does nothing @chromium', async ({ page }) =>
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);
 });
 
-test('taken out of the page it does nothing @chromium', async ({ page }) => {
+test('no frames are requested after removal from the page @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'example.html');
   await playground.call('play');
   await expect.poll(() => asked(page)).toBeGreaterThan(RUNNING);

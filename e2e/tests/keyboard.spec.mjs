@@ -1,15 +1,15 @@
-// The keyboard alone: everything that the help lists, where it acts, and where it keeps out of the way.
+// Keyboard use: every shortcut in the help, where it applies, and where it must not interfere.
 
 import { expect, isolated, Playground, smallestLetter, test } from './playground.mjs';
 
-/** Presses Tab until a part of the playground has the focus, from the end of the header on. */
+/** Presses Tab, starting after the header, until the given part has the focus. */
 async function tabTo(page, playground, part) {
   await playground.button('Help').focus();
   for (let presses = 0; presses < 30; presses++) {
     await page.keyboard.press('Tab');
     if (await part.evaluate((element) => element.getRootNode().activeElement === element)) return;
   }
-  throw new Error('thirty presses of Tab did not reach it');
+  throw new Error('the part was not focused after 30 presses of Tab');
 }
 
 async function press(page, ...keys) {
@@ -18,7 +18,7 @@ async function press(page, ...keys) {
 
 const hash = async (playground) => (await playground.snapshot()).traceHash;
 
-test('the ring is one stop of Tab, can be seen to have the focus, and the arrows go round inside', async ({ page }) => {
+test('the ring is one tab stop with a visible focus, and arrow keys cycle through the servers', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const halo = (server) => playground.shape(server).locator('.halo');
   await tabTo(page, playground, playground.shape(1));
@@ -35,7 +35,7 @@ test('the ring is one stop of Tab, can be seen to have the focus, and the arrows
   await expect(playground.shape(2)).toBeFocused();
 });
 
-test('Tab goes through the page in the order in which it is read', async ({ page }) => {
+test('Tab follows the reading order', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('Help').focus();
@@ -66,7 +66,7 @@ test('the keyboard alone crashes and restarts a server @chromium', async ({ page
   }
 });
 
-test('what details cover takes no keys, and has the focus again when they are closed @chromium', async ({ page }) => {
+test('controls covered by the details take no keys, and regain the focus when the details close @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html');
   await playground.call('seek', 1_000_000);
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
@@ -91,21 +91,21 @@ test('what details cover takes no keys, and has the focus again when they are cl
   await expect(entry).toBeFocused();
 });
 
-test('digits select a server, and letters are for it wherever the focus goes @chromium', async ({ page }) => {
+test('digits select a server, and letter keys act on it wherever the focus is @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const server of [3, 1, 5]) {
     await page.keyboard.press(String(server));
     await expect(playground.shape(server)).toBeFocused();
     await expect.poll(async () => (await playground.snapshot()).selected).toBe(server);
   }
-  // Selected is not opened: the explanation stays.
+  // Selecting a server does not open its details, so the explanation stays visible.
   await expect(playground.host.locator('.details')).toHaveCount(0);
   await playground.slider().focus();
   await page.keyboard.press('x');
   await expect(playground.label(5)).toContainText('crashed');
 });
 
-test('Space plays and pauses wherever a click or a key has been, and presses only what Tab has led to', async ({ page }) => {
+test('Space toggles playback, and only presses a button that was focused with Tab', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -142,7 +142,7 @@ test('Space plays and pauses wherever a click or a key has been, and presses onl
   await expect(playground.button('Play')).toBeVisible();
 });
 
-test('after 1 T 3 T, K plays and Space presses the server @chromium', async ({ page }) => {
+test('after 1 T 3 T, K plays and Space crashes the focused server @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await press(page, '1', 't', '3', 't');
   for (const server of [1, 3]) await expect(playground.label(server)).toContainText('candidate');
@@ -151,7 +151,7 @@ test('after 1 T 3 T, K plays and Space presses the server @chromium', async ({ p
   await expect(playground.label(3)).toContainText('crashed');
 });
 
-test('full stop and comma go to the next event and the previous, as a presenter’s remote does @chromium', async ({ page }) => {
+test('period and comma step through events, as do Page Down and Page Up @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const [on, back] of [['.', ','], ['PageDown', 'PageUp']]) {
     const hashes = [await hash(playground)];
@@ -165,7 +165,7 @@ test('full stop and comma go to the next event and the previous, as a presenter�
   }
 });
 
-test('on the page itself keys act before anything has been clicked, and once', async ({ page }) => {
+test('on the full page, shortcuts work before any click and fire only once', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press(' ');
@@ -175,7 +175,7 @@ test('on the page itself keys act before anything has been clicked, and once', a
   const shown = await playground.snapshot();
   for (const modifier of ['Control', 'Alt']) await page.keyboard.press(`${modifier}+.`);
   expect(await playground.snapshot()).toEqual(shown);
-  // What has the focus takes the key, and the page does not take it again.
+  // The focused element handles the key, and the page does not handle it again.
   await playground.button('Play').focus();
   await page.keyboard.press(' ');
   await expect(playground.button('Pause')).toBeVisible();
@@ -188,7 +188,7 @@ test('on the page itself keys act before anything has been clicked, and once', a
   expect((await playground.snapshot()).lang).toBe(lang);
 });
 
-test('W writes, R reads, H heals, Ctrl+Z takes back, brackets change the speed, and L the language @chromium', async ({ page }) => {
+test('W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and L switches the language @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const leader = await playground.leader();
@@ -217,7 +217,7 @@ test('W writes, R reads, H heals, Ctrl+Z takes back, brackets change the speed, 
   await expect(playground.button('Play')).toBeVisible();
 });
 
-test('F shows the ring and the guide alone, in letters for the last row, and gives the page back @chromium', async ({ page }) => {
+test('F toggles lecture mode, with fewer controls and text large enough for the back row @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   const root = playground.host.locator('.playground');
@@ -246,8 +246,8 @@ test('F shows the ring and the guide alone, in letters for the last row, and giv
   await expect(root).not.toHaveClass(/\blecture\b/);
 });
 
-isolated('lecture mode shares an upright screen between the ring and the guide, and cuts nothing on a phone @chromium', async ({ page }) => {
-  // As on an iPhone. A window that has the whole screen cannot be resized.
+isolated('lecture mode splits a portrait screen between the ring and the guide, and clips nothing on a phone @chromium', async ({ page }) => {
+  // As on an iPhone. A fullscreen window cannot be resized.
   await page.addInitScript(() => delete Element.prototype.requestFullscreen);
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
@@ -265,12 +265,12 @@ isolated('lecture mode shares an upright screen between the ring and the guide, 
   for (const part of ['.verdict', '.label', '.speed output']) {
     for (const shown of await playground.host.locator(part).all()) await expect(shown).toBeInViewport({ ratio: 0.99 });
   }
-  // The way back for who has no keyboard.
+  // Readers without a keyboard leave with this button.
   await playground.button('Lecture mode').click();
   await expect(playground.host.locator('.playground')).not.toHaveClass(/\blecture\b/);
 });
 
-test('the help opens with ?, lists the keys, and gives the focus back', async ({ page }) => {
+test('? opens the help, which lists the keys and restores the focus on closing', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.writeButton().focus();
   await page.keyboard.press('?');
@@ -280,7 +280,7 @@ test('the help opens with ?, lists the keys, and gives the focus back', async ({
   for (const key of [...keys, 'Ctrl+Z, ⌘Z', 'Esc', 'F', 'Page ↓', 'Page ↑', 'L', '?']) {
     await expect(help.locator('kbd').getByText(key, { exact: true }).first()).toBeAttached();
   }
-  // No key goes through to the cluster behind.
+  // No key reaches the cluster behind the dialog.
   await press(page, 'w', 'l');
   await expect(help).toHaveAccessibleName('Help');
   await expect(playground.writeButton()).toHaveText('Write x=1');
@@ -293,12 +293,12 @@ test('the help opens with ?, lists the keys, and gives the focus back', async ({
   await expect(help).toBeHidden();
 });
 
-test('no key acts while Ctrl, Alt or Cmd is held, but what needs them does', async ({ page }) => {
+test('shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with AltGr or Option', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.shape(1).focus();
   const shown = await playground.snapshot();
-  /** Which keys are taken. Sent straight to the page: the browser itself would open and close things. */
+  /** The keys that the page handles. Dispatched directly, because real presses would trigger browser shortcuts. */
   const taken = (...modifiers) =>
     playground.shape(1).evaluate((shape, modifiers) => {
       const keys = [' ', 'Enter', 'x', '.', ',', 'w', 'r', 'p', 'h', 'l', 'f', 't', '?', '2', 'ArrowRight', '[', ']'];
@@ -316,12 +316,12 @@ test('no key acts while Ctrl, Alt or Cmd is held, but what needs them does', asy
   expect(await playground.snapshot()).toEqual(shown);
   await expect(playground.shape(1)).toBeFocused();
   await expect(playground.host.getByRole('dialog')).toBeHidden();
-  // The same keys without it do act.
+  // Without a modifier, the same keys work.
   await page.keyboard.press('x');
   await expect(playground.label(1)).toContainText('crashed');
 });
 
-test('Escape closes the details, whatever opened them, and nothing if none are open @chromium', async ({ page }) => {
+test('Escape closes the details, and goes to the page if none are open @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const details = playground.host.locator('.details');
   await playground.label(2).click();
@@ -334,7 +334,7 @@ test('Escape closes the details, whatever opened them, and nothing if none are o
   await page.evaluate(() => (document.onkeydown = null));
 });
 
-test('one line of the story is a stop for Tab, and arrows go from line to line @chromium', async ({ page }) => {
+test('the story is one tab stop, and arrow keys move between its lines @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=10');
   await playground.call('seek', 10_000_000);
   const lines = playground.story();
@@ -351,7 +351,7 @@ test('one line of the story is a stop for Tab, and arrows go from line to line @
   await expect(playground.host.locator('.story :focus')).toHaveCount(0);
 });
 
-test('arrows go through the tabs, and through what a key has opened @chromium', async ({ page }) => {
+test('arrow keys move through tabs and through menus opened by a shortcut @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const tab = (name) => playground.host.getByRole('tab', { name });
   await tabTo(page, playground, tab('What happened'));

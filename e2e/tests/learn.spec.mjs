@@ -18,7 +18,7 @@ async function openArticle(page, file) {
   await page.addStyleTag({ content: ':root { scroll-behavior: auto !important }' });
 }
 
-/** Comes near a figure, and makes it fast. */
+/** Scrolls to a figure and speeds it up. */
 async function figure(page, id) {
   const playground = new Playground(page.locator(`#${id}`));
   await playground.host.scrollIntoViewIfNeeded();
@@ -52,7 +52,7 @@ isolated('a sentence names each server with its own term, at every moment of a s
   expect(elections.some((moment) => termsOfCandidates(moment).size > 1), 'candidates were in different terms').toBe(true);
 });
 
-isolated('figures load when the reader comes near, and rest out of sight', async ({ page, watch }) => {
+isolated('figures load when the reader scrolls near them, and pause off screen', async ({ page, watch }) => {
   await openArticle(page, 'learn.html');
   const { scene } = await figure(page, 'break');
   await expect(scene.locator('figcaption')).toContainText('S1 leads. 5 of 5 servers are running, and x is 7.');
@@ -63,7 +63,7 @@ isolated('figures load when the reader comes near, and rest out of sight', async
   await expect.poll(() => page.locator('#break').evaluate((element) => element.snapshot().waiting)).toBe(true);
 });
 
-isolated('a later command or a click ends one that waits, and a mistake is named @chromium', async ({ page, watch }) => {
+isolated('a later command or a click cancels a waiting command, and mistakes are reported @chromium', async ({ page, watch }) => {
   watch.expects(/crsh/);
   await openArticle(page, 'learn.html');
   const playground = await figure(page, 'break');
@@ -84,7 +84,7 @@ isolated('a later command or a click ends one that waits, and a mistake is named
   await expect(playground.call('holds', 'S1 dances')).rejects.toThrow(/column 4/);
 });
 
-isolated('the page leads to it, and after one visit it needs no network @chromium', async ({ page, context, watch }) => {
+isolated('the page links to the tutorial, which works offline after one visit @chromium', async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, 'index.html');
   await expect(host.locator('dialog .to-tutorial')).toHaveAttribute('href', 'learn.html');
@@ -103,7 +103,7 @@ isolated('the page leads to it, and after one visit it needs no network @chromiu
 isolated.describe('without JavaScript', () => {
   isolated.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
 
-  isolated('it is a text with pictures, also on the narrowest phone @chromium', async ({ page }) => {
+  isolated('the tutorial is readable as text and pictures, even on the narrowest phone @chromium', async ({ page }) => {
     for (const file of ARTICLES) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);

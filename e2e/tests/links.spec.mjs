@@ -1,9 +1,9 @@
-// Links that replay exactly what somebody saw: the code of a recording behind the hash of the address.
+// Links that replay exactly what somebody saw: a recording's code in the URL fragment.
 
 import { expect, Playground, test } from './playground.mjs';
 
 /** A history with a crash in it, and its code. */
-async function told(playground) {
+async function recordCrash(playground) {
   return playground.host.evaluate((element) => {
     element.seek(1_000_000);
     element.crash(element.snapshot().leader);
@@ -12,8 +12,8 @@ async function told(playground) {
   });
 }
 
-test('a link shows exactly what was shown, and is paused @chromium', async ({ page }) => {
-  const { code, hash } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
+test('a link opens paused at exactly the shared moment @chromium', async ({ page }) => {
+  const { code, hash } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);
   const { traceHash, nowUs, playing } = await opened.snapshot();
@@ -23,9 +23,9 @@ test('a link shows exactly what was shown, and is paused @chromium', async ({ pa
   expect(playing).toBe(false);
 });
 
-test('another link in the same page is opened, too', async ({ page }) => {
+test('changing the URL fragment opens the new link', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
-  const { code, hash } = await told(playground);
+  const { code, hash } = await recordCrash(playground);
   await playground.host.evaluate((element) => element.seek(0));
   await page.evaluate((code) => (location.hash = code), code);
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(hash);
@@ -36,7 +36,7 @@ for (const [what, hash, said] of [
   ['with a wrong character', 'v1.AB!C', 'character 6'],
   ['that is not whole', 'v1.AAAA', 'This link cannot be opened'],
 ]) {
-  test(`a link ${what} is answered by a clear message, and a cluster runs all the same @chromium`, async ({ page }) => {
+  test(`a link ${what} shows a clear error, and a cluster still runs @chromium`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html#${hash}`);
     await expect(page.getByRole('alert')).toContainText(said);
     await playground.hurry();
@@ -45,15 +45,15 @@ for (const [what, hash, said] of [
 }
 
 test('a new cluster takes the link out of the address @chromium', async ({ page }) => {
-  const { code } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
+  const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.button('More').click();
   await opened.host.getByRole('button', { name: 'New cluster' }).click();
   await expect.poll(() => new URL(page.url()).hash).toBe('');
 });
 
-test('a reload after a link keeps the cluster that was chosen since @chromium', async ({ page }) => {
-  const { code } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
+test('a reload keeps a cluster chosen after opening a link @chromium', async ({ page }) => {
+  const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.chooseServers(7);
   await expect(opened.shapes()).toHaveCount(7);
@@ -63,8 +63,8 @@ test('a reload after a link keeps the cluster that was chosen since @chromium', 
   await expect(again.shapes()).toHaveCount(7);
 });
 
-test('a reader who does something to the cluster of a link takes the link out of the address @chromium', async ({ page }) => {
-  const { code } = await told(await Playground.openPaused(page, 'index.html?seed=7'));
+test('changing the cluster of a link removes the link from the URL @chromium', async ({ page }) => {
+  const { code } = await recordCrash(await Playground.openPaused(page, 'index.html?seed=7'));
   const opened = await Playground.open(page, `index.html#${code}`);
   await opened.button('Previous event').click();
   expect(new URL(page.url()).hash).toBe(`#${code}`);
@@ -72,16 +72,16 @@ test('a reader who does something to the cluster of a link takes the link out of
   await expect.poll(() => new URL(page.url()).hash).toBe('');
 });
 
-test('an embed opens the code of its attribute, and leaves the address of its page alone', async ({ page }) => {
+test('an embed opens the code in its `state` attribute without changing the page URL', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'example.html');
-  const { code, hash } = await told(playground);
+  const { code, hash } = await recordCrash(playground);
   await playground.host.evaluate((element) => element.seek(0));
   await playground.set('state', code);
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(hash);
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('setState throws at what is no code, and nothing happens @chromium', async ({ page }) => {
+test('setState throws on an invalid code and changes nothing @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const thrown = await playground.host.evaluate((element) => {
     const before = element.getState();
@@ -100,7 +100,7 @@ test('setState throws at what is no code, and nothing happens @chromium', async 
   for (const message of thrown.messages.slice(1)) expect(message).toContain('cannot be opened');
 });
 
-test('a long history is replayed in slices, and that can be cancelled @chromium', async ({ page }) => {
+test('a long history is replayed in slices and can be cancelled @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9&writes-per-second=20');
   await playground.call('seek', 60_000_000);
   const code = await playground.call('getState');

@@ -1,4 +1,4 @@
-// How the program arrives: slowly, not at all, or while another build is published.
+// Loading the program: slowly, not at all, or while a new build is being published.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -11,7 +11,7 @@ import { expect, isolated, Playground } from './playground.mjs';
 
 const HASH = /(?<=[-?])[\da-f]{12,16}(?=\.\w|_bg\.wasm|")/g;
 
-isolated('a first visit asks for each file once, and for nothing that it does not need', async ({ page, watch }) => {
+isolated('a first visit requests each required file once, and nothing else', async ({ page, watch }) => {
   const playground = await Playground.open(page, '');
   await playground.shape(3).click();
   await expect(playground.label(3)).toContainText('crashed');
@@ -21,7 +21,7 @@ isolated('a first visit asks for each file once, and for nothing that it does no
   );
 });
 
-isolated('a script that only listens hears when an element is ready, and what happens then', async ({ page }) => {
+isolated('a script that only listens receives `raft-ready` and `raft-change`', async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ['raft-ready', 'raft-change']) addEventListener(name, ({ target }) => (globalThis[name] = target.snapshot().servers.length));
   });
@@ -30,14 +30,14 @@ isolated('a script that only listens hears when an element is ready, and what ha
   await expect.poll(() => page.evaluate(() => [globalThis['raft-ready'], globalThis['raft-change']])).toEqual([5, 5]);
 });
 
-isolated('in an article, the first press on “Open in full” counts @chromium', async ({ page }) => {
+isolated('in an article, “Open in full” works on the first click @chromium', async ({ page }) => {
   await page.goto('example.html');
   const full = page.waitForEvent('popup');
   await page.locator('#first .full').click();
   await expect.poll(async () => (await full).url()).toContain('#v1.');
 });
 
-isolated('the button and `ready` both try again what could not be loaded', async ({ page, watch }) => {
+isolated('the button and `ready` both retry a failed load', async ({ page, watch }) => {
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR|NetworkError|console: (\{\}|Error)|Failed to fetch/);
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto('example.html');
@@ -52,7 +52,7 @@ isolated('the button and `ready` both try again what could not be loaded', async
   await expect(first.host.locator('.story')).toContainText('S5');
 });
 
-isolated('the link of an example shows no other cluster until the example has arrived @chromium', async ({ page }) => {
+isolated('an example link hides the cluster until the example has loaded @chromium', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/examples.en-*.js', (route) => held.then(() => route.continue()));
@@ -93,7 +93,7 @@ isolated('a language that failed to load can be tried again, and its error goes 
 });
 
 const test = base.extend({
-  /** A host that lets browsers keep all files but pages for an hour. `publish` replaces them by a build with other hashes. */
+  /** A host that lets browsers cache everything except pages for an hour. `publish` deploys a build with new hashes. */
   site: async ({ page }, use) => {
     const dist = new URL('../../dist/', import.meta.url);
     let files = new Map(readdirSync(dist).map((name) => [name, readFileSync(new URL(name, dist))]));
@@ -116,7 +116,7 @@ const test = base.extend({
   },
 });
 
-test('a cached script whose files are gone offers to reload, and the reload brings the new build', async ({ page, site }) => {
+test('a cached script whose files are gone offers a reload, which loads the new build', async ({ page, site }) => {
   site.add('plain.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script>');
   site.add('figure.html', '<!doctype html><script type="module" src="raft-playground.js?v=1"></script><raft-playground id="first"></raft-playground>');
   await site.open('plain.html');
@@ -130,7 +130,7 @@ test('a cached script whose files are gone offers to reload, and the reload brin
   await expect(first.host.locator('.story')).toContainText('S5');
 });
 
-test('an open page keeps working when another build is published, and offers to reload when it lacks a file', async ({ page, site }) => {
+test('an open page survives a new build, and offers a reload when a file is missing', async ({ page, site }) => {
   await site.open('index.html?seed=7');
   const playground = new Playground(page.locator('raft-playground'));
   await playground.button('Pause').click();
@@ -146,7 +146,7 @@ test('an open page keeps working when another build is published, and offers to 
 });
 
 for (const name of ['index.html', 'embed.html', 'learn.html']) {
-  test(`${name} of a new build uses no cached file of the old one @chromium`, async ({ page, site }) => {
+  test(`${name} uses no cached files from the previous build @chromium`, async ({ page, site }) => {
     const hashesOfAVisit = async () => {
       await site.open(name);
       await new Playground(page.locator('raft-playground').first()).ready();
@@ -158,7 +158,7 @@ for (const name of ['index.html', 'embed.html', 'learn.html']) {
   });
 }
 
-test('a named folder of another build is no reason to reload @chromium', async ({ page, site }) => {
+test('a configured folder from another build does not prompt a reload @chromium', async ({ page, site }) => {
   const entry = site.read('raft-playground.js');
   site.publish();
   site.add('app/raft-playground.js', entry);

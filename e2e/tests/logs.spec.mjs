@@ -1,8 +1,8 @@
-// The table of logs: entries that are asked, by pointer and by key, and what stands out in it.
+// The log table: inspecting entries by pointer and keyboard, and what it highlights.
 
 import { expect, Playground, test } from './playground.mjs';
 
-/** Time stands; five entries are in every log. */
+/** Paused, with five entries in every log. */
 async function open(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
@@ -16,7 +16,7 @@ async function open(page) {
   return playground;
 }
 
-/** Time stands, and the logs are longer than the table is wide. */
+/** Paused, with logs that are wider than the table. */
 async function openLong(page, us) {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.call('seek', us);
@@ -33,14 +33,14 @@ const scrollerOf = (playground) => playground.host.locator('.logs .scroller');
 const heads = (playground) => playground.host.locator('.logs th.index');
 const lastHead = (playground) => heads(playground).last();
 
-/** Lets the page hear of what was scrolled, and draw the table again. */
+/** Waits for the page to handle the scroll event and redraw the table. */
 const settle = (page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
     await new Promise((resolve) => setTimeout(resolve));
   });
 
-test('a log that ends out of sight says where @chromium', async ({ page }) => {
+test('a log that ends off screen shows its last index @chromium', async ({ page }) => {
   const playground = await openLong(page, 1_000_000);
   const crashed = (await playground.leader()) === 1 ? 2 : 1;
   await playground.call('crash', crashed);
@@ -52,7 +52,7 @@ test('a log that ends out of sight says where @chromium', async ({ page }) => {
 });
 
 const slowly = test.extend({
-  /** Each drawing takes long: whatever can be put off is, and the browser shows what there is in between. */
+  /** Makes every render slow, so deferrable work is deferred and the browser paints half-drawn states. */
   drawSlowly: async ({ page }, use) => {
     await use(() =>
       page.evaluate(() => {
@@ -69,10 +69,10 @@ const slowly = test.extend({
   },
 });
 
-slowly('the end is not lost when the table is looked at while it is half drawn', async ({ page, drawSlowly }) => {
+slowly('the table keeps following the end when a scroll event fires mid-render', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 1_000_000);
   await drawSlowly();
-  // With each change a scroll event comes, as one does soon after the table has gone on to its end.
+  // Fire a scroll event on each change, as the browser does soon after the table scrolls to its end.
   await playground.host.evaluate(({ shadowRoot }) => {
     const scroller = shadowRoot.querySelector('.logs .scroller');
     const changes = new MutationObserver(() => scroller.dispatchEvent(new Event('scroll')));
@@ -84,7 +84,7 @@ slowly('the end is not lost when the table is looked at while it is half drawn',
   await expect(playground.button('To the end')).toHaveCount(0);
 });
 
-slowly('a reader who scrolls back while the table is half drawn is not brought to its end', async ({ page, drawSlowly }) => {
+slowly('scrolling back mid-render does not jump to the end', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 4_000_000);
   await drawSlowly();
   await playground.host.evaluate(({ shadowRoot }) => {
@@ -101,7 +101,7 @@ slowly('a reader who scrolls back while the table is half drawn is not brought t
   await expect(heads(playground).first()).toBeInViewport();
 });
 
-test('who scrolls back by little stays there, sees the state, and finds the end again', async ({ page }) => {
+test('scrolling back a little keeps the position and the state column, and a button returns to the end', async ({ page }) => {
   const playground = await openLong(page, 4_000_000);
   const scroller = scrollerOf(playground);
   const button = playground.button('To the end');
@@ -113,7 +113,7 @@ test('who scrolls back by little stays there, sees the state, and finds the end 
     await settle(page);
     expect(end - (await left())).toBeCloseTo(50 * nth, -1);
   }
-  // The state lies over the entries, whole and at the right edge.
+  // The state column covers the entries, fully visible at the right edge.
   const state = playground.state(3);
   await expect(state).toBeInViewport({ ratio: 1 });
   const [cell, table] = [await state.boundingBox(), await scroller.boundingBox()];
@@ -123,10 +123,10 @@ test('who scrolls back by little stays there, sees the state, and finds the end 
   await expect(button).toBeHidden();
   await expect(scroller).toBeFocused();
   await expect.poll(left).toBe(end);
-  // It follows again.
+  // The table follows the end again.
   await playground.call('seek', 5_000_000);
   await expect.poll(left).toBeGreaterThan(end + 100);
-  // And a reader who is on the button when it goes by itself is in the table then.
+  // If the button disappears while it has the focus, the focus moves to the table.
   await scroller.evaluate((scroller) => scroller.scrollTo(300, 0));
   await button.focus();
   await scroller.evaluate((scroller) => scroller.scrollTo(scroller.scrollWidth, 0));
@@ -134,7 +134,7 @@ test('who scrolls back by little stays there, sees the state, and finds the end 
   await expect(scroller).toBeFocused();
 });
 
-test('an entry that is pressed says where it is and why it is committed @chromium', async ({ page }) => {
+test('clicking an entry shows where it is stored and why it is committed @chromium', async ({ page }) => {
   const playground = await open(page);
   await playground.entry(2, 3).click();
   await expect(details(playground)).toContainText('Entry 3');
@@ -146,10 +146,10 @@ test('an entry that is pressed says where it is and why it is committed @chromiu
   await expect(details(playground)).toBeHidden();
 });
 
-test('on a phone a tab shows the logs, and is there again when an entry has been asked @chromium', async ({ page }) => {
+test('on a phone the Logs tab is restored after the details of an entry close @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   const playground = await openLongOnPhone(page);
-  // Who comes back to the logs finds them where they were.
+  // Returning to the logs restores their scroll position.
   await playground.host.getByRole('tab', { name: 'What happened' }).click();
   await expect(scrollerOf(playground)).toHaveCount(0);
   await playground.host.getByRole('tab', { name: 'Logs' }).click();
@@ -164,11 +164,11 @@ test('on a phone a tab shows the logs, and is there again when an entry has been
   await playground.button('Close').click();
   await expect(playground.host.getByRole('tab', { name: 'Logs' })).toHaveAttribute('aria-selected', 'true');
   const same = playground.row(2).getByRole('button', { name, exact: true });
-  // An entry that is partly covered comes out when it has the focus.
+  // A partly covered entry scrolls into view when it gets the focus.
   expect(Math.abs((await same.boundingBox()).x - before.x)).toBeLessThan(10);
 });
 
-/** The same with the tab of the logs open. */
+/** Like `openLong`, with the Logs tab open. */
 async function openLongOnPhone(page) {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.host.getByRole('tab', { name: 'Logs' }).click();
@@ -177,7 +177,7 @@ async function openLongOnPhone(page) {
   return playground;
 }
 
-test('arrows go from entry to entry, and Enter asks @chromium', async ({ page }) => {
+test('arrow keys move between entries, and Enter opens the details @chromium', async ({ page }) => {
   const playground = await open(page);
   await playground.entry(1, 5).focus();
   for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowDown']) await page.keyboard.press(key);
@@ -188,12 +188,12 @@ test('arrows go from entry to entry, and Enter asks @chromium', async ({ page })
   await expect(playground.entry(1, 3)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(details(playground)).toContainText('Entry 3');
-  // One stop a log: the next one is in the next row.
+  // Each log is one tab stop, so Tab moves to the next row.
   await page.keyboard.press('Tab');
   await expect(playground.entry(2, 5)).toBeFocused();
 });
 
-test('both sides of a partition can be written to, and what the leader does not have stands out until it is gone @chromium', async ({ page }) => {
+test('both sides of a partition accept writes, and divergent entries are highlighted until overwritten @chromium', async ({ page }) => {
   const playground = await open(page);
   const old = await playground.leader();
   await playground.button('Partition').click();
@@ -215,7 +215,7 @@ test('both sides of a partition can be written to, and what the leader does not 
   await entry.click();
   await expect(details(playground).locator('h2')).toContainText(label);
 
-  // It is overwritten, and its details go on to be about it.
+  // The entry is overwritten, but its details stay open.
   await playground.button('Heal').click();
   await playground.call('seek', 6_000_000);
   await expect(playground.host.locator('.entry.differs, .pair.differs')).toHaveCount(0);
@@ -223,7 +223,7 @@ test('both sides of a partition can be written to, and what the leader does not 
   await expect(details(playground).locator('h2')).toContainText(label);
 });
 
-slowly('the focus stays with its entry when arrow keys leave the end, and no state covers it', async ({ page, drawSlowly }) => {
+slowly('the focused entry keeps the focus and stays uncovered when arrow keys scroll the table', async ({ page, drawSlowly }) => {
   const playground = await openLong(page, 4_000_000);
   await drawSlowly();
   await playground.row(2).locator('.entry[tabindex="0"]').focus();
@@ -238,7 +238,7 @@ slowly('the focus stays with its entry when arrow keys leave the end, and no sta
     await expect(playground.row(2).locator(`[data-index="${index}"] .entry`)).toBeAttached();
     await page.keyboard.press(key);
     await expect.poll(focused).toBe(String(index));
-    // A picture later the table may have drawn others.
+    // The table may draw other entries on the next frame.
     await settle(page);
   };
   for (let left = 1; left <= 20; left++) await goTo('ArrowLeft', last - left);
@@ -246,7 +246,7 @@ slowly('the focus stays with its entry when arrow keys leave the end, and no sta
   expect(await focused()).toBe(String(last - 8));
 });
 
-test('a table that has become wider draws all columns that it has room for @chromium', async ({ page }) => {
+test('a widened table draws every column that fits @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 730, height: 728 });
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=10');
   for (const us of [6_000_000, 500_000]) await playground.call('seek', us);
@@ -265,7 +265,7 @@ test('a table that has become wider draws all columns that it has room for @chro
   }
 });
 
-test('entries that a snapshot covers, and that are kept all the same, are marked @chromium', async ({ page }) => {
+test('retained entries that a snapshot covers are marked @chromium', async ({ page }) => {
   const playground = await open(page);
   const leader = await playground.leader();
   await playground.shape(leader).focus();

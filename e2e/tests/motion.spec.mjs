@@ -1,8 +1,8 @@
-// Messages in the hand, and clients: what a pointer, a finger and a key do to them.
+// Messages and clients: interacting with them by mouse, touch and keyboard.
 
 import { expect, finger, isolated, Playground, test } from './playground.mjs';
 
-/** Time stands, a leader has sent what a client wrote, and it is on its way. */
+/** Paused while the leader's messages with a client's write are in flight. */
 async function open(page) {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
@@ -16,19 +16,19 @@ async function open(page) {
 const details = (playground) => playground.host.locator('.message-details');
 const inFlight = async (playground) => (await playground.snapshot()).messages.length;
 
-/** The picture shows a message. The browser may show the canvas some frames after the rest. */
+/** Expects the canvas to show a message. The canvas may lag a few frames behind the rest of the page. */
 async function expectInk(playground, message, least = 0.9) {
   await expect.poll(() => playground.inkAt(message), message.text).toBeGreaterThan(least);
 }
 
-/** What a press on a message must not do as well. */
+/** Checks that clicking a message had no side effects. */
 async function expectUntouched(playground) {
   await expect(playground.host.locator('.link.cut')).toHaveCount(0);
   await expect(playground.host.locator('.parting')).toHaveCount(0);
   expect((await playground.snapshot()).servers.filter(({ role }) => role === 'crashed')).toEqual([]);
 }
 
-test('the picture shows every message where it is, and none that has arrived @chromium', async ({ page }) => {
+test('the canvas draws every message in flight and none that has arrived @chromium', async ({ page }) => {
   const playground = await open(page);
   const before = await playground.messages();
   expect(before.length).toBeGreaterThan(3);
@@ -42,7 +42,7 @@ test('the picture shows every message where it is, and none that has arrived @ch
   }
 });
 
-test('the picture has a pixel for each pixel of the screen, at every size', async ({ browser, baseURL }) => {
+test('the canvas matches the device pixel ratio at every size', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL, deviceScaleFactor: 1.5, viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   const playground = await open(page);
@@ -78,7 +78,7 @@ test('the picture follows the theme of the system while paused @chromium', async
   await expect.poll(() => playground.drawn()).not.toBe(light);
 });
 
-test('in a crowd, too, an arrow says how many entries it carries @chromium', async ({ page }) => {
+test('an arrow shows its entry count even in heavy traffic @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   await playground.set('nodes', '9');
   await playground.set('writes-per-second', '500');
@@ -94,13 +94,13 @@ test('in a crowd, too, an arrow says how many entries it carries @chromium', asy
   await playground.drawnAtLast();
   expect(arrows.length).toBeGreaterThan(2);
   for (const arrow of arrows) {
-    // The letters have the colour of the ground, the arrow that of the text.
+    // The letters use the background colour, and the arrow uses the text colour.
     const reds = (await playground.pixelsAt(arrow, 10)).map(([red]) => red);
     expect(Math.max(...reds) - Math.min(...reds), arrow.text).toBeGreaterThan(120);
   }
 });
 
-test('the arc around a server is as long as what is left of its timer @chromium', async ({ page }) => {
+test('the arc around a server shows the time left on its timer @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const left = () =>
     playground.host.evaluate(({ shadowRoot }) =>
@@ -127,12 +127,12 @@ test('the arc around a server is as long as what is left of its timer @chromium'
   }
 });
 
-/** How many parts of two sketches are drawn in one of them only. */
+/** The number of cells that are drawn in only one of two sketches. */
 const differences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
 
-test('in a ring of other servers messages go from its servers to its servers @chromium', async ({ page, context }) => {
+test('messages follow the new layout after the cluster size changes @chromium', async ({ page, context }) => {
   const [used, fresh] = [await Playground.openPaused(page), await Playground.openPaused(await context.newPage())];
-  // An election and what follows it, in rings in which the same servers stand elsewhere.
+  // An election and its aftermath, in rings where the same servers have different positions.
   const moments = Array.from({ length: 6 }, (_, moment) => 150_000 + moment * 32_000);
   for (const servers of [5, 7, 9]) {
     await used.set('nodes', String(servers));
@@ -153,7 +153,7 @@ test('in a ring of other servers messages go from its servers to its servers @ch
   expect(seen).toBeGreaterThan(3);
 });
 
-test('a message goes evenly along its way @chromium', async ({ page }) => {
+test('a message moves steadily along its path @chromium', async ({ page }) => {
   const playground = await open(page);
   const { id, sentUs, arrivesUs, x, y } = await playground.entries();
   const places = [{ x, y }];
@@ -166,24 +166,24 @@ test('a message goes evenly along its way @chromium', async ({ page }) => {
   expect(Math.hypot(places[3].x - places[1].x, places[3].y - places[1].y)).toBeGreaterThan(30);
 });
 
-test('a press on a message opens it, stops time, and does nothing else', async ({ page }) => {
+test('clicking a message opens it and pauses, with no other effect', async ({ page }) => {
   const playground = await open(page);
   await playground.set('speed', '1000');
   await playground.call('play');
   const { x, y } = await playground.entries();
-  // Within reach, but beside it.
+  // Beside the message, but within its hit area.
   await page.mouse.click(x + 5, y - 5);
   await expect(details(playground)).toContainText('AppendEntries request');
   await expect(details(playground)).toContainText('prevLogIndex');
   await expect(playground.button('Play')).toBeVisible();
   await expectUntouched(playground);
-  // The keys of the page work from there.
+  // Keyboard shortcuts still work.
   const words = await details(playground).innerText();
   await page.keyboard.press('n');
   await expect(details(playground)).not.toHaveText(words);
 });
 
-test('every message is reached by a press, and no link is cut by it @chromium', async ({ page }) => {
+test('every message can be clicked without cutting a link @chromium', async ({ page }) => {
   const playground = await open(page);
   for (const { id } of (await playground.snapshot()).messages) {
     const { x, y } = (await playground.messages()).find((message) => message.id === id);
@@ -193,14 +193,14 @@ test('every message is reached by a press, and no link is cut by it @chromium', 
   }
 });
 
-test('a press that just misses a moving message does nothing @chromium', async ({ page }) => {
+test('a click that just misses a moving message does nothing @chromium', async ({ page }) => {
   const playground = await open(page);
   await playground.set('speed', '1000');
   const reach = await playground.host.locator('.ring').evaluate((ring) => {
     const { width, height } = ring.getBoundingClientRect();
     return Math.max(12, 24 * Math.min(width / 540, height / 564));
   });
-  // Across the way of a message, beyond its reach and that of all others.
+  // To the side of a message's path, outside the hit area of every message.
   const messages = await playground.messages();
   const places = messages.flatMap(({ x, y, start }) => {
     const length = Math.hypot(x - start.x, y - start.y);
@@ -215,7 +215,7 @@ test('a press that just misses a moving message does nothing @chromium', async (
   await expect(details(playground)).toBeHidden();
 });
 
-test('over a message the pointer is a hand, and its words are the tooltip @chromium', async ({ page }) => {
+test('hovering over a message shows a grab cursor and a tooltip @chromium', async ({ page }) => {
   const playground = await open(page);
   const { x, y, text } = await playground.entries();
   const picture = playground.host.locator('.picture');
@@ -227,19 +227,19 @@ test('over a message the pointer is a hand, and its words are the tooltip @chrom
   await page.mouse.move(x, y);
   await expect(picture).toHaveAttribute('title', text);
   expect(await cursor()).toBe('grab');
-  // It moves on, and the pointer stays.
+  // The message moves on while the pointer stays.
   await playground.call('seek', 1_060_000);
   await expect(picture).not.toHaveAttribute('title', text);
 });
 
-test('a message that is dropped is gone, and one that is duplicated is there twice @chromium', async ({ page }) => {
+test('Duplicate adds a message and Drop removes one @chromium', async ({ page }) => {
   const playground = await open(page);
   const [{ x, y }, ...others] = await playground.messages();
   const count = others.length + 1;
   await page.mouse.click(x, y);
   await details(playground).getByRole('button', { name: 'Duplicate' }).click();
   await expect.poll(() => inFlight(playground)).toBe(count + 1);
-  // It says so, and leads there and back.
+  // The details link to the duplicate, and from there back to the original.
   const copy = details(playground).getByRole('button', { name: /^copy arrives/ });
   await copy.click();
   await expect(details(playground)).toBeVisible();
@@ -256,7 +256,7 @@ test('a message is delayed by dragging it back along its way', async ({ page }) 
   await page.mouse.down();
   const back = { x: (x + start.x) / 2, y: (y + start.y) / 2 };
   await page.mouse.move(back.x, back.y, { steps: 4 });
-  // It is under the pointer, and will arrive later; nothing has been done to it yet.
+  // The message follows the pointer, but is not delayed until it is released.
   await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(0.9);
   await expect.poll(() => playground.inkAt({ x, y })).toBeLessThan(0.5);
   await page.mouse.up();
@@ -265,7 +265,7 @@ test('a message is delayed by dragging it back along its way', async ({ page }) 
   await expectUntouched(playground);
 });
 
-test('by keyboard the messages are gone through one by one @chromium', async ({ page }) => {
+test('N and B step through the messages in flight @chromium', async ({ page }) => {
   const playground = await open(page);
   const count = await inFlight(playground);
   await playground.host.locator('.playground').focus();
@@ -281,7 +281,7 @@ test('by keyboard the messages are gone through one by one @chromium', async ({ 
   await expect(details(playground)).toBeHidden();
 });
 
-test('a client shows what it waits for and what it was told, and opens by keyboard @chromium', async ({ page }) => {
+test('a client shows its pending request and its answer, and opens by keyboard @chromium', async ({ page }) => {
   const playground = await open(page);
   const client = playground.host.getByRole('button', { name: /^Client 1, / });
   await expect(client).toContainText('x=1 …');
@@ -297,10 +297,10 @@ test('a client shows what it waits for and what it was told, and opens by keyboa
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBe(1_000_000);
 });
 
-isolated.describe('by finger', () => {
+isolated.describe('touch', () => {
   isolated.use({ viewport: { width: 375, height: 812 }, hasTouch: true });
 
-  isolated('a message is delayed by dragging it, and in an article a finger beside it scrolls the page @chromium', async ({ page }) => {
+  isolated('dragging a message delays it, and in an article a swipe beside it scrolls the page @chromium', async ({ page }) => {
     const playground = await open(page);
     const touch = await finger(page);
     const { id, to, ...at } = await playground.entries();

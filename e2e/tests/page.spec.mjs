@@ -1,8 +1,8 @@
-// The page itself: the first minute, the address, and what keeps the program from starting.
+// The full page: the first minute, the URL, and startup failures.
 
 import { expect, isolated, Playground, test } from './playground.mjs';
 
-test('the first steps say what their click does, and name a key only if it does the same @chromium', async ({ page }) => {
+test('a first step describes its action, and shows a shortcut only if it has the same effect @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
@@ -11,7 +11,7 @@ test('the first steps say what their click does, and name a key only if it does 
   const follower = (leader % 5) + 1;
   await expect(steps.nth(1).locator('small')).toHaveText('X');
   await playground.shape(follower).click();
-  await expect(steps.nth(1).locator('small'), 'it would restart the follower').toHaveCount(0);
+  await expect(steps.nth(1).locator('small'), 'X would restart the follower').toHaveCount(0);
   await steps.nth(2).click();
   const guide = playground.host.locator('.first-steps');
   await expect(guide).toContainText(`S${leader}’s side is cut off: 2 of 5 servers.`);
@@ -22,7 +22,7 @@ test('the first steps say what their click does, and name a key only if it does 
   await expect(guide.locator('h2 small')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a first step that is asked for too early waits for a leader @chromium', async ({ page }) => {
+test('a first step clicked too early waits for a leader @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 100_000);
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
@@ -33,7 +33,7 @@ test('a first step that is asked for too early waits for a leader @chromium', as
   await expect(playground.host.locator('.link.cut')).toHaveCount(6);
 });
 
-test('on a small phone all four first steps are in sight @chromium', async ({ page }) => {
+test('all four first steps are visible on a small phone @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   for (const lang of ['en', 'zh-CN']) {
     await playground.set('lang', lang);
@@ -51,7 +51,7 @@ test('on a small phone all four first steps are in sight @chromium', async ({ pa
   }
 });
 
-isolated('a still picture is shown until the program runs, where the ring will be', async ({ page }) => {
+isolated('a still picture holds the place of the ring until the program runs', async ({ page }) => {
   for (const [width, height] of [[1280, 800], [1280, 720], [768, 1024], [390, 844], [320, 568]]) {
     await page.setViewportSize({ width, height });
     let letGo;
@@ -74,7 +74,7 @@ isolated('a still picture is shown until the program runs, where the ring will b
   }
 });
 
-isolated('a program that cannot be loaded leaves a message, the still picture and an event', async ({ page, watch }) => {
+isolated('a failed load shows an error, keeps the still picture and fires an event', async ({ page, watch }) => {
   watch.expects(/_bg\.wasm|[Ww]eb[Aa]ssembly|404/);
   await page.addInitScript(() => {
     globalThis.seen = new Promise((resolve) => addEventListener('raft-error', (event) => resolve(event.detail.message)));
@@ -93,7 +93,7 @@ isolated('a program that cannot be loaded leaves a message, the still picture an
 });
 
 isolated('everything works under a strict policy', async ({ page, watch }) => {
-  // It has no worker then, and says so. The page draws by itself.
+  // The policy blocks the worker, which logs an error. The page draws on the main thread instead.
   watch.expects(/trusted-types/);
   const answer = await page.goto('strict/index.html?seed=7');
   expect(answer.headers()['content-security-policy']).toContain("default-src 'none'");
@@ -106,12 +106,12 @@ isolated('everything works under a strict policy', async ({ page, watch }) => {
   await playground.shape(leader).click();
   await expect(playground.label(leader)).toContainText('crashed');
   await expect.poll(async () => Math.max(...(await playground.sketch()))).toBeGreaterThan(200);
-  // The style is there too: without it, what was opened would not lie over the guide.
+  // The stylesheet has loaded too: without it, the details would not cover the guide.
   await playground.label(leader).locator('.name').click();
   await expect(playground.host.locator('.details')).toHaveCSS('z-index', '1');
 });
 
-isolated('without a seed in the address each visit is another history @chromium', async ({ page }) => {
+isolated('without a seed in the URL, each visit gets a new seed @chromium', async ({ page }) => {
   const seeds = new Set();
   for (const _ of [1, 2, 3]) {
     await page.goto('index.html');
@@ -122,7 +122,7 @@ isolated('without a seed in the address each visit is another history @chromium'
   expect(seeds.size).toBe(3);
 });
 
-test('the same seed is the same history @chromium', async ({ page }) => {
+test('the same seed gives the same history @chromium', async ({ page }) => {
   const hashes = new Set();
   for (const _ of [1, 2]) {
     const playground = await Playground.openPaused(page, 'index.html?seed=18446744073709551615');
@@ -134,7 +134,7 @@ test('the same seed is the same history @chromium', async ({ page }) => {
   expect(hashes.size).toBe(1);
 });
 
-test('a new cluster is two clicks away, and can be taken back @chromium', async ({ page }) => {
+test('starting a new cluster takes two clicks and can be undone @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const before = await playground.snapshot();
@@ -155,7 +155,7 @@ for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
     zh: `“${seed}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。`,
   };
 
-  test(`?seed=${seed} is answered by a clear message, and a cluster runs all the same @chromium`, async ({ page }) => {
+  test(`?seed=${seed} shows a clear error, and a cluster still runs @chromium`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html?seed=${encodeURIComponent(seed)}`);
     const message = page.getByRole('alert');
     await expect(message).toContainText(words.en);
@@ -172,13 +172,13 @@ for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
   });
 }
 
-test('an empty seed is none @chromium', async ({ page }) => {
+test('an empty seed is ignored @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html?seed=');
   await expect(page.getByRole('alert')).toBeHidden();
   expect((await playground.snapshot()).seed).not.toBe('0');
 });
 
-test('the options of a cluster are in the address, so that a reload keeps them @chromium', async ({ page }) => {
+test('cluster options are stored in the URL and survive a reload @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=3&writes-per-second=100');
   await expect(playground.shapes()).toHaveCount(3);
   await playground.call('seek', 2_000_000);
@@ -195,7 +195,7 @@ test('the options of a cluster are in the address, so that a reload keeps them @
   await expect(again.host.locator('#settings').getByRole('switch').first()).toHaveAttribute('aria-checked', 'true');
 });
 
-isolated('the language and the theme that were chosen are there again after a reload @chromium', async ({ page }) => {
+isolated('the chosen language and theme survive a reload @chromium', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.button('中文').click();
   await playground.button('深色主题').click();
@@ -205,7 +205,7 @@ isolated('the language and the theme that were chosen are there again after a re
   await expect(playground.host.locator('.playground')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('a busy client fills the states, and nothing moves @chromium', async ({ page }) => {
+test('a workload fills the state machines without shifting the layout @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   const parts = playground.host.locator('.picture, .story, .logs, .logs tbody tr > .who, .transport');
   const boxes = () => parts.evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));

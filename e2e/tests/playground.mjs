@@ -1,5 +1,5 @@
-// What every test stands on: a watch over whatever goes wrong in the background, and a
-// `Playground`, which finds the parts of one <raft-playground> as a reader finds them.
+// Shared by every test: a watcher for background errors, and a
+// `Playground`, which locates the parts of one <raft-playground> the way a reader would.
 
 import { test as base, expect } from '@playwright/test';
 
@@ -7,7 +7,7 @@ import { port } from '../playwright.config.mjs';
 
 export { expect };
 
-/** For what a page does when it is loaded, and for other browser settings: each test gets a page of its own. */
+/** Gives each test its own page, for testing page loads and other browser settings. */
 export const isolated = base.extend({
   /** Preferences of Firefox: it has no other way to ask for reduced motion or a colour scheme. */
   prefs: [{}, { option: true, scope: 'worker' }],
@@ -28,7 +28,7 @@ export const isolated = base.extend({
         );
       });
       await use(watch);
-      expect(watch.problems(), 'went wrong in the background').toEqual([]);
+      expect(watch.problems(), 'background errors').toEqual([]);
     },
     { auto: true },
   ],
@@ -36,7 +36,7 @@ export const isolated = base.extend({
 
 /**
  * All tests of a worker share one page: loading the program takes longer than most tests. `Playground.open` gives each a new
- * element in it, and nothing of what a test has stored, pressed or resized is left to the next.
+ * element in it, and nothing that a test has stored, pressed or resized carries over to the next.
  */
 export const test = isolated.extend({
   sharedPage: [
@@ -63,7 +63,7 @@ export const test = isolated.extend({
 class Watch {
   #all = [];
   #expected = [];
-  /** Addresses of everything that was asked for. */
+  /** The URL of every request. */
   requests = [];
   #origin;
 
@@ -106,7 +106,6 @@ class Watch {
 /** The size of the ring, in its own units. */
 const RING = { width: 540, height: 564 };
 
-/** One <raft-playground>. */
 export class Playground {
   /** The element itself. */
   host;
@@ -123,7 +122,7 @@ export class Playground {
     return playground;
   }
 
-  /** The same with time standing, so that only what the test does moves it. */
+  /** Like `open`, but paused, so time only moves when the test moves it. */
   static async openPaused(page, address) {
     const playground = await Playground.open(page, address);
     await playground.call('pause');
@@ -132,7 +131,7 @@ export class Playground {
 
   ready() {
     return this.host.evaluate(async (element) => {
-      // Its script may still be on its way.
+      // The element's script may still be loading.
       if (!element.ready) await customElements.whenDefined('raft-playground');
       await element.ready;
     });
@@ -157,7 +156,7 @@ export class Playground {
     return this.set('speed', '1');
   }
 
-  /** What crashes and restarts a server. */
+  /** The shape that crashes or restarts a server when clicked. */
   shape(server) {
     return this.host.locator(`[data-server="${server}"]`);
   }
@@ -166,7 +165,7 @@ export class Playground {
     return this.host.locator('[data-server]');
   }
 
-  /** The words beside a server. */
+  /** The text beside a server. */
   label(server) {
     return this.host.locator('.words .label').nth(server - 1);
   }
@@ -186,7 +185,7 @@ export class Playground {
     return this.row(server).locator('td.state');
   }
 
-  /** The messages in flight, each with its place on the screen. */
+  /** The messages in flight, each with its screen position. */
   async messages() {
     const { messages, nowUs, servers } = await this.snapshot();
     const area = await this.host.locator('.ring').boundingBox();
@@ -216,12 +215,12 @@ export class Playground {
     });
   }
 
-  /** The first message with entries in it, with its place on the screen. */
+  /** The first message that carries entries, with its screen position. */
   async entries() {
     return (await this.messages()).find(({ kind }) => kind === 'entries');
   }
 
-  /** What the canvas of the ring shows, as text: only to be compared. */
+  /** The ring's canvas as a string, for comparisons only. */
   drawn() {
     return this.host.evaluate(({ shadowRoot }) => {
       const canvas = shadowRoot.querySelector('canvas');
@@ -231,7 +230,7 @@ export class Playground {
     });
   }
 
-  /** The same while time stands, as soon as it has not changed for many frames: the browser may show the canvas late. */
+  /** Like `drawn`, for a paused ring: waits until the canvas has been stable for many frames, because it can lag. */
   async drawnAtLast() {
     let drawn;
     for (let next = await this.drawn(); next !== drawn; next = await this.drawn()) {
@@ -243,7 +242,7 @@ export class Playground {
     return drawn;
   }
 
-  /** The same in little: how much of each part of the canvas is drawn over, from 0 to 255. */
+  /** A thumbnail of the canvas: how much of each cell is painted, from 0 to 255. */
   sketch() {
     return this.host.evaluate(({ shadowRoot }) => {
       const [columns, rows] = [54, 56];
@@ -272,7 +271,7 @@ export class Playground {
     return Array.from({ length: pixels.length / 4 }, (_, pixel) => pixels.slice(4 * pixel, 4 * pixel + 4));
   }
 
-  /** How much of a square around a place on the screen is drawn over, from 0 to 1. */
+  /** How much of a square around a screen position is painted, from 0 to 1. */
   async inkAt(place, side = 8) {
     const pixels = await this.pixelsAt(place, side);
     return pixels.reduce((sum, [, , , opacity]) => sum + opacity, 0) / (255 * pixels.length);
@@ -310,12 +309,12 @@ export class Playground {
     return this.host.getByRole('button', { name, exact: true });
   }
 
-  /** Who leads, by what the picture says; waits until somebody does. */
+  /** The leader according to the ring; waits until there is one. */
   async leader(except) {
     return (await this.leadership(except)).server;
   }
 
-  /** Who leads and in which term, by what the picture says; waits until somebody does, other than `except`. */
+  /** The leader and its term according to the ring; waits until there is a leader other than `except`. */
   async leadership(except) {
     let found;
     await expect
@@ -339,7 +338,7 @@ export class Playground {
       .filter(({ server }) => server);
   }
 
-  /** How often the cursor of the slider moves while so many pictures of the screen go by. */
+  /** How often the slider's cursor moves during the given number of frames. */
   movesDuring(frames) {
     return this.host.evaluate(async (element, frames) => {
       const cursor = element.shadowRoot.querySelector('.cursor');
@@ -352,7 +351,7 @@ export class Playground {
     }, frames);
   }
 
-  /** Where the pointer has to go for a moment: a share of the slider's length. */
+  /** The screen position at a fraction of the slider's length. */
   async onSlider(share) {
     const { x, y, width, height } = await this.slider().boundingBox();
     return { x: x + width * share, y: y + height / 2 };
@@ -361,7 +360,7 @@ export class Playground {
 
 const isFullPage = (page) => /\/index\.html([?#]|$)/.test(page.url());
 
-/** Puts a new element into a page that has been loaded, with another address. Returns whether that was possible. */
+/** Puts a new element and URL into an already loaded page. Returns whether that was possible. */
 async function renew(page, address) {
   const isThere = isFullPage(page) && address.startsWith('index.html');
   return (
@@ -378,19 +377,19 @@ async function renew(page, address) {
   );
 }
 
-/** Lets the page draw so many frames, to show that something does not happen. To wait for something, use `expect`. */
+/** Waits for `count` frames, to show that something does not happen. To wait for something, use `expect`. */
 export function frames(page, count) {
   return page.evaluate(async (count) => {
     for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
   }, count);
 }
 
-/** The numbers of the servers, except some. */
+/** All server numbers except the given ones. */
 export function others(...except) {
   return [1, 2, 3, 4, 5].filter((server) => !except.includes(server));
 }
 
-/** A finger that goes from one place to another, as the browser gets it; only Chromium can be told so. */
+/** Simulates a touch drag between two positions. Only Chromium supports this. */
 export async function finger(page) {
   const session = await page.context().newCDPSession(page);
   const tell = (type, touchPoints) => session.send('Input.dispatchTouchEvent', { type, touchPoints });

@@ -4,7 +4,7 @@ import { expect, Playground, test } from './playground.mjs';
 
 const panel = (playground) => playground.host.locator('.example');
 
-test('an element shows a puzzle, which keys solve, and tells its page @chromium', async ({ page }) => {
+test('a puzzle in an element can be solved by keyboard and fires `raft-solved` @chromium', async ({ page }) => {
   await Playground.openPaused(page);
   await page.evaluate(() => {
     const element = Object.assign(document.createElement('raft-playground'), { puzzle: 'a-tie', speed: 1 });
@@ -19,7 +19,7 @@ test('an element shows a puzzle, which keys solve, and tells its page @chromium'
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
 
-test('a guess runs on and is answered, in an example and in the running cluster @chromium', async ({ page }) => {
+test('a guess resumes playback and gets its answer, in an example and in a live cluster @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'index.html#example=split-vote&step=1');
   const choices = playground.host.getByRole('group', { name: 'Your guess' });
   await choices.getByRole('button', { name: 'S1' }).click();

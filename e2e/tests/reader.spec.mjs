@@ -1,4 +1,4 @@
-// A reader whose browser prefers Chinese and the dark: the page starts like that.
+// A reader whose browser prefers Chinese and dark mode: the page starts with both.
 
 import { expect, isolated as test, Playground } from './playground.mjs';
 
@@ -8,7 +8,7 @@ test.use({
   prefs: { 'intl.accept_languages': 'zh-CN', 'layout.css.prefers-color-scheme.content-override': 0 },
 });
 
-test('the page speaks the language of the browser, and is dark where it is', async ({ page }) => {
+test('the page uses the language and colour scheme of the browser', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
   await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
   await expect(playground.button('播放')).toBeVisible();
@@ -16,7 +16,7 @@ test('the page speaks the language of the browser, and is dark where it is', asy
   await expect(playground.host.locator('.playground')).toHaveCSS('background-color', 'rgb(18, 20, 25)');
 });
 
-test('an embed speaks the language of its page @chromium', async ({ page }) => {
+test('an embed uses the language of its page @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'example.html');
   await expect(playground.button('Play')).toBeVisible();
 });

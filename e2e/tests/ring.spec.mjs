@@ -1,29 +1,29 @@
-// The links of the ring and what cuts them: clicks, lines, menus, sliders and keys; and that nine servers have room.
+// The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
 
 import { expect, finger, Playground, test } from './playground.mjs';
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
 const cut = (playground) => playground.host.locator('.link.cut');
 
-/** A place on the screen in the middle of a link. */
+/** The screen position of a link's midpoint. */
 async function middle(playground, a, b) {
   const { x, y, width, height } = await link(playground, a, b).locator('.link-line').boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-async function led(page) {
+async function openWithLeader(page) {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   return playground;
 }
 
-test('a click on a link cuts it and another one heals it; its details cut one direction alone', async ({ page }) => {
-  const playground = await led(page);
+test('clicking a link cuts or heals it, and its details control each direction', async ({ page }) => {
+  const playground = await openWithLeader(page);
   const { x, y } = await middle(playground, 1, 2);
   await page.mouse.click(x, y);
   await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, cut');
   await expect(cut(playground)).toHaveCount(1);
-  // What happened stays in sight.
+  // The story stays visible.
   await expect(playground.host.locator('.details')).toHaveCount(0);
   await expect(playground.story().first()).toContainText('S1');
   await page.mouse.click(x, y, { button: 'right' });
@@ -38,8 +38,8 @@ test('a click on a link cuts it and another one heals it; its details cut one di
   await expect(details).toHaveCount(0);
 });
 
-test('links are reached by keyboard, one stop of Tab before the servers @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('links are one tab stop before the servers @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   await playground.shape(1).focus();
   await page.keyboard.press('Shift+Tab');
   await expect(link(playground, 1, 2)).toBeFocused();
@@ -57,7 +57,7 @@ test('links are reached by keyboard, one stop of Tab before the servers @chromiu
 });
 
 test('a line across the ring splits the servers', async ({ page }) => {
-  const playground = await led(page);
+  const playground = await openWithLeader(page);
   const { x, y, width, height } = await playground.host.locator('.ring').boundingBox();
   await page.mouse.move(x + 30, y + height * 0.6);
   await page.mouse.down();
@@ -73,8 +73,8 @@ test('a line across the ring splits the servers', async ({ page }) => {
   await expect(cut(playground)).toHaveCount(0);
 });
 
-test('P opens the partitions, a choice closes them, Escape gives the focus back', async ({ page }) => {
-  const playground = await led(page);
+test('P opens the partition menu, choosing closes it, and Escape restores the focus', async ({ page }) => {
+  const playground = await openWithLeader(page);
   const leader = await playground.leader();
   await playground.host.locator('.playground').focus();
   await page.keyboard.press('p');
@@ -93,8 +93,8 @@ test('P opens the partitions, a choice closes them, Escape gives the focus back'
   await expect(playground.button('Partition')).toBeFocused();
 });
 
-test('a slider of the network sets what it says, on release and once @chromium', async ({ page }) => {
-  const playground = await led(page);
+test('a network slider applies its value once, on release @chromium', async ({ page }) => {
+  const playground = await openWithLeader(page);
   await playground.button('Cluster').click();
   const lost = playground.host.locator('#settings').getByLabel('lost');
   await lost.focus();
@@ -107,7 +107,7 @@ test('a slider of the network sets what it says, on release and once @chromium',
 });
 
 for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @chromium'], [1280, 800, '']]) {
-  test(`words of any number of servers keep clear of each other at ${width} x ${height}${only} @chromium`, async ({ page }) => {
+  test(`labels do not overlap for any cluster size at ${width} x ${height}${only} @chromium`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page);
     for (const servers of [1, 2, 3, 4, 6, 7, 8, 9]) {
@@ -115,7 +115,7 @@ for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @ch
       await expect(playground.shapes()).toHaveCount(servers);
       await playground.call('seek', 1_000_000);
       await expect.poll(() => playground.host.evaluate(overlaps), `${servers} servers`).toEqual([]);
-      // The most words that there are.
+      // Crashed servers with entries have the longest labels.
       for (const key of ['x', 'y']) await playground.call('write', key, '1');
       await playground.call('seek', 1_500_000);
       for (let server = 1; server <= servers; server += 1) await playground.call('crash', server);
@@ -125,9 +125,9 @@ for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @ch
   });
 }
 
-test('a mouse hits nothing beside a link or a server, and on a phone an open menu leaves Play in reach', async ({ page }) => {
+test('the mouse hits nothing beside a link or a server, and on a phone an open menu does not cover Play', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await led(page);
+  const playground = await openWithLeader(page);
   const hit = ({ x, y }) =>
     playground.host.evaluate(({ shadowRoot }, [x, y]) => {
       const { link, server } = shadowRoot.elementFromPoint(x, y).closest('[data-link], [data-server]')?.dataset ?? {};
@@ -183,9 +183,9 @@ test('no button below the ring moves when a second leader appears @chromium', as
   }
 });
 
-test('on a phone a menu opens next to its button, and what it opens takes its place @chromium', async ({ page }) => {
+test('on a phone a menu opens next to its button, and a submenu replaces it @chromium', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await led(page);
+  const playground = await openWithLeader(page);
   const row = await playground.host.locator('.actions').boundingBox();
   const isNextToRow = async (menu) => {
     await expect(menu).toBeVisible();
@@ -206,7 +206,7 @@ test('on a phone a menu opens next to its button, and what it opens takes its pl
 });
 
 test('the legend names the last messages, and adds new signs without moving the others @chromium', async ({ page }) => {
-  const playground = await led(page);
+  const playground = await openWithLeader(page);
   const signs = playground.host.locator('#signs');
   await playground.call('play');
   await playground.button('More').click();
@@ -225,7 +225,7 @@ test('the legend names the last messages, and adds new signs without moving the 
   await page.keyboard.press('Escape');
 });
 
-test('who presses a server twice crashes and restarts it, and nothing moves under the pointer @chromium', async ({ page }) => {
+test('clicking a server twice crashes and restarts it without shifting the layout @chromium', async ({ page }) => {
   for (const [width, height] of [[1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     const playground = await Playground.openPaused(page, 'index.html?seed=7&nodes=9');
@@ -244,11 +244,11 @@ test('who presses a server twice crashes and restarts it, and nothing moves unde
   }
 });
 
-test.describe('by finger', () => {
+test.describe('touch', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('a line is drawn in any direction once it is asked for @chromium', async ({ page }) => {
-    const playground = await led(page);
+  test('a partition line can be drawn in any direction after choosing “Draw a line” @chromium', async ({ page }) => {
+    const playground = await openWithLeader(page);
     const touch = await finger(page);
     const hint = playground.host.locator('.draw-hint');
     const ask = async () => {
@@ -257,14 +257,14 @@ test.describe('by finger', () => {
       await expect(hint).toContainText('Draw a line across the ring');
     };
     await ask();
-    // Who has changed their mind leaves it by Escape.
+    // Escape cancels drawing.
     await page.keyboard.press('Escape');
     await expect(hint).toHaveCount(0);
     const { x, y, width, height } = await playground.host.locator('.ring').boundingBox();
     const across = x + width / 2 + 2;
     const swipe = () => touch({ x: across, y: y + height * 0.36 }, { x: across, y: y + height * 0.8 }, 12);
     await swipe();
-    await expect(cut(playground), 'who only brushes the ring splits nothing').toHaveCount(0);
+    await expect(cut(playground), 'a plain swipe cuts nothing').toHaveCount(0);
     await ask();
     await swipe();
     // Below the first server, between the two sides.
@@ -280,7 +280,7 @@ test.describe('by finger', () => {
   });
 });
 
-test('a click on a link cuts that link, also where others cross it and lie above @chromium', async ({ page }) => {
+test('clicking a link cuts that link, even where other links cross above it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('nodes', '9');
   await playground.host.locator('.ring').scrollIntoViewIfNeeded();
@@ -289,7 +289,7 @@ test('a click on a link cuts that link, also where others cross it and lie above
       [...shadowRoot.querySelectorAll('.link.cut')].map(({ dataset }) => dataset.link),
     );
   for (const ends of ['1 5', '1 6', '2 4', '3 8']) {
-    // Where another is nearest only by being above it.
+    // A point where another link is on top, but this link is nearer.
     const at = await playground.host.evaluate(({ shadowRoot }, ends) => {
       const line = shadowRoot.querySelector(`[data-link="${ends}"] .link-line`);
       const [x1, y1, x2, y2] = ['x1', 'y1', 'x2', 'y2'].map((name) => line[name].baseVal.value);
@@ -312,7 +312,7 @@ test('a click on a link cuts that link, also where others cross it and lie above
         });
       return points.length > 0 ? { x: points[0].at.x, y: points[0].at.y } : null;
     }, ends);
-    expect(at, `${ends} has a place where another lies above it`).not.toBeNull();
+    expect(at, `${ends} has a point under another link`).not.toBeNull();
     await page.mouse.move(at.x, at.y);
     await page.mouse.click(at.x, at.y);
     await expect.poll(cut).toEqual([ends]);
@@ -321,9 +321,9 @@ test('a click on a link cuts that link, also where others cross it and lie above
   }
 });
 
-test('what a stalled disk has not kept of a term and a vote is framed @chromium', async ({ page }) => {
+test('a term and a vote that a stalled disk has not saved are outlined @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
-  // Before it has written anything, however long the page has played.
+  // Rewind to before the server's first write, however long the page has played.
   await playground.call('seek', 10_000);
   const server = playground.host.locator('[data-server="2"]');
   await server.click({ button: 'right' });
@@ -335,7 +335,7 @@ test('what a stalled disk has not kept of a term and a vote is framed @chromium'
   await expect(playground.host.locator('.ring .volatile'), 'the others have written theirs').toHaveCount(2);
 });
 
-/** Which words and shapes of the ring lie on each other, and which words stick out of it. Runs in the page. */
+/** The ring's overlapping labels and shapes, and the labels that overflow it. Runs in the page. */
 function overlaps(element) {
   const root = element.shadowRoot;
   const ring = root.querySelector('.ring').getBoundingClientRect();

@@ -1,5 +1,5 @@
-// The same recording gives the same trace hash here as natively: those of crates/raft-sim/tests/same_bits.txt and
-// violations.txt, opened through the element.
+// A recording gives the same trace hash here as natively. The recordings in crates/raft-sim/tests/same_bits.txt and
+// violations.txt are opened through the element.
 
 import { readFileSync } from 'node:fs';
 
@@ -8,7 +8,7 @@ import { expect, Playground, test } from './playground.mjs';
 const read = (name) => readFileSync(new URL(`../../crates/raft-sim/tests/${name}`, import.meta.url), 'utf8').trim().split('\n');
 const golden = [...read('same_bits.txt'), ...read('violations.txt')];
 
-test('a thousand histories end in the same bits as natively', async ({ page }) => {
+test('a thousand histories have the same hashes as in the native build', async ({ page }) => {
   test.setTimeout(180_000);
   expect(golden.length).toBeGreaterThan(1000);
   const playground = await Playground.openPaused(page);
@@ -16,10 +16,10 @@ test('a thousand histories end in the same bits as natively', async ({ page }) =
   const told = await playground.host.evaluate(async (element, codes) => {
     const rows = [];
     for (const code of codes) {
-      if (!element.setState(code)) throw new Error(`told otherwise: ${code}`);
-      if (element.getState() !== code) throw new Error(`encoded otherwise: ${code}`);
+      if (!element.setState(code)) throw new Error(`replay differs: ${code}`);
+      if (element.getState() !== code) throw new Error(`encoding differs: ${code}`);
       rows.push(`${element.snapshot().traceHash} ${code}`);
-      // Between some histories the page may draw.
+      // Let the page draw now and then.
       if (rows.length % 20 === 0) await new Promise(requestAnimationFrame);
     }
     return rows;

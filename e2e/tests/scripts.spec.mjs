@@ -1,4 +1,4 @@
-// A script that takes long: the page goes on to answer, says how far the script is, and can cancel it.
+// A long-running script: the page stays responsive, shows the progress, and can cancel the script.
 
 import { deflateRawSync } from 'node:zlib';
 
@@ -11,10 +11,10 @@ workload: 16 clients every 10 ms, 8 keys
 at 0 ms: time out S1
 at 3600 s: expect somebody leads`;
 
-/** The link of an example that somebody has written. */
+/** The link to a custom example. */
 const link = (script) => `#example=s1.${deflateRawSync(script).toString('base64url')}`;
 
-test('a long script leaves the page alive, and can be cancelled @chromium', async ({ page }) => {
+test('a long script keeps the page responsive and can be cancelled @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate((hash) => (location.hash = hash), link(BUSY));
   const progress = playground.host.locator('.reading');

@@ -1,9 +1,9 @@
-// What can be done to a server, what its details say, and the options of the cluster.
+// Actions on a server, its details, and the cluster's options.
 
 import { expect, Playground, test } from './playground.mjs';
 
-/** Time stands at one second; somebody leads. */
-async function led(page) {
+/** Paused at one second, with a leader. */
+async function openWithLeader(page) {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   return { playground, leader: await playground.leader() };
@@ -12,8 +12,8 @@ async function led(page) {
 const menu = (playground) => playground.host.getByRole('menu');
 const details = (playground) => playground.host.locator('.details');
 
-test('the secondary button opens a menu, and its items act', async ({ page }) => {
-  const { playground, leader } = await led(page);
+test('right-clicking a server opens a working menu', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
   await playground.shape(leader).click({ button: 'right' });
   await expect(menu(playground)).toBeVisible();
   await expect(menu(playground).getByRole('menuitem', { name: 'Transfer leadership to it' })).toHaveAttribute('title', 'It is already the leader');
@@ -24,8 +24,8 @@ test('the secondary button opens a menu, and its items act', async ({ page }) =>
   expect(servers[leader - 1].paused).toBe(true);
 });
 
-test('keys open the menu, go through it, and leave it', async ({ page }) => {
-  const { playground, leader } = await led(page);
+test('the keyboard opens, navigates and closes the menu', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
   await playground.shape(leader).focus();
   await page.keyboard.press('m');
   await expect(menu(playground).getByRole('menuitem').first()).toBeFocused();
@@ -36,17 +36,17 @@ test('keys open the menu, go through it, and leave it', async ({ page }) => {
   await expect(playground.shape(leader)).toBeFocused();
 });
 
-test('T lets the selected server time out @chromium', async ({ page }) => {
-  const { playground, leader } = await led(page);
+test('T times out the selected server @chromium', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
   const other = (leader % 5) + 1;
   await playground.shape(other).focus();
   await page.keyboard.press('t');
   await expect(playground.label(other)).toContainText('candidate');
 });
 
-test('a menu at the edge of a phone is seen whole', async ({ page }) => {
+test('a menu at the edge of a phone screen is fully visible', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  const { playground } = await led(page);
+  const { playground } = await openWithLeader(page);
   // At the top, at the right, below and at the left.
   for (const server of [1, 2, 3, 5]) {
     await playground.shape(server).focus();
@@ -56,13 +56,13 @@ test('a menu at the edge of a phone is seen whole', async ({ page }) => {
   }
 });
 
-test('the details of a server show figure 2 and how the server came to its role @chromium', async ({ page }) => {
-  const { playground, leader } = await led(page);
+test('server details show the state from figure 2 and the last role change @chromium', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
   await playground.label(leader).click();
   await expect(details(playground).locator('.stage-box.now')).toContainText('leader');
   await expect(details(playground).locator('.way.lit')).toHaveCount(1);
   await expect(details(playground).locator('.role-diagram p')).toContainText('are needed');
-  // What is folded up can be opened.
+  // Expand the collapsed sections.
   await details(playground).locator('details:not([open]) > summary').evaluateAll((all) => all.forEach((one) => one.click()));
   for (const field of ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex']) {
     await expect(details(playground).getByText(field, { exact: true })).toBeVisible();
@@ -71,8 +71,8 @@ test('the details of a server show figure 2 and how the server came to its role 
   await expect(details(playground)).toHaveCount(0);
 });
 
-test('options that exclude each other are refused in words @chromium', async ({ page }) => {
-  const { playground } = await led(page);
+test('an incompatible option is disabled with an explanation @chromium', async ({ page }) => {
+  const { playground } = await openWithLeader(page);
   await playground.button('Cluster').click();
   const lease = playground.host.getByRole('switch', { name: /^Lease reads/ });
   await expect(lease).toHaveAttribute('aria-disabled', 'true');
@@ -82,8 +82,8 @@ test('options that exclude each other are refused in words @chromium', async ({ 
   await expect(lease).toHaveAttribute('aria-checked', 'true');
 });
 
-test('a rule that is off is seen until all are on @chromium', async ({ page }) => {
-  const { playground } = await led(page);
+test('a warning is shown while any rule is off @chromium', async ({ page }) => {
+  const { playground } = await openWithLeader(page);
   const warning = playground.host.locator('header .warning:visible');
   await expect(warning).toHaveCount(0);
   await playground.button('Rules').click();
@@ -95,9 +95,9 @@ test('a rule that is off is seen until all are on @chromium', async ({ page }) =
 });
 
 for (const [width, height] of [[1280, 720], [375, 667]]) {
-  test(`at ${width} x ${height} px a crash leaves what happened in place, which tells who leads next, and why @chromium`, async ({ page }) => {
+  test(`at ${width} x ${height} px the story stays visible after a crash and explains the next election @chromium`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const { playground, leader } = await led(page);
+    const { playground, leader } = await openWithLeader(page);
     const story = playground.host.locator('.story');
     await playground.shape(leader).click();
     await expect(playground.story().first()).toContainText(`S${leader} crashed`);
@@ -113,7 +113,7 @@ for (const [width, height] of [[1280, 720], [375, 667]]) {
   });
 }
 
-/** Where the parts are that nothing may move. */
+/** The positions of the parts that must not move. */
 const places = (playground) =>
   playground.host.evaluate(({ shadowRoot }) =>
     ['.play', '.write', '[data-server="3"] .outline'].map((part) => {
@@ -122,9 +122,9 @@ const places = (playground) =>
     }),
   );
 
-test('whatever opens over the guide moves neither Play nor the ring, and covers neither @chromium', async ({ page }) => {
-  const { playground, leader } = await led(page);
-  // Another future, so that there are branches to open.
+test('panels over the guide do not move or cover Play or the ring @chromium', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
+  // Fork the history, so that there are branches to open.
   await playground.host.evaluate((element) => {
     element.crash(element.snapshot().leader);
     element.seek(900_000);
@@ -165,8 +165,8 @@ test('whatever opens over the guide moves neither Play nor the ring, and covers 
   }
 });
 
-test('Back returns to what was open, and Close to the guide @chromium', async ({ page }) => {
-  const { playground, leader } = await led(page);
+test('Back returns to the previous details, and Close returns to the guide @chromium', async ({ page }) => {
+  const { playground, leader } = await openWithLeader(page);
   const heading = details(playground).locator('h2');
   await playground.label(leader).click();
   await expect(playground.button('Back')).toHaveCount(0);

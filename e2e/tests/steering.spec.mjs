@@ -1,4 +1,4 @@
-// The text of an article acts on its playgrounds, and follows them.
+// An article's text controls its playgrounds and reflects their state.
 
 import { expect, Playground, test } from './playground.mjs';
 
@@ -10,7 +10,7 @@ async function open(page, id = 'one', folder = '') {
   return playground;
 }
 
-/** A page of an author's own, beside the files of the playground. */
+/** Serves a custom page next to the playground's files. */
 async function write(page, html, headers = {}) {
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="icon.svg">${html}`;
   await page.route('**/own.html', (route) => route.fulfill({ contentType: 'text/html', body, headers }));
@@ -21,7 +21,7 @@ async function write(page, html, headers = {}) {
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
 
-test('buttons and links act without a script, and a sentence stays true', async ({ page }) => {
+test('command buttons and links need no script, and a live sentence stays up to date', async ({ page }) => {
   const one = await open(page, 'one', 'strict/');
   const { leader, nowUs } = await one.snapshot();
   expect(nowUs).toBe(400_000);
@@ -56,7 +56,7 @@ test('a mistake in a scenario is shown @chromium', async ({ page }) => {
   await expect(playground.host.getByRole('alert')).toContainText('line 2');
 });
 
-test('an example that does not come says so, and can be tried again @chromium', async ({ page, watch }) => {
+test('an example that fails to load shows an error and can be retried @chromium', async ({ page, watch }) => {
   watch.expects(/examples\.en-|ERR_FAILED/);
   await page.route('**/examples.en-*.js*', (route) => route.abort());
   const playground = await write(page, `${SCRIPT}<raft-playground example="split-vote&step=2"></raft-playground>`);
@@ -66,7 +66,7 @@ test('an example that does not come says so, and can be tried again @chromium', 
   await expect(playground.host.locator('.example')).toContainText('Two votes each');
 });
 
-test('a command that cannot be done says why @chromium', async ({ page }) => {
+test('a failed command explains why @chromium', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
     ['--explode', '“--explode” does not exist'],
@@ -84,7 +84,7 @@ test('a command that cannot be done says why @chromium', async ({ page }) => {
   expect((await one.snapshot()).cut).toHaveLength(8);
 });
 
-test('events tell every change @chromium', async ({ page }) => {
+test('every kind of change fires an event @chromium', async ({ page }) => {
   const one = await open(page);
   await one.host.evaluate((element) => element.addEventListener('raft-change', ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)));
   const hears = async (kind, ...call) => {
@@ -101,7 +101,7 @@ test('events tell every change @chromium', async ({ page }) => {
   await hears('crashed', 'command', '--reset --seek=1s --crash=1');
 });
 
-test('the same example is shown again, and play() works out of sight @chromium', async ({ page }) => {
+test('setting the same example again reopens it, and play() works off screen @chromium', async ({ page }) => {
   const two = await write(page, `${SCRIPT}<div style="height: 5000px"></div><raft-playground example="split-vote&step=2" speed="1"></raft-playground>`);
   await two.ready();
   const step = async () => (await two.snapshot()).example.step;
@@ -111,7 +111,7 @@ test('the same example is shown again, and play() works out of sight @chromium',
   await expect.poll(step).toBe(2);
 });
 
-test('the page scrolls on at the end of a list', async ({ page }) => {
+test('the page keeps scrolling at the end of a list', async ({ page }) => {
   const one = await open(page);
   await one.host.locator('.story').hover();
   await expect.poll(async () => {
@@ -120,10 +120,10 @@ test('the page scrolls on at the end of a list', async ({ page }) => {
   }).toBeGreaterThan(300);
 });
 
-test('a page steers a frame, if that allows its origin @chromium', async ({ page, watch, baseURL }) => {
+test('a page can control an iframe that allows its origin @chromium', async ({ page, watch, baseURL }) => {
   watch.expects(/left the origin|may not steer/);
   const { origin, port } = new URL(baseURL);
-  // A page that the test itself answers for may not frame another origin of this machine.
+  // A page that the test itself fulfils may not frame another origin on this machine.
   await page.goto('embed.html');
   await page.addScriptTag({ url: 'frame.js', type: 'module' });
   await page.locator('body').evaluate((body, html) => (body.innerHTML = html), `
@@ -150,7 +150,7 @@ test('a page steers a frame, if that allows its origin @chromium', async ({ page
   ]);
 });
 
-test('one setting says where the files are, and a missing one is named @chromium', async ({ page, watch }) => {
+test('a meta tag sets where the files are, and a missing file is named in the error @chromium', async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
   const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
   await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all files/);
@@ -161,7 +161,7 @@ test('one setting says where the files are, and a missing one is named @chromium
   expect(watch.requests.filter((address) => /(?<!strict|nowhere)\/[\w-]+\.wasm$/.test(address))).toEqual([]);
 });
 
-test('the whole page in an article has examples, and shares its language @chromium', async ({ page }) => {
+test('`show="all"` in an article offers examples and includes the language when sharing @chromium', async ({ page }) => {
   const all = await write(page, `${SCRIPT}<div dir="rtl" lang="zh"><raft-playground show="all"></raft-playground></div>`);
   await all.ready();
   await expect(all.clock()).toHaveCSS('direction', 'ltr');
@@ -177,7 +177,7 @@ test('the whole page in an article has examples, and shares its language @chromi
   await expect(all.host.locator('.example')).toBeVisible();
 });
 
-test('a picture is made of shapes and cuts no word; a policy against PNG is named @chromium', async ({ page, watch }) => {
+test('the SVG export is vector-only with no clipped text, and a policy that blocks PNG is reported @chromium', async ({ page, watch }) => {
   watch.expects(/img-src|failed: (blob|data):/);
   const headers = { 'content-security-policy': "img-src 'self'" };
   const all = await write(page, `${SCRIPT}<raft-playground show="all" seed="7" at="520 ms" style="width: 800px"></raft-playground>`, headers);

@@ -1,4 +1,4 @@
-// The element where pages are unusual: on paper, in other documents, under strict policies, with two versions.
+// The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
 import { expect, isolated, Playground } from './playground.mjs';
 
@@ -10,7 +10,7 @@ async function openFirst(page) {
   return first;
 }
 
-/** Serves a page of somebody else, with headers of its own. */
+/** Serves a third-party page with its own headers. */
 const serve = (page, body, headers) =>
   page.route('**/article.html', (route) =>
     route.fulfill({ contentType: 'text/html', body: `<!doctype html><title>A</title><main>${body}</main>`, headers }),
@@ -18,7 +18,7 @@ const serve = (page, body, headers) =>
 
 const ELEMENT = '<script type="module" src="raft-playground.js"></script><raft-playground seed="7">Five servers.</raft-playground>';
 
-isolated('paper gets the picture of the moment, dark on white @chromium', async ({ page }) => {
+isolated('printing shows the current moment, dark on white @chromium', async ({ page }) => {
   const first = await openFirst(page);
   await first.set('theme', 'dark');
   await first.call('seek', 1_000_000);
@@ -36,7 +36,7 @@ isolated('paper gets the picture of the moment, dark on white @chromium', async 
   await expect(first.host.locator('.playground')).toHaveCSS('color-scheme', 'dark');
 });
 
-isolated('paper gets the picture of one that nobody has used @chromium', async ({ page }) => {
+isolated('printing works for an element that has not been used @chromium', async ({ page }) => {
   await page.goto('example.html');
   const sheet = page.locator('#first .sheet');
   await expect(page.locator('#first .playground')).toBeVisible();
@@ -46,7 +46,7 @@ isolated('paper gets the picture of one that nobody has used @chromium', async (
   await expect(page.locator('#first .transport')).toBeHidden();
 });
 
-isolated('in the document of a frame it keeps running, and goes away with it', async ({ page }) => {
+isolated('an element keeps running when moved into an iframe, and survives the removal of the iframe', async ({ page }) => {
   const first = await openFirst(page);
   await first.call('seek', 1_000_000);
   await page.evaluate(() => {
@@ -71,7 +71,7 @@ isolated('in the document of a frame it keeps running, and goes away with it', a
   expect((await first.snapshot()).nowUs).toBeGreaterThan(1_000_000);
 });
 
-isolated('nothing moves when the script comes, and nothing scrolls sideways @chromium', async ({ page }) => {
+isolated('loading the script causes no layout shift or horizontal scrolling @chromium', async ({ page }) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   await page.route('**/raft-playground.js', async (route) => {
@@ -89,7 +89,7 @@ isolated('nothing moves when the script comes, and nothing scrolls sideways @chr
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 });
 
-isolated('what the author sets while it loads counts, also for an element that comes later @chromium', async ({ page }) => {
+isolated('properties set during loading apply, including on an element added later @chromium', async ({ page }) => {
   await serve(page, '<script type="module" src="raft-playground.js"></script>');
   await page.goto('article.html');
   const add = (lang, state) =>
@@ -112,7 +112,7 @@ for (const [missing, policy] of [
   ["script-src 'wasm-unsafe-eval'", "script-src 'self'"],
   ['connect-src http://127.0.0.1', "connect-src 'none'"],
 ]) {
-  isolated(`a policy without ${missing} is named`, async ({ page, watch }) => {
+  isolated(`a policy without ${missing} is reported`, async ({ page, watch }) => {
     watch.expects(/./);
     const lines = [];
     page.on('console', (line) => lines.push(line.text()));
@@ -124,7 +124,7 @@ for (const [missing, policy] of [
   });
 }
 
-isolated('it runs where the server does not know WebAssembly @chromium', async ({ page, watch }) => {
+isolated('the element runs when the server sends the wrong MIME type for WebAssembly @chromium', async ({ page, watch }) => {
   watch.expects(/does not serve Wasm with `application\/wasm`/);
   await page.route('**/*.wasm', async (route) => {
     const response = await route.fetch();
@@ -135,7 +135,7 @@ isolated('it runs where the server does not know WebAssembly @chromium', async (
   await expect(first.host.locator('.details')).toBeVisible();
 });
 
-isolated('of two versions on a page the first one runs, and the console says so @chromium', async ({ page, watch }) => {
+isolated('with two versions on a page, the first one runs and logs a warning @chromium', async ({ page, watch }) => {
   watch.expects(/loads <raft-playground> twice/);
   const warnings = [];
   page.on('console', (line) => warnings.push(line.text()));

@@ -1,8 +1,8 @@
-// Going through time: the slider by mouse and by keyboard, the steps, the story, and doing something in the past.
+// Time travel: the slider by mouse and keyboard, stepping, the story, and changing the past.
 
 import { expect, Playground, test } from './playground.mjs';
 
-/** Two seconds with a write in each; time stands at the end. */
+/** Two seconds with a write in each, paused at the end. */
 async function twoWrites(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
@@ -20,7 +20,7 @@ async function twoWrites(page) {
 const expectStates = (playground, text) =>
   expect(playground.host.locator('td.state')).toHaveText(Array(5).fill(text));
 
-test('dragging the slider back shows the older state, forward the newer', async ({ page }) => {
+test('dragging the slider rewinds and restores the state', async ({ page }) => {
   const playground = await twoWrites(page);
   const { traceHash } = await playground.snapshot();
   const span = 1000 * Number(await playground.slider().getAttribute('aria-valuemax'));
@@ -50,7 +50,7 @@ test('dragging the slider back shows the older state, forward the newer', async 
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
-test('time stays paused where it was dragged to, also if it ran before @chromium', async ({ page }) => {
+test('time stays paused where the slider is released, even if it was playing @chromium', async ({ page }) => {
   const playground = await twoWrites(page);
   const drag = async () => {
     const [from, to] = [await playground.onSlider(0.8), await playground.onSlider(0.4)];
@@ -70,13 +70,13 @@ test('time stays paused where it was dragged to, also if it ran before @chromium
     await expect(playground.button('Play')).toBeVisible();
     expect((await playground.snapshot()).playing).toBe(false);
   }
-  // A script can go elsewhere while time runs.
+  // A script can seek without pausing.
   await playground.call('play');
   await playground.call('seek', 500_000);
   expect((await playground.snapshot()).playing).toBe(true);
 });
 
-test('the slider obeys the keyboard', async ({ page }) => {
+test('the slider responds to the keyboard', async ({ page }) => {
   const playground = await twoWrites(page);
   const slider = playground.slider();
   await slider.focus();
@@ -100,7 +100,7 @@ test('the slider obeys the keyboard', async ({ page }) => {
   await expectStates(playground, 'x new');
 });
 
-test('the steps go from event to event, there and back @chromium', async ({ page }) => {
+test('the step buttons move one event forward and back @chromium', async ({ page }) => {
   const playground = await twoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
   const hashes = [await hash()];
@@ -116,7 +116,7 @@ test('the steps go from event to event, there and back @chromium', async ({ page
   }
 });
 
-test('a line of the story leads to its moment @chromium', async ({ page }) => {
+test('clicking a story line jumps to its moment @chromium', async ({ page }) => {
   const playground = await twoWrites(page);
   // As far back as the story has room for; scrolling draws the rest.
   await playground.host.locator('.story .scroller').focus();
@@ -154,7 +154,7 @@ test('playing moves the clock and the end of every lane, pausing stops them @chr
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
-test('marks keep their elements when others come @chromium', async ({ page }) => {
+test('existing marks keep their DOM elements when new ones appear @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.set('writes-per-second', '10');
   const marks = playground.host.locator('.marks .committed');
@@ -183,19 +183,19 @@ test('the speed slider says how much slower or faster than real time it is @chro
   await expect(speed).toHaveAttribute('aria-valuetext', '1000× slower than real time');
   for (const [width, height] of [[390, 844], [320, 568]]) {
     await page.setViewportSize({ width, height });
-    // Signs stand for the words at its ends.
+    // Symbols replace the labels at the slider's ends.
     const signs = await playground.host.locator('.speed > span').evaluateAll((ends) => ends.map((end) => getComputedStyle(end, '::before').content));
     expect(signs).toEqual([expect.stringContaining('›'), expect.stringContaining('›››')]);
-    await expect.poll(() => output.evaluate((words) => words.scrollWidth <= words.clientWidth), `whole at ${width} px`).toBe(true);
+    await expect.poll(() => output.evaluate((words) => words.scrollWidth <= words.clientWidth), `not clipped at ${width} px`).toBe(true);
   }
 });
 
-test('what is done in the past begins another future, and the one that is left can be taken up again @chromium', async ({ page }) => {
+test('acting in the past starts a new branch, and the old branch can be restored @chromium', async ({ page }) => {
   const playground = await twoWrites(page);
   const hash = async () => (await playground.snapshot()).traceHash;
   const old = await hash();
   await playground.call('seek', 1_400_000);
-  // A sentence makes room for the next one after a second, which a click can take.
+  // An announcement is replaced after a second, and a click can take that long, so record them all.
   await playground.host.evaluate((element) => {
     const status = element.shadowRoot.querySelector('[role=status].unseen');
     element.said = '';
@@ -222,7 +222,7 @@ test('what is done in the past begins another future, and the one that is left c
   await expect(other).toHaveCount(2);
 });
 
-test('the story draws what has room, and all of it once it is scrolled; the focus stays on its line @chromium', async ({ page }) => {
+test('the story renders only visible lines until it is scrolled, and the focus stays on its line @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&writes-per-second=20');
   await playground.call('seek', 4_000_000);
   const lines = playground.host.locator('.story li:not(.left-out)');
@@ -235,7 +235,7 @@ test('the story draws what has room, and all of it once it is scrolled; the focu
     return [height, scroller.querySelector('.left-out').getBoundingClientRect().top - top];
   });
   expect(drawn).toBeGreaterThan(room);
-  // The focus scrolls there.
+  // Focusing a line scrolls to it.
   const line = lines.nth(few - 1);
   const told = await line.innerText();
   await line.locator('.when').focus();
@@ -253,16 +253,16 @@ test('the story draws what has room, and all of it once it is scrolled; the focu
     .poll(() => scroller.evaluate((scroller) => scroller.scrollHeight - scroller.clientHeight - scroller.scrollTop))
     .toBeLessThan(2);
   await scroller.evaluate((scroller) => scroller.scrollTo(0, 0));
-  // It outlasts what is told meanwhile: less than fifty lines.
+  // The focus survives the new lines, of which there are fewer than fifty.
   await lines.nth(3).locator('.when').focus();
   await playground.call('seek', 4_100_000);
   await expect(playground.clock()).toHaveText('4.100 s');
   await expect(playground.host.locator('.story .when:focus')).toHaveCount(1);
 });
 
-test('the speed, the buttons and the lanes have room at every width @chromium', async ({ page }) => {
+test('the speed control, buttons and lanes fit at every width @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  // Other futures have a button there, too.
+  // Branches add a button to the row.
   await playground.host.evaluate((element) => {
     element.seek(1_000_000);
     element.crash(1);
@@ -270,11 +270,11 @@ test('the speed, the buttons and the lanes have room at every width @chromium', 
     element.crash(2);
   });
   await expect(playground.host.locator('.opens-branches')).toBeAttached();
-  /** What has no room. */
+  /** The parts that do not fit. */
   const cramped = () =>
     playground.host.evaluate(({ shadowRoot }) => {
       const find = (selector) => shadowRoot.querySelector(selector);
-      // In larger windows the speed in words is the first thing to make room.
+      // In larger windows, the speed label is the first thing to shrink.
       const words = innerWidth < 520 ? ['.speed output'] : [];
       const tooLong = ['.controls', '.speed', '.time-panels', ...words].filter(
         (part) => find(part).scrollWidth > find(part).clientWidth,

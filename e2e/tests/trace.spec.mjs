@@ -1,4 +1,4 @@
-// A trace of another program: opened in every way, read without stopping the page, looked at and closed.
+// Traces from other programs: every way to open one, reading without blocking the page, viewing and closing.
 
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -18,7 +18,7 @@ async function choose(page, playground, file) {
   await chooser.setFiles({ mimeType: 'application/octet-stream', ...file });
 }
 
-isolated('a trace can be compressed, dropped, pasted, and named by the address @chromium', async ({ page }) => {
+isolated('a trace can be gzipped, dropped, pasted, or given in the URL @chromium', async ({ page }) => {
   await page.route('**/runs/7.jsonl.gz', (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, 'index.html?trace=runs/7.jsonl.gz');
   await expect(panel(playground)).toContainText('S3 voted twice');
@@ -46,7 +46,7 @@ isolated('a trace can be compressed, dropped, pasted, and named by the address @
   }
 });
 
-isolated('an element shows the trace that its attribute names, and its cluster without it @chromium', async ({ page, watch }) => {
+isolated('an element shows the trace in its attribute, and its cluster once the attribute is removed @chromium', async ({ page, watch }) => {
   await page.route('**/runs/*.jsonl', (route) => route.fulfill({ body: VOTES_TWICE }));
   await page.goto('example.html');
   await page.evaluate(async () => {
@@ -59,7 +59,7 @@ isolated('an element shows the trace that its attribute names, and its cluster w
   expect(await names()).toEqual(['S1', 'S2', 'S3']);
   await expect(panel(playground)).toContainText('S3 voted twice');
 
-  // Moved in the page, or away and back, it stays where it was.
+  // The element keeps its position in the trace when it is removed and reinserted.
   await playground.call('seek', 20_000);
   await playground.host.evaluate(async (element) => {
     element.remove();
@@ -78,7 +78,7 @@ isolated('an element shows the trace that its attribute names, and its cluster w
   await expect(playground.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
 });
 
-isolated('what is no trace is reported, and the page stays as it was @chromium', async ({ page, watch }) => {
+isolated('an invalid trace is reported and leaves the page unchanged @chromium', async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
   await choose(page, playground, { name: 'notes.txt', buffer: Buffer.from('{"a":1}\n') });
   await expect(page.getByRole('alert')).toContainText('notes.txt has no events of Raft servers.');
@@ -91,8 +91,8 @@ isolated('what is no trace is reported, and the page stays as it was @chromium',
   await expect(elsewhere.host.getByRole('alert')).toContainText('a.jsonl is on another site.');
 });
 
-isolated('the page answers while it reads a trace, and the reading can be cancelled @chromium', async ({ page }) => {
-  // A disk that gives the beginning of a file, and then nothing until the test goes on.
+isolated('the page stays responsive while it reads a trace, and reading can be cancelled @chromium', async ({ page }) => {
+  // Simulates a disk that returns the start of a file, then stalls until the test releases it.
   await page.addInitScript(() => {
     const released = new Promise((release) => Object.assign(window, { release }));
     const { stream } = Blob.prototype;
@@ -118,7 +118,7 @@ isolated('the page answers while it reads a trace, and the reading can be cancel
   await expect(playground.button(/^Write/)).toBeVisible();
 });
 
-isolated('what the simulation saves as a trace can be opened @chromium', async ({ page }) => {
+isolated('a trace saved from the simulation can be opened @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 2_000_000);
   const { servers } = await playground.snapshot();

@@ -50,7 +50,7 @@ export function unusableControls() {
     return problem || labelProblem(control);
   }
 
-  /** The elements that cut off what is inside them, from the inside out. Nothing cuts the top layer. */
+  /** The elements that clip this one, from the inside out. Nothing clips the top layer. */
   function clippers(element) {
     const all = lineage(element);
     const overlay = all.findIndex(isOverlay);
@@ -65,7 +65,7 @@ export function unusableControls() {
     return control.getClientRects()[0] ?? control.getBoundingClientRect();
   }
 
-  /** Scrolls as a reader can. `scrollIntoView` would also scroll what is only cut off. */
+  /** Scrolls only as a reader can. `scrollIntoView` would also scroll containers that merely clip. */
   function scrollTo(control) {
     const isFixed = lineage(control).some(isOverlay);
     const isScrollable = (overflow) => ['auto', 'scroll'].includes(overflow);

@@ -1,11 +1,11 @@
-// Whatever is shown can be asked why it is there, and a question does nothing to the cluster.
+// Everything on screen can explain why it is there, and asking does not change the cluster.
 
 import { expect, Playground, test } from './playground.mjs';
 
 const details = (playground) => playground.host.locator('.details');
 
-/** Time stands where a candidate has some votes, and others are on their way. Gives the candidate, too. */
-async function standing(page) {
+/** Paused where a candidate has some votes and others are in flight. Also returns the candidate. */
+async function openMidElection(page) {
   const playground = await Playground.openPaused(page);
   const candidate = await playground.host.evaluate((element) => {
     for (let us = 200_000; us < 400_000; us += 1_000) {
@@ -13,13 +13,13 @@ async function standing(page) {
       const { messages, servers } = element.snapshot();
       if (messages.some(({ kind }) => kind === 'vote-granted')) return servers.find(({ role }) => role === 'candidate').id;
     }
-    throw new Error('nobody stood for election');
+    throw new Error('no server became a candidate');
   });
   return { playground, candidate };
 }
 
-test('a click on a vote mark asks for the vote, and crashes nobody', async ({ page }) => {
-  const { playground, candidate } = await standing(page);
+test('clicking a vote mark explains the vote and does not crash the server', async ({ page }) => {
+  const { playground, candidate } = await openMidElection(page);
   const marks = playground.host.locator('.vote-mark');
   await expect(marks).toHaveCount(5);
   for (const voter of [candidate, (candidate % 5) + 1]) {
@@ -31,8 +31,8 @@ test('a click on a vote mark asks for the vote, and crashes nobody', async ({ pa
   expect(servers[candidate - 1].role).toBe('candidate');
 });
 
-test('the details of a candidate tell each vote, and why @chromium', async ({ page }) => {
-  const { playground, candidate } = await standing(page);
+test('candidate details list each vote with its reason @chromium', async ({ page }) => {
+  const { playground, candidate } = await openMidElection(page);
   await playground.label(candidate).locator('.name').click();
   const votes = details(playground).locator('.votes li');
   await expect(votes).toHaveCount(5);
@@ -40,15 +40,15 @@ test('the details of a candidate tell each vote, and why @chromium', async ({ pa
   await expect(details(playground)).toContainText('election timeout ran out');
 });
 
-test('a message says why it was sent, and leads to what led to it @chromium', async ({ page }) => {
-  const { playground } = await standing(page);
+test('a message explains why it was sent and links to its causes @chromium', async ({ page }) => {
+  const { playground } = await openMidElection(page);
   await page.keyboard.press('n');
   await expect(details(playground).locator('.why')).toContainText('§5.4.1');
   await details(playground).getByRole('button', { name: 'why?' }).click();
   await expect(details(playground)).toContainText('What led to it');
 });
 
-test('a write that is followed shows each stage as it comes, under a button that stays @chromium', async ({ page }) => {
+test('a followed write shows each stage in turn, and the button stays in place @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('More').click();
@@ -71,7 +71,7 @@ test('a write that is followed shows each stage as it comes, under a button that
   await expect(done).toHaveCount(8);
 });
 
-test('on a phone no stage of a followed write is cut at the top @chromium', async ({ page }) => {
+test('on a phone no stage of a followed write is clipped at the top @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   for (const [width, height] of [[390, 844], [320, 568]]) {
@@ -95,7 +95,7 @@ test('on a phone no stage of a followed write is cut at the top @chromium', asyn
   }
 });
 
-test('a followed write ends with what it shows, beside its entry in all logs @chromium', async ({ page }) => {
+test('a followed write ends with its outcome and its entry in every log @chromium', async ({ page }) => {
   for (const [width, height, nodes] of [[390, 844, 5], [390, 844, 9], [320, 568, 5], [1280, 800, 9], [1280, 800, 5]]) {
     const playground = await Playground.openPaused(page);
     await page.setViewportSize({ width, height });
@@ -120,7 +120,7 @@ test('a followed write ends with what it shows, beside its entry in all logs @ch
   }
 });
 
-test('the secondary button opens a link and leaves it whole @chromium', async ({ page }) => {
+test('right-clicking a link opens its details without cutting it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const line = await playground.host.locator('[data-link="1 2"] .link-line').boundingBox();
   await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2, { button: 'right' });
@@ -128,7 +128,7 @@ test('the secondary button opens a link and leaves it whole @chromium', async ({
   await expect(playground.host.locator('.link.cut')).toHaveCount(0);
 });
 
-test('keys are for the server that was chosen by its number, whatever is open @chromium', async ({ page }) => {
+test('shortcuts act on the server selected by number, whichever details are open @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_052_000);
   await playground.label(1).click();
@@ -141,10 +141,10 @@ test('keys are for the server that was chosen by its number, whatever is open @c
   await expect(playground.host.getByRole('menu')).toHaveAccessibleName(/S3/);
 });
 
-test('another branch shows its own messages @chromium', async ({ page }) => {
+test('each branch shows its own messages @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const picture = playground.host.locator('.picture');
-  /** The ring as it is seen 8 ms after something was done to it. */
+  /** A screenshot of the ring 8 ms after an action. */
   const after = async (deed, ...args) => {
     await playground.call('seek', 999_999);
     await playground.call(deed, ...args);
@@ -162,7 +162,7 @@ test('another branch shows its own messages @chromium', async ({ page }) => {
   }
 });
 
-test('a violation stops time, opens the guarantees, and names the rule that was off @chromium', async ({ page }) => {
+test('a violation pauses playback, opens the guarantees, and names the disabled rule @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=15');
   // Before the first election.
   await playground.call('seek', 50_000);

@@ -185,7 +185,7 @@ mod tests {
 
     /// The page formats the name differently from the rest of the line.
     #[test]
-    fn a_line_begins_with_the_name_of_whom_it_is_about() {
+    fn story_lines_start_with_their_subject() {
         for template in TEMPLATES {
             let names = match template.args {
                 [_] if ["server", "client"].contains(&template.name) => continue,

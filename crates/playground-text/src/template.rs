@@ -198,13 +198,13 @@ mod tests {
     }
 
     #[test]
-    fn a_template_with_all_of_its_arguments_is_right() {
+    fn a_template_that_uses_every_argument_is_accepted() {
         check_one("{server} leads", "{server} 当选");
     }
 
     #[test]
     #[should_panic(expected = "the Chinese text story::elected leaves out an argument")]
-    fn a_wrong_template_is_named_with_its_language() {
+    fn template_errors_name_the_language() {
         check_one("{server} leads", "当选");
     }
 
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_take_the_form_that_a_template_asks_for() {
+    fn numbers_follow_the_format_specifier() {
         for (form, number, expected) in [
             ("", 1_500, "1500"),
             (":s", 3_412_900, "3.412"),
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn chinese_sets_latin_letters_and_numbers_off() {
+    fn chinese_puts_spaces_around_latin_letters_and_numbers() {
         for (arg, expected) in [
             ("x=3", "追加 x=3 后"),
             ("空条目", "追加空条目后"),

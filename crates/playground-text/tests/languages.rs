@@ -7,7 +7,7 @@ use std::process::Command;
 
 use playground_text::{Lang, all, names, table};
 
-/// Latin words that a Chinese text may have: names, units, and what is typed.
+/// Latin words allowed in Chinese texts: names, units, and anything the user types.
 const LATIN_IN_CHINESE: &[&str] = &[
     "HTML",
     "JSON",
@@ -32,7 +32,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "Page",
     "Down",
     "Up",
-    // Parts in the attribute `show`.
+    // Values of the `show` attribute.
     "ring",
     "logs",
     "guide",
@@ -41,7 +41,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "time",
     "controls",
     "all",
-    // Values of options in an address.
+    // Values of URL options.
     "on",
     "off",
     "one",
@@ -73,7 +73,7 @@ fn texts(lang: Lang) -> Vec<(&'static str, String)> {
     all(lang).map(|(_, name, text)| (name, text)).collect()
 }
 
-/// A template without its arguments; the words among which one is chosen stay.
+/// A template without its placeholders, but with the alternatives of each choice.
 fn words(template: &str) -> String {
     let mut words = String::new();
     let mut rest = template;
@@ -104,7 +104,7 @@ fn each_text_has_its_own_line() {
 #[test]
 fn no_chinese_is_left_in_english() {
     for (name, text) in texts(Lang::En) {
-        // The button that switches the language speaks the other one.
+        // The language button is labelled in the other language.
         let is_allowed = ["other_language", "switch_language"].contains(&name);
         assert!(is_allowed || !text.contains(is_chinese), "{name}: {text}");
     }
@@ -138,7 +138,7 @@ fn chinese_has_chinese_punctuation() {
     }
 }
 
-/// Writes the tables as the build of the page does, with a German `texts.txt`. Returns the Chinese and the German one.
+/// Generates the tables as the page's build does, with a German `texts.txt`. Returns the Chinese and German tables.
 fn build_with(texts: &str) -> Result<[String; 2], String> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("german");
     fs::create_dir_all(folder.join("languages/de")).unwrap();
@@ -164,7 +164,7 @@ fn added_languages_fall_back_to_english() {
     assert!(german.contains("\nS{0} führt in Term {1}\n") && german.contains("\nS{0} crashed\n"));
     assert!(
         chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
-        "the button leads through all"
+        "the language button cycles through all languages"
     );
     for (texts, expected) in [
         (

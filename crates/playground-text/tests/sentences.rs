@@ -56,7 +56,7 @@ fn configurations_are_named_by_their_members() {
 }
 
 #[test]
-fn clients_and_servers_are_named_alike_in_one_sentence() {
+fn one_sentence_can_name_clients_and_servers() {
     check(
         &story::delayed_message(story::client(1), story::server(3), 2_500),
         "Client 1 to S3: a message was delayed by 2.5 ms",

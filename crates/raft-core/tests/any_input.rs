@@ -85,7 +85,7 @@ fn change() -> impl Strategy<Value = Change> {
     ]
 }
 
-/// Those events, forged messages, and clocks that jump to the highest possible time.
+/// The honest events, plus forged messages and clocks that jump to the highest possible time.
 fn any_event() -> impl Strategy<Value = Event> {
     // Boxed, because without optimisation the strategies are too large for the stack of a test.
     let message = message().boxed();
@@ -185,7 +185,7 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
     let position = |position: Position| {
         let (base, last) = (node.log().base().index.0, node.log().last_index().0);
         let index = Index(base + position.index.0 % (last - base + 1));
-        node.log().position_at(index).expect("it is in the log")
+        node.log().position_at(index).expect("the index is in the log")
     };
     let body = match message.body {
         Body::RequestPreVote { next_term, last } => Body::RequestPreVote {
@@ -258,7 +258,6 @@ fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<Stri
     }
 }
 
-/// A valid disk.
 fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
     let terms = vec(1..4u64, 0..6).prop_map(|mut terms| {
         terms.sort_unstable();
@@ -320,7 +319,6 @@ fn settings() -> impl Strategy<Value = Settings> {
     })
 }
 
-/// A rule, or none.
 fn rule() -> impl Strategy<Value = Option<Rule>> {
     prop_oneof![1 => Just(None), 9 => (0..Rule::ALL.len()).prop_map(|nth| Some(Rule::ALL[nth]))]
 }
@@ -391,7 +389,7 @@ struct Seen {
 
 impl World {
     fn new(servers: Vec<Server>) -> World {
-        let settings = servers[0].node().expect("it has just started").settings();
+        let settings = servers[0].node().expect("the server has just started").settings();
         World {
             is_raft: settings.rules.are_all_on(),
             is_honest: true,
@@ -542,7 +540,7 @@ impl World {
         if self.is_raft && is_promise(&message) {
             assert!(
                 durable_term >= message.term,
-                "a promise left before its term was durable"
+                "a promise was sent before its term was durable"
             );
         }
         if let Body::AppendEntriesReply { match_index, .. } = message.body
@@ -675,11 +673,11 @@ impl World {
                     self.reads.1.remove(id);
                 }
                 Effect::Proposed { index, term } => {
-                    let node = self.servers[at].node().expect("it has just answered");
+                    let node = self.servers[at].node().expect("the server has just answered");
                     assert_eq!(
                         node.log().term_at(*index),
                         Some(*term),
-                        "a proposal is not where it should be"
+                        "a proposal is not at its reported index and term"
                     );
                 }
                 Effect::Refused { why } => {
@@ -742,7 +740,7 @@ impl Agreement {
     }
 }
 
-/// Lets everything work until the cluster has settled: clocks run alike, writes become durable and messages arrive.
+/// Runs without faults until the cluster settles: clocks run at one rate, writes become durable and messages arrive.
 fn heal(world: &mut World, agreement: &mut Agreement) {
     for _ in 0..3_000 {
         for at in 0..world.servers.len() {

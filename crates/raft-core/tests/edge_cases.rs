@@ -199,7 +199,7 @@ fn commands_may_have_any_size() {
 }
 
 #[test]
-fn a_joint_first_configuration_is_left() {
+fn a_leader_leaves_an_initial_joint_configuration() {
     let joint = voters(3).joint_with(&voters(2));
     let mut servers: Vec<Server> = (1..=3)
         .map(|id| Server::new(id, Settings::default(), joint.clone()))
@@ -232,12 +232,12 @@ fn an_incoming_snapshot_is_dropped_when_useless() {
     let mut caught_up = Server::new(1, Settings::default(), voters(3));
     caught_up.receive(2, 1, chunk());
     caught_up.receive(2, 1, append(entries(), 2));
-    assert_eq!(caught_up.node.snapshot_bytes_received(), 0, "its entries are committed");
+    assert_eq!(caught_up.node.snapshot_bytes_received(), 0, "the snapshot is obsolete");
     follower.receive(3, 2, append(entries(), 0));
     assert_eq!(
         follower.node.snapshot_bytes_received(),
         0,
-        "its leader has been deposed"
+        "the snapshot's sender has been deposed"
     );
 }
 
@@ -255,7 +255,7 @@ fn removes_committed_entry(rules: Rules) -> bool {
 }
 
 #[test]
-fn committed_entries_are_removed_only_if_messages_may_be_invalid() {
+fn only_unsound_rules_let_a_follower_remove_committed_entries() {
     assert!(!removes_committed_entry(Rules::ALL));
     for &rule in Rule::ALL {
         let rules = Rules::ALL.without(rule);

@@ -149,19 +149,19 @@ fn history() -> impl Strategy<Value = (Stable<String>, Vec<Write<String>>)> {
 
 proptest! {
     #[test]
-    fn every_message_comes_back(numbers in any::<(u64, u64, u64)>(), body in body()) {
+    fn messages_round_trip(numbers in any::<(u64, u64, u64)>(), body in body()) {
         let (from, to, term) = numbers;
         check(&Message { from: NodeId(from), to: NodeId(to), term: Term(term), body });
     }
 
     #[test]
-    fn disks_and_writes_come_back((stable, writes) in history()) {
+    fn disks_and_writes_round_trip((stable, writes) in history()) {
         check(&stable);
         check(&writes);
     }
 
     #[test]
-    fn configurations_come_back_with_serde_and_by_hand(configuration in configuration()) {
+    fn configurations_round_trip_through_serde_and_constructors(configuration in configuration()) {
         check(&configuration);
         let ids = |ids: &[NodeId]| ids.to_vec();
         let next = Configuration::new(ids(configuration.voters())).with_learners(ids(configuration.learners()));
@@ -169,14 +169,14 @@ proptest! {
     }
 
     #[test]
-    fn sessions_come_back(sessions in vec(any::<(u64, u64, String)>(), 0..9)) {
+    fn sessions_round_trip(sessions in vec(any::<(u64, u64, String)>(), 0..9)) {
         let sessions = sessions.into_iter().map(|(client, serial, answer)| (ClientId(client), Serial(serial), answer));
         check(&sessions.collect::<Sessions<String>>());
     }
 
     /// Deserializing any bytes returns a value or an error.
     #[test]
-    fn no_bytes_make_reading_panic(bytes in any::<Vec<u8>>()) {
+    fn deserializing_arbitrary_bytes_never_panics(bytes in any::<Vec<u8>>()) {
         let _ = postcard::from_bytes::<Message<Vec<u8>>>(&bytes);
         let _ = postcard::from_bytes::<Stable<Vec<u8>>>(&bytes);
         let _ = postcard::from_bytes::<Sessions<Vec<u8>>>(&bytes);
@@ -184,7 +184,7 @@ proptest! {
 }
 
 #[test]
-fn answers_to_clients_come_back() {
+fn client_types_round_trip() {
     let leader = Some(NodeId(2));
     check(&Refusal::NotLeader { leader });
     check(&[ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local]);
@@ -291,7 +291,7 @@ fn a_client_has_one_session() {
 }
 
 #[test]
-fn a_log_has_no_index_above_the_highest() {
+fn a_log_beyond_the_maximum_index_is_refused() {
     let why = refusal::<Log<u64>>(
         r#"{"base":{"term":1,"index":18446744073709551615},"entries":[{"term":1,"payload":"NoOp"}]}"#,
     );

@@ -20,7 +20,7 @@ fn the_package_has_its_licences_and_its_readme() {
 
 /// The crate has copies, because not every system supports symbolic links.
 #[test]
-fn the_licences_are_those_of_the_repository() {
+fn licences_match_the_repository() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR"));
     for file in ["LICENSE-APACHE", "LICENSE-MIT"] {
         let read = |directory: &Path| fs::read_to_string(directory.join(file)).unwrap();

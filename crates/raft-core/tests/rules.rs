@@ -1,4 +1,4 @@
-//! The code reads each rule at one line, so that a reader finds the one place where it matters.
+//! Each rule is checked on exactly one line, so a reader can find the one place where it matters.
 
 use std::fs;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use raft_core::Rule;
 
 #[test]
-fn each_rule_is_read_at_one_line() {
+fn each_rule_is_checked_on_exactly_one_line() {
     let mut lines = Vec::new();
     read_lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut lines);
     for rule in Rule::ALL {

@@ -21,7 +21,7 @@ impl Counter {
 }
 
 #[test]
-fn a_repeated_write_gets_its_first_answer() {
+fn a_retried_write_gets_the_original_answer() {
     let mut counter = Counter::default();
     assert_eq!(counter.add(Rules::ALL, 1, 1, 5), Outcome::Done(5));
     assert_eq!(counter.add(Rules::ALL, 2, 1, 1), Outcome::Done(6));
@@ -46,7 +46,7 @@ fn retry_is_applied_twice_without_deduplication() {
 }
 
 #[test]
-fn a_removed_session_starts_again() {
+fn a_forgotten_session_no_longer_deduplicates() {
     let mut counter = Counter::default();
     let _ = counter.add(Rules::ALL, 1, 1, 5);
     assert_eq!(counter.sessions.latest(ClientId(1)), Some((Serial(1), &5)));

@@ -287,7 +287,7 @@ fn every_script_is_a_test() {
 }
 
 #[test]
-fn every_script_begins_with_what_it_shows() {
+fn every_script_starts_with_a_description() {
     for name in TRANSCRIPTS {
         let script = fs::read_to_string(folder().join(name)).unwrap();
         assert!(script.starts_with("# "), "{name} does not say what it shows");
@@ -295,7 +295,7 @@ fn every_script_begins_with_what_it_shows() {
 }
 
 #[test]
-fn every_kind_of_reason_is_shown() {
+fn transcripts_cover_every_reason_and_refusal() {
     let mut player = Player::default();
     for name in TRANSCRIPTS {
         goldenscript::generate(&mut player, &read(name)).unwrap();
@@ -307,7 +307,7 @@ fn every_kind_of_reason_is_shown() {
 
 /// Except for the rule that the host's state machine reads, which `sessions.rs` tests.
 #[test]
-fn every_rule_that_is_off_changes_what_happens() {
+fn disabling_any_rule_changes_its_transcript() {
     for rule in Rule::ALL.iter().filter(|&&rule| rule != Rule::DeduplicateRetries) {
         let start = format!("without_{}_", rule.id().replace('-', "_"));
         let name = TRANSCRIPTS.iter().find(|name| name.starts_with(&start));

@@ -1,6 +1,6 @@
 //! Compares the linearizability checker of `raft-sim` with that of `stateright` on random histories.
 //!
-//! The latter knows nothing of registers or keys. It tries the orders of all calls on a map, its reference object.
+//! `stateright` knows nothing of registers or keys. It tries every order of the calls on a map, its reference object.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -154,7 +154,7 @@ fn stateright_agrees() {
         let good = (0..1_000).filter(|&seed| recipe.is_linearizable(seed)).count();
         assert!(
             (150..=850).contains(&good),
-            "both occur: {good} of 1,000 are linearizable"
+            "expected a mix, but {good} of 1,000 are linearizable"
         );
         let honest = Recipe {
             lies_percent: 0,

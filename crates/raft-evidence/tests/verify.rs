@@ -52,7 +52,7 @@ fn steps_without(rule: Rule) -> Vec<String> {
     let needed = needed_rules()
         .into_iter()
         .find(|needed| needed.rule == rule)
-        .expect("a rule that is killed");
+        .expect("the rule is listed as needed");
     let outcome = run(
         &needed.without_rule(),
         SearchOrder::ShortestViolation(needed.breaks),
@@ -64,7 +64,7 @@ fn steps_without(rule: Rule) -> Vec<String> {
 }
 
 #[test]
-fn counterexamples_use_the_words_of_the_page() {
+fn counterexamples_use_the_pages_wording() {
     let steps = steps_without(Rule::PersistVote);
     let expected = "\
 A timer of S1 ran out

@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trial_that_was_never_over_is_the_longest() {
+    fn an_unfinished_trial_counts_as_the_longest() {
         let curve = Curve::of_trials(vec![None, Some(1_000), Some(2_000)]);
         assert_eq!(curve.median(), 2.0);
         assert_eq!(curve.longest(), f64::INFINITY);

@@ -143,7 +143,7 @@ mod tests {
         assert_eq!((outcome.downtime_us, outcome.terms), (None, 100));
     }
 
-    /// The corners of what the element offers, with timeouts far below the latency among them.
+    /// The extremes of the element's settings, including timeouts far below the latency.
     #[test]
     fn every_trial_ends_and_its_code_replays_it() {
         let timeouts_ms = [(10, 10), (10, 20), (150, 300), (1_000, 2_000)];

@@ -132,7 +132,7 @@ fn json(number: Option<u64>) -> String {
 mod tests {
     use super::*;
 
-    /// `e2e/tests/experiments.spec.mjs` expects the same figures of the browser.
+    /// `e2e/tests/experiments.spec.mjs` expects the same figures from the browser.
     const FIGURES: &str = include_str!("../data/figures.json");
 
     fn finished(mut run: impl SlicedRun) -> String {
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn downtimes_are_those_that_the_browser_must_find() {
+    fn downtimes_match_the_figures_shared_with_the_browser() {
         let settings = downtime::DowntimeSettings {
             timeout_us_max: 155_000,
             ..downtime::DowntimeSettings::PAPER
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn writes_are_those_that_the_browser_must_find() {
+    fn write_counts_match_the_figures_shared_with_the_browser() {
         let report = finished(Throughput::new(throughput::ThroughputSettings {
             clients: 1,
             servers: 3,

@@ -194,7 +194,7 @@ mod tests {
             clients_lose: false,
         };
         let Throughput { writes, terms } = outcome(crowd, 100);
-        // Those that were under way when the loss began.
+        // Only writes that were in flight when the loss began can complete.
         assert!(writes <= crowd.clients, "{writes}");
         assert!(terms > 20, "{terms}");
     }

@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn text_is_readable_on_every_ground() {
+    fn text_is_readable_on_every_background() {
         for ground in [PAPER, PANEL, STAGE] {
             for text in [INK, MUTED, LINK, GOOD, BAD] {
                 check(text, ground, 4.5);
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn terms_come_round() {
+    fn term_colours_wrap_around() {
         assert_eq!(term_class(0), "term-none");
         assert_eq!(term_class(1), "term-1");
         assert_eq!(term_class(8), "term-8");

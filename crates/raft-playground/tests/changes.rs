@@ -14,7 +14,7 @@ fn kinds(session: &mut Session, action: Action, ms: u64) -> Vec<&'static str> {
         let found = changes(&before, &after, None);
         assert!(
             !found.is_empty() || facts(&before) == facts(&after),
-            "a change is not told"
+            "a change was not reported"
         );
         kinds.extend(found.iter().map(|change| change.kind).filter(|kind| *kind != "changed"));
         before = after;

@@ -1,5 +1,5 @@
 //! The Rust side of the links that one language writes and the other reads. `e2e/tests/formats.spec.mjs` runs the same
-//! table, `formats.json`, on the JavaScript side. Its links stay as they are: people keep theirs.
+//! table, `formats.json`, on the JavaScript side. Never change the links in it: people keep their links.
 
 use std::rc::Rc;
 
@@ -52,7 +52,7 @@ fn scenarios_unpack_from_any_writer() {
 }
 
 #[test]
-fn places_are_written_as_the_page_reads_them() {
+fn link_targets_are_written_as_the_page_parses_them() {
     for case in rows(&table("places")) {
         let (example, puzzle) = (&case["example"], &case["puzzle"]);
         let place = if let Some(code) = case["code"].as_str() {
@@ -74,7 +74,7 @@ fn places_are_written_as_the_page_reads_them() {
 }
 
 #[test]
-fn the_options_of_an_address_are_read_and_written_again() {
+fn url_options_round_trip() {
     let address = table("address");
     let fields = text(&address["query"]).split('&').map(|field| field.split_once('='));
     let fields: Vec<(&str, &str)> = fields.collect::<Option<_>>().expect("names and values");
@@ -126,7 +126,7 @@ fn a_class_list_checks_a_puzzle_that_a_browser_packed() {
 fn a_lesson_is_read_from_its_link_and_written_again() {
     let expected = table("lesson");
     let link = text(&expected["link"]);
-    let lesson = Lesson::in_link(link).expect("a lesson").expect("it is whole");
+    let lesson = Lesson::in_link(link).expect("a lesson").expect("the link is intact");
     assert_eq!(*lesson.title, *text(&expected["title"]));
     assert_eq!(lesson.moments.len(), rows(&expected["moments"]).len());
     for (moment, expected) in lesson.moments.iter().zip(rows(&expected["moments"])) {
@@ -140,7 +140,7 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
 fn trace_links_open_from_any_writer() {
     let traces = table("traces");
     assert_eq!(traces["codeLengthMax"], raft_trace::link::LEN_MAX);
-    let fresh = raft_trace::link::to("", text(&traces["text"]).as_bytes()).expect("it is short");
+    let fresh = raft_trace::link::to("", text(&traces["text"]).as_bytes()).expect("the trace fits in a link");
     let fresh = fresh.strip_prefix("#trace=").expect("the name of the field");
     for code in [
         text(&traces["codes"]["browser"]),
@@ -156,7 +156,7 @@ fn trace_links_open_from_any_writer() {
             }
         }
         let scene = opening.finish().expect("a trace").scene();
-        let trace = scene.trace.as_ref().and_then(|it| it.open()).expect("it is shown");
+        let trace = scene.trace.as_ref().and_then(|it| it.open()).expect("an open trace");
         assert_eq!(trace.broken[0].headline.text(Lang::En), text(&traces["headline"]));
     }
 }

@@ -9,7 +9,7 @@ use raft_playground::session::{Action, Command, Config, Session};
 const SECOND_US: u64 = 1_000_000;
 
 /// A session one second in, and its leader.
-fn led() -> (Session, u64) {
+fn with_leader() -> (Session, u64) {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: SECOND_US });
     let leader = session.scene().leader.expect("somebody leads after a second");
@@ -28,12 +28,12 @@ fn row(scene: &Scene, server: u64) -> &LogRow {
 
 #[test]
 fn minority_entries_differ_until_overwritten() {
-    let (mut session, old) = led();
+    let (mut session, old) = with_leader();
     session.update(Action::WriteNext);
     wait(&mut session, SECOND_US);
     assert!(session.scene().logs.iter().all(|row| row.differing.is_empty()));
 
-    // Its last write reaches nobody; the others go on without it.
+    // The old leader's last write reaches nobody; the others continue without it.
     session.update(Action::WriteNext);
     wait(&mut session, 20_000);
     let others: Vec<NodeId> = (1..=5).filter(|&id| id != old).map(NodeId).collect();
@@ -60,7 +60,7 @@ fn minority_entries_differ_until_overwritten() {
     let agree = |row: &&LogRow| row.differing.is_empty() && row.differing_keys.is_empty();
     assert_eq!(scene.logs.iter().filter(agree).count(), 4);
 
-    // Its state machine is unchanged.
+    // The old leader's state machine is unchanged.
     session.update(Action::Write {
         key: "x".into(),
         value: "new".into(),
@@ -83,7 +83,7 @@ fn minority_entries_differ_until_overwritten() {
 
 #[test]
 fn a_compacted_log_says_what_its_snapshot_holds() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     for _ in 0..20 {
         session.update(Action::WriteNext);
         wait(&mut session, SECOND_US / 5);
@@ -95,7 +95,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     // Some entries before the snapshot's end are kept for followers that lag a little.
     let compacted = row(&scene, leader);
     assert_eq!((compacted.first_index, compacted.last_index()), (6, 21));
-    assert_eq!(compacted.snapshot_index, 21, "the kept entries are in it too");
+    assert_eq!(compacted.snapshot_index, 21, "includes the kept entries");
     let other = row(&scene, leader % 5 + 1);
     assert_eq!((other.first_index, other.snapshot_index), (1, 0));
     assert_eq!(compacted.snapshot_term, other.entries.get(4).map(|entry| entry.term));
@@ -117,14 +117,14 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     assert_eq!(
         details.verdict,
         logs::stored_on_majority(5, 5),
-        "what a snapshot holds counts"
+        "an entry in a snapshot counts as stored"
     );
     assert!(details.places.contains(&(leader, logs::compacted())));
 }
 
 #[test]
 fn entry_details_list_the_replicas() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     session.update(Action::WriteNext);
     wait(&mut session, SECOND_US);
     session.update(Action::Select(Selection::Entry {
@@ -145,8 +145,8 @@ fn entry_details_list_the_replicas() {
 }
 
 #[test]
-fn entry_that_was_overwritten_says_by_whom() {
-    let (mut session, old) = led();
+fn an_overwritten_entry_names_the_leader_that_replaced_it() {
+    let (mut session, old) = with_leader();
     session.update(Action::Isolate { server: old });
     for _ in 0..2 {
         session.update(Action::WriteNextTo { server: old });
@@ -182,7 +182,7 @@ fn entry_that_was_overwritten_says_by_whom() {
     let (is_there, verdict_now) = verdict(&mut session);
     assert!(!is_there && overwritten.contains(&verdict_now), "{verdict_now:?}");
     wait(&mut session, 60 * SECOND_US);
-    assert!(!verdict(&mut session).0, "also when nobody remembers how");
+    assert!(!verdict(&mut session).0, "still gone a minute later");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The manual lists the examples as they are. `UPDATE_GOLDENFILES=1` writes the list again.
+//! The manual's list of examples is up to date. `UPDATE_GOLDENFILES=1` regenerates it.
 
 use std::fmt::Write as _;
 

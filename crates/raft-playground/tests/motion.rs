@@ -1,4 +1,4 @@
-//! Messages and clients as the page shows them: what can be done to them, and what is said of them.
+//! Messages and clients as the page shows them: the actions on them, and their details.
 
 use playground_text::Lang;
 use playground_text::details as words;
@@ -29,25 +29,25 @@ fn walk_until(session: &mut Session, holds: impl Fn(&Scene) -> bool) {
         }
         session.update(Action::StepForward);
     }
-    panic!("it does not come to that");
+    panic!("the condition never holds");
 }
 
 fn message(session: &mut Session) -> MessageDetails {
     match session.scene().details.as_deref() {
         Some(Details::Message(details)) => details.clone(),
-        other => panic!("no message, but {other:?}"),
+        other => panic!("expected a message, got {other:?}"),
     }
 }
 
 fn client(session: &mut Session) -> ClientDetails {
     match session.scene().details.as_deref() {
         Some(Details::Client(details)) => details.clone(),
-        other => panic!("no client, but {other:?}"),
+        other => panic!("expected a client, got {other:?}"),
     }
 }
 
 #[test]
-fn a_message_and_its_copies_know_each_other() {
+fn a_message_and_its_duplicates_list_each_other() {
     let mut session = session();
     let id = session.scene().messages[0].id;
     session.update(Action::Select(Selection::Message(id)));
@@ -57,7 +57,7 @@ fn a_message_and_its_copies_know_each_other() {
     session.update(Action::Do(Command::Duplicate { message: message_id }));
     let copies: Vec<u64> = message(&mut session).copies.iter().map(|copy| copy.id).collect();
     assert_eq!(copies.len(), 2);
-    // A copy knows the message and the other copy, also when the message itself is gone.
+    // A duplicate lists the original and the other duplicate, and still lists the latter once the original is dropped.
     session.update(Action::Select(Selection::Message(copies[0])));
     let known: Vec<u64> = message(&mut session).copies.iter().map(|copy| copy.id).collect();
     assert_eq!(known, [id, copies[1]]);
@@ -67,7 +67,7 @@ fn a_message_and_its_copies_know_each_other() {
 }
 
 #[test]
-fn a_request_that_is_sent_again_is_no_copy_of_the_first() {
+fn a_retried_request_is_not_a_duplicate() {
     let mut session = Session::new(7);
     session.update(Action::SetServers { servers: 1 });
     session.update(Action::SeekTo { us: 1_000_000 });
@@ -126,7 +126,7 @@ fn next_message_cycles_through_messages() {
     assert_eq!(message(&mut session).nth, (2, count));
     session.update(Action::NextMessage { back: true });
     session.update(Action::NextMessage { back: true });
-    assert_eq!(message(&mut session).nth, (count, count), "it goes round");
+    assert_eq!(message(&mut session).nth, (count, count), "it wraps around");
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn next_message_advances_if_none_is_in_flight() {
     }
     let before_us = session.now_us();
     session.update(Action::NextMessage { back: true });
-    assert_eq!(session.now_us(), before_us, "there is none before");
+    assert_eq!(session.now_us(), before_us, "no earlier message");
     session.update(Action::Play);
     session.update(Action::NextMessage { back: false });
     assert!(!session.is_playing());
@@ -183,7 +183,7 @@ fn a_dragged_message_is_delayed_on_release() {
     assert_eq!(
         session.timeline().recording().commands.len(),
         commands,
-        "nothing has been done"
+        "no command is recorded until the release"
     );
     session.update(Action::DragMessage { message: id, by_us: 0 });
     assert_eq!(session.scene().messages[0], before);
@@ -208,7 +208,7 @@ fn messages_can_be_dropped_and_duplicated() {
     session.update(Action::Do(Command::Drop { message: MessageId(id) }));
     let scene = session.scene();
     assert!(scene.messages.len() == count && scene.messages.iter().all(|message| message.id != id));
-    assert_eq!(scene.details, None, "what is gone has no details");
+    assert_eq!(scene.details, None, "a dropped message has no details");
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn playing_updates_the_ring_before_the_panels() {
         session.tick(16_000);
         let scene = session.scene_while_playing();
         let exact = session.world().in_flight().count();
-        assert_eq!(scene.in_flight().count(), exact, "what moves is as it is");
+        assert_eq!(scene.in_flight().count(), exact, "the ring is up to date");
         if scene.differs_in_motion_only(&before) {
             calm += 1;
         } else if !std::rc::Rc::ptr_eq(&scene.logs, &before.logs) || !std::rc::Rc::ptr_eq(&scene.story, &before.story) {
@@ -305,7 +305,7 @@ fn playing_updates_the_ring_before_the_panels() {
     }
     assert!(
         calm > 30 && (2..=17).contains(&all),
-        "{calm} calm pictures, {all} with all"
+        "{calm} motion-only frames, {all} full frames"
     );
     // As soon as playback pauses, everything is up to date.
     session.update(Action::Pause);
@@ -331,7 +331,7 @@ fn slow_machines_update_panels_less_often() {
             let is_read = scene.story != before;
             reads += u64::from(is_read);
             takes_us = if is_read { frame_us + longer_us } else { frame_us };
-            // Once something else takes long.
+            // One frame is slow for an unrelated reason.
             if pause_at > 0 && us >= pause_at && !paused {
                 paused = true;
                 takes_us += 300_000;
@@ -343,7 +343,7 @@ fn slow_machines_update_panels_less_often() {
     let (fast, slow) = (reads(16_000, 0, 0), reads(50_000, 200_000, 0));
     assert!(fast > 40, "four times a second, {fast} in 12 s");
     assert!((4..=8).contains(&slow), "a tenth of the time, {slow} in 12 s");
-    // It is not forgotten after a pause, wherever that comes.
+    // The lower update rate survives a stall, whenever the stall happens.
     for pause_at in (1_000_000..4_000_000).step_by(50_000) {
         let slow = reads(17_000, 240_000, pause_at);
         assert!(slow <= 8, "a pause after {pause_at} \u{b5}s, {slow} in 12 s");
@@ -365,7 +365,7 @@ fn parts_that_differ(one: &Scene, other: &Scene) -> usize {
 }
 
 #[test]
-fn panels_take_turns_while_playing() {
+fn at_most_one_panel_is_redrawn_per_frame() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 500 });
     session.update(Action::SeekTo { us: 1_000_000 });
@@ -380,10 +380,10 @@ fn panels_take_turns_while_playing() {
         assert_eq!(
             next.in_flight().count(),
             session.world().in_flight().count(),
-            "what moves is as it is"
+            "the messages in flight are up to date"
         );
         let parts = parts_that_differ(&next, &shown);
-        assert!(parts <= 1, "{parts} parts in one picture");
+        assert!(parts <= 1, "{parts} parts in one frame");
         drawn += parts;
         waits = if next == latest { 0 } else { waits + 1 };
         most = most.max(waits);
@@ -392,13 +392,13 @@ fn panels_take_turns_while_playing() {
     // Two frames for each of the four parts, and twice as many if the ring is redrawn in between.
     assert!(
         drawn > 120 && most <= 16,
-        "{drawn} parts drawn, all of it after {most} pictures"
+        "{drawn} parts drawn, up to date after {most} frames"
     );
     session.update(Action::Pause);
     let latest = session.scene_while_playing();
     assert_eq!(
         turns.next_scene(DrawReason::Playing, &shown, &latest),
         latest,
-        "time stands"
+        "everything is up to date while paused"
     );
 }

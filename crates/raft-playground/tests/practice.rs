@@ -1,4 +1,4 @@
-//! Puzzles and predictions as a reader meets them: by the actions of the page.
+//! Puzzles and predictions, driven by the same actions as on the page.
 
 use std::rc::Rc;
 
@@ -25,13 +25,13 @@ fn open(example: Rc<Example>) -> Session {
     session
 }
 
-/// Lets frames pass until time stops or `is_due`, at most a minute of them.
+/// Ticks frames until playback pauses or `is_due` holds, for at most a minute.
 fn run_until(session: &mut Session, is_due: impl Fn(&mut Session) -> bool) {
     let stops = (0..3_600).any(|_| {
         session.tick(FRAME_US);
         !session.is_playing() || is_due(session)
     });
-    assert!(stops, "time goes on: {:?}", session.scene().practice);
+    assert!(stops, "playback never pauses: {:?}", session.scene().practice);
 }
 
 fn play(session: &mut Session) {
@@ -176,7 +176,7 @@ fn puzzles_are_solvable_by_clicks_with_a_proof() {
         assert_eq!(attempt(&mut session).outcome, solved, "{id}");
         assert_eq!(session.scene().selection, Selection::Nothing, "{id}: nothing covers it");
         let solution = session.take_solution().unwrap();
-        assert_eq!(session.take_solution(), None, "{id}: it is news once");
+        assert_eq!(session.take_solution(), None, "{id}: reported only once");
         assert_eq!(check_solution(puzzle, &solution.code), solved, "{id}");
 
         let mut reader = open(puzzle.clone());
@@ -247,7 +247,7 @@ fn forbidden_actions_are_disabled_and_ignored() {
 }
 
 #[test]
-fn watching_the_solution_or_another_cluster_solves_nothing() {
+fn watching_the_solution_or_resetting_does_not_solve_a_puzzle() {
     let puzzle = example("next-in-line");
     let mut session = open(puzzle.clone());
     session.update(Action::Toggle { server: 5 });
@@ -266,7 +266,7 @@ fn watching_the_solution_or_another_cluster_solves_nothing() {
 }
 
 #[test]
-fn the_link_of_a_cheat_says_what_is_wrong() {
+fn a_tampered_proof_is_rejected_with_a_reason() {
     let puzzle = example("next-in-line");
     let mut session = open(puzzle.clone());
     session.update(Action::Toggle { server: 1 });
@@ -357,7 +357,7 @@ fn a_list_of_links_is_checked_row_by_row() {
 }
 
 #[test]
-fn a_choice_runs_on_and_the_next_caption_knows_it() {
+fn a_guess_resumes_playback_and_shows_at_the_next_caption() {
     let example = example("split-vote");
     let (words, right) = example.stops[0].choices().unwrap();
     assert_eq!(&*words[right], "Nobody");
@@ -373,10 +373,10 @@ fn a_choice_runs_on_and_the_next_caption_knows_it() {
     session.update(Action::GoToStop(0));
     session.update(Action::NextStop);
     run_until(&mut session, |_| false);
-    assert_eq!(guess(&mut session), None, "a lecturer goes on without one");
+    assert_eq!(guess(&mut session), None, "skipping records no guess");
 }
 
-/// Does something, expects a question, and guesses. Returns the right choice, at the moment that shows it.
+/// Performs an action, expects a question, and guesses. Returns the right choice, once the cluster has revealed it.
 fn answer(session: &mut Session, action: Action, question: &str) -> String {
     session.update(Action::Play);
     session.update(action);
@@ -389,7 +389,7 @@ fn answer(session: &mut Session, action: Action, question: &str) -> String {
 }
 
 #[test]
-fn the_running_cluster_does_what_the_answer_says() {
+fn prediction_answers_match_what_the_cluster_does() {
     for seed in 0..10 {
         let mut session = Session::new(seed);
         let wait = |session: &mut Session| {
@@ -429,7 +429,7 @@ fn the_running_cluster_does_what_the_answer_says() {
         session.update(Action::Pause);
         session.update(Action::Do(Command::TimeOut { server }));
         session.update(Action::Undo);
-        assert_eq!(prediction(&mut session), None, "it was about another history");
+        assert_eq!(prediction(&mut session), None, "undo discards the question");
         assert_eq!(
             answer(&mut session, Action::Do(Command::TimeOut { server }), "Who will lead"),
             format!("S{server}")
@@ -445,7 +445,7 @@ fn the_running_cluster_does_what_the_answer_says() {
 }
 
 #[test]
-fn a_dead_end_says_so() {
+fn a_dead_end_hints_to_try_more() {
     let mut session = open(library(Lang::En).find("next-in-line").unwrap());
     session.update(Action::Crash { server: 3 });
     session.update(Action::SeekTo { us: 2_000_000 });

@@ -15,7 +15,7 @@ use raft_sim::{Command, Config, DiskConfig, Links, Operation};
 const SECOND_US: u64 = 1_000_000;
 
 /// A cluster with a leader.
-fn led() -> Session {
+fn with_leader() -> Session {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: SECOND_US });
     assert!(session.scene().leader.is_some());
@@ -26,7 +26,7 @@ fn leader(session: &mut Session) -> u64 {
     session.scene().leader.expect("somebody leads")
 }
 
-fn do_(session: &mut Session, command: Command) {
+fn issue(session: &mut Session, command: Command) {
     session.update(Action::Do(command));
 }
 
@@ -35,7 +35,7 @@ fn server(scene: &Scene, id: u64) -> &ServerView {
         .servers
         .iter()
         .find(|server| server.id == id)
-        .expect("it is there")
+        .expect("the server exists")
 }
 
 fn link(session: &mut Session, a: u64, b: u64) -> LinkView {
@@ -44,7 +44,7 @@ fn link(session: &mut Session, a: u64, b: u64) -> LinkView {
         .links
         .iter()
         .find(|link| (link.a, link.b) == (a, b))
-        .expect("it is there")
+        .expect("the link exists")
 }
 
 /// The connectivity matrix, with one row of symbols per server.
@@ -81,7 +81,7 @@ fn every_pair_of_servers_has_one_link() {
 
 #[test]
 fn a_link_is_cut_in_both_directions_and_healed_again() {
-    let mut session = led();
+    let mut session = with_leader();
     session.update(Action::ToggleLink { a: 2, b: 5 });
     let cut = link(&mut session, 2, 5);
     assert!(cut.cut_a_to_b && cut.cut_b_to_a);
@@ -89,7 +89,7 @@ fn a_link_is_cut_in_both_directions_and_healed_again() {
     session.update(Action::ToggleLink { a: 2, b: 5 });
     assert!(!link(&mut session, 2, 5).is_cut());
     // A click heals the link, whichever direction is cut.
-    do_(
+    issue(
         &mut session,
         Command::Cut {
             from: NodeId(5),
@@ -103,27 +103,27 @@ fn a_link_is_cut_in_both_directions_and_healed_again() {
 }
 
 #[test]
-fn links_that_are_not_there_are_not_recorded() {
-    let mut session = led();
+fn toggling_a_nonexistent_link_records_nothing() {
+    let mut session = with_leader();
     let before = session.code();
     for (a, b) in [(2, 2), (0, 1), (5, 6)] {
         session.update(Action::ToggleLink { a, b });
     }
-    // Neither is healing where nothing is cut.
-    do_(&mut session, Command::HealAll);
+    // Healing an intact network records nothing either.
+    issue(&mut session, Command::HealAll);
     assert_eq!(session.code(), before);
 }
 
 #[test]
 fn presets_do_what_they_say() {
     let check = |preset: Preset, expected: [&str; 5]| {
-        let mut session = led();
+        let mut session = with_leader();
         assert_eq!(leader(&mut session), 2);
-        // What was cut before is not part of it.
+        // A preset replaces earlier cuts.
         session.update(Action::ToggleLink { a: 3, b: 4 });
         session.update(Action::Partition(preset));
         assert_eq!(reach(&mut session), expected, "{preset:?}");
-        do_(&mut session, Command::HealAll);
+        issue(&mut session, Command::HealAll);
         assert!(!session.scene().links.iter().any(LinkView::is_cut));
     };
     check(Preset::LeaderAlone, ["\\.111", ".\\...", "1.\\11", "1.1\\1", "1.11\\"]);
@@ -201,23 +201,23 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
         session.update(Action::PartitionAlongLine { sides: sides.into() });
         commands(session) - before
     };
-    let mut session = led();
+    let mut session = with_leader();
     session.update(Action::ToggleLink { a: 1, b: 2 });
     let [some, others] = [[true, true, false, false, true], [false, false, false, true, false]];
     // A partition, and both directions of the link within one of its groups.
     assert_eq!(draw(&mut session, some), 3);
     let first = [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 5), (4, 5)];
     assert_eq!(cuts(&session), both(&first));
-    assert_eq!(draw(&mut session, some), 0, "all that is parted already");
+    assert_eq!(draw(&mut session, some), 0, "these links are already cut");
     assert_eq!(draw(&mut session, [true; 5]), 0, "all are on one side");
     draw(&mut session, others);
     assert_eq!(
         cuts(&session),
         both(&[&first[..], &[(3, 4)]].concat()),
-        "both lines part"
+        "the cuts of both lines add up"
     );
 
-    // Two lines make groups, and what is cut in one direction stays cut in that one only.
+    // Two lines make groups, and a one-way cut stays one-way.
     session.update(Action::Do(Command::HealAll));
     assert_eq!((draw(&mut session, some), draw(&mut session, others)), (1, 1));
     session.update(Action::Do(Command::HealAll));
@@ -234,7 +234,7 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
 
 #[test]
 fn dials_apply_to_one_link_or_to_all() {
-    let mut session = led();
+    let mut session = with_leader();
     let turn = |session: &mut Session, dial: Dial, on, value| {
         let stop = dial.stop(value);
         session.update(Action::SetDial { dial, on, stop });
@@ -244,7 +244,7 @@ fn dials_apply_to_one_link_or_to_all() {
     assert_eq!(
         (set.latency_us_min, set.latency_us_max),
         (50_000, 50_000),
-        "the longest follows the shortest"
+        "the maximum latency follows the minimum"
     );
     assert!(link(&mut session, 1, 2).has_own_settings);
     assert!(session.scene().signs(&[]).contains(&Sign::LinkSetAlone));
@@ -281,9 +281,9 @@ fn dial_stops_round_trip() {
 }
 
 #[test]
-fn a_selected_link_shows_how_it_is_set() {
-    let mut session = led();
-    do_(
+fn a_selected_link_shows_its_settings() {
+    let mut session = with_leader();
+    issue(
         &mut session,
         Command::Cut {
             from: NodeId(4),
@@ -294,18 +294,18 @@ fn a_selected_link_shows_how_it_is_set() {
         from: NodeId(4),
         to: NodeId(3),
     };
-    do_(&mut session, Command::SetLoss { on, ppm: 500_000 });
+    issue(&mut session, Command::SetLoss { on, ppm: 500_000 });
     session.update(Action::Select(Selection::Link(3, 4)));
     let scene = session.scene();
     let Some(Details::Link(details)) = scene.details.as_deref() else {
-        panic!("a link is selected: {:?}", scene.details);
+        panic!("expected link details, got {:?}", scene.details);
     };
     assert!(!details.link.cut_a_to_b && details.link.cut_b_to_a && details.link.has_own_settings);
     let loss = details
         .settings
         .iter()
         .find(|it| it.dial == Dial::Loss)
-        .expect("it has one");
+        .expect("a loss dial");
     assert_eq!((loss.value, loss.back), (0, Some(500_000)));
     session.update(Action::Select(Selection::Link(4, 3)));
     assert_eq!(session.scene().details, None, "the lower number is first");
@@ -313,7 +313,7 @@ fn a_selected_link_shows_how_it_is_set() {
 
 #[test]
 fn reads_use_leases_and_the_workload_key() {
-    let mut session = led();
+    let mut session = with_leader();
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 2 * SECOND_US });
     let read = |session: &mut Session| {
@@ -342,7 +342,7 @@ fn reads_use_leases_and_the_workload_key() {
 
 #[test]
 fn a_read_uses_the_last_written_key() {
-    let mut session = led();
+    let mut session = with_leader();
     assert_eq!(&*session.scene().next_read, "x");
     session.update(Action::Write {
         key: "key".into(),
@@ -361,7 +361,7 @@ fn a_read_uses_the_last_written_key() {
         },
     )) = recording.commands.last()
     else {
-        panic!("a read is recorded");
+        panic!("expected a read");
     };
     assert_eq!((&**key, *to), ("key", session.world().leader()));
     session.update(Action::SeekTo { us: 3 * SECOND_US });
@@ -371,7 +371,7 @@ fn a_read_uses_the_last_written_key() {
 
 #[test]
 fn read_from_a_server_asks_for_a_key_with_a_value_there() {
-    let mut session = led();
+    let mut session = with_leader();
     let wait = |session: &mut Session| {
         let us = session.now_us() + SECOND_US;
         session.update(Action::SeekTo { us });
@@ -395,25 +395,25 @@ fn read_from_a_server_asks_for_a_key_with_a_value_there() {
 }
 
 #[test]
-fn conditions_are_told_apart() {
-    let mut session = led();
+fn each_server_lists_its_conditions() {
+    let mut session = with_leader();
     let leads = leader(&mut session);
     let [one, two, three] = [1, 3, 4];
     assert!(![one, two, three].contains(&leads));
-    do_(&mut session, Command::Pause { server: NodeId(one) });
-    do_(
+    issue(&mut session, Command::Pause { server: NodeId(one) });
+    issue(
         &mut session,
         Command::SetDrift {
             server: NodeId(two),
             ppm: -250_000,
         },
     );
-    do_(&mut session, Command::StallDisk { server: NodeId(two) });
+    issue(&mut session, Command::StallDisk { server: NodeId(two) });
     let disk = DiskConfig {
         write_us_min: 40_000,
         write_us_max: 90_000,
     };
-    do_(
+    issue(
         &mut session,
         Command::SetDisk {
             server: Some(NodeId(three)),
@@ -422,7 +422,7 @@ fn conditions_are_told_apart() {
     );
     let alone = vec![vec![NodeId(three)]];
     let others = (1..=5).map(NodeId).filter(|id| id.0 != three).collect();
-    do_(
+    issue(
         &mut session,
         Command::Partition {
             groups: [alone, vec![others]].concat(),
@@ -438,13 +438,13 @@ fn conditions_are_told_apart() {
         assert_eq!(server(&scene, id).follower_vote(), Some(leads));
         assert_eq!(server(&scene, id).membership, Membership::Voter);
     }
-    assert_eq!(server(&scene, leads).follower_vote(), None, "its own is no news");
+    assert_eq!(server(&scene, leads).follower_vote(), None, "hides its own vote");
 }
 
 #[test]
-fn learners_and_strangers_are_no_followers() {
-    let mut session = led();
-    do_(
+fn learners_and_non_members_are_labelled() {
+    let mut session = with_leader();
+    issue(
         &mut session,
         Command::ChangeMembers {
             change: Change::AddLearner(NodeId(6)),
@@ -452,9 +452,9 @@ fn learners_and_strangers_are_no_followers() {
     );
     assert_eq!(session.scene().servers.len(), 6);
     assert_eq!(server(&session.scene(), 6).membership_title(), Some(ring::learner()));
-    assert_eq!(session.scene().links.len(), 15, "it has links from the beginning");
+    assert_eq!(session.scene().links.len(), 15, "a new server has links at once");
     session.update(Action::SeekTo { us: 2 * SECOND_US });
-    do_(
+    issue(
         &mut session,
         Command::ChangeMembers {
             change: Change::Remove(NodeId(6)),
@@ -471,11 +471,11 @@ fn learners_and_strangers_are_no_followers() {
 }
 
 #[test]
-fn a_leader_that_hands_over_says_to_whom() {
-    let mut session = led();
+fn a_transferring_leader_names_its_target() {
+    let mut session = with_leader();
     let leads = leader(&mut session);
     let to = leads % 5 + 1;
-    do_(&mut session, Command::TransferLeadership { to: NodeId(to) });
+    issue(&mut session, Command::TransferLeadership { to: NodeId(to) });
     assert_eq!(server(&session.scene(), leads).transferring_to, Some(to));
     assert_eq!(
         server(&session.scene(), leads).conditions(),
@@ -485,7 +485,7 @@ fn a_leader_that_hands_over_says_to_whom() {
 
 #[test]
 fn a_write_on_its_way_to_the_disk_is_shown() {
-    let mut session = led();
+    let mut session = with_leader();
     let leads = leader(&mut session);
     assert!(!server(&session.scene(), leads).writing);
     session.update(Action::WriteNext);
@@ -494,11 +494,11 @@ fn a_write_on_its_way_to_the_disk_is_shown() {
         session.update(Action::StepForward);
         seen |= server(&session.scene(), leads).writing;
     }
-    assert!(seen, "the entry is written before it counts");
+    assert!(seen, "the pending write is never shown");
 }
 
 #[test]
-fn both_stages_of_an_election_have_their_timer() {
+fn each_election_stage_has_its_own_timer() {
     let raft = Settings {
         election_style: ElectionStyle::TWO_STAGE,
         ..Settings::default()

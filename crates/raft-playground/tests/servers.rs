@@ -1,4 +1,4 @@
-//! What can be done to a server, what its inspector says, how it came to its role, and the options of the cluster.
+//! Actions on a server, its inspector, its role changes, and the cluster's options.
 
 use playground_text::Lang;
 use playground_text::{Text, cluster, reasons, rules, server as words, story};
@@ -11,7 +11,7 @@ use raft_playground::session::{Action, Command, NodeId, Rule, Session};
 
 use crate::limit::Limit;
 
-fn led() -> (Session, u64) {
+fn with_leader() -> (Session, u64) {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 1_000_000 });
     let leader = session.world().leader().expect("a leader within a second").0;
@@ -41,7 +41,7 @@ fn item(session: &mut Session, server: u64, name: &Text) -> MenuItem {
         .unwrap_or_else(|| panic!("no {name:?}"))
 }
 
-/// Does what an item says, as a reader would: it must make sense.
+/// Clicks a menu item, which must be enabled.
 fn choose(session: &mut Session, server: u64, name: &Text) {
     let item = item(session, server, name);
     assert_eq!(item.why_not, None, "{name:?}");
@@ -66,8 +66,8 @@ fn run(session: &mut Session, us: u64) {
 }
 
 #[test]
-fn every_item_that_makes_sense_is_recorded() {
-    let (mut session, leader) = led();
+fn every_enabled_menu_item_records_a_command() {
+    let (mut session, leader) = with_leader();
     for server in 1..=5 {
         for row in menu(&mut session, server) {
             for item in row.items.into_iter().filter(|item| item.why_not.is_none()) {
@@ -85,7 +85,7 @@ fn every_item_that_makes_sense_is_recorded() {
 
 #[test]
 fn impossible_actions_give_a_reason() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let follower = leader % 5 + 1;
     let why = |session: &mut Session, server: u64, name: &Text| item(session, server, name).why_not;
     assert_eq!(
@@ -107,7 +107,7 @@ fn impossible_actions_give_a_reason() {
 
 #[test]
 fn a_server_is_isolated_and_comes_back() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     choose(&mut session, leader, &words::isolate());
     assert_eq!(session.world().network().cuts().count(), 8);
     choose(&mut session, leader, &words::reconnect());
@@ -116,7 +116,7 @@ fn a_server_is_isolated_and_comes_back() {
 
 #[test]
 fn leadership_is_handed_over() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let heir = leader % 5 + 1;
     choose(&mut session, heir, &words::transfer());
     run(&mut session, 300_000);
@@ -139,7 +139,7 @@ fn leadership_is_handed_over() {
 }
 
 #[test]
-fn the_first_turn_of_a_server_is_that_of_a_follower() {
+fn a_servers_first_role_change_is_from_follower_to_candidate() {
     let mut session = Session::new(7);
     let mut seen = (false, false);
     for us in (200_000..300_000).step_by(1_000) {
@@ -177,7 +177,7 @@ fn the_first_turn_of_a_server_is_that_of_a_follower() {
 
 #[test]
 fn the_whole_state_machine_is_shown() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     for _ in 0..3 {
         session.update(Action::WriteNext);
         run(&mut session, 300_000);
@@ -196,7 +196,7 @@ fn the_whole_state_machine_is_shown() {
 
 #[test]
 fn members_come_and_go() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     choose(&mut session, leader, &words::add(6));
     run(&mut session, 500_000);
     assert_eq!(session.world().servers().len(), 6);
@@ -217,8 +217,8 @@ fn members_come_and_go() {
 }
 
 #[test]
-fn clocks_and_disks_have_a_state_each() {
-    let (mut session, leader) = led();
+fn clock_and_disk_menus_mark_exactly_one_choice() {
+    let (mut session, leader) = with_leader();
     let slow = words::disk_slow(50);
     for name in [
         words::clock_slow(),
@@ -249,7 +249,7 @@ fn clocks_and_disks_have_a_state_each() {
 
 #[test]
 fn the_inspector_has_every_field_of_figure_2() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     session.update(Action::WriteNext);
     run(&mut session, 500_000);
     for server in 1..=5 {
@@ -276,7 +276,7 @@ fn the_inspector_has_every_field_of_figure_2() {
 
 #[test]
 fn predicted_crash_losses_match_the_crash() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     choose(&mut session, leader, &words::disk_stalled());
     session.update(Action::WriteNextTo { server: leader });
     run(&mut session, 50_000);
@@ -289,7 +289,7 @@ fn predicted_crash_losses_match_the_crash() {
     assert_eq!((diagram.now, diagram.last.unwrap().why), (None, words::crashed()));
     choose(&mut session, leader, &words::restart());
     let did = field(&mut session, leader, "the last crash lost").unwrap();
-    assert!(did.contains("entry 2"), "it is still told: {did}");
+    assert!(did.contains("entry 2"), "shown after the restart: {did}");
     let diagram = details(&mut session, leader).diagram;
     assert_eq!(
         (diagram.now, diagram.last.unwrap().why),
@@ -299,7 +299,7 @@ fn predicted_crash_losses_match_the_crash() {
 
 #[test]
 fn volatile_term_and_vote_are_shown_and_lost() {
-    let (mut probe, leader) = led();
+    let (mut probe, leader) = with_leader();
     let server = leader % 5 + 1;
     assert!(
         !probe.scene().servers[server as usize - 1].term_is_volatile,
@@ -321,15 +321,15 @@ fn volatile_term_and_vote_are_shown_and_lost() {
     assert!(told.ends_with(&end), "{told}");
     let did = field(&mut session, server, "the last crash lost").unwrap();
     assert!(did.contains(&lost), "{did}");
-    assert!(shown(&mut session).term < term, "what its disk remembers");
+    assert!(shown(&mut session).term < term, "the term reverts to the disk's");
     choose(&mut session, server, &words::restart());
     let did = field(&mut session, server, "the last crash lost").unwrap();
-    assert!(did.contains(&lost), "it is still told: {did}");
+    assert!(did.contains(&lost), "shown after the restart: {did}");
 }
 
 #[test]
 fn the_diagram_has_the_stages_of_the_settings() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let follower = leader % 5 + 1;
     let stages = |session: &mut Session| details(session, follower).diagram.stages;
     assert_eq!(
@@ -343,7 +343,7 @@ fn the_diagram_has_the_stages_of_the_settings() {
     for _ in 0..400 {
         run(&mut session, 2_000);
         let diagram = details(&mut session, follower).diagram;
-        // Until its first role change, it is the follower that it started as.
+        // Until its first role change, a server is a follower.
         let now = diagram.last.as_ref().map_or(Some(RoleState::Follower), |last| last.to);
         assert_eq!(now, diagram.now, "{:?}", diagram.last);
         seen.extend(diagram.last.map(|last| last.why));
@@ -356,7 +356,7 @@ fn the_diagram_has_the_stages_of_the_settings() {
 
 #[test]
 fn incompatible_options_are_refused_with_a_reason() {
-    let (mut session, _) = led();
+    let (mut session, _) = with_leader();
     let switch = |session: &mut Session, switch| {
         let cluster = session.scene().cluster.clone();
         cluster
@@ -397,8 +397,8 @@ fn every_rule_has_one_heading() {
 }
 
 #[test]
-fn rules_are_switched_and_all_come_back() {
-    let (mut session, _) = led();
+fn every_rule_can_be_switched_off_and_back_on() {
+    let (mut session, _) = with_leader();
     assert_eq!(session.scene().cluster.warning(), None);
     for &rule in Rule::ALL {
         session.update(Action::Do(Command::SetRule { rule, on: false }));
@@ -421,14 +421,14 @@ fn rules_are_switched_and_all_come_back() {
 #[test]
 fn a_forced_timeout_is_explained_as_forced() {
     for (pre_vote, stage) in [(false, RoleState::Candidate), (true, RoleState::PreCandidate)] {
-        let (mut session, leader) = led();
+        let (mut session, leader) = with_leader();
         if pre_vote {
             session.update(Action::ToggleSwitch(Switch::PreVote));
         }
         let follower = leader % 5 + 1;
         choose(&mut session, follower, &words::time_out());
         session.update(Action::StepForward);
-        let last = details(&mut session, follower).diagram.last.expect("it has stood");
+        let last = details(&mut session, follower).diagram.last.expect("a role change");
         assert_eq!((last.to, last.why), (Some(stage), reasons::made_to_time_out()));
         let scene = session.scene();
         let line = scene.story.first().expect("a line");
@@ -438,7 +438,7 @@ fn a_forced_timeout_is_explained_as_forced() {
 
 #[test]
 fn timer_duration_survives_a_clock_jump() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let follower = leader % 5 + 1;
     let set_to = |session: &mut Session, label| {
         let told = field(session, follower, label)?;
@@ -450,24 +450,24 @@ fn timer_duration_survives_a_clock_jump() {
     let settings = session.world().settings().clone();
     let election = settings.election_timeout_us_min / 1_000..=settings.election_timeout_us_max / 1_000;
     for _ in 0..20 {
-        let ms = set_to(&mut session, "election timeout").expect("it does not lead");
+        let ms = set_to(&mut session, "election timeout").expect("not the leader");
         assert!(election.contains(&ms), "{ms} ms");
         session.update(Action::StepForward);
         if session.scene().servers[follower as usize - 1].role != Role::Candidate {
             continue;
         }
-        // Asked again: a candidate can be made to time out, too.
+        // A candidate can be forced to time out too.
         choose(&mut session, follower, &words::time_out());
     }
 }
 
 #[test]
 fn last_heard_survives_a_clock_jump() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let learner = leader % 5 + 1;
     choose(&mut session, learner, &words::make_learner());
     run(&mut session, 300_000);
-    let before = field(&mut session, learner, "last message from a leader").expect("it follows");
+    let before = field(&mut session, learner, "last message from a leader").expect("heard from a leader");
     for _ in 0..3 {
         choose(&mut session, learner, &words::time_out());
     }
@@ -484,7 +484,7 @@ fn last_heard_survives_a_clock_jump() {
 
 #[test]
 fn pending_disk_writes_show_content_and_due_time() {
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let name = "pending writes";
     assert_eq!(field(&mut session, leader, name).as_deref(), Some("0"));
     session.update(Action::WriteNext);
@@ -523,7 +523,7 @@ fn pending_disk_writes_show_content_and_due_time() {
 #[test]
 fn forced_timeouts_are_explained_in_every_role() {
     // A candidate does not ask again: its election times out, and it campaigns in the next term.
-    let (mut session, leader) = led();
+    let (mut session, leader) = with_leader();
     let candidate = leader % 5 + 1;
     for _ in 0..3 {
         let term = details(&mut session, candidate).term + 1;
@@ -535,8 +535,8 @@ fn forced_timeouts_are_explained_in_every_role() {
         assert_eq!(line.why, Some(reasons::made_to_time_out()));
     }
 
-    // A leader that checks its majority has not waited for it.
-    let (mut session, leader) = led();
+    // A leader with CheckQuorum steps down without having waited for a majority.
+    let (mut session, leader) = with_leader();
     session.update(Action::ToggleSwitch(Switch::CheckQuorum));
     let mut last = None;
     for _ in 0..20 {
@@ -547,7 +547,7 @@ fn forced_timeouts_are_explained_in_every_role() {
             break;
         }
     }
-    let last = last.expect("it has stepped down");
+    let last = last.expect("the leader stepped down");
     assert_eq!(
         (last.to, last.why),
         (Some(RoleState::Follower), reasons::made_to_time_out())

@@ -16,7 +16,7 @@ use crate::limit::Limit;
 
 const SECOND_US: u64 = 1_000_000;
 
-/// A session that plays as fast as it goes.
+/// A session that plays at top speed.
 fn playing(seed: u64) -> Session {
     let mut session = Session::new(seed);
     session.update(Action::SetSlowdown {
@@ -38,7 +38,7 @@ fn playing_with(raft: Settings, seed: u64) -> Session {
     session
 }
 
-/// Plays, in frames, until the scene is as wanted; at most ten seconds of the cluster.
+/// Plays frame by frame until `wanted` holds, for at most ten seconds of cluster time.
 fn play_until(session: &mut Session, wanted: impl Fn(&Scene) -> bool) -> Rc<Scene> {
     let end_us = session.now_us() + 10 * SECOND_US;
     let mut limit = Limit::default();
@@ -66,7 +66,7 @@ fn write(session: &mut Session, key: &str, value: &str) {
     });
 }
 
-/// The next write, as far as the leader's log.
+/// Issues the next write, and plays until it is in the leader's log.
 fn write_next(session: &mut Session) -> Rc<Scene> {
     let entries = |scene: &Scene| leader(scene).map(|leader| scene.logs[leader as usize - 1].entries.len());
     let before = entries(&session.scene());
@@ -90,7 +90,7 @@ fn state(row: &LogRow) -> String {
     pairs.join(" ")
 }
 
-/// What the cluster looks like, without what lies ahead of the cursor and what the user has done.
+/// The scene without the future beyond the cursor and without the user's actions.
 fn picture(scene: &Scene) -> Scene {
     Scene {
         lanes: Rc::default(),
@@ -108,7 +108,7 @@ fn commands(session: &Session) -> usize {
 }
 
 #[test]
-fn it_opens_just_before_the_first_election() {
+fn a_session_opens_just_before_the_first_election() {
     for seed in 0..50 {
         let mut session = Session::new(seed);
         let scene = session.scene();
@@ -182,7 +182,7 @@ fn crash_losses_are_shown() {
     assert_eq!(
         (row.durable_index, row.entries.get(1).unwrap().durable),
         (1, false),
-        "the disk takes its time"
+        "the write is not durable yet"
     );
     crash(&mut session, leader);
     let scene = session.scene();
@@ -224,7 +224,7 @@ fn rewinding_restores_the_scene() {
         assert_eq!(session.trace_hash(), *hash, "at {us}");
         assert_eq!(picture(&session.scene()), paused(scene), "at {us}");
     }
-    assert_eq!(commands(&session), 3, "looking around is not recorded");
+    assert_eq!(commands(&session), 3, "seeking is not recorded");
     assert!(session.timeline().branches().is_empty());
 }
 
@@ -233,7 +233,7 @@ fn stepping_goes_from_event_to_event_and_back() {
     let mut session = Session::new(3);
     session.update(Action::Play);
     session.update(Action::StepForward);
-    assert!(!session.is_playing(), "whoever steps has stopped");
+    assert!(!session.is_playing(), "stepping pauses playback");
     let mut seen = Vec::new();
     for _ in 0..200 {
         seen.push((session.trace_hash(), picture(&session.scene())));
@@ -247,7 +247,7 @@ fn stepping_goes_from_event_to_event_and_back() {
 }
 
 #[test]
-fn before_the_beginning_there_is_nothing() {
+fn stepping_back_stops_at_time_zero() {
     let mut session = Session::new(3);
     session.update(Action::SeekTo { us: 0 });
     (0..3).for_each(|_| session.update(Action::StepBack));
@@ -280,19 +280,19 @@ fn history_is_independent_of_the_frame_rate() {
 }
 
 #[test]
-fn a_late_frame_does_not_make_up_for_everything() {
+fn a_late_frame_advances_time_by_a_bounded_amount() {
     let mut session = playing(5);
     let before = session.now_us();
     session.tick(3_600 * SECOND_US);
     assert_eq!(
         session.now_us() - before,
         2_500_000,
-        "a quarter of a second, ten times faster"
+        "capped at a quarter of a second, at ten times real time"
     );
 }
 
 #[test]
-fn at_the_slowest_single_microseconds_add_up() {
+fn fractions_of_a_microsecond_add_up_at_the_slowest_speed() {
     let mut session = Session::new(5);
     session.update(Action::SetSlowdown { milli: u64::MAX });
     session.update(Action::Play);
@@ -372,7 +372,7 @@ fn branches_can_be_switched_back_and_forth() {
         let shown = session.scene();
         assert_eq!((shown.branches, &shown.story), (1, &scene.story), "one for the other");
         assert_eq!((&shown.lanes, &shown.marks), (&scene.lanes, &scene.marks));
-        assert!(session.notices().is_empty(), "what lies between is not news");
+        assert!(session.notices().is_empty(), "switching emits no notices");
     }
     session.update(Action::StepBack);
     write(&mut session, "x", "1");
@@ -403,15 +403,15 @@ fn cycling_visits_every_branch() {
 }
 
 #[test]
-fn another_size_or_a_busy_client_begins_again() {
+fn changing_the_size_or_workload_resets_the_cluster() {
     let mut session = playing(7);
     play_until(&mut session, |scene| scene.leader.is_some());
     session.update(Action::SetServers { servers: 9 });
     assert_eq!((session.scene().servers.len(), session.seed()), (9, 7));
     session.update(Action::SetWritesPerSecond { writes: 500 });
-    assert_eq!(session.scene().servers.len(), 9, "one keeps the other");
+    assert_eq!(session.scene().servers.len(), 9, "the size is kept");
     session.update(Action::SeekTo { us: SECOND_US });
-    assert!(session.scene().messages.len() > 20, "it has much to send");
+    assert!(session.scene().messages.len() > 20, "the workload is running");
     session.update(Action::SetWritesPerSecond { writes: 0 });
     session.update(Action::SetServers { servers: 5 });
     assert_eq!(session.trace_hash(), Session::new(7).trace_hash());
@@ -421,11 +421,11 @@ fn another_size_or_a_busy_client_begins_again() {
         session.update(Action::SetServers { servers });
     }
     session.update(Action::SetWritesPerSecond { writes: u64::MAX });
-    assert_eq!(session.trace_hash(), hash, "there is no such cluster");
+    assert_eq!(session.trace_hash(), hash, "invalid values are ignored");
 }
 
 #[test]
-fn the_story_is_the_same_however_one_came_there() {
+fn playing_and_seeking_give_the_same_story() {
     let mut played = playing(13);
     play_until(&mut played, |scene| scene.leader.is_some());
     played.update(Action::WriteNext);
@@ -477,9 +477,9 @@ fn the_story_follows_one_write() {
     let answered = position(story::answered(leader, 1, story::written("x=1")));
     let known = position(story::client_received(1, leader, story::written("x=1")));
     assert!(committed < answered && answered < known);
-    assert_eq!(lines.len(), 13, "nothing else is worth telling");
+    assert_eq!(lines.len(), 13, "no other event gets a line");
 
-    // The leader, and those whose answer came first: they had the entry before.
+    // The majority is the leader and the followers that replied first, which appended the entry before the commit.
     followers.retain(|&server| position(appended(server)) < committed);
     let stored_on = |mut servers: [u64; 3]| {
         servers.sort_unstable();
@@ -559,7 +559,7 @@ fn impossible_actions_are_ignored() {
     session.update(Action::SeekTo { us: u64::MAX });
     assert!(
         session.now_us() <= end + 61 * SECOND_US,
-        "nobody goes to the end of time"
+        "a seek far into the future is capped"
     );
 }
 
@@ -584,7 +584,7 @@ fn a_follower_redirects_a_write() {
     assert_eq!(story.why, Some(reasons::not_leader(leader)));
 }
 
-/// A client does not need to know who leads, or whether anybody does: it asks until it is answered.
+/// A client does not need to know who the leader is, or whether there is one: it retries until it gets an answer.
 #[test]
 fn without_a_leader_a_client_asks_one_server_after_the_other() {
     let mut session = playing(7);
@@ -602,7 +602,7 @@ fn without_a_leader_a_client_asks_one_server_after_the_other() {
 
 /// The reader's client is separate from the workload's clients.
 #[test]
-fn the_reader_writes_as_a_client_of_their_own() {
+fn the_reader_has_a_separate_client() {
     for (writes, reader) in [(10, 2), (100, 11), (1_000, 16)] {
         let mut session = playing(7);
         session.update(Action::SetWritesPerSecond { writes });
@@ -713,7 +713,7 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
     assert_eq!((candidate.votes.len(), candidate.majority), (5, 3));
     assert!(
         candidate.votes.iter().all(|vote| vote.state == VoteState::Pending),
-        "its own is being written"
+        "the candidate's own vote is still being written"
     );
     assert_eq!(candidate.voted_for, Some(candidate.id));
     let id = candidate.id;
@@ -730,7 +730,7 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
 }
 
 #[test]
-fn nothing_is_heard_of_the_vote_of_a_crashed_server() {
+fn a_crashed_servers_vote_is_shown_as_missing() {
     let mut session = playing(7);
     for server in 1..=4 {
         crash(&mut session, server);
@@ -817,7 +817,7 @@ fn the_slider_grows_in_round_steps() {
     assert_eq!(
         session.scene().span_us,
         200 * SECOND_US,
-        "what has been reached stays in reach"
+        "the slider does not shrink after a rewind"
     );
 }
 
@@ -871,7 +871,7 @@ fn another_seed_is_another_cluster() {
     session.update(Action::Reset { seed: 8 });
     assert_eq!(session.seed(), 8);
     assert_eq!(session.trace_hash(), Session::new(8).trace_hash());
-    assert!(session.is_playing(), "how it is looked at stays");
+    assert!(session.is_playing(), "a reset keeps playing");
     assert_eq!(session.scene().slowdown_milli, SLOWDOWN_MILLI_MIN);
     assert_eq!(session.scene().selected(), None);
     assert!(session.notices().is_empty());
@@ -945,7 +945,7 @@ fn pre_vote_is_shown_and_explained() {
     assert_eq!(line(story::started_election(server, term)).why, Some(would_win));
 }
 
-/// The lecture's election: the term rises first, then a random delay runs off.
+/// The lecture's election: the term increases first, then a random delay runs out.
 #[test]
 fn two_stage_elections_are_shown_and_explained() {
     let raft = Settings {
@@ -975,7 +975,7 @@ fn two_stage_elections_are_shown_and_explained() {
 
 /// The names of all lines and reasons in the stories of sixty clusters with all kinds of losses and crashes. Stops
 /// early once every expected name has appeared.
-fn told_in_bad_weather(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
+fn story_texts_under_faults(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
     let config = Config {
         raft,
         network: NetworkConfig {
@@ -1015,7 +1015,7 @@ fn told_in_bad_weather(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
             }
             for line in session.scene().story.iter() {
                 told.insert(line.what.name().to_owned());
-                // Some lines say all there is to say.
+                // Some lines have no reason.
                 told.extend(line.why.iter().map(|why| format!("because {}", why.name())));
             }
         }
@@ -1039,7 +1039,7 @@ fn the_story_covers_every_notable_event() {
         batch_bytes_max: 1,
         ..Settings::default()
     };
-    let told = told_in_bad_weather(settings, &[]);
+    let told = story_texts_under_faults(settings, &[]);
     let expected = [
         "appended",
         "answered",
@@ -1124,9 +1124,9 @@ fn the_story_covers_every_notable_event() {
         "outcome_unknown",
     ];
     let missing: Vec<&str> = expected.into_iter().filter(|name| !told.contains(*name)).collect();
-    assert!(missing.is_empty(), "never told: {missing:?}");
+    assert!(missing.is_empty(), "missing from the story: {missing:?}");
     let unexpected: Vec<&String> = told.iter().filter(|name| !expected.contains(&name.as_str())).collect();
-    assert!(unexpected.is_empty(), "told, and should not happen: {unexpected:?}");
+    assert!(unexpected.is_empty(), "unexpected in the story: {unexpected:?}");
 }
 
 #[test]
@@ -1166,9 +1166,9 @@ fn the_story_covers_the_options() {
         (options, &expected_of_options[..]),
         (two_stages, &expected_of_two_stages),
     ] {
-        let told = told_in_bad_weather(settings, expected);
+        let told = story_texts_under_faults(settings, expected);
         let missing: Vec<&&str> = expected.iter().filter(|name| !told.contains(**name)).collect();
-        assert!(missing.is_empty(), "never told: {missing:?}");
+        assert!(missing.is_empty(), "missing from the story: {missing:?}");
     }
 }
 
@@ -1207,7 +1207,7 @@ fn a_quiet_cluster_keeps_its_old_story() {
 }
 
 #[test]
-fn a_code_with_more_steps_than_there_are_ends() {
+fn a_code_with_too_many_steps_stops_at_its_time() {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 3 * SECOND_US });
     let mut code = Code::decode(&session.code()).unwrap();
@@ -1216,9 +1216,9 @@ fn a_code_with_more_steps_than_there_are_ends() {
     assert_eq!((replay, other.now_us()), (Replay::Exact, 3 * SECOND_US));
 }
 
-/// The page lets readers who can only watch do what does not change the cluster.
+/// In read-only mode, the page only allows actions that do not change the cluster.
 #[test]
-fn every_action_that_changes_the_recording_says_so() {
+fn changes_cluster_is_true_exactly_for_recorded_actions() {
     let mut led = playing(7);
     let server = leader(&play_until(&mut led, |scene| scene.leader.is_some())).unwrap();
     write(&mut led, "x", "1");

@@ -9,7 +9,7 @@ use raft_playground::model::diagram::{Diagram, Fate, PointKind};
 use raft_playground::model::{Mark, MarkKind, MessageKind, Selection, TimePanel};
 use raft_playground::session::{Action, Command, NodeId, Session};
 
-/// A cluster with a leader, that is then crashed and, in another branch, written to.
+/// A cluster with two branches: the leader crashes in one, and receives a write in the other.
 fn forked() -> Session {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: 1_000_000 });
@@ -42,7 +42,7 @@ fn with_diagram() -> Session {
 #[test]
 fn a_branch_shows_its_divergence_and_end() {
     let mut session = forked();
-    assert_eq!(session.scene().branch_list, None, "it is closed at first");
+    assert_eq!(session.scene().branch_list, None, "the list starts closed");
     session.update(Action::TogglePanel(TimePanel::Branches));
     let list = branches(&mut session);
     let [branch] = &*list.others else {
@@ -97,7 +97,7 @@ fn a_branch_looks_the_same_as_its_link() {
         for _ in 0..2 {
             session.update(Action::Select(Selection::Event(event)));
             let shown = session.scene();
-            let (mut other, _) = Session::with_code(&session.code()).expect("it is a code");
+            let (mut other, _) = Session::with_code(&session.code()).expect("a valid code");
             other.update(Action::Select(Selection::Event(event)));
             let truth = other.scene();
             assert_eq!(shown.messages, truth.messages);
@@ -144,12 +144,12 @@ fn a_comparison_shows_the_differences() {
     session.update(Action::TogglePanel(TimePanel::Branches));
     session.update(Action::Play);
     session.update(Action::Compare(Some(0)));
-    assert!(!session.is_playing(), "whoever compares looks at one moment");
-    let comparison = branches(&mut session).comparison.clone().expect("it is compared");
+    assert!(!session.is_playing(), "comparing pauses playback");
+    let comparison = branches(&mut session).comparison.clone().expect("a comparison");
     assert_eq!(comparison.at_us, 1_500_000);
     let [one, other] = &comparison.first;
     assert!(one.is_some() && other.is_some());
-    assert!(!comparison.servers.is_empty(), "one of them has a leader less");
+    assert!(!comparison.servers.is_empty(), "the leader crashed in one branch");
     for server in &*comparison.servers {
         let rows_differ = server.rows.iter().any(|(_, [one, other])| one != other);
         assert!(rows_differ || server.log_from.is_some() || !server.keys.is_empty());
@@ -164,8 +164,8 @@ fn a_comparison_shows_the_differences() {
     let before = branches(&mut session)
         .comparison
         .clone()
-        .expect("it goes with the cursor");
-    assert!(before.servers.is_empty(), "before the parting there is one past");
+        .expect("the comparison follows the cursor");
+    assert!(before.servers.is_empty(), "no differences before the fork");
     session.update(Action::Compare(None));
     assert_eq!(branches(&mut session).comparison, None);
 }
@@ -215,7 +215,7 @@ fn a_diagram_of_the_past_shows_what_came_after_too() {
 }
 
 #[test]
-fn zooming_about_a_moment_leaves_it_where_it_is() {
+fn zooming_keeps_the_anchor_in_place() {
     let mut session = with_diagram();
     let share = |diagram: &Diagram, us: u64| (us - diagram.from_us) as f64 / diagram.window_us() as f64;
     let before = diagram(&mut session);
@@ -228,7 +228,7 @@ fn zooming_about_a_moment_leaves_it_where_it_is() {
         let zoomed = diagram(&mut session);
         assert!(!zoomed.follows);
         let moved = share(&zoomed, about_us) - share(&before, about_us);
-        assert!(moved.abs() < 0.01, "it has moved by {moved} of the window");
+        assert!(moved.abs() < 0.01, "the anchor moved by {moved} of the window");
     }
 }
 
@@ -251,7 +251,7 @@ fn the_nearest_arrow_is_hit() {
 }
 
 #[test]
-fn a_message_to_a_server_that_is_down_finds_nobody() {
+fn a_message_to_a_crashed_server_is_undeliverable() {
     let mut session = with_diagram();
     let follower = (1..=5).find(|&server| Some(server) != session.scene().leader).unwrap();
     session.update(Action::Crash { server: follower });
@@ -288,7 +288,7 @@ fn the_arrow_keys_walk_through_all_events_of_the_diagram_and_back() {
     session.update(Action::Select(Selection::Event(first)));
     session.update(Action::SelectNextEvent { forward: true });
     let Selection::Event(second) = session.scene().selection else {
-        panic!("an event is selected")
+        panic!("expected an event")
     };
     assert!(second > first);
     session.update(Action::SelectNextEvent { forward: false });
@@ -297,7 +297,7 @@ fn the_arrow_keys_walk_through_all_events_of_the_diagram_and_back() {
     assert_eq!(
         session.scene().selection,
         Selection::Event(first),
-        "there is none before"
+        "there is no earlier event"
     );
 }
 
@@ -331,12 +331,12 @@ fn a_long_history_is_drawn_as_fast_as_a_short_one() {
     let scene = session.scene();
     for lane in &*scene.lanes {
         assert!(lane.stretches.len() <= 601, "{}", lane.stretches.len());
-        let last = lane.stretches.last().expect("it has a past");
+        let last = lane.stretches.last().expect("the lane is not empty");
         let server = &scene.servers[lane.server as usize - 1];
         assert_eq!(
             (last.role, last.term),
             (server.role, server.term),
-            "the present is shown as it is"
+            "the lane ends in the server's current role and term"
         );
         let marks = scene.marks.iter().filter(|mark| mark.server == lane.server);
         assert!(marks.count() <= 1_000);
@@ -393,7 +393,7 @@ fn diagram_follows_the_cursor_between_updates() {
         // Every panel update is slow on this machine.
         session.tick(if picture % 8 == 0 { 90_000 } else { 17_000 });
         let scene = session.scene_while_playing();
-        let diagram = scene.diagram.as_ref().expect("it is open");
+        let diagram = scene.diagram.as_ref().expect("the diagram is open");
         out_of_sight += u32::from(session.now_us() > diagram.to_us);
     }
     // For no longer than a tenth of a second at a time.

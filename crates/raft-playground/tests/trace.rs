@@ -22,16 +22,16 @@ fn open(text: &str) -> Result<Viewer, String> {
     opening.finish().map_err(|why| why.text(Lang::En))
 }
 
-fn written(scenario: &str) -> String {
-    let play = included::named(scenario).expect("it is included").scenario().play();
+fn trace_of(scenario: &str) -> String {
+    let play = included::named(scenario).expect("a known name").scenario().play();
     let mut text = String::new();
     play.recording.write_trace(play.end, |_, lines| text += lines);
     text
 }
 
-fn about(scene: &Scene) -> &OpenTrace {
+fn trace_view(scene: &Scene) -> &OpenTrace {
     let trace = scene.trace.as_ref().expect("a trace is shown");
-    trace.open().expect("it is known")
+    trace.open().expect("the trace is open")
 }
 
 fn names(scene: &Scene) -> Vec<String> {
@@ -39,10 +39,10 @@ fn names(scene: &Scene) -> Vec<String> {
 }
 
 #[test]
-fn the_first_broken_guarantee_is_shown_first_with_what_led_to_it() {
-    let mut viewer = open(&written("persist-vote")).expect("a trace");
+fn a_trace_opens_at_its_first_violation_with_the_causes() {
+    let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
     let scene = viewer.scene();
-    let broken = &about(&scene).broken[0];
+    let broken = &trace_view(&scene).broken[0];
     assert_eq!(broken.headline.text(Lang::En), "S3 voted twice in term 1");
     let steps: Vec<String> = broken.steps.iter().map(|step| step.what.text(Lang::En)).collect();
     let expected = [
@@ -55,7 +55,7 @@ fn the_first_broken_guarantee_is_shown_first_with_what_led_to_it() {
     // The list of guarantees has the same order. Election Safety was broken later.
     assert_eq!(scene.properties[0].name, broken.name);
     assert!(scene.properties[1].violation.is_some());
-    assert!(!broken.is_consequence && about(&scene).broken[1].is_consequence);
+    assert!(!broken.is_consequence && trace_view(&scene).broken[1].is_consequence);
     // The viewer is paused right after the last step.
     assert_eq!(viewer.time_us()[0], broken.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
@@ -103,8 +103,8 @@ fn servers_have_their_own_names_and_come_and_go() {
 }
 
 #[test]
-fn a_trace_is_looked_at_and_not_changed() {
-    let mut viewer = open(&written("persist-vote")).expect("a trace");
+fn a_trace_is_read_only() {
+    let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
     let before = viewer.scene();
     for action in [
         Action::WriteNext,
@@ -119,7 +119,7 @@ fn a_trace_is_looked_at_and_not_changed() {
 }
 
 #[test]
-fn it_plays_at_a_speed_that_fits_its_length() {
+fn playback_speed_adapts_to_the_trace_length() {
     let line = |at: u64, role| format!("{{\"t\":{at},\"server\":\"a\",\"term\":1,\"role\":\"{role}\"}}\n");
     for seconds in [4, 4 * 3_600] {
         let text = [
@@ -148,7 +148,7 @@ fn it_plays_at_a_speed_that_fits_its_length() {
 
 #[test]
 fn a_step_is_one_event() {
-    let mut viewer = open(&written("persist-vote")).expect("a trace");
+    let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
     viewer.update(Action::SeekTo { us: 0 });
     let first = viewer.scene();
     viewer.update(Action::StepForward);
@@ -165,17 +165,17 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
     let text = format!("{{\"run\":\"one\"}}\n{good}\nsome output\n{{\"run\":\"two\"}}\n{good}\n{bad}\n");
     let mut viewer = open(&text).expect("a trace");
     let scene = viewer.scene();
-    let runs: Vec<(String, bool)> = about(&scene)
+    let runs: Vec<(String, bool)> = trace_view(&scene)
         .runs
         .iter()
         .map(|(name, is)| (name.text(Lang::En), *is))
         .collect();
     assert_eq!(runs, [("one".to_owned(), false), ("two".to_owned(), true)]);
-    assert_eq!((about(&scene).run, scene.servers.len()), (1, 2));
-    let not_read = about(&scene).skipped[0].text(Lang::En);
+    assert_eq!((trace_view(&scene).run, scene.servers.len()), (1, 2));
+    let not_read = trace_view(&scene).skipped[0].text(Lang::En);
     assert_eq!(not_read, "Not JSON: line 3");
     viewer.update(Action::OpenRun(0));
-    assert_eq!((about(&viewer.scene()).run, viewer.scene().servers.len()), (0, 1));
+    assert_eq!((trace_view(&viewer.scene()).run, viewer.scene().servers.len()), (0, 1));
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn a_correct_trace_begins_where_something_happens() {
         (3_000_000, Role::Candidate)
     );
     assert!(
-        about(&scene).doubts[0]
+        trace_view(&scene).doubts[0]
             .text(Lang::En)
             .starts_with("Cannot tell whether line 4")
     );

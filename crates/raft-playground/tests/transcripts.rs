@@ -1,4 +1,4 @@
-//! The transcripts of the core describe each decision as the page does. `UPDATE_GOLDENFILES=1` rewrites them.
+//! The core's transcripts describe each decision as the page does. `UPDATE_GOLDENFILES=1` rewrites them.
 
 use std::fs;
 

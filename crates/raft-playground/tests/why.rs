@@ -21,13 +21,13 @@ fn text(text: &Text) -> String {
 }
 
 /// An event and then its causes, in English.
-fn told(why: &EventDetails) -> Vec<String> {
+fn cause_chain(why: &EventDetails) -> Vec<String> {
     let causes = why.causes.iter().map(|line| line.what.text(Lang::En));
     std::iter::once(text(&why.what)).chain(causes).collect()
 }
 
 /// A session with a leader, one second in.
-fn led(seed: u64) -> Session {
+fn with_leader(seed: u64) -> Session {
     let mut session = Session::new(seed);
     session.update(Action::SeekTo { us: SECOND_US });
     assert!(
@@ -75,18 +75,18 @@ fn steps_down(session: &mut Session, server: NodeId) -> u64 {
             return event.id.0;
         }
     }
-    panic!("S{} hears of no higher term", server.0);
+    panic!("S{} never sees a higher term", server.0);
 }
 
 #[test]
-fn nobody_has_written_anything() {
-    let details = write_of(&mut led(7));
+fn write_details_are_empty_before_the_first_write() {
+    let details = write_of(&mut with_leader(7));
     assert_eq!((details.request, details.outcome), (None, WriteOutcome::NothingWritten));
 }
 
 #[test]
-fn an_entry_leads_to_the_write_that_it_is() {
-    let mut session = led(7);
+fn an_entry_links_to_its_write() {
+    let mut session = with_leader(7);
     session.update(Action::WriteNext);
     session.update(Action::SeekTo { us: 2 * SECOND_US });
     session.update(Action::WriteNext);
@@ -102,17 +102,17 @@ fn an_entry_leads_to_the_write_that_it_is() {
     for index in [2, 3] {
         session.update(Action::Select(entry(index)));
         let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-            panic!("entry {index} is there");
+            panic!("expected the details of entry {index}");
         };
         let (client, serial) = details.write.unwrap();
         session.update(Action::Select(Selection::Write { client, serial }));
         let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-            panic!("a write is selected");
+            panic!("expected write details");
         };
         assert_eq!(write.request, Some((details.label, client)));
         followed.push((write.stages.len(), write.outcome));
     }
-    // The leader's no-op is nobody's write.
+    // The leader's no-op does not belong to a write.
     session.update(Action::Select(entry(1)));
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Entry(details)) if details.write.is_none()));
     assert_eq!(followed, [(8, WriteOutcome::Safe); 2]);
@@ -120,14 +120,14 @@ fn an_entry_leads_to_the_write_that_it_is() {
     session.update(Action::SeekTo { us: SECOND_US / 2 });
     session.update(Action::Select(Selection::Write { client: 1, serial: 2 }));
     let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-        panic!("a write is selected");
+        panic!("expected write details");
     };
     assert_eq!((write.request, write.outcome), (None, WriteOutcome::NotRecorded));
 }
 
 #[test]
-fn a_write_goes_through_all_stages_in_their_order() {
-    let mut session = led(7);
+fn a_write_goes_through_its_stages_in_order() {
+    let mut session = with_leader(7);
     session.update(Action::WriteAndFollow);
     let mut seen = Vec::new();
     let mut limit = Limit::default();
@@ -135,7 +135,7 @@ fn a_write_goes_through_all_stages_in_their_order() {
         limit.count();
         let now_us = session.now_us();
         session.update(Action::NextStage);
-        assert!(session.now_us() > now_us, "it goes on");
+        assert!(session.now_us() > now_us, "time advances");
         seen.push(stages_done(&write_of(&mut session)));
     }
     assert!(
@@ -151,7 +151,7 @@ fn a_write_goes_through_all_stages_in_their_order() {
 
 #[test]
 fn a_write_reports_waiting_and_pauses_at_a_retry() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     for _ in 0..2 {
@@ -173,8 +173,8 @@ fn a_write_reports_waiting_and_pauses_at_a_retry() {
         assert!(session.now_us() < 5 * SECOND_US, "{details:?}");
     };
     assert_eq!(asked, write::tries(2));
-    // What everybody has told of has come to its end, but for who is down.
-    let mut session = led(7);
+    // The write completes on every server except the crashed one.
+    let mut session = with_leader(7);
     let leader = session.scene().leader.unwrap();
     let server = leader % 5 + 1;
     session.update(Action::Crash { server });
@@ -221,7 +221,7 @@ fn a_write_to_a_new_leader_completes() {
 
 #[test]
 fn an_overwrite_is_not_counted_and_cites_the_heal() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     session.update(Action::NextStage);
@@ -241,7 +241,7 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
 
     session.update(Action::Do(Command::HealAll));
     let down = steps_down(&mut session, NodeId(leader));
-    let lines = told(&event_of(&mut session, down));
+    let lines = cause_chain(&event_of(&mut session, down));
     assert!(
         lines.contains(&"All links were healed · by hand".to_owned()),
         "{lines:?}"
@@ -372,7 +372,7 @@ fn a_retry_explains_the_timeout() {
         ),
     ];
     for (way, (before, after, later, told_of)) in ways.into_iter().enumerate() {
-        let mut session = led(7);
+        let mut session = with_leader(7);
         assert_eq!(session.scene().leader, Some(2));
         before(&mut session);
         session.update(Action::Do(Command::put(ClientId(1), "x", "1").to(NodeId(2))));
@@ -391,9 +391,9 @@ fn a_retry_explains_the_timeout() {
             if let Some(event) = session.timeline().events().iter().find(is_it) {
                 break event.id.0;
             }
-            assert!(session.now_us() < 5 * SECOND_US, "way {way}: it asks again");
+            assert!(session.now_us() < 5 * SECOND_US, "way {way}: no retry");
         };
-        let lines = told(&event_of(&mut session, again));
+        let lines = cause_chain(&event_of(&mut session, again));
         let by_hand = lines.iter().filter(|line| line.ends_with("by hand"));
         let asked = "Client 1 asked S2 to write x=1 · by hand";
         let others: Vec<&str> = by_hand.map(String::as_str).filter(|line| *line != asked).collect();
@@ -405,13 +405,13 @@ fn a_retry_explains_the_timeout() {
         session.update(Action::SeekTo {
             us: session.now_us() + 50_000,
         });
-        assert_eq!(told(&event_of(&mut session, again)), lines, "way {way}");
+        assert_eq!(cause_chain(&event_of(&mut session, again)), lines, "way {way}");
     }
 }
 
 #[test]
 fn a_lost_answer_explains_the_timeout() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     session.update(Action::Do(Command::put(ClientId(1), "x", "1").to(NodeId(2))));
     let mut limit = Limit::default();
     let answer = loop {
@@ -427,7 +427,7 @@ fn a_lost_answer_explains_the_timeout() {
     session.update(Action::SeekTo { us: 2 * SECOND_US });
     let is_it = |event: &&Event| matches!(event.kind, EventKind::ClientTimedOut { .. });
     let again = session.timeline().events().iter().find(is_it).unwrap().id.0;
-    let lines = told(&event_of(&mut session, again));
+    let lines = cause_chain(&event_of(&mut session, again));
     assert_eq!(
         lines[1..],
         [
@@ -440,7 +440,7 @@ fn a_lost_answer_explains_the_timeout() {
 #[test]
 fn only_a_recent_delay_explains_the_timeout() {
     for is_first in [true, false] {
-        let mut session = led(7);
+        let mut session = with_leader(7);
         let put = Command::put(ClientId(1), "x", "1").to(NodeId(2));
         session.update(Action::Do(put.clone()));
         let question = |session: &Session| {
@@ -458,7 +458,7 @@ fn only_a_recent_delay_explains_the_timeout() {
         }
         let is_it = |event: &&Event| matches!(event.kind, EventKind::ClientTimedOut { .. });
         let again = session.timeline().events().iter().find(is_it).unwrap().id.0;
-        let lines = told(&event_of(&mut session, again));
+        let lines = cause_chain(&event_of(&mut session, again));
         let is_told = lines.iter().any(|line| line.contains("delayed by 600 ms"));
         assert_eq!(is_told, is_first, "{lines:?}");
         assert!(!lines.iter().any(|line| line.contains("150 ms")), "{lines:?}");
@@ -467,7 +467,7 @@ fn only_a_recent_delay_explains_the_timeout() {
 
 #[test]
 fn adopting_a_term_or_leader_is_explained() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let decisions = |reason: fn(&Reason) -> bool, session: &Session| -> Vec<Event> {
         let events = session.timeline().events().iter();
         let is_it = |event: &&Event| matches!(&event.kind, EventKind::Because(it) if reason(it));
@@ -511,9 +511,9 @@ fn violation_causes_include_the_disabled_rule() {
             if let Some(broken) = scene.properties.iter().find_map(|it| it.violation.as_ref()) {
                 break broken.event;
             }
-            assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: it breaks");
+            assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: no violation");
         };
-        let lines = told(&event_of(&mut session, broken));
+        let lines = cause_chain(&event_of(&mut session, broken));
         let [majority, _] = rule_texts(Rule::Majority);
         let of_rules: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
         // A rule that was only off for a while counts too: its effects may matter now.
@@ -523,7 +523,7 @@ fn violation_causes_include_the_disabled_rule() {
             text(&events::by_hand(story::rule_off(majority.clone()))),
             "seed {seed}: {lines:?}"
         );
-        // And no commit is said to have had a majority that it had not.
+        // No commit claims a majority that it did not have.
         let story = session.scene().story.clone();
         let whys = story.iter().filter_map(|line| Some(line.why.as_ref()?.text(Lang::En)));
         for why in whys.filter(|why| why.contains(" is stored on ") && !why.contains("no majority")) {
@@ -550,7 +550,7 @@ fn causes_name_a_workload_clients_first_request() {
         .find(|line| line.what.text(Lang::En).contains(" applied "));
     let applied = applied.unwrap().event;
     let why = event_of(&mut session, applied);
-    let lines = told(&why);
+    let lines = cause_chain(&why);
     let first = lines.last().unwrap();
     assert!(
         first.starts_with("Client ") && first.contains(" to write "),
@@ -560,7 +560,7 @@ fn causes_name_a_workload_clients_first_request() {
 
 #[test]
 fn write_stages_handle_restarts_and_one_server() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     let mut limit = Limit::default();
@@ -568,7 +568,7 @@ fn write_stages_handle_restarts_and_one_server() {
         limit.count();
         session.update(Action::NextStage);
     }
-    // It applies everything again.
+    // A restarted server applies every entry again.
     let server = leader % 5 + 1;
     session.update(Action::Crash { server });
     session.update(Action::Restart { server });
@@ -610,7 +610,7 @@ fn write_stages_handle_restarts_and_one_server() {
 }
 
 #[test]
-fn the_write_that_is_followed_stays_the_same_beside_busy_clients() {
+fn the_followed_write_does_not_change_under_a_workload() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 100 });
     session.update(Action::SeekTo { us: SECOND_US });
@@ -631,11 +631,11 @@ fn the_write_that_is_followed_stays_the_same_beside_busy_clients() {
     assert_ne!(followed(&mut session), first);
 }
 
-/// The lecture's stories of a leader that crashes, told by how many stages were done.
+/// The lecture's leader-crash cases, by how many stages were complete at the crash.
 #[test]
 fn write_outcomes_after_a_leader_crash() {
     let fates = |stages: usize| {
-        let mut session = led(7);
+        let mut session = with_leader(7);
         let leader = session.scene().leader.unwrap();
         session.update(Action::WriteNext);
         let mut limit = Limit::default();
@@ -650,23 +650,23 @@ fn write_outcomes_after_a_leader_crash() {
         });
         (now, write_of(&mut session))
     };
-    // Before the request arrives: the client asks another server, in the end the next leader.
+    // Before the request arrives: the client retries on other servers until it reaches the next leader.
     let (now, later) = fates(1);
     assert_eq!(now.outcome, WriteOutcome::NotAppended);
     assert_eq!(later.outcome, WriteOutcome::Safe);
     assert!(later.stages[0].notes[1].is_like(&write::tries(2)), "{later:?}");
-    // After the leader has it, and nobody else: its disk may have it, or nobody.
+    // Only the leader has the entry, which may or may not have reached its disk.
     let (now, later) = fates(3);
     assert!(
         matches!(now.outcome, WriteOutcome::Gone | WriteOutcome::Uncommitted(1)),
         "{now:?}"
     );
-    assert_eq!(later.outcome, WriteOutcome::Safe, "it asked again");
-    // After some of the followers have it.
+    assert_eq!(later.outcome, WriteOutcome::Safe, "the client retried");
+    // Some of the followers have the entry.
     let (now, later) = fates(4);
     assert!(matches!(now.outcome, WriteOutcome::Uncommitted(1..)), "{now:?}");
     assert_eq!(later.outcome, WriteOutcome::Safe);
-    // Once a majority has it, it is safe, whether or not the client knows.
+    // Once a majority has the entry, the write is safe, whether or not the client knows.
     let (now, later) = fates(6);
     assert!(
         matches!(now.outcome, WriteOutcome::SafeUnanswered | WriteOutcome::Safe),
@@ -677,7 +677,7 @@ fn write_outcomes_after_a_leader_crash() {
 
 #[test]
 fn acknowledgement_causes_skip_heartbeats() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     session.update(Action::SeekTo { us: 3 * SECOND_US });
     session.update(Action::TogglePanel(TimePanel::Diagram));
     let scene = session.scene();
@@ -689,7 +689,7 @@ fn acknowledgement_causes_skip_heartbeats() {
         .expect("a confirmation that has arrived");
     let (follower, leader) = (arrow.from, arrow.to);
 
-    let left = told(&event_of(&mut session, arrow.event));
+    let left = cause_chain(&event_of(&mut session, arrow.event));
     assert_eq!(left[0], format!("S{follower} acknowledges S{leader}"));
     assert_eq!(left[1], format!("The heartbeat timer of S{leader} ran out"));
     assert_eq!(left[2], format!("S{leader} is the leader of term 1"));
@@ -699,12 +699,12 @@ fn acknowledgement_causes_skip_heartbeats() {
     assert!(left.contains(&durable), "{left:?}");
     assert!(left.len() < 10, "{left:?}");
 
-    let arrived = told(&event_of(&mut session, arrow.ended_by.expect("its arrival")));
+    let arrived = cause_chain(&event_of(&mut session, arrow.ended_by.expect("its arrival")));
     assert_eq!(arrived[0], format!("S{follower} acknowledges S{leader} · arrived"));
     assert_eq!(arrived[1], format!("S{leader} sends S{follower} a heartbeat · arrived"));
     assert_eq!(arrived[2..], left[1..]);
 
-    // However long it leads, and whatever the story remembers of that.
+    // The causes stay the same however long the leader's term lasts, and however much of the story is dropped.
     for minute in 1..=3 {
         session.update(Action::SeekTo {
             us: minute * 60 * SECOND_US,
@@ -716,7 +716,7 @@ fn acknowledgement_causes_skip_heartbeats() {
         .as_ref()
         .and_then(|diagram| diagram.arrows.last().cloned());
     let why = event_of(&mut session, arrow.expect("a message").event);
-    let much = told(&why);
+    let much = cause_chain(&why);
     assert!(much.contains(&left[2]), "{much:?}");
     assert_eq!(why.root, RootCause::Outside, "{much:?}");
 }
@@ -726,7 +726,7 @@ fn election_causes_end_at_the_users_crash() {
     // Also while the leader's last message is still in flight.
     let ways = ["crashed", "was paused"].map(|happened| (0..10).map(move |step| (happened, step)));
     for (happened, step) in ways.into_iter().flatten() {
-        let mut session = led(7);
+        let mut session = with_leader(7);
         let leader = session.scene().leader.expect("a leader");
         for _ in 0..step {
             session.update(Action::StepForward);
@@ -744,7 +744,7 @@ fn election_causes_end_at_the_users_crash() {
         let elected = *session.timeline().milestones().iter().rev().find(is_elected).unwrap();
         let next = elected.server.unwrap().0;
         assert_ne!(next, leader);
-        let lines = told(&event_of(&mut session, elected.event.0));
+        let lines = cause_chain(&event_of(&mut session, elected.event.0));
         let gone = lines
             .iter()
             .position(|line| *line == format!("S{leader} {happened} · by hand"));
@@ -759,7 +759,7 @@ fn election_causes_end_at_the_users_crash() {
 
 #[test]
 fn crash_causes_include_the_disk_fault() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let leader = session.scene().leader.unwrap();
     let server = NodeId(leader % 5 + 1);
     session.update(Action::Do(Command::FailWrite { server }));
@@ -771,14 +771,14 @@ fn crash_causes_include_the_disk_fault() {
         .iter()
         .find(|event| matches!(event.kind, EventKind::Crashed { .. }));
     let crashed = crashed.expect("the server stops").id.0;
-    let causes = told(&event_of(&mut session, crashed));
+    let causes = cause_chain(&event_of(&mut session, crashed));
     let fault = format!("S{server} has a disk whose next write will fail · by hand");
     assert!(causes.contains(&fault), "{causes:?}");
 }
 
 #[test]
 fn election_causes_include_a_clock_jump() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let server = NodeId(session.scene().leader.unwrap());
     let by_us = -SECOND_US.cast_signed();
     session.update(Action::Do(Command::SetClock { server, by_us }));
@@ -786,7 +786,7 @@ fn election_causes_include_a_clock_jump() {
     let is_elected = |it: &&Milestone| matches!(it.kind, MilestoneKind::Elected(_));
     let elected = *session.timeline().milestones().iter().rev().find(is_elected).unwrap();
     assert_ne!(elected.server, Some(server));
-    let causes = told(&event_of(&mut session, elected.event.0));
+    let causes = cause_chain(&event_of(&mut session, elected.event.0));
     let set_back = format!("S{server} had its clock set back by 1000 ms · by hand");
     assert!(causes.contains(&set_back), "{causes:?}");
 }
@@ -795,7 +795,7 @@ fn election_causes_include_a_clock_jump() {
 fn commit_causes_skip_an_overtaking_heartbeat() {
     // At any moment between two heartbeats.
     for (seed, wait_us) in (1..8).flat_map(|seed| (0..50_000).step_by(2_000).map(move |wait_us| (seed, wait_us))) {
-        let mut session = led(seed);
+        let mut session = with_leader(seed);
         session.update(Action::SeekTo {
             us: SECOND_US + wait_us,
         });
@@ -805,14 +805,14 @@ fn commit_causes_skip_an_overtaking_heartbeat() {
         let about_it = story.iter().filter(|line| line.at_us > SECOND_US);
         for line in about_it.filter(|line| text(&line.what).contains("x=1")) {
             let why = event_of(&mut session, line.event);
-            assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", told(&why));
+            assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", cause_chain(&why));
         }
     }
 }
 
 #[test]
 fn election_causes_skip_writes() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     let server = session.scene().leader.expect("a leader");
     session.update(Action::WriteNext);
     session.update(Action::SeekTo {
@@ -831,7 +831,7 @@ fn election_causes_skip_writes() {
         .event
         .0;
     let why = event_of(&mut session, elected);
-    let lines = told(&why);
+    let lines = cause_chain(&why);
     assert!(
         lines.contains(&format!("S{server} is the leader of term 1")),
         "{lines:?}"
@@ -867,7 +867,7 @@ fn election_causes_name_what_silenced_the_leader() {
         (of_another, false),
     ];
     for (way, (deeds, is_why)) in ways.into_iter().enumerate() {
-        let mut session = led(7);
+        let mut session = with_leader(7);
         let leader = session.scene().leader.expect("a leader");
         let next = NodeId(leader % 5 + 1);
         for command in deeds(NodeId(leader), next, NodeId(next.0 % 5 + 1)) {
@@ -888,7 +888,7 @@ fn election_causes_name_what_silenced_the_leader() {
             if let Some(event) = stood.next() {
                 break event.id.0;
             }
-            assert!(session.now_us() < 3 * SECOND_US, "way {way}: it stands");
+            assert!(session.now_us() < 3 * SECOND_US, "way {way}: no candidacy");
         };
         let why = event_of(&mut session, stood);
         let silenced = why.causes.iter().any(|line| match &line.what {
@@ -898,7 +898,7 @@ fn election_causes_name_what_silenced_the_leader() {
             }
             _ => false,
         });
-        assert_eq!(silenced, is_why, "way {way}: {:?}", told(&why));
+        assert_eq!(silenced, is_why, "way {way}: {:?}", cause_chain(&why));
     }
 }
 
@@ -910,7 +910,7 @@ fn lossy_for_all() -> Command {
     }
 }
 
-/// From here on nothing gets from one server to another.
+/// From here on, every message on this link is lost.
 fn lossy(from: NodeId, to: NodeId) -> Command {
     let on = Links::One { from, to };
     Command::SetLoss { on, ppm: 1_000_000 }
@@ -937,7 +937,7 @@ fn causes_include_earlier_decisions() {
                     by: VoteDenial::AlreadyVoted { for_ },
                     ..
                 }) => {
-                    let lines = told(&event_of(&mut session, event.id.0));
+                    let lines = cause_chain(&event_of(&mut session, event.id.0));
                     let itself = format!("S{server} became a candidate in term ");
                     let other = format!("S{server} voted for S{} in term ", for_.0);
                     let own = if for_.0 == server { itself } else { other };
@@ -968,14 +968,14 @@ fn causes_include_earlier_decisions() {
 fn step_down_causes_name_the_candidate() {
     let mut seen = 0;
     for seed in 0..20 {
-        let mut session = led(seed);
+        let mut session = with_leader(seed);
         let leader = session.scene().leader.expect("a leader");
-        // What it hears from the others in the end are their answers.
+        // The leader eventually learns of the new term from the other followers' replies.
         let (from, to) = (NodeId(leader), NodeId(leader % 5 + 1));
         session.update(Action::Do(Command::Cut { from, to }));
         session.update(Action::Do(Command::Cut { from: to, to: from }));
         let down = steps_down(&mut session, from);
-        let lines = told(&event_of(&mut session, down));
+        let lines = cause_chain(&event_of(&mut session, down));
         // No other server campaigns meanwhile, so its last candidacy began the term.
         let began = format!("S{} became a candidate in term ", to.0);
         let stood = lines.iter().find(|line| line.contains("became a candidate"));
@@ -986,14 +986,14 @@ fn step_down_causes_name_the_candidate() {
         let cut = format!("S{leader} cannot reach S{} any more · by hand", to.0);
         seen += u64::from(lines.contains(&cut));
     }
-    assert!(seen > 0, "an answer tells of the term");
+    assert!(seen > 0, "no reply carried the new term");
 }
 
 #[test]
 fn term_causes_skip_an_unheard_candidate() {
     let mut seen = 0;
     for seed in 0..10 {
-        let mut session = led(seed);
+        let mut session = with_leader(seed);
         let leader = session.scene().leader.expect("a leader");
         let (alone, next) = (leader % 5 + 1, NodeId((leader + 1) % 5 + 1));
         session.update(Action::Isolate { server: alone });
@@ -1005,7 +1005,7 @@ fn term_causes_skip_an_unheard_candidate() {
         session.update(Action::Do(Command::Cut { from, to }));
         session.update(Action::Do(Command::Cut { from: to, to: from }));
         let down = steps_down(&mut session, from);
-        let lines = told(&event_of(&mut session, down));
+        let lines = cause_chain(&event_of(&mut session, down));
         let stood = |server: u64| format!("S{server} became a candidate in term ");
         let has = |start: &str| lines.iter().any(|line| line.starts_with(start));
         assert!(has(&stood(next.0)) && !has(&stood(alone)), "seed {seed}: {lines:?}");
@@ -1018,7 +1018,7 @@ fn term_causes_skip_an_unheard_candidate() {
 fn term_causes_name_the_candidate_that_was_heard() {
     let mut seen = 0;
     for seed in 0..40 {
-        let mut session = led(seed);
+        let mut session = with_leader(seed);
         let server = session.scene().leader.expect("a leader");
         session.update(Action::Crash { server });
         session.update(Action::SeekTo { us: SECOND_US * 3 / 2 });
@@ -1033,7 +1033,7 @@ fn term_causes_name_the_candidate_that_was_heard() {
                 .filter_map(|it| it.server)
                 .collect();
             if stood.len() > 1 && stood[1..].contains(&from) {
-                let lines = told(&event_of(&mut session, event.id.0));
+                let lines = cause_chain(&event_of(&mut session, event.id.0));
                 let own = text(&story::started_election(from.0, theirs.0));
                 assert!(lines.contains(&own), "seed {seed}: {lines:?}");
                 let other = text(&story::started_election(stood[0].0, theirs.0));
@@ -1056,13 +1056,13 @@ fn causes_reach_beyond_the_story() {
         (EventKind::WriteDurable { .. }, Some(NodeId(server))) if server != leader => Some((event.id.0, server)),
         _ => None,
     });
-    let (event, follower) = durable.expect("a write of a follower");
+    let (event, follower) = durable.expect("a follower's write");
     for minute in 1..=3 {
         session.update(Action::SeekTo {
             us: minute * 60 * SECOND_US,
         });
     }
-    let lines = told(&event_of(&mut session, event));
+    let lines = cause_chain(&event_of(&mut session, event));
     let is_on_disk =
         |line: &str| line.starts_with("Entry ") && line.ends_with(&format!(" is on the disk of S{follower}"));
     assert!(is_on_disk(&lines[0]), "{lines:?}");
@@ -1107,8 +1107,8 @@ fn story_kinds_single_out_the_election() {
 }
 
 #[test]
-fn a_commit_leads_back_to_the_client() {
-    let mut session = led(7);
+fn commit_causes_end_at_the_clients_request() {
+    let mut session = with_leader(7);
     session.update(Action::WriteNext);
     session.update(Action::SeekTo {
         us: session.now_us() + SECOND_US,
@@ -1124,7 +1124,7 @@ fn a_commit_leads_back_to_the_client() {
         why.root == RootCause::ByHand && first.at_us <= details.stages[0].done.unwrap().1,
         "{why:?}"
     );
-    // The cursor goes there, and the answer stays.
+    // Going to a cause moves the cursor and keeps the details open.
     session.update(Action::GoToEvent { event: first.event });
     assert_eq!(session.now_us(), first.at_us);
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(it)) if it.event == committed));
@@ -1134,8 +1134,8 @@ fn a_commit_leads_back_to_the_client() {
 }
 
 #[test]
-fn an_event_that_is_no_line_has_words_too() {
-    let mut session = led(7);
+fn an_event_without_a_story_line_has_a_description() {
+    let mut session = with_leader(7);
     let events = session.timeline().events();
     let mut fired = events.iter().filter(|event| event.kind == EventKind::TimerFired);
     let fired = fired.next().unwrap().id.0;
@@ -1170,7 +1170,7 @@ fn time_stops_where_a_property_is_violated() {
             .iter()
             .find_map(|property| property.violation.as_ref())
             .unwrap();
-        assert_eq!(broken.at_us, session.now_us(), "right there");
+        assert_eq!(broken.at_us, session.now_us(), "paused at the violation");
         assert!(broken.without.contains(&Rule::OneVotePerTerm));
         assert!(
             scene
@@ -1186,13 +1186,12 @@ fn time_stops_where_a_property_is_violated() {
         assert!(terms.iter().any(is_shared), "the ring shows both leaders: {terms:?}");
         return;
     }
-    panic!("no seed of fifty shows two leaders of a term");
+    panic!("none of the fifty seeds elects two leaders in one term");
 }
 
-/// The reason that each message in flight gives for being sent.
 #[test]
-fn every_message_between_servers_knows_why_it_was_sent() {
-    let mut session = led(7);
+fn every_server_message_explains_why_it_was_sent() {
+    let mut session = with_leader(7);
     session.update(Action::SetWritesPerSecond { writes: 50 });
     session.update(Action::Play);
     let mut reasons = std::collections::BTreeSet::new();
@@ -1208,13 +1207,13 @@ fn every_message_between_servers_knows_why_it_was_sent() {
         };
         session.update(Action::Select(Selection::Message(message.id)));
         let Some(Details::Message(details)) = session.scene().details.as_deref().cloned() else {
-            panic!("it is on its way");
+            panic!("expected message details");
         };
         let (why, _) = details.why.unwrap_or_else(|| panic!("{us}: why {message:?}?"));
         let words = why.text(Lang::En);
         reasons.insert(words.replace(|letter: char| letter.is_ascii_digit(), ""));
         let event = event_of(&mut session, details.sent);
-        assert_eq!(event.why, Some(why), "the event says the same");
+        assert_eq!(event.why, Some(why), "the event gives the same reason");
         asked += 1;
     }
     assert!(asked > 300 && reasons.len() >= 6, "{asked}: {reasons:?}");
@@ -1240,7 +1239,7 @@ fn each_vote_can_be_selected() {
             match (mark.state, selection) {
                 (VoteState::Granted, Selection::Event(_)) if mark.from != candidate.id => {
                     let Some(Details::Event(event)) = details.as_deref() else {
-                        panic!("an event is selected");
+                        panic!("expected event details");
                     };
                     let counted = events::counted_vote(candidate.id, mark.from);
                     assert_eq!(event.what, counted);
@@ -1257,8 +1256,8 @@ fn each_vote_can_be_selected() {
 }
 
 #[test]
-fn write_is_found_long_after_it() {
-    let mut session = led(7);
+fn write_details_are_unchanged_minutes_later() {
+    let mut session = with_leader(7);
     session.update(Action::WriteNext);
     session.update(Action::SeekTo {
         us: session.now_us() + SECOND_US,
@@ -1280,7 +1279,7 @@ fn write_is_found_long_after_it() {
 /// The append is no longer recorded, but the commit is a milestone, so the link leads there.
 #[test]
 fn an_old_entry_has_details() {
-    let mut session = led(7);
+    let mut session = with_leader(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::SeekTo { us: 60 * SECOND_US });
     session.update(Action::Select(Selection::Entry {
@@ -1289,21 +1288,21 @@ fn an_old_entry_has_details() {
         term: 1,
     }));
     let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-        panic!("the entry is there");
+        panic!("expected entry details");
     };
     let (client, serial) = details.write.unwrap();
     session.update(Action::Select(Selection::Write { client, serial }));
     let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-        panic!("it can be followed")
+        panic!("expected write details")
     };
     assert_eq!((write.outcome, write.can_progress), (WriteOutcome::Safe, false));
     session.update(Action::Back);
-    let event = details.origin.expect("it is committed").event;
+    let event = details.origin.expect("the entry is committed").event;
     session.update(Action::GoToEvent { event });
     let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-        panic!("it stays selected");
+        panic!("expected the entry to stay selected");
     };
-    assert!(details.write.is_some(), "from there it can");
+    assert!(details.write.is_some(), "the write is available at the commit");
 }
 
 /// Also when stepping from event to event, or following a write.
@@ -1322,7 +1321,7 @@ fn every_way_forward_stops_where_a_property_is_violated() {
             for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
                 session.update(Action::Do(Command::SetRule { rule, on: false }));
             }
-            // A write that asks for a leader until there is one has a next stage.
+            // A write that is still looking for a leader always has a next stage.
             session.update(Action::WriteNext);
             let mut steps = None;
             while !violated(&session) && session.now_us() < 2 * SECOND_US && steps != Some(session.world().steps()) {
@@ -1333,7 +1332,7 @@ fn every_way_forward_stops_where_a_property_is_violated() {
                 let scene = session.scene();
                 assert_eq!(scene.selection, Selection::Guarantees, "seed {seed}");
                 let violation = scene.properties.iter().find_map(|property| property.violation.as_ref());
-                assert_eq!(violation.unwrap().at_us, session.now_us(), "right there");
+                assert_eq!(violation.unwrap().at_us, session.now_us(), "at the violation");
                 stopped[way] += 1;
             }
         }
@@ -1396,7 +1395,7 @@ fn violation_answers_survive_redraws() {
 }
 
 #[test]
-fn the_stages_of_a_write_claim_no_majority_that_it_lacks() {
+fn the_commit_stage_names_the_disabled_majority_rule() {
     let mut session = Session::new(7);
     session.update(Action::SeekTo { us: SECOND_US });
     let rule = Rule::Majority;

@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn keywords_are_the_same_for_one_and_for_several() {
+    fn keywords_match_in_singular_and_plural() {
         for (token, keyword) in [
             ("Server", "servers"),
             ("lead", "leads"),
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_that_trade_places_are_one_mistake() {
+    fn a_transposition_counts_as_one_edit() {
         for (one, other, expected) in [("abc", "acb", 1), ("abc", "abc", 0), ("", "abc", 3), ("abcd", "xbc", 2)] {
             assert_eq!(distance(one, other), expected, "{one} and {other}");
         }

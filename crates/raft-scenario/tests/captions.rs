@@ -1,4 +1,4 @@
-//! A caption is true at the moment at which time stops for it: its phrases become expectations of the script.
+//! Each caption is true when playback pauses for it: its phrases are turned into script expectations.
 
 use raft_scenario::Scenario;
 use raft_scenario::included::all;
@@ -124,7 +124,7 @@ fn each_caption_is_true_at_its_moment() {
 }
 
 #[test]
-fn a_caption_ahead_of_its_picture_is_found() {
+fn a_premature_caption_is_detected() {
     let early = "title: t\nat 50 ms:\n    time out S1\n    time out S2\n    say: S1 and S2 both ask S3 for its vote.";
     assert_eq!(check(early).1.len(), 2);
 }

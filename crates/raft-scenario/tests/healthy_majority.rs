@@ -1,15 +1,15 @@
-//! A majority that works makes progress, whatever the other servers do. Each script is played with many seeds.
+//! A healthy majority makes progress, whatever the other servers do. Each script is played with many seeds.
 
 use raft_scenario::Scenario;
 
 const SEEDS: u64 = 20;
 
-/// Plays a script, which begins with settings, with one seed after the other.
+/// Plays a script, which begins with its settings, once for each seed.
 #[track_caller]
 pub(crate) fn holds(script: &str) {
     for seed in 1..=SEEDS {
         let scenario = format!("title: A healthy majority\nseed: {seed}\n{script}");
-        let play = Scenario::parse(&scenario).expect("the script can be read").play();
+        let play = Scenario::parse(&scenario).expect("the script parses").play();
         let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
         assert!(failures.is_empty(), "with seed {seed}:\n{}", failures.join("\n"));
     }

@@ -1,4 +1,4 @@
-//! A script takes time in proportion to what happens, and ends in any case. Work is counted, not timed.
+//! A script's cost is proportional to what happens in it, and every script ends. Work is counted, not timed.
 
 use std::fmt::Write as _;
 
@@ -33,7 +33,7 @@ type ScriptOf = fn(u64) -> String;
 
 /// Each script is twice as long as another one, in its text or in what happens.
 #[test]
-fn twice_as_much_is_twice_the_work() {
+fn work_grows_linearly_with_script_size() {
     let scripts: &[(&str, ScriptOf)] = &[
         ("a value that never comes", |size| {
             format!(
@@ -91,7 +91,7 @@ fn endless_script_stops_with_a_reason() {
     let flood = "servers: 9\nlatency: 3600 s\nelection timeout: 2 to 4 ms\nheartbeat: 1 ms\nat 10 s: crash S1\nat 11 s: crash S2";
     let play = stopped(flood);
     let [failure] = &play.failures[..] else {
-        panic!("what follows is not played: {:?}", play.failures);
+        panic!("expected exactly one failure: {:?}", play.failures);
     };
     assert_eq!((failure.line, &*failure.text), (6, "at 10 s: crash S1"));
     let why = &failure.situation;
@@ -110,8 +110,8 @@ fn multiplying_messages_hit_the_limit() {
 }
 
 #[test]
-fn waits_in_vain_count_even_if_they_are_undone() {
-    // What the last step of each group waits for has happened just before, and does not happen again.
+fn timed_out_waits_count_towards_the_limit_even_if_undone() {
+    // The last step of each group waits for an event that has just happened and does not happen again.
     let again = |nth| {
         format!(
             "+1 ms: write x={nth} by c1\nwhen c1 was told x={nth}\nwhen S1 applied {}",

@@ -1,4 +1,4 @@
-//! Puzzles and predictions: what counts as solved, what does not, and whether the included ones are as they say.
+//! Puzzles and predictions: what counts as solved, and whether the included puzzles work as described.
 
 use raft_scenario::included::{all, named};
 use raft_scenario::{FailureKind, Judge, Limit, Scenario, Tool, Verdict};
@@ -59,7 +59,7 @@ fn search_finds_no_shortcut() {
         let findings = scenario
             .search(attempts)
             .unwrap_or_else(|| panic!("{name} has failures"));
-        assert!(findings.solutions > 0, "{name}: the search is blind");
+        assert!(findings.solutions > 0, "{name}: no solution found");
         let found = [("shorter", findings.shorter), ("around the idea", findings.around)];
         wrong.extend(found.into_iter().filter_map(|(what, found)| {
             let found = found?;
@@ -92,7 +92,7 @@ fn the_search_finds_the_flaws_of_a_careless_puzzle() {
 }
 
 #[test]
-fn unusual_right_ways_count() {
+fn unusual_solutions_are_accepted() {
     for (name, steps, expected) in [
         (
             "next-in-line",
@@ -139,7 +139,7 @@ fn unusual_right_ways_count() {
 }
 
 #[test]
-fn wrong_ways_do_not_count() {
+fn near_misses_are_not_solutions() {
     for (name, steps) in [
         // Nobody leads for a while, but the votes are not split.
         (

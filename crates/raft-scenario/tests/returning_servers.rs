@@ -5,12 +5,12 @@ use raft_scenario::Scenario;
 
 const SEEDS: u64 = 20;
 
-/// Plays a script, with these settings, with one seed after the other.
+/// Plays a script with these settings, once for each seed.
 #[track_caller]
 fn holds(settings: &str, script: &str) {
     for seed in 1..=SEEDS {
         let scenario = format!("title: Back again\nseed: {seed}\n{settings}\n{script}");
-        let play = Scenario::parse(&scenario).expect("the script can be read").play();
+        let play = Scenario::parse(&scenario).expect("the script parses").play();
         let failures: Vec<String> = play.failures.iter().map(ToString::to_string).collect();
         assert!(
             failures.is_empty(),
@@ -44,9 +44,9 @@ fn removal_is_reported_without_a_known_leader() {
     }
 }
 
-/// S1 and S2 are not members either, but they know who is.
+/// S1 and S2 are not members either, but they know the new configuration.
 #[test]
-fn a_removed_server_is_told_by_removed_servers() {
+fn a_removed_server_learns_of_its_removal_from_former_members() {
     holds(
         "servers: 3",
         "at 50 ms: time out S1\n\
@@ -59,7 +59,7 @@ fn a_removed_server_is_told_by_removed_servers() {
 }
 
 #[test]
-fn a_removal_that_only_a_snapshot_tells_is_learned() {
+fn a_removed_server_learns_of_its_removal_from_a_snapshot() {
     for election in ELECTIONS {
         holds(
             &format!("servers: 3\n{election}\ncompaction keeps: 0 entries\nsnapshot chunk: 5 bytes\nduplication: 30 %"),
@@ -75,9 +75,9 @@ fn a_removal_that_only_a_snapshot_tells_is_learned() {
     }
 }
 
-/// The leader that added it was cut off with it, so nothing removes it: the entry that added it is gone.
+/// S4 was cut off together with the leader that added it. No entry removes S4: the one that added it is overwritten.
 #[test]
-fn a_server_whose_addition_was_undone_is_told() {
+fn a_server_stops_campaigning_when_its_addition_is_overwritten() {
     for before in ["add learner S5", "write x=1 by c1"] {
         holds(
             "servers: 3",
@@ -94,9 +94,9 @@ fn a_server_whose_addition_was_undone_is_told() {
     }
 }
 
-/// It has an entry with members of its own, which was never committed.
+/// The old leader's log has a configuration entry that was never committed.
 #[test]
-fn a_removed_leader_that_had_begun_a_change_is_told() {
+fn a_leader_with_an_uncommitted_change_learns_of_its_removal() {
     holds(
         "servers: 3",
         "at 50 ms: time out S1\n\
@@ -284,7 +284,7 @@ fn lagging_follower_gets_few_copies_of_each_entry() {
     );
 }
 
-/// It answers all heartbeats of the pause at once.
+/// On resuming, the server answers all the heartbeats from the pause at once.
 #[test]
 fn a_server_that_was_paused_gets_a_lost_entry_once() {
     holds(
@@ -297,9 +297,9 @@ fn a_server_that_was_paused_gets_a_lost_entry_once() {
     );
 }
 
-/// S1 is always the first to start an election, and its vote is written when that is over.
+/// S1 always starts an election first, and its own vote only reaches the disk after that election is over.
 #[test]
-fn a_slow_disk_leaves_the_others_a_leader() {
+fn a_slow_disk_does_not_block_elections() {
     for election in ELECTIONS {
         for write_ms in [100, 150, 180, 200, 250, 290, 310, 600] {
             holds(
@@ -316,7 +316,7 @@ fn a_slow_disk_leaves_the_others_a_leader() {
 }
 
 #[test]
-fn a_stalled_disk_leaves_the_others_a_leader() {
+fn a_stalled_disk_does_not_block_elections() {
     for election in ELECTIONS {
         holds(
             &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),

@@ -20,8 +20,8 @@ fn violated_properties_have_golden_recordings() {
                 Code::new(play.recording, play.end, play.trace_hash).encode()
             )
         });
-        std::fs::write(FILE, lines.collect::<String>()).expect("the table can be written");
+        std::fs::write(FILE, lines.collect::<String>()).expect("a writable golden file");
     }
-    let golden = std::fs::read_to_string(FILE).expect("it is in the repository");
+    let golden = std::fs::read_to_string(FILE).expect("the golden file exists");
     assert_eq!(golden.lines().count(), violating.len());
 }

@@ -32,7 +32,7 @@ fn check_refused(texts: &[(&str, &str)]) {
     for (written, message) in texts {
         match Scenario::parse(&format!("title: t\n{written}")) {
             Err(error) => assert_eq!(error.to_string(), *message, "{written}"),
-            Ok(_) => panic!("this was read: {written}"),
+            Ok(_) => panic!("unexpectedly accepted: {written}"),
         }
     }
 }
@@ -110,7 +110,7 @@ fn one_line_can_do_several_things() {
 }
 
 #[test]
-fn line_ends_and_margins_make_no_difference() {
+fn line_endings_and_indentation_are_ignored() {
     let plain = "servers: 3\nat 0 ms:\n  crash S1\n+5 ms: restart S1";
     let written = format!("title: t\n{plain}");
     for other in [
@@ -140,7 +140,7 @@ fn a_text_in_one_language_is_used_for_both() {
 }
 
 #[test]
-fn a_missing_colon_is_called_so() {
+fn a_missing_colon_is_reported() {
     check_refused(&[
         (
             "when S1 leads crash S1",
@@ -178,7 +178,7 @@ fn a_missing_colon_is_called_so() {
 }
 
 #[test]
-fn a_missing_unit_is_called_so() {
+fn a_missing_unit_is_reported() {
     check_refused(&[
         (
             "at 5: crash S1",
@@ -386,17 +386,17 @@ fn other_file_formats_get_a_hint() {
 }
 
 #[test]
-fn the_example_of_the_readme_is_as_it_says() {
+fn the_readme_example_passes() {
     let readme = include_str!("../../../README.md").replace("\r\n", "\n");
     let (_, example) = readme
         .split_once("```text\n")
         .expect("the first text in the file is a scenario");
-    let (example, _) = example.split_once("```").expect("it ends");
-    let play = Scenario::parse(example).expect("it is a scenario").play();
+    let (example, _) = example.split_once("```").expect("a closing fence");
+    let play = Scenario::parse(example).expect("the example parses").play();
     assert_eq!(play.failures, []);
 }
 
-/// The Chinese of a message, if it has a word in lower-case English outside of quotation marks.
+/// A Chinese message, if it contains a lower-case English word outside quotation marks.
 fn english_in(message: &str) -> Option<String> {
     let chinese = in_chinese(message);
     let unquoted = chinese.split(['“', '”']).step_by(2);

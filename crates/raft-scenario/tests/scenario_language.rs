@@ -14,7 +14,7 @@ fn play(script: &str) -> Play {
 /// The failures of a script, without their lines and times.
 fn failures(script: &str) -> Vec<String> {
     let failures = play(script).failures;
-    let text = |failure: String| failure.split_once(" ms: ").expect("it has a time").1.to_string();
+    let text = |failure: String| failure.split_once(" ms: ").expect("a timestamp").1.to_string();
     failures.iter().map(|failure| text(failure.to_string())).collect()
 }
 
@@ -29,7 +29,7 @@ fn error(line: &str) -> String {
 }
 
 #[test]
-fn links_have_qualities_of_their_own() {
+fn links_can_have_their_own_latency_and_loss() {
     holds("latency S1 <-> S3 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
     holds("latency S1 <-> S3: 50 ms; write x=1 by c1\n+40 ms: expect S2 has entry 2 and S3 lacks entry 2");
     holds("loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2");
@@ -77,7 +77,7 @@ fn members_can_be_replaced_by_voters_and_learners() {
 }
 
 #[test]
-fn a_server_has_beliefs_of_its_own() {
+fn conditions_can_check_what_a_server_believes() {
     holds(
         "cut S1, S2 <-> S3\nremove S3\n+100 ms:\n\
          expect the members are S1, S2 and S3 believes the members are S1, S2, S3\n\
@@ -135,7 +135,7 @@ fn a_refused_request_is_a_failure() {
     ));
 }
 
-/// What the failures above advise.
+/// This is the workaround that the failures above suggest.
 #[test]
 fn a_request_can_wait_until_the_leader_can_do_it() {
     let committed = "has committed an entry of its term: remove S3\nwhen S3 is no member";
@@ -213,7 +213,7 @@ fn a_message_must_be_in_flight_to_be_dropped() {
 }
 
 #[test]
-fn states_and_events_of_servers_can_be_asked_for() {
+fn conditions_cover_server_states_and_events() {
     holds("pause S2\nexpect S2 is paused and S2 was paused\nresume S2\nexpect S2 resumed and not S2 is paused");
     holds("take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot");
     holds("cut S1 -> S2\nexpect S1 cannot reach S2 and S2 can reach S1");

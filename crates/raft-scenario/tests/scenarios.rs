@@ -40,7 +40,7 @@ fn replays(play: &Play) -> Vec<String> {
 
 /// What a caption says must be true whatever the random numbers are.
 #[test]
-fn scenarios_are_as_they_say_with_any_seed() {
+fn scenarios_pass_with_any_seed() {
     const SEEDS: u64 = 20;
     check_all(
         |_| true,
@@ -94,7 +94,7 @@ fn with_all_rules_nothing_breaks() {
 #[test]
 fn every_rule_has_its_scenario() {
     for rule in Rule::ALL {
-        let included = named(rule.id()).unwrap_or_else(|| panic!("{} has none", rule.id()));
+        let included = named(rule.id()).unwrap_or_else(|| panic!("no scenario for {}", rule.id()));
         let rules = included.scenario().config.raft.rules;
         assert_eq!(rules, Rules::ALL.without(*rule), "{} alone is off", rule.id());
     }
@@ -109,14 +109,14 @@ fn every_scenario_has_both_languages() {
     }
 }
 
-/// The lecture has elections in two stages, but nobody should meet them before they are explained.
+/// The lecture uses two-stage elections, but no example should use them before they are explained.
 #[test]
-fn the_class_has_the_election_of_its_lecture_once_it_is_explained() {
+fn the_course_uses_two_stage_elections_once_it_has_explained_them() {
     let class: Vec<&Included> = all().filter(|included| included.chapter == "course").collect();
     let explained = class
         .iter()
         .position(|included| included.name == "course-two-stages")
-        .expect("the class explains it");
+        .expect("the course explains two-stage elections");
     for (place, included) in class.iter().enumerate() {
         let is_two_stage = included.scenario().config.raft.election_style == ElectionStyle::TWO_STAGE;
         assert_eq!(is_two_stage, place >= explained, "{}", included.name);
@@ -124,9 +124,9 @@ fn the_class_has_the_election_of_its_lecture_once_it_is_explained() {
 }
 
 #[test]
-fn every_name_is_there_once() {
+fn scenario_names_are_unique() {
     let names: BTreeSet<&str> = all().map(|included| included.name).collect();
-    assert_eq!(names.len(), all().count(), "a name is there twice");
+    assert_eq!(names.len(), all().count(), "a name is used twice");
 }
 
 const HEAD: &str = "title: t\n标题：题\ntext: t\n说明：文\n";
@@ -301,7 +301,7 @@ fn invalid_config_names_the_line() {
 }
 
 #[test]
-fn plain_words_mean_the_same_as_those_of_the_tables() {
+fn synonyms_parse_like_the_documented_phrases() {
     for (plain, usual) in [
         ("at 0 ms: heal", "at 0 ms: heal everything"),
         ("at 0 ms: heal; crash S1", "at 0 ms: heal everything; crash S1"),
@@ -383,7 +383,7 @@ fn a_heartbeat_timeout_means_two_stages() {
 }
 
 #[test]
-fn a_mark_before_the_text_is_no_part_of_it() {
+fn a_byte_order_mark_is_ignored() {
     let text = format!("{HEAD}at 0 ms: crash S1");
     assert_eq!(Scenario::parse(&format!("\u{feff}{text}")), Scenario::parse(&text));
 }
@@ -451,7 +451,7 @@ fn unknown_server_lists_the_existing_ones() {
 }
 
 #[test]
-fn nothing_is_set_that_does_not_work() {
+fn invalid_settings_are_not_applied() {
     let too_slow = FailureKind::Settings(SettingsError::HeartbeatTooSlow);
     assert_eq!(failures("at 10 ms: set heartbeat: 10 s"), (vec![too_slow.clone()], 0));
     let text = format!("{HEAD}at 10 ms: set heartbeat: 10 s");
@@ -566,7 +566,7 @@ fn timed_out_step_still_runs() {
 }
 
 #[test]
-fn a_server_that_is_up_or_down_already_stays_so() {
+fn redundant_crashes_and_restarts_are_harmless() {
     let script = "at 0 ms: restart S1; resume S1; crash S2\n+1 ms: crash S2\nexpect S1 is up and S2 is down";
     assert_eq!(failures(script), (vec![], 4));
 }
@@ -585,7 +585,7 @@ fn when_does_not_count_the_events_of_the_last_when() {
     assert_eq!(end(&format!("{beat}\n+10 ms\n{beat}")), (first + 50, vec![]));
 }
 
-/// A cluster whose servers get a new option one after the other, or in which one is slow.
+/// For example, a cluster that enables an option one server at a time, or that has one slow server.
 #[test]
 fn servers_can_differ_in_their_settings() {
     let settings = |script: &str| {
@@ -625,7 +625,7 @@ fn servers_can_differ_in_their_settings() {
 }
 
 /// The expectations that are false at the end of a script.
-fn not_so(script: &str, expectations: &[&str]) -> Vec<String> {
+fn unmet(script: &str, expectations: &[&str]) -> Vec<String> {
     let expectations: String = expectations
         .iter()
         .map(|expected| format!("\nexpect {expected}"))
@@ -653,7 +653,7 @@ fn one_of_several_can_be_expected() {
         "nobody crashed",
         "nobody leads term 2",
     ];
-    assert_eq!(not_so(script, &so), [""; 0]);
+    assert_eq!(unmet(script, &so), [""; 0]);
     let wrong = [
         "S2 leads or S3 leads",
         "S1 leads and S2 leads or S3 leads",
@@ -662,11 +662,11 @@ fn one_of_several_can_be_expected() {
         "somebody crashed",
         "nobody leads",
     ];
-    assert_eq!(not_so(script, &wrong), wrong);
+    assert_eq!(unmet(script, &wrong), wrong);
 }
 
 #[test]
-fn how_often_something_happened_can_be_expected() {
+fn expectations_can_count_events() {
     let script = "at 0 ms: crash S1\n+1 ms: restart S1\n+1 ms: crash S1\n+1 ms: crash S2";
     let so = [
         "S1 crashed twice",
@@ -678,7 +678,7 @@ fn how_often_something_happened_can_be_expected() {
         "somebody crashed 3 times",
         "c1 asked again at most 3 times",
     ];
-    assert_eq!(not_so(script, &so), [""; 0]);
+    assert_eq!(unmet(script, &so), [""; 0]);
     let wrong = [
         "S1 crashed once",
         "S1 crashed 3 times",
@@ -687,11 +687,11 @@ fn how_often_something_happened_can_be_expected() {
         "somebody crashed twice",
         "c1 asked again once",
     ];
-    assert_eq!(not_so(script, &wrong), wrong);
+    assert_eq!(unmet(script, &wrong), wrong);
 }
 
 #[test]
-fn when_waits_until_something_has_happened_so_often() {
+fn when_can_wait_for_the_nth_event() {
     let end = |script: &str| {
         end_ms(&format!(
             "heartbeat: 50 ms\nat 10 ms: time out S1\nwhen S1 leads\n{script}"
@@ -702,7 +702,7 @@ fn when_waits_until_something_has_happened_so_often() {
 }
 
 #[test]
-fn members_are_those_that_the_leader_knows() {
+fn membership_conditions_use_the_leaders_configuration() {
     let script = "at 0 ms: time out S1\nwhen S1 has committed 1: add learner S4\n+200 ms: remove S3\n+200 ms";
     let so = [
         "the members are S1, S2, S4",
@@ -710,18 +710,18 @@ fn members_are_those_that_the_leader_knows() {
         "S4 is a member and S3 is no member",
         "everybody is a member or S3 is no member",
     ];
-    assert_eq!(not_so(script, &so), [""; 0]);
+    assert_eq!(unmet(script, &so), [""; 0]);
     let wrong = [
         "the members are S1, S2, S3, S4",
         "S4 is a voter",
         "S2 is a learner",
         "S3 is a member",
     ];
-    assert_eq!(not_so(script, &wrong), wrong);
+    assert_eq!(unmet(script, &wrong), wrong);
 }
 
 #[test]
-fn two_nots_are_none() {
+fn double_negation_cancels_out() {
     let script = |nots| {
         let text = format!("{HEAD}at 0 ms: expect {}nobody leads", "not ".repeat(nots));
         Scenario::parse(&text).unwrap()
@@ -801,7 +801,7 @@ fn edited_scenarios_play_and_replay() {
             played += 1;
         }
     }
-    assert!(played > 100, "only {played} were scenarios still");
+    assert!(played > 100, "only {played} edited scenarios still parsed");
 }
 
 #[test]
@@ -819,7 +819,7 @@ fn random_edits_never_panic_and_errors_point_into_the_text() {
 }
 
 #[test]
-fn a_course_plays_its_scenarios_with_its_setting() {
+fn a_course_applies_its_election_style_to_its_scenarios() {
     let style = |name| named(name).unwrap().scenario().config.raft.election_style;
     assert_eq!(style("split-vote"), ElectionStyle::Standard);
     assert_eq!(style("course-split-vote"), ElectionStyle::TWO_STAGE);

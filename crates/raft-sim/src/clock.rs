@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn time_of_is_the_first_time_that_shows_it() {
+    fn time_of_returns_the_earliest_time_with_that_reading() {
         let mut clock = Clock::default();
         for (at, ppm) in [
             (0, 0),
@@ -198,7 +198,7 @@ mod tests {
         assert_eq!(
             clock.time_of(Instant(55)),
             Instant(15),
-            "the past is computed with today's drift"
+            "past readings are converted with the current drift"
         );
     }
 
@@ -212,7 +212,7 @@ mod tests {
         assert_eq!(
             clock.time_of(shown_at_90),
             Instant(140),
-            "a timer that was set before is late"
+            "a timer that was set before the jump fires late"
         );
         assert_eq!(clock.past_time_of(shown_at_90, Instant(110)), Instant(90));
         assert_eq!(clock.past_time_of(shown_at_90, Instant(145)), Instant(140));
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn times_jumped_over_belong_to_the_jump() {
+    fn skipped_readings_map_to_the_time_of_the_jump() {
         let mut clock = Clock::default();
         clock.jump(Instant(100), Instant(300));
         assert_eq!(

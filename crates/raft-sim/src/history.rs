@@ -398,7 +398,7 @@ mod tests {
         ];
         for parameters in all {
             let (good, bad) = compare(&parameters, 2_000);
-            assert!(good > 200 && bad > 200, "both occur: {good} good, {bad} bad");
+            assert!(good > 200 && bad > 200, "expected a mix: {good} good, {bad} bad");
             let correct = Parameters {
                 wrong_percent: 0,
                 ..parameters
@@ -442,7 +442,7 @@ mod tests {
     }
 
     #[test]
-    fn an_undecided_history_says_so() {
+    fn a_history_too_complex_to_check_is_undecided() {
         let busy = Parameters {
             clients: 16,
             values: 3,

@@ -349,7 +349,7 @@ mod tests {
         let mut elect =
             |servers: &[Server]| found(|found| properties.leader_elected(&servers[leader(servers)], EventId(1), found));
         assert_eq!(elect(&one), []);
-        assert_eq!(elect(&one), [], "the same again");
+        assert_eq!(elect(&one), [], "the same leader again is fine");
         assert_eq!(elect(&other), [Property::ElectionSafety]);
     }
 
@@ -402,7 +402,7 @@ mod tests {
             .and_then(|id| later.server(id)?.node())
             .is_none_or(|node| node.current_term() < Term(3))
         {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             // Elect new leaders until the third term, without any write.
             if let Some(server) = later.leader() {
                 later.command(&Command::Crash { server }, &mut ());

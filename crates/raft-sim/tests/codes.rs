@@ -19,7 +19,7 @@ use raft_sim::{
 const GOLDEN: &str = include_str!("codes.txt");
 
 /// Describes the meaning of a code, line by line.
-fn told(code: &Code) -> String {
+fn describe(code: &Code) -> String {
     let Code {
         recording: Recording { config, seed, commands },
         moment,
@@ -28,7 +28,7 @@ fn told(code: &Code) -> String {
     } = code;
     let mut text = format!(
         "  engine {engine}, trace {trace:04x}, {}\n  seed {seed}\n",
-        told_moment(*moment)
+        describe_moment(*moment)
     );
     // Rules are listed by name, because the representation of the set can change.
     let mut config = config.clone();
@@ -37,12 +37,12 @@ fn told(code: &Code) -> String {
     config.raft.rules = Rules::ALL;
     let _ = write!(text, "  {config:?}\n{off}");
     for (moment, command) in commands {
-        let _ = writeln!(text, "  {}: {command:?}", told_moment(*moment));
+        let _ = writeln!(text, "  {}: {command:?}", describe_moment(*moment));
     }
     text
 }
 
-fn told_moment(moment: Moment) -> String {
+fn describe_moment(moment: Moment) -> String {
     format!("{} steps, {} µs", moment.step, moment.at.0)
 }
 
@@ -55,10 +55,7 @@ fn golden() -> impl Iterator<Item = &'static str> {
 fn golden_codes_keep_their_meaning() {
     let keeps = |line: &&str| !line.starts_with("  ");
     let retold = GOLDEN.lines().filter(keeps).map(|line| match line.starts_with('v') {
-        true => format!(
-            "{line}\n{}",
-            told(&Code::decode(line).expect("a code that was written once"))
-        ),
+        true => format!("{line}\n{}", describe(&Code::decode(line).expect("a golden code"))),
         false => format!("{line}\n"),
     });
     let retold: String = retold.collect();
@@ -69,14 +66,14 @@ fn golden_codes_keep_their_meaning() {
     assert_eq!(
         retold,
         GOLDEN.replace("\r\n", "\n"),
-        "links that people have mean something else than they did"
+        "the meaning of existing links has changed"
     );
 }
 
 #[test]
 fn golden_codes_are_unchanged() {
     for code in golden() {
-        assert_eq!(Code::decode(code).expect("a code that was written once").encode(), code);
+        assert_eq!(Code::decode(code).expect("a golden code").encode(), code);
     }
 }
 
@@ -84,7 +81,7 @@ fn golden_codes_are_unchanged() {
 fn golden_codes_hold_every_command() {
     let mut seen = [false; KINDS];
     for code in golden() {
-        let code = Code::decode(code).expect("a code that was written once");
+        let code = Code::decode(code).expect("a golden code");
         code.recording
             .commands
             .iter()
@@ -96,7 +93,7 @@ fn golden_codes_hold_every_command() {
 
 const KINDS: usize = 33;
 
-/// A new command does not compile here. It also needs a code in `codes.txt` and a strategy below.
+/// Adding a command breaks this match on purpose: it also needs a code in `codes.txt` and a strategy below.
 fn kind(command: &Command) -> usize {
     match command {
         Command::Crash { .. } => 0,
@@ -369,7 +366,7 @@ fn command() -> BoxedStrategy<Command> {
 }
 
 /// The steps and microseconds to the next moment.
-fn way() -> BoxedStrategy<(u64, u64)> {
+fn gap_to_next_moment() -> BoxedStrategy<(u64, u64)> {
     let us = prop_oneof![
         Just(0),
         0..3_000_000u64,
@@ -380,9 +377,9 @@ fn way() -> BoxedStrategy<(u64, u64)> {
 }
 
 fn code() -> BoxedStrategy<Code> {
-    let commands = prop::collection::vec((way(), command()), 0..40);
+    let commands = prop::collection::vec((gap_to_next_moment(), command()), 0..40);
     let head = (config(), prop_oneof![number(), any::<u64>()], 0..5u32, any::<u16>());
-    (head, commands, way(), any::<prop::sample::Index>())
+    (head, commands, gap_to_next_moment(), any::<prop::sample::Index>())
         .prop_map(|((config, seed, engine, trace), ways, (steps, us), nth)| {
             let mut commands: Vec<(Moment, Command)> = Vec::new();
             let mut last = Moment::default();
@@ -415,18 +412,18 @@ fn code() -> BoxedStrategy<Code> {
 
 proptest! {
     #[test]
-    fn every_recording_comes_back(code in code()) {
+    fn codes_round_trip(code in code()) {
         prop_assert_eq!(Code::decode(&code.encode()), Ok(code));
     }
 
     #[test]
-    fn no_text_makes_it_panic(text: String, letters in "v1\\.[A-Za-z0-9_-]{0,200}") {
+    fn decoding_arbitrary_text_never_panics(text: String, letters in "v1\\.[A-Za-z0-9_-]{0,200}") {
         let _ = Code::decode(&text);
         let _ = Code::decode(&letters);
     }
 
     #[test]
-    fn a_wrong_letter_makes_another_code_or_none(code in code(), nth: prop::sample::Index, letter in "[A-Za-z0-9_-]") {
+    fn corrupted_codes_fail_or_round_trip(code in code(), nth: prop::sample::Index, letter in "[A-Za-z0-9_-]") {
         let mut text = code.encode();
         let place = 3 + nth.index(text.len() - 3);
         text.replace_range(place..=place, &letter);
@@ -513,7 +510,7 @@ fn a_lecture_of_commands_takes_four_kilobytes() {
     let mut random = Random::new(1);
     let mut code = typical(&mut random, 2_000_000, 300, true);
     while code.recording.commands.len() < 600 {
-        let last = code.recording.commands.last().expect("there are thirty").0;
+        let last = code.recording.commands.last().expect("thirty commands").0;
         for (moment, command) in typical(&mut random, 6_000_000, 300, true).recording.commands {
             let at = Instant(last.at.0 + moment.at.0);
             let step = last.step + moment.step;
@@ -578,7 +575,7 @@ fn invalid_codes_are_rejected_with_a_reason() {
     let more = format!("{text}AAAA");
     assert_eq!(Code::decode(&more), wrong(CodeSection::End, CodeProblem::GoesOn));
     for end in 4..text.len() {
-        let error = Code::decode(&text[..end]).expect_err("it is cut off");
+        let error = Code::decode(&text[..end]).expect_err("the code is truncated");
         let is_cut_off = matches!(
             error,
             CodeError::Torn
@@ -655,7 +652,7 @@ fn codes_that_cannot_be_replayed_are_rejected() {
 }
 
 #[test]
-fn another_history_is_noticed() {
+fn a_code_detects_a_different_history() {
     let hash = TraceHash(0x1234_5678_9abc_def0);
     let code = Code::new(a_code().recording, Moment::default(), hash);
     assert_eq!((code.engine, code.trace), (ENGINE, 0x1234));
@@ -664,11 +661,11 @@ fn another_history_is_noticed() {
 }
 
 #[test]
-fn errors_have_a_text() {
+fn errors_have_readable_messages() {
     let said = |text: &str| {
         Code::decode(text)
             .map_err(|error| error.to_string())
-            .expect_err("no code")
+            .expect_err("an invalid code")
     };
     assert_eq!(said("hello"), "a code starts with its version, like `v1.`");
     assert_eq!(said("v7.AAAA"), "the code has version 7, but only version 1 is known");

@@ -84,7 +84,7 @@ fn resume_handles_messages_before_timers() {
     let stands = |event: &Event| event.server == Some(server) && event.kind == EventKind::TimerFired;
     assert!(
         !watched.events[resumed..].iter().any(stands),
-        "its leader has been alive all the time"
+        "the leader was alive the whole time"
     );
 }
 
@@ -107,7 +107,7 @@ fn crash_while_paused_ends_every_message() {
         };
     }
     let in_flight: BTreeSet<MessageId> = watched.world.in_flight().map(|message| message.id).collect();
-    assert_eq!(open, in_flight, "these have ended in no event");
+    assert_eq!(open, in_flight, "every message must end in an event");
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn a_new_server_has_the_current_faults() {
     for other in (1..=3).map(NodeId) {
         assert!(
             network.is_cut(id, other) && network.is_cut(other, id),
-            "it is in no group"
+            "the new server is in none of the partition's groups"
         );
     }
     assert_eq!(*watched.world.server(id).unwrap().disk().config(), disk);
@@ -157,7 +157,7 @@ fn duplicate_can_outlive_a_lost_original() {
     };
     watched.command(&Command::Duplicate { message });
     let EventKind::Duplicated { message: duplicate, .. } = watched.events.last().unwrap().kind else {
-        unreachable!("that is all that this does")
+        unreachable!("Duplicate only emits Duplicated")
     };
     let end = watched.await_event(|kind| match kind {
         EventKind::Delivered { message, .. }
@@ -187,7 +187,7 @@ fn stale_read_is_marked_with_newer_servers_down() {
         let other = follower;
         watched.command(&Command::read(ClientId(2), key, ReadMode::Local).to(other));
         let EventKind::Returned { answer, stale, .. } = watched.await_event(returned).kind else {
-            unreachable!("that is what was awaited")
+            unreachable!("await_event returns a matching event")
         };
         let is_old = answer == kv::Answer::Value(Some("1".into()));
         assert_eq!(stale, is_old, "seed {seed}: {answer:?}");
@@ -291,7 +291,7 @@ fn a_server_stops_when_a_write_fails() {
     watched.wait(SECOND);
     assert!(
         watched.world.server(server).unwrap().node().is_some(),
-        "it writes nothing yet"
+        "the server has not written anything yet"
     );
     watched.command(&Command::put(ClientId(1), "x", "1"));
     let failed = watched.await_event(|kind| matches!(kind, EventKind::WriteFailed { .. }));
@@ -356,7 +356,7 @@ fn a_link_can_be_cut_before_its_server_is_added() {
         change: Change::AddLearner(to),
     });
     watched.wait(SECOND);
-    assert_eq!(on_disk(&watched, to), 0, "nothing reaches it");
+    assert_eq!(on_disk(&watched, to), 0, "the link is still cut");
     assert_eq!(watched.world.network().link(to, from).latency_us_min, 90_000);
     watched.command(&Command::HealAll);
     watched.wait(SECOND);
@@ -400,7 +400,7 @@ fn clock_set_back_delays_the_election() {
     assert_eq!(watched.world.properties().unwrap().violations().count(), 0);
 }
 
-/// Whatever part of a write a crash leaves, Raft keeps its promises.
+/// Raft's guarantees hold, whichever part of a write survives a crash.
 #[test]
 fn disk_errors_break_no_property() {
     let (mut failed, mut torn) = (0, 0);

@@ -1,5 +1,5 @@
-//! Codes of older engines: the commands are carried out at the same times, even if the history has another number of
-//! steps now.
+//! Codes from older engines: commands run at the same times, even if the history now has a different number of
+//! steps.
 
 use raft_sim::{Code, Command, ENGINE, Instant, Moment, Timeline};
 
@@ -11,13 +11,13 @@ const END: Moment = Moment {
 };
 
 /// The commands and their times.
-fn by_the_clock(code: &Code) -> Vec<(Instant, &Command)> {
+fn timed_commands(code: &Code) -> Vec<(Instant, &Command)> {
     let commands = code.recording.commands.iter();
     commands.map(|(moment, command)| (moment.at, command)).collect()
 }
 
 #[test]
-fn a_history_that_has_not_changed_is_the_same() {
+fn conversion_preserves_an_unchanged_history() {
     for seed in 1..=200 {
         let (recording, moment) = drawn::history(seed);
         let mut timeline = Timeline::replay(recording.clone());
@@ -31,16 +31,16 @@ fn a_history_that_has_not_changed_is_the_same() {
     }
 }
 
-/// Links that were made with engine 5. Half of them have other histories now.
+/// Links made with engine 5. Half of them now have different histories.
 #[test]
 fn conversion_keeps_command_times() {
     for line in include_str!("older_engines.txt").lines() {
-        let older = Code::decode(line).expect("a code can be read for ever");
+        let older = Code::decode(line).expect("old codes must always decode");
         let code = older.clone().for_this_engine(END);
         let mut conversion = raft_sim::Conversion::new(older.clone(), END);
         let in_pieces = std::iter::repeat_with(|| conversion.advance(7)).flatten().next();
         assert_eq!(in_pieces.as_ref(), Some(&code));
-        assert_eq!(by_the_clock(&code), by_the_clock(&older), "{line}");
+        assert_eq!(timed_commands(&code), timed_commands(&older), "{line}");
         let mut timeline = Timeline::replay(code.recording.clone());
         timeline.seek(code.moment);
         assert_eq!(timeline.moment(), code.moment, "{line}");
@@ -49,10 +49,10 @@ fn conversion_keeps_command_times() {
 }
 
 #[test]
-fn nothing_beyond_the_end_is_carried_out() {
+fn conversion_drops_commands_after_the_end() {
     let older = include_str!("older_engines.txt").lines().map(Code::decode);
     let older = older.map(Result::unwrap).find(|code| code.recording.commands.len() > 4);
-    let older = older.expect("one with a few commands");
+    let older = older.expect("a code with more than four commands");
     let end = Moment {
         at: older.recording.commands[2].0.at,
         ..END

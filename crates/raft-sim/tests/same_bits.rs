@@ -17,7 +17,7 @@ const RECORDINGS: u64 = 1_000;
 fn replay(code: &Code) -> TraceHash {
     let mut timeline = Timeline::replay(code.recording.clone());
     timeline.seek(code.moment);
-    assert_eq!(timeline.moment(), code.moment, "the code leads where it says");
+    assert_eq!(timeline.moment(), code.moment, "replay reaches the code's moment");
     timeline.world().trace_hash()
 }
 
@@ -29,17 +29,17 @@ fn same_bits_everywhere() {
     assert_eq!(GOLDEN.lines().count(), RECORDINGS as usize);
     for line in GOLDEN.lines().chain(VIOLATIONS.lines()) {
         let (hash, code) = line.split_once(' ').expect("a hash and a code");
-        let code = Code::decode(code).expect("what has been encoded can be decoded");
+        let code = Code::decode(code).expect("a valid code");
         assert_eq!(
             replay(&code).to_string(),
             hash,
-            "histories are not what they were; if that is meant, write same_bits.txt again: {line}"
+            "a history has changed; if that is intended, regenerate same_bits.txt: {line}"
         );
     }
 }
 
-/// A correction may change a link only where the fault occurred. One that touches ordinary histories needs a field in
-/// `Config` that old links have off.
+/// A bug fix may only change links in which the bug occurred. A fix that changes ordinary histories needs a field in
+/// `Config` that is off in old links.
 #[test]
 fn few_released_histories_have_changed() {
     let released = include_str!("released_hashes.txt").lines();
@@ -64,5 +64,5 @@ fn write_golden_file() {
         line(recording, moment, timeline.world().trace_hash())
     });
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/same_bits.txt");
-    std::fs::write(path, random.collect::<String>()).expect("the table can be written");
+    std::fs::write(path, random.collect::<String>()).expect("a writable golden file");
 }

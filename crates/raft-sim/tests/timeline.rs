@@ -19,21 +19,21 @@ fn write(value: u64) -> Command {
     Command::put(ClientId(1), "x", value.to_string())
 }
 
-/// The state of a world for comparisons. The hash covers all events, the rest the result.
-fn look(timeline: &Timeline) -> (TraceHash, Moment, String) {
+/// A world's state, for comparisons. The hash covers all events, and the other fields cover their result.
+fn state(timeline: &Timeline) -> (TraceHash, Moment, String) {
     let world = timeline.world();
     (world.trace_hash(), world.moment(), format!("{:?}", world.servers()))
 }
 
-/// A timeline that has gone straight to a moment.
-fn straight(recording: &Recording, moment: Moment) -> Timeline {
+/// A timeline that has replayed a recording directly to a moment.
+fn replay_to(recording: &Recording, moment: Moment) -> Timeline {
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(moment);
     timeline
 }
 
 #[test]
-fn any_walk_arrives_where_the_straight_way_does() {
+fn random_navigation_matches_a_direct_replay() {
     for seed in 0..20 {
         let mut random = Random::new(seed);
         let mut timeline = Timeline::new(busy(), seed);
@@ -61,8 +61,8 @@ fn any_walk_arrives_where_the_straight_way_does() {
                     });
                 }
             }
-            let expected = straight(timeline.recording(), timeline.moment());
-            assert_eq!(look(&timeline), look(&expected), "seed {seed}, step {step}");
+            let expected = replay_to(timeline.recording(), timeline.moment());
+            assert_eq!(state(&timeline), state(&expected), "seed {seed}, step {step}");
         }
         let mut milestones = Timeline::replay(timeline.recording().clone());
         milestones.seek(timeline.end());
@@ -71,16 +71,16 @@ fn any_walk_arrives_where_the_straight_way_does() {
 }
 
 #[test]
-fn back_and_forth_shows_the_same_again() {
+fn rewinding_and_returning_restores_the_state() {
     let mut timeline = Timeline::new(busy(), 3);
     timeline.advance_to(Instant(12 * SECOND));
-    let later = look(&timeline);
+    let later = state(&timeline);
     let events: Vec<_> = timeline.events().to_vec();
     timeline.seek_to(Instant(5 * SECOND));
-    assert_ne!(look(&timeline), later);
-    assert!(timeline.end().at == Instant(12 * SECOND), "going back forgets nothing");
+    assert_ne!(state(&timeline), later);
+    assert!(timeline.end().at == Instant(12 * SECOND), "rewinding keeps the future");
     timeline.seek_to(Instant(12 * SECOND));
-    assert_eq!(look(&timeline), later);
+    assert_eq!(state(&timeline), later);
     let tail = timeline.events();
     assert_eq!(tail[tail.len() - 1_000..], events[events.len() - 1_000..]);
 }
@@ -90,14 +90,14 @@ fn one_step_back_undoes_one_step_forward() {
     let mut timeline = Timeline::new(Config::default(), 5);
     timeline.advance_to(Instant(SECOND));
     assert!(timeline.step_forward());
-    let before = look(&timeline);
+    let before = state(&timeline);
     for _ in 0..50 {
         assert!(timeline.step_forward());
     }
     for _ in 0..50 {
         assert!(timeline.step_back());
     }
-    assert_eq!(look(&timeline), before);
+    assert_eq!(state(&timeline), before);
     timeline.seek(Moment::default());
     assert!(!timeline.step_back(), "nothing comes before the beginning");
 }
@@ -106,14 +106,14 @@ fn one_step_back_undoes_one_step_forward() {
 fn the_moment_before_a_command_can_be_reached() {
     let mut timeline = Timeline::new(Config::default(), 2);
     timeline.advance_to(Instant(SECOND));
-    let before = look(&timeline);
+    let before = state(&timeline);
     timeline.record(write(1));
     timeline.advance_to(Instant(2 * SECOND));
     timeline.seek(before.1);
-    assert_eq!(look(&timeline), before);
+    assert_eq!(state(&timeline), before);
     timeline.seek(Moment::default());
     timeline.seek(before.1);
-    assert_eq!(look(&timeline), before);
+    assert_eq!(state(&timeline), before);
 }
 
 #[test]
@@ -123,23 +123,23 @@ fn doing_something_in_the_past_keeps_the_old_future() {
     let leader = timeline.world().leader().unwrap();
     timeline.record(Command::Crash { server: leader });
     timeline.advance_to(Instant(3 * SECOND));
-    let crashed = look(&timeline);
+    let crashed = state(&timeline);
 
     timeline.seek_to(Instant(SECOND / 2));
     timeline.record(write(1));
     timeline.advance_to(Instant(2 * SECOND));
-    let written = look(&timeline);
+    let written = state(&timeline);
     assert_eq!(
         timeline.recording().commands.len(),
         1,
-        "the crash lies in another future now"
+        "the crash is now on another branch"
     );
     assert_eq!(timeline.branches().len(), 1);
 
     assert!(timeline.switch_branch(0));
-    assert_eq!(look(&timeline), crashed);
+    assert_eq!(state(&timeline), crashed);
     assert!(timeline.switch_branch(0));
-    assert_eq!(look(&timeline), written);
+    assert_eq!(state(&timeline), written);
     assert!(!timeline.switch_branch(7), "there is no such branch");
 }
 
@@ -147,17 +147,17 @@ fn doing_something_in_the_past_keeps_the_old_future() {
 fn a_former_history_can_be_restored() {
     let mut timeline = Timeline::new(Config::default(), 9);
     timeline.advance_to(Instant(SECOND));
-    let start = (timeline.recording().clone(), timeline.end(), look(&timeline));
+    let start = (timeline.recording().clone(), timeline.end(), state(&timeline));
     timeline.record(write(1));
     timeline.advance_to(Instant(2 * SECOND));
-    let written = (timeline.recording().clone(), timeline.end(), look(&timeline));
+    let written = (timeline.recording().clone(), timeline.end(), state(&timeline));
     timeline.record(write(2));
     timeline.advance_to(Instant(3 * SECOND));
-    let end = look(&timeline);
+    let end = state(&timeline);
 
     for (recording, at, seen) in [written, start] {
         timeline.restore(recording, at);
-        assert_eq!((look(&timeline), timeline.end()), (seen, at));
+        assert_eq!((state(&timeline), timeline.end()), (seen, at));
         assert_eq!(
             timeline.branches().len(),
             1,
@@ -165,7 +165,7 @@ fn a_former_history_can_be_restored() {
         );
     }
     assert!(timeline.switch_branch(0));
-    assert_eq!(look(&timeline), end);
+    assert_eq!(state(&timeline), end);
     assert_eq!(timeline.branch_number(), 1);
 }
 
@@ -177,7 +177,7 @@ fn branch_switch_works_across_an_earlier_fork() {
         timeline.seek_to(Instant(second * SECOND));
         timeline.record(write(value));
         timeline.advance_to(Instant(4 * SECOND));
-        histories.push((timeline.recording().clone(), look(&timeline)));
+        histories.push((timeline.recording().clone(), state(&timeline)));
     }
     for (recording, expected) in histories {
         let place = timeline
@@ -188,7 +188,7 @@ fn branch_switch_works_across_an_earlier_fork() {
             assert!(timeline.switch_branch(place));
         }
         assert_eq!(*timeline.recording(), recording);
-        assert_eq!(look(&timeline), expected);
+        assert_eq!(state(&timeline), expected);
     }
 }
 
@@ -198,17 +198,17 @@ fn branch_without_commands_is_kept_if_long() {
     timeline.advance_to(Instant(SECOND));
     assert!(timeline.step_back());
     timeline.record(write(1));
-    assert!(timeline.branches().is_empty(), "a step back leaves nothing behind");
+    assert!(timeline.branches().is_empty(), "a step back creates no branch");
     timeline.advance_to(Instant(2 * SECOND));
     timeline.seek_to(Instant(2 * SECOND - 1));
     timeline.record(write(2));
-    assert!(timeline.branches().is_empty(), "nor does a moment");
+    assert!(timeline.branches().is_empty(), "a microsecond creates no branch");
     assert!(timeline.step_back());
     timeline.record(write(3));
     assert_eq!(
         timeline.branches().len(),
         1,
-        "what was done is kept, however short it was"
+        "a branch with a command is kept, however short it is"
     );
     timeline.advance_to(Instant(3 * SECOND));
     timeline.seek_to(Instant(5 * SECOND / 2));
@@ -216,7 +216,7 @@ fn branch_without_commands_is_kept_if_long() {
     assert_eq!(
         timeline.branches().len(),
         2,
-        "half a second is kept, even if nothing was done"
+        "half a second is kept, even without a command"
     );
 }
 
@@ -251,7 +251,7 @@ fn impossible_requests_change_nothing() {
 }
 
 #[test]
-fn every_event_can_be_gone_to_and_asked_for() {
+fn every_event_can_be_looked_up_and_jumped_to() {
     let mut timeline = Timeline::new(busy(), 3);
     timeline.record(Command::Crash { server: NodeId(2) });
     let mut world = World::new(busy(), 3);
@@ -269,7 +269,7 @@ fn every_event_can_be_gone_to_and_asked_for() {
         assert!(timeline.world().events() < event.id.0);
     }
     let after = EventId(events.last().unwrap().id.0 + 1);
-    assert_eq!(timeline.event(after), None, "it has not been reached");
+    assert_eq!(timeline.event(after), None, "not reached yet");
 }
 
 #[test]
@@ -290,7 +290,7 @@ fn causes_skip_a_repeating_timer() {
     let heartbeat = timeline.events().iter().rev().find(is_timer).unwrap().clone();
     let abridged = timeline.abridged_causes(heartbeat.id, usize::MAX);
     assert_eq!(abridged[0], heartbeat);
-    assert_eq!(abridged[1].kind, EventKind::TimerFired, "the heartbeat before");
+    assert_eq!(abridged[1].kind, EventKind::TimerFired, "the previous heartbeat");
     assert_eq!(abridged[2].server, heartbeat.server);
     assert!(
         matches!(abridged[2].kind, EventKind::Because(Reason::Elected { .. })),
@@ -300,7 +300,7 @@ fn causes_skip_a_repeating_timer() {
     // From there on the chains are equal.
     assert_eq!(abridged[2..], timeline.causes(abridged[2].id, usize::MAX));
 
-    // The cause for a candidate without any reply is its first candidacy, however many there were.
+    // For a candidate that gets no replies, the cause is its first candidacy, however many followed.
     let mut alone = Timeline::new(Config::default(), 4);
     for server in 2..=5 {
         alone.record(Command::Crash { server: NodeId(server) });
@@ -370,7 +370,7 @@ fn causes_reach_beyond_the_journal() {
     timeline.advance_to(Instant(10 * SECOND));
     timeline.seek_to(Instant(5 * SECOND));
     let find = |id: EventId| events.iter().find(|event| event.id == id).unwrap();
-    // A heartbeat timer was set at the heartbeat before, and so on, back to the election and to the start.
+    // Each heartbeat timer was set by the previous heartbeat, and so on back to the election and the server's start.
     let is_timer = |event: &&Event| event.kind == EventKind::TimerFired;
     let last = events.iter().rev().find(is_timer).unwrap();
     let causes = timeline.causes(last.id, usize::MAX);
@@ -381,12 +381,12 @@ fn causes_reach_beyond_the_journal() {
         assert_eq!(cause, find(cause.id));
         id = cause.cause;
     }
-    assert_eq!(id, None, "it ends where a server starts");
+    assert_eq!(id, None, "the chain ends at a server's start");
     assert_eq!(timeline.causes(last.id, 3), causes[..3]);
 }
 
 #[test]
-fn two_futures_are_told_apart() {
+fn difference_describes_how_two_branches_diverge() {
     let mut timeline = Timeline::new(busy(), 5);
     timeline.advance_to(Instant(3 * SECOND));
     let leader = timeline.world().leader().unwrap();
@@ -398,7 +398,7 @@ fn two_futures_are_told_apart() {
     let [here, there] = difference.first.clone().map(Option::unwrap);
     assert_eq!(here.kind, EventKind::Commanded(Command::Crash { server: leader }));
     assert_eq!(here.step, parting.step + 1);
-    assert_eq!(there.step, parting.step + 1, "there the next step went on undisturbed");
+    assert_eq!(there.step, parting.step + 1, "the other branch took a normal step");
     let of_leader = difference
         .servers
         .iter()

@@ -17,7 +17,7 @@ fn write_to(server: NodeId, client: u64, value: &str) -> Command {
 }
 
 /// A world with a leader, after one second.
-fn led(seed: u64) -> (World, Vec<Event>) {
+fn with_leader(seed: u64) -> (World, Vec<Event>) {
     let mut world = World::new(Config::default(), seed);
     let mut events = Vec::new();
     world.advance_to(Instant(SECOND), &mut events);
@@ -36,7 +36,7 @@ fn servers_with(world: &World, value: &str) -> usize {
 
 #[test]
 fn a_write_reaches_every_state_machine() {
-    let (mut world, mut events) = led(1);
+    let (mut world, mut events) = with_leader(1);
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(2 * SECOND), &mut events);
     assert_eq!(servers_with(&world, "1"), 5);
@@ -44,7 +44,7 @@ fn a_write_reaches_every_state_machine() {
 
 #[test]
 fn a_minority_neither_elects_nor_commits() {
-    let (mut world, mut events) = led(2);
+    let (mut world, mut events) = with_leader(2);
     let leader = world.leader().unwrap();
     let others = world.servers().iter().map(Server::id).filter(|&id| id != leader);
     for server in others.take(3).collect::<Vec<_>>() {
@@ -53,12 +53,12 @@ fn a_minority_neither_elects_nor_commits() {
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(5 * SECOND), &mut events);
     assert_eq!(servers_with(&world, "1"), 0);
-    assert_eq!(world.leader(), Some(leader), "nobody tells it of a higher term");
+    assert_eq!(world.leader(), Some(leader), "it never sees a higher term");
 }
 
 #[test]
 fn a_crash_loses_writes_that_are_not_durable() {
-    let (mut world, mut events) = led(3);
+    let (mut world, mut events) = with_leader(3);
     let leader = world.leader().unwrap();
     let before = world.server(leader).unwrap().node().unwrap().log().last_index();
     world.command(&write_to(leader, 1, "1"), &mut events);
@@ -127,7 +127,7 @@ fn a_network_that_loses_everything_delivers_nothing() {
 }
 
 #[test]
-fn one_server_alone_leads_itself() {
+fn a_single_server_elects_itself_and_commits() {
     let config = Config {
         servers: 1,
         ..Config::default()
@@ -142,7 +142,7 @@ fn one_server_alone_leads_itself() {
 
 #[test]
 fn a_cluster_that_is_down_stays_down() {
-    let (mut world, mut events) = led(7);
+    let (mut world, mut events) = with_leader(7);
     for server in 1..=5 {
         let server = NodeId(server);
         world.command(&Command::Crash { server }, &mut events);
@@ -172,14 +172,14 @@ fn an_observer_does_not_change_the_history() {
 }
 
 #[test]
-fn another_seed_is_another_history() {
-    assert_ne!(led(9).0.trace_hash(), led(10).0.trace_hash());
-    assert_eq!(led(9).0.trace_hash(), led(9).0.trace_hash());
+fn the_seed_determines_the_history() {
+    assert_ne!(with_leader(9).0.trace_hash(), with_leader(10).0.trace_hash());
+    assert_eq!(with_leader(9).0.trace_hash(), with_leader(9).0.trace_hash());
 }
 
 #[test]
 fn causes_precede_effects_and_end_outside() {
-    let (mut world, mut events) = led(11);
+    let (mut world, mut events) = with_leader(11);
     world.command(&write("1"), &mut events);
     world.advance_to(Instant(2 * SECOND), &mut events);
     let first = events[0].id.0;
@@ -224,7 +224,7 @@ fn causes_precede_effects_and_end_outside() {
 
 #[test]
 fn crash_undoes_a_truncation_that_is_not_durable() {
-    let (mut world, mut events) = led(12);
+    let (mut world, mut events) = with_leader(12);
     let old = world.leader().unwrap();
     let others: Vec<NodeId> = world.servers().iter().map(Server::id).filter(|&id| id != old).collect();
     for &server in &others {

@@ -4,7 +4,7 @@
 use raft_scenario::included;
 use raft_trace::{Guarantee, Reader, Violation};
 
-/// Keeps only what a program says that does not know of messages: the state of its servers.
+/// Keeps only the servers' state, like the trace of a program that does not log messages.
 fn without_messages(text: &str) -> String {
     let lines = text.lines().filter_map(|line| {
         let is_message = |name: &str| line.contains(&format!("\"{name}\":{{"));
@@ -33,7 +33,7 @@ fn check(text: &str) -> Vec<Violation> {
 }
 
 /// The trace of the scenario in which a rule is off.
-fn written(rule: &str) -> String {
+fn trace_without_rule(rule: &str) -> String {
     let play = included::named(rule)
         .expect("each rule has a scenario")
         .scenario()
@@ -58,7 +58,7 @@ fn disabled_rule_is_blamed() {
             name => name,
         };
         // Other rules are about answers to clients, or about liveness, which a trace does not show.
-        if let Some(rule) = blamed(&check(&written(included.name))) {
+        if let Some(rule) = blamed(&check(&trace_without_rule(included.name))) {
             assert_eq!(rule, expected, "{}", included.name);
             checked += 1;
         }
@@ -79,7 +79,7 @@ fn typical_bugs_are_found_without_messages() {
         "truncate-only-on-conflict",
         "persist-before-acknowledge",
     ] {
-        let violations = check(&without_messages(&written(rule)));
+        let violations = check(&without_messages(&trace_without_rule(rule)));
         assert_eq!(blamed(&violations), Some(rule), "{violations:?}");
     }
 }
@@ -114,9 +114,9 @@ fn an_entry_can_be_removed_before_its_leader_commits_it() {
     assert_eq!(blamed(&violations), Some("truncate-only-on-conflict"));
 }
 
-/// It never writes an entry: its log was empty from the start.
+/// Server c never logs an entry, so its log is known to be empty.
 #[test]
-fn a_log_that_stays_empty_is_known() {
+fn a_leader_whose_log_was_always_empty_violates_completeness() {
     let violations = check(&states(
         "a leader    1 a  1    0
          b follower  1 a  1    0
@@ -190,7 +190,7 @@ fn follower_without_consistency_check_overcommits() {
 fn consequences_need_a_common_cause() {
     let causes = |text: &str| check(text).iter().map(|it| it.follows_from).collect::<Vec<_>>();
     assert_eq!(
-        causes(&written("persist-vote"))[..2],
+        causes(&trace_without_rule("persist-vote"))[..2],
         [None, Some(Guarantee::OneVotePerTerm)]
     );
     let two_mistakes = states(

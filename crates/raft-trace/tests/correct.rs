@@ -56,7 +56,7 @@ fn a_snapshot_replaces_entries_that_conflict_with_it() {
 }
 
 #[test]
-fn after_may_imply_a_snapshot() {
+fn the_after_field_can_imply_a_snapshot() {
     let start = "a leader 1 a [1,1,1] 1 \n b leader 2 b [1,2,2,2] 4 \n a follower 2 -";
     let doubt = (Doubt::Snapshot, 3);
     for rest in ["[] 3 after=3", "[] 4 after=4", "[2] 3 after=2", "[2] 1 after=2"] {

@@ -5,9 +5,9 @@ use std::io::Write as _;
 use raft_scenario::included;
 use raft_trace::{Guarantee, Problem, Reader, Role, Trace};
 
-/// The trace of an included scenario, or of the same with all rules on.
-fn written(name: &str, all_rules: bool) -> String {
-    let mut scenario = included::named(name).expect("it is included").scenario();
+/// The trace of an included scenario, optionally with all rules on.
+fn trace_of(name: &str, all_rules: bool) -> String {
+    let mut scenario = included::named(name).expect("an included scenario").scenario();
     if all_rules {
         scenario = scenario.with_all_rules();
     }
@@ -19,7 +19,7 @@ fn written(name: &str, all_rules: bool) -> String {
 
 fn read(bytes: &[u8]) -> Trace {
     let mut reader = Reader::default();
-    // In pieces, because a piece can end anywhere.
+    // In chunks, because a chunk can end anywhere.
     bytes.chunks(1_000).for_each(|piece| reader.push(piece));
     reader.finish()
 }
@@ -35,7 +35,7 @@ fn events(trace: &Trace) -> usize {
 
 #[test]
 fn encodings_and_line_ends_make_no_difference() {
-    let plain = written("persist-vote", false);
+    let plain = trace_of("persist-vote", false);
     let expected = read(plain.as_bytes());
     assert!(broken(&expected).contains(&Guarantee::OneVotePerTerm));
     let utf16 = |to_bytes: fn(u16) -> [u8; 2]| -> Vec<u8> {
@@ -63,7 +63,7 @@ fn encodings_and_line_ends_make_no_difference() {
         assert_eq!(broken(&trace), broken(&expected), "{name}");
     }
     let cut = raft_trace::read(&gzip[..gzip.len() / 2]).unwrap();
-    assert!(events(&cut) > 0, "a compressed file is read as far as it goes");
+    assert!(events(&cut) > 0, "a truncated gzip file is read up to the cut");
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn other_output_is_counted_and_named() {
 
 #[test]
 fn tests_in_one_file_are_separate_runs() {
-    let (one, two) = (written("persist-vote", true), written("persist-vote", false));
+    let (one, two) = (trace_of("persist-vote", true), trace_of("persist-vote", false));
     let trace =
         read(format!("=== RUN   TestA\n{one}--- PASS\n=== RUN   TestB\nTest (3B): agreement ...\n{two}").as_bytes());
     let names: Vec<_> = trace.runs.iter().map(|run| run.name.as_deref()).collect();
@@ -119,7 +119,7 @@ fn a_cluster_that_is_all_in_term_0_again_is_a_new_run() {
     let starts: Vec<_> = two.runs.iter().map(|run| run.guessed_at).collect();
     assert_eq!(starts, [None, Some(7)]);
     assert_eq!(broken(&two), []);
-    // One server alone has lost its term.
+    // Only one server has lost its term.
     let one = "{\"t\":2,\"server\":\"S1\",\"term\":0}\n".to_owned();
     let one = read([all(0, 0), all(1, 1), one, all(3, 1)].concat().as_bytes());
     assert_eq!(one.runs.len(), 1);
@@ -141,7 +141,7 @@ fn with_wrong_clock(text: &str, server: &str, ahead_s: u64) -> String {
 #[test]
 fn clock_skew_is_harmless() {
     for name in ["persist-vote", "commit-own-term-only"] {
-        let text = written(name, false);
+        let text = trace_of(name, false);
         let expected = read(text.as_bytes());
         let length = |trace: &Trace| trace.runs[0].history.events().last().unwrap().at_us;
         let skewed = with_wrong_clock(&text, "S2", 7);
@@ -317,7 +317,7 @@ impl Random {
 #[test]
 fn edited_files_never_panic() {
     let mut random = Random(7);
-    let original = written("keep-matching-suffix", false);
+    let original = trace_of("keep-matching-suffix", false);
     let lines: Vec<&str> = original.lines().take(400).collect();
     let numbers = [
         "0",

@@ -7,7 +7,7 @@ use raft_trace::{Problem, Reader, Trace, report};
 const ONE: &str = r#"{"t":1,"server":"a","term":4,"vote":"b"}"#;
 const TWO: &str = r#"{"t":2,"server":"a","term":4,"vote":"c"}"#;
 
-/// Byte by byte, because a piece can end anywhere.
+/// Byte by byte, because a chunk can end anywhere.
 fn read(bytes: impl AsRef<[u8]>) -> Trace {
     let mut reader = Reader::default();
     bytes.as_ref().chunks(1).for_each(|byte| reader.push(byte));

@@ -23,7 +23,7 @@ fn history(name: &str) -> History {
 }
 
 #[test]
-fn correct_runs_raise_no_doubt() {
+fn correct_runs_have_no_findings() {
     for name in [
         "etcd-crash-before-save",
         "etcd-late-append",

@@ -141,7 +141,7 @@ fn check(name: &str, scenario: &Scenario) -> Vec<String> {
 fn scenarios_round_trip() {
     let mut problems = Vec::new();
     for included in included::all() {
-        let scenario = Scenario::parse(included.source).expect("it is included");
+        let scenario = Scenario::parse(included.source).expect("an included scenario");
         problems.extend(check(included.name, &scenario));
         problems.extend(check(included.name, &scenario.with_all_rules()));
     }

@@ -101,10 +101,10 @@ mod tests {
         let files = |names: &[&str]| names.iter().map(|name| ((*name).to_owned(), b"x".to_vec())).collect();
         let (first, second): (Files, Files) = (files(&["a", "b/c/d"]), files(&["b/c/e"]));
         for files in [first, second] {
-            write(&folder, &files).expect("it can be written");
+            write(&folder, &files).expect("a writable folder");
             assert_eq!(read(&folder), Ok(files));
         }
-        fs::remove_dir_all(folder).expect("it is there");
+        fs::remove_dir_all(folder).expect("the folder exists");
     }
 
     #[test]
@@ -115,8 +115,8 @@ mod tests {
     }
 
     #[test]
-    fn repetition_is_compressed_and_noise_is_not_lost() {
-        for compress in [|content: &[u8]| brotli(content).expect("Node is there"), gzip] {
+    fn compression_shrinks_repetitive_data_but_not_short_data() {
+        for compress in [|content: &[u8]| brotli(content).expect("Node is installed"), gzip] {
             assert!(compress(&[b'a'; 10_000]).len() < 100);
             assert!(compress(b"raft").len() >= 4);
         }

@@ -139,13 +139,13 @@ mod tests {
         let xtask = metadata
             .ours()
             .find(|package| package.name == "xtask")
-            .expect("it is ours");
+            .expect("a workspace package");
         assert_eq!(xtask.license.as_deref(), Some("MIT OR Apache-2.0"));
         assert!(xtask.dependencies.iter().any(|name| name == "serde_json"));
         let json = metadata.packages.iter().find(|package| package.name == "serde_json");
-        let json = json.expect("we depend on it");
+        let json = json.expect("a dependency");
         assert!(!json.is_ours);
         let edge = |edge: &&Use| edge.by == xtask.id && edge.of == json.id;
-        assert!(metadata.uses.iter().find(edge).expect("it is resolved").is_normal);
+        assert!(metadata.uses.iter().find(edge).expect("a resolved edge").is_normal);
     }
 }

@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn missing_program_is_named() {
-        let reason = run(program("no-such-program")).expect_err("it does not exist");
+        let reason = run(program("no-such-program")).expect_err("no such program");
         assert!(reason.contains("`no-such-program` is not installed"), "{reason}");
         assert_eq!(try_read(program("no-such-program")), None);
         assert_eq!(find("no-such-program", &path()), None);

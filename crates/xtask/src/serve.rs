@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn a_port_is_busy_whichever_local_address_its_listener_has() {
+    fn a_listener_on_any_local_address_makes_a_port_busy() {
         let ipv4 = ["127.0.0.1", "0.0.0.0"].map(|address| listen(address).expect("some port is free"));
         // A machine without IPv6 cannot have such listeners.
         let ipv6 = listen("::1")
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn the_search_passes_over_busy_ports() {
+    fn the_search_skips_busy_ports() {
         let (_listener, busy) = listen("0.0.0.0").expect("some port is free");
         assert_eq!(first_free([busy]), None);
         // Several, because another program may take a port as soon as it is released.

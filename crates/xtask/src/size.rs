@@ -74,7 +74,7 @@ mod tests {
     #[test]
     fn the_budget_limits_the_sum_of_the_named_files() {
         let page = Files::from(["a-0123456789ab.js", "b.css", "c.js"].map(|name| (name.to_owned(), b"raft".to_vec())));
-        let each = files::brotli(b"raft").expect("Node is there").len();
+        let each = files::brotli(b"raft").expect("Node is installed").len();
         let visit = |files, budget| {
             weigh(
                 &Visit {

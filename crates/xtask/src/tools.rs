@@ -435,34 +435,31 @@ mod tests {
 
     /// Trunk downloads another wasm-bindgen, or refuses, when the two differ.
     #[test]
-    fn the_installed_wasm_bindgen_is_that_of_the_lock_file() {
+    fn wasm_bindgen_version_matches_the_lock_file() {
         let lock = read("Cargo.lock");
         let Source::Program(program) = &WASM_BINDGEN.source else {
             unreachable!()
         };
         let version = program.version;
         let entry = format!("name = \"wasm-bindgen\"\nversion = \"{version}\"\n");
-        assert!(
-            lock.contains(&entry),
-            "Cargo.lock has another wasm-bindgen than {version}"
-        );
+        assert!(lock.contains(&entry), "Cargo.lock does not have wasm-bindgen {version}");
     }
 
     #[test]
-    fn the_named_wasm_opt_is_the_pinned_one() {
+    fn wasm_opt_version_matches_package_json() {
         assert!(read("web/package.json").contains("\"binaryen\": \"132.0.0\""));
         assert!(WASM_OPT.name.ends_with(" 132"));
     }
 
     #[test]
-    fn the_named_playwright_is_the_pinned_one() {
+    fn playwright_version_matches_package_json() {
         let package = read("e2e/package.json");
         assert!(package.contains("\"@playwright/test\": \"1.64.1\""));
         assert!(BROWSER_TESTS.name.contains(" 1.64.1 "));
     }
 
     #[test]
-    fn the_named_checks_of_javascript_are_the_pinned_ones() {
+    fn eslint_and_typescript_versions_match_package_json() {
         let package = read("package.json");
         assert!(package.contains("\"eslint\": \"10.17.0\""));
         assert!(package.contains("\"typescript\": \"7.0.2\""));

@@ -12,7 +12,7 @@ journey('a first visit, through the first steps and the tour', async ({ page, st
   await takeFirstSteps(visitor, stop);
   await lookAround(visitor, stop);
   await takeTour(visitor, stop);
-  // The watch fails the test for a request to another origin. This shows that it was looking.
+  // `watch` fails the test on any cross-origin request. This confirms that it saw the requests.
   expect(watch.requests.some((address) => address.endsWith('.wasm'))).toBe(true);
 });
 
@@ -36,7 +36,7 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.button('Play').click();
   await expect(steps.nth(1)).toHaveClass('done');
 
-  // A click on a step takes it, too, and the page points at the buttons that come next.
+  // Clicking a step also performs it, and the page highlights the next buttons.
   const second = await visitor.leader(first);
   await steps.nth(2).click();
   const third = await visitor.leader(second);
@@ -62,7 +62,7 @@ async function takeFirstSteps(visitor, stop) {
   await stop('all first steps done');
 }
 
-/** The old future is a branch now, and each event can be asked for its reason. */
+/** The old future is now a branch, and each event can show its cause. */
 async function lookAround(visitor, stop) {
   await visitor.host.locator('.opens-branches').click();
   await visitor.item('Compare').click();
@@ -95,7 +95,7 @@ async function takeTour(visitor, stop) {
   await play();
   await reach(4, 'click the leader');
 
-  // The page remembers where the visitor has left the tour.
+  // The page remembers where the visitor left the tour.
   await visitor.button('Close the example').click();
   await visitor.openTab('Start here');
   await visitor.host.getByRole('button', { name: 'tour: 4 of 8' }).click();

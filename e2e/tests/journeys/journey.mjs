@@ -29,7 +29,7 @@ export function journey(title, walk) {
       let stops = 0;
       const stop = async (name, where = page) => {
         await expectUsable(where, name);
-        // For looking through a journey.
+        // Screenshots for reviewing a journey.
         if (process.env.JOURNEY_PICTURES) await where.screenshot({ path: info.outputPath(`${String(++stops).padStart(2, '0')}.png`) });
       };
       try {
@@ -41,7 +41,7 @@ export function journey(title, walk) {
   }
 }
 
-/** The full page, with the ways to its menus, which differ on a phone. */
+/** The full page, with helpers for its menus, which differ on a phone. */
 export class Visitor extends Playground {
   constructor(page) {
     super(page.locator('raft-playground'));
@@ -97,7 +97,7 @@ export class Visitor extends Playground {
     await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   }
 
-  /** Presses a button that copies something, and returns that. */
+  /** Presses a copy button, and returns the copied text. */
   async copy(name) {
     await this.page.evaluate(() => navigator.clipboard.writeText(''));
     await this.item(name).filter({ visible: true }).first().click();
@@ -107,7 +107,7 @@ export class Visitor extends Playground {
     return copied();
   }
 
-  /** Pastes a text into what has the focus. */
+  /** Pastes text into the focused element. */
   async paste(text) {
     await this.page.evaluate((text) => navigator.clipboard.writeText(text), text);
     await this.page.keyboard.press('ControlOrMeta+v');

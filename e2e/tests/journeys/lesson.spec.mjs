@@ -23,7 +23,7 @@ when S3 has entry 2 on disk
     说: 它只是晚一点。
 `;
 
-journey('a lesson with an own scenario is prepared, presented and reloaded', async ({ page, stop, stranger }) => {
+journey('a lesson with a custom scenario is prepared, presented and reloaded', async ({ page, stop, stranger }) => {
   const lecturer = await Visitor.arrive(page);
   const keep = async (nth, title) => {
     await lecturer.openLessonMenu();
@@ -58,7 +58,7 @@ journey('a lesson with an own scenario is prepared, presented and reloaded', asy
   const hall = await Visitor.arrive(await stranger(), link);
   const [lesson, root] = ['.lesson', '.playground'].map((part) => hall.host.locator(part));
   const press = (key) => hall.page.keyboard.press(key);
-  /** A long text takes a press of its own before the next step comes. */
+  /** A long text needs an extra key press before the next step. */
   const pressUntil = (key, part, text) =>
     expect(async () => {
       if (!(await part.filter({ hasText: text }).count())) await press(key);
@@ -94,7 +94,7 @@ journey('a lesson with an own scenario is prepared, presented and reloaded', asy
   await expect(lesson.locator('.ticked')).toHaveCount(1);
   expect(await hall.history()).toBe(asked);
   await stop('an answer to a question', hall.page);
-  // Also from the slider, which has its own use for this key.
+  // This also works on the slider, which has its own use for this key.
   await hall.slider().press('PageDown');
   await expect.poll(() => hall.history()).toBe(prepared);
 

@@ -24,7 +24,7 @@ solution:
 +10 ms: crash S1; time out S2
 `;
 
-journey('a teacher’s own puzzle, from the file to the check of the class', async ({ page, stop, stranger, watch }) => {
+journey('a teacher writes a puzzle, shares it and checks the solutions', async ({ page, stop, stranger, watch }) => {
   const teacher = await Visitor.arrive(page);
   await teacher.openFile('week 3.raft', PUZZLE.replace('may: crash', 'may: crush'));
   await expect(teacher.host.getByRole('alert')).toContainText(/line 5.*crush/);

@@ -27,7 +27,7 @@ journey('three puzzles in a row', async ({ page, stop, stranger }) => {
   await student.button('Hint').click();
   await stop('a hint');
   await student.shape(1).click();
-  // After a reload the move is still the student's own, not that of a link.
+  // After a reload, the move still counts as the student's own, not as a link's.
   await page.reload();
   await expect(guide).toContainText(/Moves: 1.*Make S3 the leader.*Now press Play/);
   await solve('1 move');

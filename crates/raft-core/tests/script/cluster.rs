@@ -19,7 +19,7 @@ pub(crate) type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 /// Begins a line about a decision.
 pub(crate) const DECISION: &str = "* ";
 
-/// Puts a decision of a server into words.
+/// Describes a server's decision.
 pub(crate) type Describe = fn(NodeId, &Reason, Option<Rule>) -> String;
 
 #[derive(Default)]
@@ -117,7 +117,7 @@ impl Cluster {
         self.tick_at(id, deadline)
     }
 
-    /// Moves a server's clock on.
+    /// Advances a server's clock.
     pub(crate) fn wait(&mut self, id: NodeId, ms: u64) -> Result<()> {
         let now = self.server(id)?.now().after_us(ms * 1_000);
         let before = self.transcript.len();
@@ -155,7 +155,6 @@ impl Cluster {
         Ok(())
     }
 
-    /// Drops messages.
     pub(crate) fn lose(&mut self, which: &Which) -> Result<()> {
         for message in self.pick(which)? {
             self.show(format_args!("lost: {}", self.message(&message)));
@@ -211,7 +210,6 @@ impl Cluster {
         Ok(())
     }
 
-    /// Restarts a server.
     pub(crate) fn restart(&mut self, id: NodeId) -> Result<()> {
         let server = self.server_mut(id)?;
         if server.node().is_some() {
@@ -225,7 +223,7 @@ impl Cluster {
     pub(crate) fn stabilize(&mut self, ids: &[NodeId]) -> Result<()> {
         let mut rounds = 0..20_000;
         loop {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             let mut is_stable = true;
             for &id in ids {
                 if self.server(id)?.writes() > 0 {
@@ -291,7 +289,6 @@ impl Cluster {
         Ok(())
     }
 
-    /// Shows the messages in flight.
     pub(crate) fn show_network(&mut self) {
         for message in self.network.clone() {
             self.show(format_args!("in flight: {}", self.message(&message)));

@@ -171,7 +171,7 @@ pub(crate) enum Command {
     },
     /// Restarts the server from its disk.
     Restart { server: u64 },
-    /// Makes writes durable and delivers messages until there are none; `stabilize 1 2`: only those of these servers.
+    /// Makes writes durable and delivers messages until there are none; `stabilize 1 2`: only for these servers.
     Stabilize(#[arg(optional)] Vec<u64>),
     /// Shows the state of all servers; `status 1`: only of this one.
     Status(#[arg(optional)] Vec<u64>),
@@ -228,7 +228,7 @@ pub(crate) enum Command {
 #[derive(Default)]
 pub(crate) struct Player {
     cluster: Cluster,
-    /// Without it, lines about decisions have no words.
+    /// If `None`, decision lines have no text.
     pub(crate) describe: Option<cluster::Describe>,
     /// The kinds of reasons that the transcript shows.
     pub(crate) shown: BTreeSet<&'static str>,

@@ -29,7 +29,7 @@ pub(crate) struct Server {
     held: Vec<(Seq, Message<String>)>,
     /// How often the server has started. Each start uses a different seed.
     starts: u64,
-    /// Those of the latest call.
+    /// The disabled rules that affected the latest call.
     pub(crate) missing_rules: MissingRules<String>,
 }
 

@@ -52,7 +52,7 @@ mod tests {
                     let beyond = if ring.label_above(server) { -dy } else { dy };
                     let words =
                         dx < 45.0 + half && (ring.radius + 12.0 - half..ring.radius + 42.0 + half).contains(&beyond);
-                    assert!(!words, "C{client} and the words of S{server} of {servers}");
+                    assert!(!words, "C{client} overlaps the label of S{server} of {servers}");
                 }
             }
         }

@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn an_audience_sees_the_logs_wherever_the_guide_leaves_room() {
+    fn lecture_mode_shows_the_logs_when_there_is_room() {
         for (width, height) in [(1024.0, 768.0), (1280.0, 720.0), (1280.0, 800.0), (1920.0, 1080.0)] {
             let zoom = f64::max(height * 0.018 / 13.0, 1.0);
             assert!(
@@ -157,8 +157,8 @@ mod tests {
     }
 
     #[test]
-    fn words_of_the_ring_have_14_px_on_a_laptop() {
-        // What the header, the buttons and time leave in a window of 1280 x 800, without and with the diagram.
+    fn ring_labels_are_at_least_14_px_on_a_laptop() {
+        // The space left by the header, buttons and timeline in a 1280 x 800 window, without and with the diagram.
         for (servers, height) in [(5, 560.0), (5, 406.0), (9, 364.0)] {
             let text = RingText::of(632.0, height, servers);
             let scale = f64::min(632.0 / RING_WIDTH, height / RING_HEIGHT);

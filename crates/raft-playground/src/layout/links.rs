@@ -135,7 +135,7 @@ mod tests {
                     let beyond = if ring.label_above(server) { -dy } else { dy } - ring.radius;
                     assert!(
                         dx > 95.0 || !(0.0..80.0).contains(&beyond),
-                        "S{a} – S{b} of {servers}: the words of S{server}"
+                        "S{a} – S{b} of {servers}: overlaps S{server}'s label"
                     );
                 }
             }
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hint_of_a_link_is_nearer_to_the_centre_than_the_link() {
+    fn link_hints_are_offset_towards_the_centre() {
         for servers in 3..=9 {
             let ring = Ring::new(servers);
             let centre = ring.places[0].y

@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_of_a_client_begin_clear_of_its_words() {
+    fn client_messages_avoid_the_clients_label() {
         for servers in 3..=SERVERS_MAX {
             let ring = Ring::new(servers);
             for server in 1..=servers as u64 {
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_of_both_directions_pass_beside_each_other() {
+    fn opposite_messages_use_separate_lanes() {
         let ring = Ring::new(5);
         let there = ring.message(&message(2, 5), 1_500).at;
         let back = ring.message(&message(5, 2), 1_500).at;
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn words_of_a_ring_of_five_are_clear_of_its_links() {
+    fn labels_avoid_the_links_in_a_ring_of_five() {
         let ring = Ring::new(5);
         for server in 1..=5 {
             let Point { x, y } = ring.place(server);
@@ -328,7 +328,7 @@ mod tests {
         };
         assert!(distance(1_450, 0) > 5.0);
         assert!(distance(1_450, 100) < 1e-6);
-        // Not where it will be, and not on its whole way.
+        // A message is not hit ahead of its position, or far behind it.
         assert!(distance(1_550, 100) > 5.0);
         assert!(distance(1_100, 500) > 20.0);
     }

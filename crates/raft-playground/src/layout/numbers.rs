@@ -53,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_in_percent_has_two_digits() {
+    fn percentages_have_two_decimals() {
         assert_eq!(percent(1.0, 3.0), "33.33%");
         assert_eq!(percent(-1.0, 200.0), "-0.50%");
         assert_eq!(percent(2.0, 2.0), "100.00%");

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn directions_are_those_of_trigonometry() {
+    fn directions_match_sine_and_cosine() {
         for servers in 1..=SERVERS_MAX {
             let ring = Ring::new(servers);
             for server in 0..servers {

@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn a_timer_runs_off() {
+    fn timer_runs_down_to_zero() {
         let timer = Timer {
             kind: TimerKind::Election,
             started_us: 100,

@@ -1,4 +1,4 @@
-//! Links, edits, and where the two keys lead in a class that does with each step what the page does.
+//! Lesson links, edits, and navigation with the two presenter keys, applied as the page applies them.
 
 use std::collections::BTreeSet;
 
@@ -71,7 +71,7 @@ impl Class {
         true
     }
 
-    /// Returns whether the key has done something.
+    /// Returns whether the key had any effect.
     fn press(&mut self, is_forward: bool) -> bool {
         let open = self.open();
         let remote = Remote {
@@ -93,12 +93,12 @@ impl Class {
         )
     }
 
-    /// All that is shown until the key does nothing.
+    /// Everything shown while pressing the key until it has no effect.
     fn walk(&mut self, is_forward: bool) -> Vec<(Option<usize>, LinkTarget)> {
         let mut shown = vec![self.shown()];
         while self.press(is_forward) {
             shown.push(self.shown());
-            assert!(shown.len() < 200, "the keys go round in a circle: {shown:?}");
+            assert!(shown.len() < 200, "navigation loops: {shown:?}");
         }
         shown
     }
@@ -127,7 +127,7 @@ fn rule() -> Rc<Example> {
     LIBRARY.with(|library| library.first_with_rule().unwrap())
 }
 
-fn written() -> Lesson {
+fn sample_lesson() -> Lesson {
     let puzzle = LinkTarget::Puzzle {
         id: "a-tie".into(),
         proof: None,
@@ -150,21 +150,21 @@ const CODE: &str = "v1.0iUxpoiHiFUEKJqBAA";
 #[test]
 fn a_link_of_version_1_opens_for_ever() {
     let link = "v1.0iUxpoiHiFUEKJqBAA&lesson=l1.MzY3NTYzMzc0NOJ6vmaNgrHCi3Wb3u-Z9bKh88mOfZxVGbrOflxlhnoGmaEVBfmZHpluoa7eXoVOjo6cLzY0Ptkz6-neyUC17_fM50yMKUmKyYuJyVNQy0ktLs7Ps1X4MH9mE1dqRWJuQU6qbVE-UFituCS1wNZILbHE1tDI2MTUjJOTq6C0qgoon6hbkpkK5AIA";
-    assert_eq!(Lesson::in_link(link), Some(Ok(written())));
-    let in_a_mail = format!("See https://example.org/#{}. Bye", written().link().unwrap());
-    assert_eq!(Lesson::in_link(&in_a_mail), Some(Ok(written())));
+    assert_eq!(Lesson::in_link(link), Some(Ok(sample_lesson())));
+    let in_a_mail = format!("See https://example.org/#{}. Bye", sample_lesson().link().unwrap());
+    assert_eq!(Lesson::in_link(&in_a_mail), Some(Ok(sample_lesson())));
     assert_eq!(Lesson::in_link("#example=roles&step=1"), None);
 }
 
 #[test]
 fn a_damaged_link_never_opens_another_lesson() {
-    let code = written().encode();
+    let code = sample_lesson().encode();
     for place in 3..code.len() {
         assert_eq!(Lesson::decode(&code[..place]), Err(LinkError::Damaged));
         for letter in ["A", "z", "-"] {
             let changed = Lesson::decode(&[&code[..place], letter, &code[place + 1..]].concat());
             assert!(
-                changed == Err(LinkError::Damaged) || changed == Ok(written()),
+                changed == Err(LinkError::Damaged) || changed == Ok(sample_lesson()),
                 "{place}"
             );
         }

@@ -206,7 +206,7 @@ mod tests {
 
     const QUESTIONS: &str = include_str!("../../tests/search/questions.txt");
 
-    /// How many questions there are, for how many the first example fits, and for how many one of the first three.
+    /// The number of questions, how many the first result answers, and how many one of the first three answers.
     fn measure(part: &str) -> [usize; 3] {
         let [en, zh] = [Lang::En, Lang::Zh].map(library);
         let mut counts = [0; 3];

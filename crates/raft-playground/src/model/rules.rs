@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_texts_of_a_rule_have_its_name() {
+    fn rule_texts_are_named_after_the_rule() {
         for &rule in Rule::ALL {
             let name = rule.id().replace('-', "_");
             assert_eq!(

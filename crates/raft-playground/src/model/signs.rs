@@ -226,7 +226,7 @@ mod tests {
     use crate::session::{Action, Session};
 
     #[test]
-    fn signs_are_only_those_on_the_screen() {
+    fn legend_lists_only_visible_signs() {
         let mut session = Session::new(7);
         let signs = |session: &mut Session| (session.scene().ring_signs(&[]), session.scene().log_signs());
         assert_eq!(
@@ -235,7 +235,7 @@ mod tests {
         );
         let mut rounds = 0..20_000;
         while session.scene().servers.iter().all(|server| server.votes.is_empty()) {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             session.update(Action::StepForward);
         }
         session.update(Action::SeekTo {
@@ -263,12 +263,12 @@ mod tests {
     }
 
     #[test]
-    fn between_two_heartbeats_the_last_one_is_named() {
+    fn legend_keeps_the_last_heartbeat_until_the_next() {
         let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
         let mut rounds = 0..20_000;
         while session.scene().in_flight().next().is_some() {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             session.update(Action::StepForward);
         }
         let heartbeat = [MessageKind::Heartbeat, MessageKind::Accepted].map(Sign::Message);

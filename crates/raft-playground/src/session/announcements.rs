@@ -102,7 +102,7 @@ mod tests {
     use crate::model::network::Preset;
     use crate::session::{Action, Command, Player};
 
-    fn heard(session: &mut Session) -> Vec<String> {
+    fn announced(session: &mut Session) -> Vec<String> {
         let texts = session.announcements();
         session.notices();
         texts.iter().map(|text| text.text(Lang::En)).collect()
@@ -110,11 +110,11 @@ mod tests {
 
     fn check(session: &mut Session, action: Action, expected: &[&str]) {
         session.update(action);
-        let mut all = heard(session);
+        let mut all = announced(session);
         session.update(Action::Play);
         for _ in 0..10 {
             session.tick(250_000);
-            all.extend(heard(session));
+            all.extend(announced(session));
         }
         assert_eq!(all.len(), expected.len(), "{all:?}");
         assert!(
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn each_action_and_its_result_is_said_once() {
+    fn each_action_and_its_result_is_announced_once() {
         let session = &mut Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
         check(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_rule_is_said_where_it_decides() {
+    fn a_disabled_rule_is_announced_when_it_matters() {
         let session = &mut Session::new(7);
         let rule = raft_core::Rule::Majority;
         session.update(Action::Do(Command::SetRule { rule, on: false }));
@@ -151,7 +151,7 @@ mod tests {
         let mut all = Vec::new();
         for _ in 0..100 {
             session.tick(250_000);
-            all.extend(heard(session));
+            all.extend(announced(session));
         }
         let expected = "is the leader of term 1 The rule “more than half must agree” is off";
         assert!(all.join(" ").contains(expected), "{all:?}");
@@ -166,7 +166,7 @@ mod tests {
             } else {
                 Action::StepBack
             });
-            assert_eq!(heard(session).len(), 1, "step {step}");
+            assert_eq!(announced(session).len(), 1, "step {step}");
         }
     }
 }

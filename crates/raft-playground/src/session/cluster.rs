@@ -159,14 +159,14 @@ mod tests {
         session.update(Action::OpenExample { example, stop: 0 });
     }
 
-    /// The servers and the election of the cluster.
+    /// The cluster's size, and whether it uses two-stage elections.
     fn shape(session: &Session) -> (usize, bool) {
         let is_two_stage = session.world().settings().election_style == ElectionStyle::TWO_STAGE;
         (session.world().servers().len(), is_two_stage)
     }
 
     #[test]
-    fn a_new_cluster_after_an_example_has_the_settings_from_before() {
+    fn reset_restores_the_settings_from_before_an_example() {
         let mut session = Session::new(1);
         session.update(Action::SetServers { servers: 7 });
         open(&mut session, "roles");
@@ -176,7 +176,7 @@ mod tests {
         assert_eq!(
             (shape(&session), session.trace_hash()),
             ((5, true), hash),
-            "its cluster stays"
+            "closing an example keeps its cluster"
         );
         let (rule, on) = (Rule::Majority, false);
         session.update(Action::Do(Command::SetRule { rule, on }));

@@ -519,7 +519,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_cluster_with_a_history_comes_back_by_undo() {
+    fn opening_an_example_is_undoable_only_if_it_replaces_a_history() {
         let library = library(Lang::En);
         let mut session = open(&library, "split-vote", 1);
         assert_eq!(session.scene().undo, None);
@@ -529,7 +529,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_on_the_way_to_a_caption_lets_time_run_on() {
+    fn a_command_between_captions_keeps_time_running() {
         let library = library(Lang::En);
         let mut session = open(&library, "split-vote", 0);
         session.update(Action::Crash { server: 3 });
@@ -537,13 +537,13 @@ mod tests {
         assert!(session.is_playing());
     }
 
-    /// Lets frames pass until time stops. Returns how long that took, in real time.
+    /// Ticks frames until playback pauses. Returns how long that took, in real time.
     fn run(session: &mut Session) -> u64 {
         let frames = (0..2_000).find(|_| {
             session.tick(FRAME_US);
             !session.is_playing()
         });
-        frames.unwrap_or_else(|| panic!("time goes on: {:?}", shown(session).reached)) * FRAME_US
+        frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", shown(session).reached)) * FRAME_US
     }
 
     fn shown(session: &mut Session) -> OpenExample {
@@ -568,7 +568,7 @@ mod tests {
                 assert_eq!((open.reached, open.has_left), (index + 1, false), "{id}, stop {index}");
                 session.update(Action::NextStop);
             }
-            // The same moment by a link.
+            // A link opens the same moment.
             let last = example.stops.len() - 1;
             let linked = open(&library, id, last);
             assert_eq!(linked.timeline.moment(), example.stops[last].moment());
@@ -587,10 +587,7 @@ mod tests {
         assert!(shown(&mut session).has_left);
         session.update(Action::Play);
         (0..60).for_each(|_| session.tick(FRAME_US));
-        assert!(
-            session.is_playing(),
-            "no caption stops the time of the user's own history"
-        );
+        assert!(session.is_playing(), "captions must not pause the user's own history");
         session.update(Action::GoToStop(1));
         assert_eq!((session.trace_hash(), shown(&mut session).has_left), (hash, false));
         session.update(Action::LeaveExample);
@@ -638,7 +635,7 @@ mod tests {
     }
 
     #[test]
-    fn dragging_the_time_changes_the_caption() {
+    fn scrubbing_the_timeline_changes_the_caption() {
         let library = library(Lang::En);
         let mut session = open(&library, "partition", 3);
         let stops = session.example.open().unwrap().example.stops.clone();
@@ -650,7 +647,7 @@ mod tests {
 
     /// Does what the captions ask for, as a visitor would.
     #[test]
-    fn the_tour_sees_what_the_visitor_does() {
+    fn the_tour_advances_when_the_visitor_acts() {
         let library = library(Lang::En);
         let mut session = open(&library, "tour", 0);
         run(&mut session);

@@ -457,7 +457,7 @@ mod tests {
         session.scene().first_steps[step_index].stage
     }
 
-    /// Plays until a step is at another stage, and returns that.
+    /// Plays until the step reaches another stage, and returns that stage.
     fn play_on(session: &mut Session, step_index: usize) -> Stage {
         let before = stage(session, step_index);
         session.update(Action::Play);
@@ -468,7 +468,7 @@ mod tests {
                 return stage(session, step_index);
             }
         }
-        panic!("it stays at {before:?}");
+        panic!("the step is stuck at {before:?}");
     }
 
     #[test]
@@ -494,7 +494,7 @@ mod tests {
         session.update(Action::WriteNextTo { server: leader });
         let mut rounds = 0..20_000;
         while session.scene().leaders.len() < 2 {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             after(&mut session, 10_000);
         }
         let leaders = session.scene().leaders.clone();
@@ -514,10 +514,10 @@ mod tests {
         session.update(Action::Do(Command::HealAll));
 
         session.update(Action::SeekTo { us: 1_000_000 });
-        assert!(!done(&mut session)[3], "only looked");
+        assert!(!done(&mut session)[3], "rewinding alone does not count");
         let leader = session.scene().leader.unwrap();
         session.update(Action::Toggle { server: leader });
-        assert_eq!(done(&mut session), [true, false, true, true], "nobody has replaced it");
+        assert_eq!(done(&mut session), [true, false, true, true], "no new leader yet");
         assert_eq!(stage(&mut session, 1), Stage::AwaitElection(leader));
         after(&mut session, 1_000_000);
         assert_eq!(done(&mut session), [true; 4]);
@@ -554,21 +554,21 @@ mod tests {
     }
 
     #[test]
-    fn a_step_leads_through_the_partition_to_its_end() {
+    fn the_partition_step_goes_through_every_stage() {
         for seed in 0..20 {
             let mut session = Session::new(seed);
             after(&mut session, 1_000_000);
             let old = session.scene().leader.unwrap();
             session.update(Action::TakeFirstStep(2));
             let Stage::AwaitSecondLeader(cut) = stage(&mut session, 2) else {
-                panic!("one leads");
+                panic!("expected AwaitSecondLeader");
             };
             assert_eq!(
                 (cut.leader, cut.servers, cut.all, cut.has_restarted),
                 (old, 2, 5, false)
             );
             let Stage::WriteToBoth([new, both]) = play_on(&mut session, 2) else {
-                panic!("two lead");
+                panic!("expected WriteToBoth");
             };
             assert_eq!((session.scene().leader, both), (Some(new), old));
             session.update(Action::TakeFirstStep(2));
@@ -577,13 +577,13 @@ mod tests {
             assert_eq!(play_on(&mut session, 2), Stage::Heal);
             assert!(done(&mut session)[2]);
             session.update(Action::TakeFirstStep(2));
-            assert_eq!(stage(&mut session, 2), Stage::Begin, "its entry is still there");
+            assert_eq!(stage(&mut session, 2), Stage::Begin, "not overwritten yet");
             assert!(session.world().network().cuts().next().is_none());
             let healed_us = session.now_us();
             assert_eq!(play_on(&mut session, 2), Stage::Overwritten(old));
             assert_eq!(play_on(&mut session, 2), Stage::WrittenAgain(old));
             session.update(Action::WriteNext);
-            assert_eq!(stage(&mut session, 2), Stage::WrittenAgain(old), "it can still be read");
+            assert_eq!(stage(&mut session, 2), Stage::WrittenAgain(old), "the text stays");
             session.update(Action::SeekTo { us: healed_us / 2 });
             assert_eq!(stage(&mut session, 2), Stage::Begin);
         }
@@ -604,7 +604,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_makes_sure_that_a_majority_can_elect_a_leader() {
+    fn the_crash_step_restores_a_majority_first() {
         let mut session = Session::new(7);
         for server in 1..=3 {
             session.update(Action::Crash { server });

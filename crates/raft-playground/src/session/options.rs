@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn options_are_asked_for_by_the_element() {
+    fn the_element_reads_every_option() {
         let element = include_str!("../../../../web/element/attributes.js");
         let (_, asked) = element.split_once("const ASKED = [").unwrap();
         let (asked, _) = asked.split_once(']').unwrap();

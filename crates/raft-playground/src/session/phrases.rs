@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn time_stops_at_the_same_moment_whatever_the_frames() {
+    fn playback_stops_at_the_same_moment_at_any_frame_rate() {
         let [slow, fast] = [1_000, 250_000].map(|frame_us| {
             let mut session = Session::new(7);
             assert_eq!(perform(&mut session, "write x=1 by c1"), Ok(()));
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_goal_can_last_and_its_events_count_from_the_cursor() {
+    fn goals_can_have_a_duration_and_count_events_from_the_cursor() {
         let mut session = Session::new(7);
         play_until(&mut session, "somebody was elected", 16_000);
         assert_eq!(perform(&mut session, "isolate the leader"), Ok(()));

@@ -197,7 +197,7 @@ mod tests {
     use super::*;
     use crate::session::Action;
 
-    fn led() -> Session {
+    fn with_leader() -> Session {
         let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
         assert!(session.scene().leader.is_some());
@@ -205,8 +205,8 @@ mod tests {
     }
 
     #[test]
-    fn selection_goes_back_the_way_it_came() {
-        let mut session = led();
+    fn back_retraces_earlier_selections() {
+        let mut session = with_leader();
         session.update(Action::Select(Selection::Server(1)));
         assert!(!session.scene().can_go_back);
         session.update(Action::Select(Selection::Event(3)));
@@ -225,7 +225,7 @@ mod tests {
         session.update(Action::Select(Selection::Server(1)));
         session.update(Action::Select(Selection::Nothing));
         session.update(Action::Select(Selection::Server(2)));
-        assert!(!session.scene().can_go_back, "closing forgets the way");
+        assert!(!session.scene().can_go_back, "closing clears the trail");
         for link in (1..=5).flat_map(|a| (1..=5).map(move |b| Selection::Link(a, b))) {
             session.update(Action::Select(link));
         }
@@ -235,9 +235,9 @@ mod tests {
     }
 
     #[test]
-    fn time_goes_on_when_a_followed_write_is_closed() {
+    fn closing_a_followed_write_resumes_playback() {
         let goes_on = |was_playing, open: Action, meanwhile: &[Action]| {
-            let mut session = led();
+            let mut session = with_leader();
             if was_playing {
                 session.update(Action::Play);
             }
@@ -256,7 +256,7 @@ mod tests {
                 &[Action::NextStage, Action::Crash { server: 1 }]
             ));
             assert!(goes_on(true, open.clone(), std::slice::from_ref(&open)));
-            assert!(!goes_on(false, open.clone(), &[]), "it stood before");
+            assert!(!goes_on(false, open.clone(), &[]), "it was already paused");
             assert!(!goes_on(true, open.clone(), &[Action::Play, Action::Pause]));
             assert!(!goes_on(true, open.clone(), &[Action::SeekTo { us: 500_000 }]));
             assert!(!goes_on(true, open, &[Action::StepForward]));
@@ -265,7 +265,7 @@ mod tests {
 
     #[test]
     fn message_selection_does_not_cross_branches() {
-        let mut session = led();
+        let mut session = with_leader();
         let past = session.now_us();
         session.update(Action::SeekTo { us: past + 200_000 });
         session.update(Action::NextMessage { back: false });
@@ -276,13 +276,13 @@ mod tests {
         session.update(Action::Crash { server: 1 });
         assert_eq!(session.scene().selection, Selection::Nothing);
         session.update(Action::SeekTo { us: past + 1_000_000 });
-        assert!(session.world().messages() >= id, "another has its number");
+        assert!(session.world().messages() >= id, "the id has been reused");
         assert_eq!(session.scene().selection, Selection::Nothing);
     }
 
     #[test]
     fn selection_stays_when_the_cluster_is_changed() {
-        let mut session = led();
+        let mut session = with_leader();
         session.update(Action::Select(Selection::Client(1)));
         session.update(Action::Mark { server: 2 });
         session.update(Action::Mark { server: 9 });

@@ -208,7 +208,7 @@ mod tests {
         assert_eq!(other.trace_hash(), session.trace_hash());
         assert_eq!(other.timeline().moment(), session.timeline().moment());
         assert_eq!(other.timeline().recording(), session.timeline().recording());
-        assert!(other.scene().story.len() > 5, "the story is told, too");
+        assert!(other.scene().story.len() > 5, "the story is rebuilt too");
         assert_eq!(other.scene().slowdown_milli, 1_000, "the user's speed stays");
         assert_eq!(other.code(), session.code());
     }
@@ -218,7 +218,7 @@ mod tests {
         let mut session = busy();
         let before = session.code();
         for text in ["", "v1", "v1.", "v1.!", "v9.AAAA", &before[..before.len() - 3]] {
-            let error = Code::decode(text).expect_err("it is no code");
+            let error = Code::decode(text).expect_err("the code is invalid");
             assert_eq!(session.open_code(text).err(), Some(error), "{text}");
             assert_eq!(session.code(), before);
         }
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn a_problem_with_a_link_is_said_plainly() {
+    fn link_errors_are_explained_in_plain_language() {
         let check = |error: CodeError, en: &str, zh: &str| {
             assert_eq!(link_problem(&error).text(Lang::En), en);
             assert_eq!(link_problem(&error).text(Lang::Zh), zh);

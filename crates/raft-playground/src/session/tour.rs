@@ -241,20 +241,20 @@ mod tests {
     const FRAME_US: u64 = 16_667;
     const FRAMES_MAX: usize = 20_000;
 
-    fn begun(tour: &Rc<Example>) -> Session {
+    fn start_tour(tour: &Rc<Example>) -> Session {
         let mut session = Session::new(1);
         let example = tour.clone();
         session.update(Action::OpenExample { example, stop: 0 });
         let mut rounds = 0..20_000;
         while session.is_playing() {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             session.tick(FRAME_US);
         }
         session
     }
 
     /// Follows the guide until a step is reached.
-    fn obey(session: &mut Session, until: usize) {
+    fn follow_guide(session: &mut Session, until: usize) {
         for _ in 0..FRAMES_MAX {
             let open = session.scene().example.clone().unwrap();
             if open.reached >= until {
@@ -286,12 +286,12 @@ mod tests {
     }
 
     #[test]
-    fn votes_and_copies_last_long_enough_to_be_seen() {
-        let mut session = begun(&library(Lang::En).find(TOUR).unwrap());
+    fn elections_and_replication_play_slowly_enough_to_watch() {
+        let mut session = start_tour(&library(Lang::En).find(TOUR).unwrap());
         for step in [2, 3] {
-            obey(&mut session, step);
+            follow_guide(&mut session, step);
             let (from_us, slowdown) = (session.now_us(), session.scene().slowdown_milli / 1_000);
-            obey(&mut session, step + 1);
+            follow_guide(&mut session, step + 1);
             let real_us = (session.now_us() - from_us) * slowdown;
             assert!((3_000_000..15_000_000).contains(&real_us), "step {step}: {real_us}");
         }
@@ -318,13 +318,13 @@ mod tests {
         let tour = library(Lang::En).find(TOUR).unwrap();
         for step in 1..=TOUR_STEPS {
             for actions in &wrong {
-                let mut session = begun(&tour);
-                obey(&mut session, step);
+                let mut session = start_tour(&tour);
+                follow_guide(&mut session, step);
                 actions.iter().for_each(|action| session.update(action.clone()));
                 (0..100).for_each(|_| session.tick(FRAME_US));
-                obey(&mut session, step + 1);
+                follow_guide(&mut session, step + 1);
                 assert!(!session.is_playing(), "time stops after step {step}");
-                obey(&mut session, TOUR_STEPS + 1);
+                follow_guide(&mut session, TOUR_STEPS + 1);
             }
         }
     }

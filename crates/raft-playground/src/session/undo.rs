@@ -254,7 +254,7 @@ mod tests {
     use crate::model::network::{Dial, Preset};
     use crate::session::Action;
 
-    fn led() -> Session {
+    fn with_leader() -> Session {
         let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
         session
@@ -271,8 +271,8 @@ mod tests {
     }
 
     #[test]
-    fn undo_takes_back_one_change_after_the_other() {
-        let mut session = led();
+    fn undo_reverts_one_change_at_a_time() {
+        let mut session = with_leader();
         let (start, story) = (session.code(), session.scene().story.clone());
         assert_eq!(name(&mut session, Lang::En), "");
         session.update(Action::Crash { server: 3 });
@@ -302,7 +302,7 @@ mod tests {
 
     #[test]
     fn undo_in_the_past_brings_the_old_future_back() {
-        let mut session = led();
+        let mut session = with_leader();
         session.update(Action::WriteNext);
         after(&mut session, 1_000_000);
         let (end, hash) = (session.end_us(), session.trace_hash());
@@ -319,7 +319,7 @@ mod tests {
 
     #[test]
     fn undo_brings_the_old_cluster_back() {
-        let mut session = led();
+        let mut session = with_leader();
         session.update(Action::Crash { server: 3 });
         after(&mut session, 1_000_000);
         let before = session.code();
@@ -338,7 +338,7 @@ mod tests {
 
     #[test]
     fn undo_names_each_change() {
-        let mut session = led();
+        let mut session = with_leader();
         let on = Some((1, 2));
         for (action, en) in [
             (Action::ToggleLink { a: 2, b: 1 }, "change the link between S1 and S2"),

@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_short_and_different() {
+    fn shortened_names_stay_distinct() {
         check(&["S1", "S2"], &["S1", "S2"]);
         check(&["0", "10"], &["S0", "S10"]);
         check(&["alice", "bob"], &["alice", "bob"]);
@@ -118,7 +118,7 @@ mod tests {
         );
         check(&["10.0.0.1:8080", "10.0.0.12:8080"], &["10.0.0.1", "10.0.0.12"]);
         check(&["a-very-long-name"], &["a-very-l…"]);
-        // What is too long is cut where the names are the same.
+        // Long names lose the part that they have in common.
         check(&["3f2504e04f8911d3", "a3bb189e8bf93888"], &["3f2504e04…", "a3bb189e8…"]);
         check(&["3f2504e04f8911d3", "3f2504e04f8911d4"], &["…04f8911d3", "…04f8911d4"]);
         check(

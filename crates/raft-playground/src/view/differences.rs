@@ -82,7 +82,7 @@ mod tests {
 
     /// Compared with a reference that looks at every entry each time.
     #[test]
-    fn comparing_from_the_last_difference_finds_the_same() {
+    fn incremental_comparison_matches_a_full_comparison() {
         let mut random = Random::new(5);
         let mut logs = vec![Log::new(); 3];
         let mut last: Vec<LogRow> = Vec::new();

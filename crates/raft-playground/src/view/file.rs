@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scenario_is_one_whatever_it_quotes() {
+    fn a_scenario_is_recognised_even_if_it_quotes_other_formats() {
         for text in [
             "TITLE: t\nAt 5 ms: Crash S2",
             "标题：甲\nat 5 ms：crash S2",

@@ -248,7 +248,7 @@ mod tests {
     use crate::view::library;
 
     #[test]
-    fn each_rule_shows_more_than_the_name_of_a_guarantee() {
+    fn each_rule_example_has_a_concrete_outcome() {
         let library = library(Lang::En);
         let examples = library.chapters.iter().flat_map(|chapter| &chapter.examples);
         let rules: Vec<_> = examples.filter(|example| example.with_rule.is_some()).collect();

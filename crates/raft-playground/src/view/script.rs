@@ -230,7 +230,7 @@ mod tests {
             "title: t\nat 0 ms: time out S1\nwhen S1 leads: write x=1 by c1\nwhen c1 was told x=1: expect S1 leads";
         let end = |script: &str, lang| {
             let played = play(script, lang);
-            let last = played.example.stops.last().expect("there is an end");
+            let last = played.example.stops.last().expect("a final stop");
             (last.text.to_string(), played.failure.is_some())
         };
         let as_expected = words::as_expected().text(Lang::Zh);
@@ -267,7 +267,7 @@ mod tests {
         let end = &played.example.stops[0];
         assert_eq!((end.us, played.timeline.is_none()), (5_000, true));
         assert_eq!(&*end.text, words::stopped_before().text(Lang::En));
-        let failure = played.failure.expect("it is told").text(Lang::En);
+        let failure = played.failure.expect("the limit is reported").text(Lang::En);
         assert!(
             failure.contains("line 7") && failure.contains("messages are in flight"),
             "{failure}"
@@ -290,7 +290,7 @@ mod tests {
         let played = script
             .finish(Lang::En)
             .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
-        let timeline = played.timeline.expect("it is long");
+        let timeline = played.timeline.expect("a long history is kept");
         let last = played.example.stops.last().expect("there is a caption");
         assert_eq!((timeline.moment().step, timeline.moment().at.0), (last.step, last.us));
     }
@@ -299,8 +299,8 @@ mod tests {
     fn a_script_too_large_for_a_link_is_reported() {
         let crashes = "crash S1; restart S1\n  ".repeat(6_000);
         let script = ScenarioRun::new(&format!("title: t\nat 0 ms:\n  {crashes}"), Lang::En)
-            .unwrap_or_else(|_| panic!("it is read"));
-        let problem = script.finish(Lang::En).err().expect("it is too long").text(Lang::En);
+            .unwrap_or_else(|_| panic!("invalid script"));
+        let problem = script.finish(Lang::En).err().expect("too large").text(Lang::En);
         assert!(problem.contains("10000"), "{problem}");
     }
 }

@@ -1,4 +1,4 @@
-//! The figure of the rules: what is lit, and which lines of the core it quotes.
+//! The rules figure: which clauses are lit, and which lines of the core it quotes.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -25,8 +25,8 @@ fn assert_is_quoted(source: &Source) {
     );
 }
 
-/// Whether a server that has just been lit shows what the clause says, by its state before and after the step.
-fn is_borne_out(clause: Clause, id: NodeId, before: &World, after: &World) -> bool {
+/// Whether a server's state before and after the step confirms the clause that has just been lit for it.
+fn is_confirmed(clause: Clause, id: NodeId, before: &World, after: &World) -> bool {
     let [Some(before), Some(after)] = [before, after].map(|world| world.server(id)?.node()) else {
         return false;
     };
@@ -79,7 +79,7 @@ fn examples_cover_every_clause_and_switch() {
                 if last.of(act.clause).is_none() {
                     let id = NodeId(servers[0]);
                     assert!(
-                        is_borne_out(act.clause, id, &before, world),
+                        is_confirmed(act.clause, id, &before, world),
                         "{act:?} in {:?}",
                         scenario.title
                     );
@@ -105,7 +105,7 @@ fn the_lights_depend_only_on_the_moment() {
     let mut seen = Vec::new();
     let mut rounds = 0..20_000;
     while session.now_us() < 900_000 {
-        rounds.next().expect("the loop ends");
+        rounds.next().expect("too many iterations");
         session.tick(250_000);
         seen.push((session.now_us(), session.lights()));
     }

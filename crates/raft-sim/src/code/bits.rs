@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_above_all_numbers_is_refused() {
+    fn a_number_that_overflows_u64_is_refused() {
         let mut reader = BitReader::new(&[0xff; 99]);
         assert_eq!(reader.number(0), 0);
         assert_eq!(reader.check(), Err(CodeProblem::NumberTooLarge));

@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn every_length_and_every_distance_comes_back() {
+    fn every_match_length_and_distance_round_trips() {
         check(b"");
         for length in 0..600 {
             check(&vec![7; length]);
@@ -201,7 +201,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_come_back(bytes in prop::collection::vec(0..4u8, 0..2_000), noise: Vec<u8>) {
+        fn arbitrary_bytes_round_trip(bytes in prop::collection::vec(0..4u8, 0..2_000), noise: Vec<u8>) {
             check(&bytes);
             check(&noise);
         }

@@ -1,4 +1,4 @@
-//! What is added later changes no hash of an old link.
+//! Adding a property, a rule or a setting does not change the hash of an old link.
 
 use raft_core::{Rule, Rules, Settings};
 
@@ -6,19 +6,19 @@ use super::TraceHash;
 use super::table::{Hashed, fields};
 use crate::{Code, Property, Timeline};
 
-/// Recordings in which properties are violated. A build without [`Property::AddedLater`] has written their hashes.
+/// Recordings that violate properties. Their hashes come from a build without [`Property::AddedLater`].
 const VIOLATIONS: &str = include_str!("../../tests/violations.txt");
 
 #[test]
-fn another_property() {
-    assert_eq!(Property::ALL[0], Property::AddedLater, "all others have moved");
+fn adding_a_property_keeps_old_hashes() {
+    assert_eq!(Property::ALL[0], Property::AddedLater, "shifts all the others");
     for line in VIOLATIONS.lines() {
         let (hash, code) = line.split_once(' ').expect("a hash and a code");
-        let code = Code::decode(code).expect("what has been encoded can be decoded");
+        let code = Code::decode(code).expect("a valid code");
         let mut timeline = Timeline::replay(code.recording);
         timeline.seek(code.moment);
         let world = timeline.world();
-        let violations = world.properties().expect("they are checked").violations();
+        let violations = world.properties().expect("properties are checked").violations();
         assert!(violations.count() > 0, "the hash contains a property: {line}");
         assert_eq!(world.trace_hash().to_string(), hash, "{line}");
     }
@@ -31,7 +31,7 @@ fn hash(part: &impl Hashed) -> TraceHash {
 }
 
 #[test]
-fn another_rule() {
+fn adding_a_rule_keeps_old_hashes() {
     for rules in [Rules::ALL, Rules::ALL.without(Rule::Majority)] {
         let hash_with = |added: Option<(u64, bool)>| {
             let known = Rule::ALL.iter().map(|&rule| (rule.number(), rules.has(rule)));
@@ -47,7 +47,7 @@ fn another_rule() {
 }
 
 #[test]
-fn another_setting() {
+fn adding_a_setting_keeps_old_hashes() {
     struct More {
         settings: Settings,
         added: u64,

@@ -120,7 +120,7 @@ fn concurrent_read_sees_either_value() {
 }
 
 #[test]
-fn a_value_that_was_read_stays() {
+fn a_later_read_cannot_miss_a_write_that_was_already_read() {
     let seen = ["1 put x 1", "2 read x", "2 got 1", "3 read x", "3 got -"];
     check(&seen, &["3.1 contradicts 2.1"]);
     // The two reads overlap, so they can have taken effect in the other order.
@@ -201,7 +201,7 @@ fn compare_and_set_succeeds_or_fails() {
 }
 
 #[test]
-fn a_lock_that_two_hold() {
+fn two_clients_cannot_both_take_a_lock() {
     let begin = ["1 cas lock - 1", "2 cas lock - 2", "1 done"];
     check(&[&begin[..], &["2 failed"]].concat(), &[]);
     check(&[&begin[..], &["2 done"]].concat(), &["2.1 contradicts its rival 1.1"]);

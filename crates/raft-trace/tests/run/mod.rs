@@ -1,4 +1,4 @@
-//! Tests of `raft-trace run`. With the seeds in `RAFT_SEEDS`, such as `1..10001`, they are `cargo xtask servers`.
+//! Tests of `raft-trace run`. `cargo xtask servers` runs them with the seeds in `RAFT_SEEDS`, such as `1..10001`.
 
 mod planted;
 mod programs;

@@ -59,7 +59,7 @@ fn half_as_majority() {
 }
 
 #[test]
-fn log_cut_by_a_late_message() {
+fn log_truncated_by_a_late_message() {
     check_blame(Bug::LateMessageCutsLog, &[Rule::TruncateOnlyOnConflict]);
 }
 
@@ -138,7 +138,7 @@ fn no_false_alarm() {
 }
 
 #[test]
-fn a_finding_depends_on_its_seed_alone() {
+fn a_finding_depends_only_on_its_seed() {
     let find = |seeds, jobs| match run(
         Some(Bug::VotesForOlderLog),
         &Options {
@@ -197,7 +197,7 @@ fn the_trace_tells_which_links_are_cut() {
 }
 
 #[test]
-fn two_halves_that_commit_are_blamed_on_the_majority() {
+fn commits_in_both_halves_blame_the_majority_rule() {
     let check = |commits: [&str; 2]| {
         let lines = [
             r#"1,"role":"leader","term":1,"log":[1]"#,

@@ -184,7 +184,7 @@ fn a_program_that_cannot_be_tested_is_explained_in_python() {
     }
 }
 
-/// The node is correct, and it is not if it lacks the check of a candidate's log.
+/// The node passes as it is, and fails once its check of the candidate's log is removed.
 fn check_maelstrom(program: &str, file: &str, text: &str, check: [&str; 2]) {
     let (seeds, folder) = (seeds(1), folder(file, file, text));
     let words = format!(

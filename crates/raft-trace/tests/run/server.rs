@@ -1,4 +1,4 @@
-//! A Raft with snapshots, in which one bug can be planted.
+//! A Raft implementation with snapshots, in which one bug can be planted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -273,7 +273,7 @@ impl Raft {
         index
     }
 
-    /// `index` is the last one that matches, or in a rejection that of the request.
+    /// `index` is the last matching index, or the request's index in a rejection.
     fn advance(&mut self, follower: &str, ok: bool, index: u64) {
         let (mut next, mut matched) = self.progress[follower];
         if ok {

@@ -150,7 +150,7 @@ mod tests {
         let problems = problems(&workspace(lines));
         assert_eq!(problems.len(), expected.len(), "{problems:#?}");
         for (problem, expected) in problems.iter().zip(expected) {
-            assert!(problem.contains(expected), "{problem}, and not {expected}");
+            assert!(problem.contains(expected), "expected {expected}, got {problem}");
         }
     }
 

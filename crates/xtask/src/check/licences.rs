@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn and_binds_closer_than_or() {
+    fn and_binds_tighter_than_or() {
         check("MIT OR MPL-2.0 AND GPL-3.0-only", true);
         check("MPL-2.0 AND GPL-3.0-only OR MIT", true);
         check("(MIT OR MPL-2.0) AND GPL-3.0-only", false);
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn only_packages_of_others_are_checked() {
+    fn only_third_party_packages_are_checked() {
         let package = |license: Option<&str>, is_ours| Package {
             license: license.map(str::to_owned),
             is_ours,

@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ubuntu_has_its_own_names() {
+    fn ubuntu_can_use_a_different_package_name() {
         let package = Package {
             name: "chromium",
             on_ubuntu: Some("chromium-browser"),
@@ -168,10 +168,10 @@ mod tests {
             snap.display()
         );
         let mut files = crate::files::Files::from([("chromium".to_owned(), text.into_bytes())]);
-        crate::files::write(&folder, &files).expect("it can be written");
+        crate::files::write(&folder, &files).expect("a writable folder");
         assert!(is_stub(&script));
         files.insert("snap/bin/chromium".to_owned(), Vec::new());
-        crate::files::write(&folder, &files).expect("it can be written");
+        crate::files::write(&folder, &files).expect("a writable folder");
         assert!(!is_stub(&script));
     }
 
@@ -179,12 +179,12 @@ mod tests {
     fn scripts_that_start_a_snap_are_recognised() {
         let script = process::root().join("target/test-snap");
         let check = |text: &str, expected: bool| {
-            std::fs::write(&script, text).expect("it can be written");
+            std::fs::write(&script, text).expect("a writable folder");
             assert_eq!(is_snap(&script), expected, "{text}");
         };
         check("#!/bin/sh\nexec /snap/bin/firefox \"$@\"\n", true);
         check("#!/bin/sh\nexec /usr/lib/firefox/firefox \"$@\"\n", false);
-        std::fs::remove_file(&script).expect("it is there");
+        std::fs::remove_file(&script).expect("the script exists");
         assert!(!is_snap(&script));
     }
 }

@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn tools_have_a_place_without_a_home() {
+    fn the_tool_cache_falls_back_to_home_and_then_target() {
         let root = process::root();
         let (cache, home) = (Some(root.join("cache")), Some(root.join("home")));
         let place = |folder: &str| root.join(folder).join("raft-playground/tools");

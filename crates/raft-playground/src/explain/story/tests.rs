@@ -83,7 +83,7 @@ fn a_transfer_is_in_the_story() {
 }
 
 #[test]
-fn a_change_of_the_members_is_in_the_story() {
+fn membership_changes_are_in_the_story() {
     let in_force = |joint| Reason::ConfigurationInForce {
         index: INDEX,
         voters: 4,
@@ -253,7 +253,7 @@ fn local_read(key: &str) -> Command {
 }
 
 #[test]
-fn a_write_goes_from_server_to_server_until_it_is_answered() {
+fn a_redirected_write_is_narrated_until_it_is_answered() {
     let mut test = StoryTest::new();
     let (leader, follower) = (test.leader().0, test.follower());
     let follower_says = follower.0;
@@ -279,7 +279,7 @@ fn a_write_goes_from_server_to_server_until_it_is_answered() {
 }
 
 #[test]
-fn a_client_whose_request_is_lost_asks_elsewhere() {
+fn a_client_retries_a_lost_request_on_another_server() {
     let mut test = StoryTest::new();
     let (leader, follower) = (test.leader(), test.follower());
     test.run(Command::Crash { server: follower });
@@ -331,7 +331,7 @@ fn a_client_asks_for_one_thing_at_a_time() {
 }
 
 #[test]
-fn an_answered_read_says_why_it_may_be() {
+fn a_read_explains_why_it_was_safe_to_answer() {
     let mut test = StoryTest::new();
     let leader = test.leader().0;
     test.clients_after(Command::put(OWN_CLIENT, "x", "1").to(NodeId(leader)), 500);
@@ -488,7 +488,7 @@ fn a_failed_write_and_the_crash_after_it_are_in_the_story() {
         "S{server} could not write to its disk / After a failed write nobody knows what is on the disk, so the server has \
          to stop."
     );
-    let place = lines.iter().position(|line| *line == failed).expect("it is told");
+    let place = lines.iter().position(|line| *line == failed).expect("a story line");
     assert!(
         lines[place + 1].starts_with(&format!("S{server} crashed / ")),
         "{lines:?}"

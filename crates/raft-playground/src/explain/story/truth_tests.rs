@@ -35,7 +35,7 @@ impl Past {
         }
     }
 
-    /// Words that the reason of an event may have, each with whether they are true.
+    /// Phrases that an event's reason may contain, each with whether it is true.
     fn claims(&self, event: &Event, before: &World, after: &World) -> Option<Vec<(&'static str, bool)>> {
         let EventKind::Because(reason) = event.kind else {
             return Some(vec![
@@ -65,7 +65,7 @@ impl Past {
                     ("stays in its own, lower term", new.current_term() < term),
                 ]
             }
-            // A candidate that has won since has a longer log than its request says.
+            // A candidate that has since won has a longer log than its request says.
             Reason::VoteDenied {
                 by: raft_core::VoteDenial::LogBehind { mine, theirs },
                 ..
@@ -119,7 +119,7 @@ impl Past {
     }
 }
 
-/// The lines of a history, after each has been compared with its moment.
+/// The story lines of a history, each checked against the cluster's state at that moment.
 fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
     let mut timeline = Timeline::replay(recording);
     let (mut narrator, mut past, mut lines) = (Narrator::new(&timeline), Past::default(), Vec::new());
@@ -187,7 +187,7 @@ fn last_heartbeats_explain_who_times_out_first() {
     timeline.record(Command::Crash { server });
     let mut narrator = Narrator::new(&timeline);
     while narrator.lines.len() < 5 {
-        assert!(timeline.moment().at < Instant(3_000_000), "too little is told");
+        assert!(timeline.moment().at < Instant(3_000_000), "too few story lines");
         timeline.step_forward();
         narrator.update(&timeline);
     }

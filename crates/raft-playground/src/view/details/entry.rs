@@ -217,7 +217,7 @@ mod tests {
         let mut world = Timeline::new(Config::default(), 7).world().clone();
         let mut rounds = 0..20_000;
         while world.properties().unwrap().committed().last_index() == Index(0) {
-            rounds.next().expect("the loop ends");
+            rounds.next().expect("too many iterations");
             world.step(&mut ());
         }
         let term = world.properties().unwrap().committed().last_position().term;
