@@ -137,8 +137,9 @@
 //! - **With CheckQuorum alone**, servers that hear from a leader ignore such a candidate. When it hears from the leader again,
 //!   its higher term deposes that leader once.
 //! - **With both**, there is a leader that commits wherever a majority of the voters is up and connected in both
-//!   directions, unless a disk has stalled: a leader whose majority includes such a server stays, and commits nothing
-//!   until the host stops that server.
+//!   directions, if its round trips and disk writes take well under an election timeout (§5.6). A slower disk can make
+//!   every election time out. And a leader whose majority includes a stalled disk stays, and commits nothing until the
+//!   host stops that server.
 //!
 //! A removed server does not disturb the others. The leader tells it of its removal, and it starts no more elections. If
 //! the leader cannot reach it before its election timer expires, every member that knows that the removal is committed
@@ -162,7 +163,8 @@
 //! - Transport and storage are the host's: [`Message`] and [`Write`] are plain data.
 //! - The crate does not protect against malicious servers. A node ignores damaged and impossible messages, and gives the
 //!   reason ([`IgnoreReason`]), but a forged message that looks valid can do harm. Let only members into the network.
-//! - The log since the last snapshot, the snapshot itself, and a snapshot that is being received are kept in memory.
+//! - The log since the last snapshot, the snapshot itself, and a snapshot that is being received are kept in memory. So are
+//!   compacted entries for two election timeouts, in case the leader changes.
 //! - The host decides when to compact the log, when a learner has caught up, and which sessions to
 //!   [remove](session::Sessions::forget): they do not expire.
 //! - A follower refuses writes and linearizable reads, and does not forward them to the leader.

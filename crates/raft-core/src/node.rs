@@ -6,7 +6,7 @@
 //! - The log: `replication` is the leader's side, with its messages in `replicator`, and `follower` the follower's.
 //!   `persistence` issues writes.
 //! - One capability each: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
-//! - Beyond the paper: `backpressure`, `window` and `lost_entries`, with their state in `tracking`.
+//! - Beyond the paper: `backpressure`, `window` and `lost_entries`, with their state in `tracking`, and `reserve`.
 //! - `status` has what can be read from outside.
 
 mod backpressure;
@@ -20,6 +20,7 @@ mod persistence;
 mod reads;
 mod replication;
 mod replicator;
+mod reserve;
 mod snapshots;
 mod status;
 mod timers;
@@ -70,6 +71,8 @@ pub struct Node<C> {
     tracking: tracking::LeaderTracking,
     /// A snapshot of which the leader has sent the first chunks.
     incoming_snapshot: Option<snapshots::IncomingSnapshot>,
+    /// Entries that were compacted a moment ago.
+    reserve: Option<reserve::Reserve<C>>,
     /// Which writes are durable.
     durability: Durability,
     /// Changes of the persistent state since the last write was issued. Empty between calls.
@@ -113,6 +116,7 @@ impl<C: Command> Node<C> {
             reported_removal: None,
             tracking: tracking::LeaderTracking::default(),
             incoming_snapshot: None,
+            reserve: None,
             pending_write: Write::default(),
         }
     }

@@ -87,12 +87,17 @@ fn small_writes_do_not_starve_a_large_one() {
 #[test]
 fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
     for change in ["transfer leadership to S2", "crash S1; time out S2"] {
-        for servers in [3, 5] {
+        for (servers, distance) in [
+            (3, "latency S3 <-> everybody 60 ms"),
+            (5, "latency S3 <-> everybody 160 ms"),
+            (3, "latency S3 <-> S1 60 ms"),
+            (3, "the disk of S3 takes 100 ms"),
+        ] {
             holds(&format!(
                 "servers: {servers}\nsnapshot every: 10 entries\nclient timeout: 40 ms\nlatency: 1 ms\n\
-                 workload: 16 clients every 10 ms\n\
+                 options: pre-vote\nworkload: 8 clients every 10 ms\n\
                  at 0 ms: time out S1\n\
-                 at 300 ms: latency S3 <-> everybody 60 ms\n\
+                 at 300 ms: {distance}\n\
                  at 800 ms: {change}\n\
                  +600 ms: expect S3 installed a snapshot at most 0 times\n"
             ));

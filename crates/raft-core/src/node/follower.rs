@@ -162,6 +162,7 @@ impl<C: Command> Node<C> {
             return false;
         }
         self.has_just_started = false;
+        self.maybe_trim_reserve(now);
         let election_timer = Some(self.new_follower_timer(now));
         if let Role::Follower(follower) = &mut self.role {
             *follower = Follower {

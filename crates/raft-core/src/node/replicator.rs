@@ -3,11 +3,12 @@
 use alloc::sync::Arc;
 
 use super::Node;
+use super::reserve::Reserve;
 use super::window::Window;
 use crate::role::Role;
 use crate::{
-    AppendEntries, Body, ByNode, Command, Entries, Index, Log, Message, NodeId, Progress, Round, Seq, Settings, Sink,
-    Snapshot, Term,
+    AppendEntries, Body, ByNode, Command, Entries, Index, Log, Message, NodeId, Progress, ProgressState, Round, Seq,
+    Settings, Sink, Snapshot, Term,
 };
 
 /// The parts of a leader that its messages are built from. They are borrowed separately from the followers' progress,
@@ -18,6 +19,7 @@ pub(super) struct Replicator<'a, C> {
     pub(super) round: Round,
     commit_index: Index,
     log: &'a Log<C>,
+    reserve: &'a Option<Reserve<C>>,
     pub(super) snapshot: &'a Arc<Snapshot>,
     pub(super) settings: &'a Settings,
     /// `None` while all windows have their full size, so that a loop over the followers looks nothing up.
@@ -37,6 +39,7 @@ impl<C: Command> Node<C> {
             round: leader.round,
             commit_index: self.commit_index,
             log: &self.log,
+            reserve: &self.reserve,
             snapshot: &self.snapshot,
             settings: &self.settings,
             narrow_windows: self
@@ -50,7 +53,7 @@ impl<C: Command> Node<C> {
     }
 }
 
-impl<C: Command> Replicator<'_, C> {
+impl<'a, C: Command> Replicator<'a, C> {
     /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex"
     /// (§5.3), as long as the window of batches in flight has room.
     ///
@@ -60,6 +63,20 @@ impl<C: Command> Replicator<'_, C> {
     pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         while peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(to)) {
             self.send_batch(to, peer, effects);
+        }
+    }
+
+    /// The log, or the reserve if only that has the entry at `next_index`.
+    #[inline]
+    fn log_for(&self, peer: &Progress, next_index: Index) -> &'a Log<C> {
+        match self.reserve {
+            Some(Reserve { log, .. })
+                if (log.first_index()..=log.last_index()).contains(&next_index)
+                    && !matches!(peer.state, ProgressState::Snapshot { .. }) =>
+            {
+                log
+            }
+            _ => self.log,
         }
     }
 
@@ -74,18 +91,18 @@ impl<C: Command> Replicator<'_, C> {
     /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
-        let next_index = peer.next_index.max(self.log.first_index());
+        let next_index = peer.next_index.max(self.log_for(peer, peer.next_index).first_index());
         self.send_append_entries(to, peer, next_index, Entries::new, self.round, effects);
     }
 
     /// Sends entries from `next_index` on, or the next chunk of a snapshot if they have been compacted.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
-        let next_index = peer.next_index;
-        if next_index < self.log.first_index() {
+        let (next_index, log) = (peer.next_index, self.log_for(peer, peer.next_index));
+        if next_index < log.first_index() {
             return self.send_snapshot_chunk(to, peer, effects);
         }
-        let (log, batch_bytes_max) = (self.log, self.settings.batch_bytes_max);
+        let batch_bytes_max = self.settings.batch_bytes_max;
         let entries = || log.batch(next_index, batch_bytes_max);
         self.send_append_entries(to, peer, next_index, entries, self.round, effects);
     }
@@ -124,7 +141,7 @@ impl<C: Command> Replicator<'_, C> {
         round: Round,
         effects: &mut impl Sink<C>,
     ) {
-        let Some(previous) = self.log.position_at(next_index.previous()) else {
+        let Some(previous) = self.log_for(peer, next_index).position_at(next_index.previous()) else {
             return self.send_snapshot_chunk(to, peer, effects);
         };
         let mut count = None;

@@ -1,0 +1,106 @@
+//! The reserve: entries that were compacted a moment ago, kept in memory for a change of leader.
+//!
+//! A leader keeps the entries that its followers lack. But a follower does not know how far the others are, and neither
+//! does a new leader until they have answered. Without the reserve, it would send a snapshot to a distant or slow follower
+//! that was never away. The reserve holds only committed entries, and is not part of the log or of any write.
+
+use alloc::collections::VecDeque;
+
+use super::Node;
+use crate::{Command, Index, Instant, Log, NodeId, Progress, ProgressState, Timer};
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Reserve<C> {
+    /// It ends where the node's log begins.
+    pub(super) log: Log<C>,
+    /// One for each compaction, oldest first.
+    parts: VecDeque<ReservePart>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct ReservePart {
+    last: Index,
+    bytes: u64,
+    expiry: Timer,
+}
+
+impl<C: Command> Node<C> {
+    /// Copies the entries up to `base`, which are about to be compacted, into the reserve.
+    pub(super) fn reserve_entries(&mut self, now: Instant, base: Index, bytes_max: u64) {
+        if self.leader_state().is_some() && !self.is_reserve_needed(now) {
+            self.reserve = None;
+            return;
+        }
+        let expiry = self.start_reserve_timer(now);
+        let reserve = self.reserve.get_or_insert_with(|| {
+            let mut log = Log::new();
+            log.reset(self.log.base());
+            let parts = VecDeque::new();
+            Reserve { log, parts }
+        });
+        let mut bytes = 0u64;
+        for entry in self.log.slices(self.log.first_index(), base).flatten() {
+            bytes = bytes.saturating_add(entry.size_bytes());
+            reserve.log.append(entry.clone());
+        }
+        if bytes > 0 {
+            reserve.parts.push_back(ReservePart {
+                last: base,
+                bytes,
+                expiry,
+            });
+        }
+        let mut total = reserve
+            .parts
+            .iter()
+            .fold(0, |total, part| part.bytes.saturating_add(total));
+        while total > bytes_max
+            && let Some(oldest) = reserve.parts.pop_front()
+        {
+            total = total.saturating_sub(oldest.bytes);
+            reserve.log.compact(oldest.last);
+        }
+        self.maybe_trim_reserve(now);
+    }
+
+    /// Frees what no server should need any more.
+    #[inline]
+    pub(super) fn maybe_trim_reserve(&mut self, now: Instant) {
+        if self.reserve.is_some() {
+            self.trim_reserve(now);
+        }
+    }
+
+    #[cold]
+    fn trim_reserve(&mut self, now: Instant) {
+        if self.leader_state().is_some() {
+            if !self.is_reserve_needed(now) {
+                self.reserve = None;
+            }
+        } else if let Some(reserve) = &mut self.reserve {
+            while let Some(oldest) = reserve.parts.pop_front_if(|part| part.expiry.is_due(now)) {
+                reserve.log.compact(oldest.last);
+            }
+            self.reserve.take_if(|reserve| reserve.parts.is_empty());
+        }
+    }
+
+    /// Whether a follower of this leader may need the reserve: it is not away, and has either acknowledged nothing since
+    /// the election or is still catching up from the reserve.
+    fn is_reserve_needed(&self, now: Instant) -> bool {
+        let needs = |(id, peer): (NodeId, &Progress)| {
+            let is_behind = match peer.match_index {
+                Index(0) => !self.tracking.joined.contains(id),
+                matched => self.reserve.is_some() && matched < self.log.base().index,
+            };
+            let is_away = self.start_reserve_timer(peer.heard).is_due(now);
+            is_behind && !is_away && !matches!(peer.state, ProgressState::Snapshot { .. }) && self.is_member(id)
+        };
+        self.expect_leader().progress.iter().any(needs)
+    }
+
+    /// Two election timeouts, because a distant follower can need more than one for a round trip and a write.
+    fn start_reserve_timer(&self, start: Instant) -> Timer {
+        Timer::start(start, self.settings.election_timeout_us_max.saturating_mul(2))
+    }
+}
