@@ -145,6 +145,18 @@ test('an open page survives a new build, and offers a reload when a file is miss
   await expect(playground.host.locator('.examples')).toContainText('split vote');
 });
 
+test('an open experiment offers a reload when its program is gone @chromium', async ({ page, site }) => {
+  site.add('experiment.html', '<!doctype html><script type="module" src="experiments.js?v=1"></script><raft-experiment name="downtime"></raft-experiment>');
+  await site.open('experiment.html');
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  await expect(button('Run')).toBeVisible();
+  site.publish();
+  await button('Run').click();
+  await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
+  await button('Run').click();
+  await expect(button('Clear')).toBeEnabled();
+});
+
 for (const name of ['index.html', 'embed.html', 'learn.html']) {
   test(`${name} uses no cached files from the previous build @chromium`, async ({ page, site }) => {
     const hashesOfAVisit = async () => {

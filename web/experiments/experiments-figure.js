@@ -1,5 +1,6 @@
 // One <raft-experiment> once it has started: it owns the runs, and connects the controls, the chart and the words.
 
+import { LoadError } from "../element/loader.js";
 import { Controls, attributeOf } from "./controls.js";
 import { button, html, marked, plain } from "./dom.js";
 import { downtime } from "./downtime.js";
@@ -30,6 +31,8 @@ export class Figure {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #redraw;
   #failure = "";
+  /** Whether another build has replaced this one, so that only a reload helps. */
+  #isOutdated = false;
 
   #controls;
   #picker;
@@ -71,7 +74,7 @@ export class Figure {
     this.#table.setAttribute("aria-label", texts.table);
     this.#progress = html("progress", { "aria-label": texts.progress });
     this.#buttons = {
-      run: button("run", texts.run, () => (this.#running ? this.stop() : this.run())),
+      run: button("run", texts.run, () => (this.#isOutdated ? location.reload() : this.#running ? this.stop() : this.run())),
       clear: button("", texts.clear, () => this.#clear()),
       watch: button("", texts.watch, () => this.#watch(this.#buttons.watch)),
       table: button("quiet", texts.table, () => this.#showTable(!this.#table.classList.contains("open"))),
@@ -179,7 +182,7 @@ export class Figure {
     const [runs, last] = [this.#measured(), this.#runs.at(-1)];
     this.#figure.classList.toggle("has-runs", runs.length > 0);
     this.#figure.classList.toggle("running", Boolean(this.#running));
-    this.#buttons.run.textContent = this.#running ? this.#texts.stop : this.#texts.run;
+    this.#buttons.run.textContent = this.#texts[this.#isOutdated ? "reload" : this.#running ? "stop" : "run"];
     this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
     this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
@@ -222,6 +225,7 @@ export class Figure {
 
   /** @param {unknown} reason */
   #fail(reason) {
+    this.#isOutdated = reason instanceof LoadError && reason.isOutdated;
     this.#announcement.textContent = this.#failure = this.#texts.failed(String(reason));
     this.#show();
     this.#dispatch("error", { message: String(reason) });
