@@ -5,6 +5,10 @@
 
 use raft_sim::{Config, Instant, Workload, World};
 
+#[cfg(target_family = "wasm")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
 fn main() {
     let config = Config {
         workload: Some(Workload::puts(100_000)),
