@@ -63,7 +63,7 @@ isolated('a link to a moment between captions keeps the step and the time @chrom
   await expect(guide(other)).toContainText('which entry keeps its place');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
   await guide(other).getByRole('button', { name: 'What happens?' }).click();
-  await expect(guide(other)).toContainText('But its client still waits.');
+  await expect(guide(other)).toContainText('Its client has to try again.');
 });
 
 test('a search without results offers the chapters @chromium', async ({ page }) => {

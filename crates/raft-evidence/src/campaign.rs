@@ -658,6 +658,8 @@ mod tests {
     fn rare_cases_keep_to_the_bounds_of_cost() {
         run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
         run(55492).expect("a deposed leader may send entries that its follower has");
+        run(630008872).expect("a removed server with a higher term gets no endless chunks");
+        run(630018430).expect("logs that differ in many terms need many probes");
     }
 
     /// The cases need the history in which former leaders let their writers wait.

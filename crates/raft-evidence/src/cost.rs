@@ -14,9 +14,10 @@
 //! | | three for each entry: messages that overtake earlier ones are rejected and sent again |
 //! | | one for each entry if the leader announces commits |
 //! | | 2 × copies from each leader, until it knows where the logs match |
+//! | | copies for each pair of conflicting terms that the leader meets on the way there: a round trip skips one such pair (§5.3) |
 //! | | three full windows, until the leader has found out that messages overtake each other |
 //! | | one for each message that was on its way at the beginning, such as all heartbeats of a pause |
-//! | bytes of entries | 3 × copies of each entry from each leader, one for each message that was on its way, and as many full windows as the leader needs to halve the window down to one message |
+//! | bytes of entries | 3 × copies of each entry from each leader, copies for each pair of conflicting terms, one for each message that was on its way, and as many full windows as the leader needs to halve the window down to one message |
 //! | snapshots | two from each leader since it last joined: while the first one arrives, the entries after it can be compacted |
 //! | chunks | 1 + copies of each: the network may duplicate them, too |
 //! | vote requests | from each other server two in a heartbeat interval, until there must be a leader |
@@ -26,7 +27,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::{Body, Configuration, Entry, Index, Message, Payload, ProgressState, Reason, Role, Term};
+use raft_core::{
+    Body, Configuration, EntriesRejection, Entry, Index, Message, Payload, ProgressState, Reason, Role, Term,
+};
 use raft_sim::{Event, EventKind, Instant, NodeId, Packet, Server, World, kv};
 
 /// Counts requests.
@@ -58,6 +61,8 @@ struct Account {
     /// How many messages to or from the server were on their way at first. Each answer may
     /// cause another message.
     unanswered: u64,
+    /// The terms of its own entry and of the leader's, wherever it has rejected a probe because they differ.
+    conflicts: BTreeSet<(Term, Term)>,
     /// AppendEntries.
     appends: u64,
     /// The entries in them.
@@ -199,6 +204,14 @@ impl CostChecker {
         };
         match *reason {
             Reason::Appended { index, .. } => self.unsized_entries.push((server, index)),
+            Reason::EntriesRejected {
+                by: EntriesRejection::PreviousDiffers { mine, previous },
+                ..
+            } => {
+                if let Some(account) = self.accounts.get_mut(&server) {
+                    account.conflicts.insert((mine, previous.term));
+                }
+            }
             Reason::Elected { .. } => self.elected += 1,
             Reason::TransferBegan { .. } | Reason::Removed { .. } => self.handed_over += 1,
             Reason::ReadAsks { .. } => self.reads += 1,
@@ -270,6 +283,7 @@ impl CostChecker {
         let write_us = world.servers().iter().map(|server| server.disk().config().write_us_max);
         let round_trip_us = 2 * world.network().all().latency_us_max + write_us.max().unwrap_or(0);
         let copies = 2 + round_trip_us / raft.heartbeat_interval_us;
+        let probes = copies * account.conflicts.len() as u64;
         let window = raft.in_flight_max as u64;
         let halvings = u64::from(window.ilog2()) + 2;
         let chunks = |count: fn(&Chunks) -> u64| account.snapshots.values().map(count).sum::<u64>();
@@ -284,12 +298,14 @@ impl CostChecker {
                     + 3 * entries
                     + announced
                     + 2 * copies * leaders
+                    + probes
                     + 3 * window
                     + account.unanswered,
             },
             Usage {
                 spent: account.entries.bytes,
-                allowed: (3 * copies * leaders + account.unanswered) * entry_bytes + halvings * window * largest_entry,
+                allowed: (3 * copies * leaders + probes + account.unanswered) * entry_bytes
+                    + halvings * window * largest_entry,
             },
             Usage {
                 spent: account.snapshots_of_one_leader(),
