@@ -403,7 +403,11 @@ impl Builder {
         {
             self.set_term(server, term, has_role, has_vote);
         }
-        if self.infers_votes {
+        // A server can send a vote and move on to a later term in one step.
+        let is_current = message
+            .term
+            .is_none_or(|term| self.state.server(server).term <= Some(term));
+        if self.infers_votes && is_current {
             match message.kind {
                 MessageKind::RequestVote => self.set_vote(server, Some(server)),
                 MessageKind::RequestVoteReply if message.accepts == Some(true) => self.set_vote(server, message.to),

@@ -228,3 +228,19 @@ fn snapshot_install_is_inferred_from_reply() {
     let history = &raft_trace::read(text.as_bytes()).unwrap().runs[0].history;
     assert_eq!(history.state(2).servers()[0].snapshot, 7);
 }
+
+/// The trace has no `vote` field, so votes are inferred from the messages.
+#[test]
+fn a_vote_and_the_next_candidacy_in_one_step_are_two_terms() {
+    let violations = |vote_term: u64| {
+        let text = format!(
+            r#"{{"us":1,"server":"S1","role":"candidate","term":10}}
+{{"us":1,"server":"S1","send":{{"to":"S2","type":"RequestVoteReply","term":{vote_term},"ok":true}}}}
+{{"us":1,"server":"S1","send":{{"to":"S2","type":"RequestVote","term":10}}}}
+{{"us":2,"server":"S1","send":{{"to":"S3","type":"RequestVoteReply","term":10,"ok":false}}}}"#
+        );
+        let trace = raft_trace::read(text.as_bytes()).unwrap();
+        raft_trace::verdict(&trace.runs[0].history).violations.len()
+    };
+    assert_eq!([violations(9), violations(10)], [0, 1]);
+}
