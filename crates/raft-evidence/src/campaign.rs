@@ -231,9 +231,7 @@ impl Campaign {
         if !self.world.is_healthy() {
             return Err(Finding::NotHealthy);
         }
-        while self.properties().awaits_liveness() {
-            self.advance_us(10 * MS)?;
-        }
+        self.await_agreement()?;
         self.end_overload();
         let write = self.put(FRESH_CLIENT).to(self.world.leader().unwrap_or(NodeId(1)));
         self.command(write);
@@ -253,7 +251,8 @@ impl Campaign {
     /// their writes faster than any leader could commit them.
     fn end_overload(&mut self) {
         let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
-        if leader.is_some_and(|node| node.log().last_index().0 > node.commit_index().0 + 100) {
+        let has_backlog = leader.is_some_and(|node| node.log().last_index().0 > node.commit_index().0 + 100);
+        if has_backlog && self.world.settings().batch_bytes_max < 64 * 1024 {
             let mut settings = self.world.settings().clone();
             settings.batch_bytes_max = 64 * 1024;
             self.command(Command::SetSettings(settings.into()));
@@ -653,20 +652,23 @@ mod tests {
         );
     }
 
-    /// Each seed has its case in the second phase.
     #[test]
-    fn rare_cases_keep_to_the_bounds_of_cost() {
+    fn rare_cases_pass() {
         run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
         run(55492).expect("a deposed leader may send entries that its follower has");
         run(630008872).expect("a removed server with a higher term gets no endless chunks");
         run(630018430).expect("logs that differ in many terms need many probes");
+        run(740003309).expect("a backlog with one entry per round trip is an overload");
+        run(740018561).expect("a removed server that is added again may depose the leader");
+        run(850078104).expect("each leader begins with a full window");
+        run(850091622).expect("a removed server is told although another change follows at once");
     }
 
     /// The cases need the history in which former leaders let their writers wait.
     #[test]
     fn what_raft_allows_is_not_reported() {
         for (seed, case) in [
-            (7002958, "a server that joins twice needs snapshots each time"),
+            (7000003, "a server that joins twice needs snapshots each time"),
             (
                 7002833,
                 "a member that lacks a removal passes on the removed server's term",

@@ -15,9 +15,9 @@
 //! | | one for each entry if the leader announces commits |
 //! | | 2 × copies from each leader, until it knows where the logs match |
 //! | | copies for each pair of conflicting terms that the leader meets on the way there: a round trip skips one such pair (§5.3) |
-//! | | three full windows, until the leader has found out that messages overtake each other |
+//! | | three full windows from each leader, until it has found out that messages overtake each other |
 //! | | one for each message that was on its way at the beginning, such as all heartbeats of a pause |
-//! | bytes of entries | 3 × copies of each entry from each leader, copies for each pair of conflicting terms, one for each message that was on its way, and as many full windows as the leader needs to halve the window down to one message |
+//! | bytes of entries | 3 × copies of each entry from each leader, copies for each pair of conflicting terms, one for each message that was on its way, and as many full windows as each leader needs to halve the window down to one message |
 //! | snapshots | two from each leader since it last joined: while the first one arrives, the entries after it can be compacted |
 //! | chunks | 1 + copies of each: the network may duplicate them, too |
 //! | vote requests | from each other server two in a heartbeat interval, until there must be a leader |
@@ -299,13 +299,13 @@ impl CostChecker {
                     + announced
                     + 2 * copies * leaders
                     + probes
-                    + 3 * window
+                    + 3 * window * leaders
                     + account.unanswered,
             },
             Usage {
                 spent: account.entries.bytes,
                 allowed: (3 * copies * leaders + probes + account.unanswered) * entry_bytes
-                    + halvings * window * largest_entry,
+                    + halvings * window * leaders * largest_entry,
             },
             Usage {
                 spent: account.snapshots_of_one_leader(),

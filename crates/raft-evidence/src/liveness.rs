@@ -128,8 +128,8 @@ pub struct LivenessChecker {
     campaigns: BTreeMap<NodeId, u32>,
     /// The same count for servers that may have been away when they were removed, and so have their own terms.
     uninformed_campaigns: BTreeMap<NodeId, u32>,
-    /// The terms that only removed servers have started, each with the entry that removed the server.
-    removed_terms: Vec<(Term, Index)>,
+    /// The terms that only removed servers have started, each with that server.
+    removed_terms: Vec<(Term, NodeId)>,
     /// The guarantee at the last check.
     guarantee: Guarantee,
     /// Counts what servers receive while there is a guarantee.
@@ -316,11 +316,17 @@ impl LivenessChecker {
                 raised,
             } => return self.check_timeout(server, next_term, raised, world),
             Signal::HigherTerm { server, mine, theirs } => {
-                // A member that lacks the entry cannot know of the removal. It must adopt the term, and passes it on (§5.1).
+                // Raft requires a member to pass on such a term (§5.1): one that has been added again, or one that lacks the
+                // entry and so cannot know of the removal.
                 let last_index = world.server(server).map(|server| server.log().last_index());
                 let is_member = self.is_member(world, server);
-                self.removed_terms
-                    .retain(|&(term, removed_at)| !(term == theirs && is_member && last_index < Some(removed_at)));
+                let must_pass_on = |&(term, removed): &(Term, NodeId)| {
+                    let is_uninformed = is_member && last_index < self.removed_at.get(&removed).copied();
+                    term == theirs && (is_uninformed || self.is_member(world, removed))
+                };
+                if self.removed_terms.iter().any(must_pass_on) {
+                    self.removed_terms.retain(|&(term, _)| term != theirs);
+                }
                 let is_removed_term = self.removed_terms.iter().any(|&(term, _)| term == theirs);
                 if self.leader == Some((server, mine)) && is_removed_term {
                     return Err(Outage::RemovedDeposes);
@@ -391,8 +397,7 @@ impl LivenessChecker {
             return Ok(());
         }
         if raised {
-            let removed_at = self.removed_at.get(&server).copied();
-            self.removed_terms.push((next_term, removed_at.unwrap_or_default()));
+            self.removed_terms.push((next_term, server));
         }
         if self.leader.is_some() {
             let campaigns = self.campaigns.entry(server).or_default();

@@ -168,6 +168,7 @@ impl Campaign {
     /// Waits until the world's own properties have seen a leader and agreement.
     pub(super) fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
+            self.end_overload();
             self.advance_us(10 * MS)?;
         }
         Ok(())

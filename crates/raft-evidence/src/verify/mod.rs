@@ -31,6 +31,7 @@
 //!   The request can arrive again anyway; only its last durable log entry can differ.
 //! - Leases and CheckQuorum, which depend on durations. A server that has heard from a leader denies its vote until its
 //!   own timer expires.
+//! - The reserve of compacted entries, which expires at once at the end of time.
 //! - Liveness, which the simulation checks.
 
 mod bound;
