@@ -164,7 +164,8 @@
 //! - The crate does not protect against malicious servers. A node ignores damaged and impossible messages, and gives the
 //!   reason ([`IgnoreReason`]), but a forged message that looks valid can do harm. Let only members into the network.
 //! - The log since the last snapshot, the snapshot itself, and a snapshot that is being received are kept in memory. So are
-//!   compacted entries for two election timeouts, in case the leader changes.
+//!   compacted entries, in case the leader changes: for two election timeouts, and longer while there is no leader or a new
+//!   leader's follower needs them.
 //! - The host decides when to compact the log, when a learner has caught up, and which sessions to
 //!   [remove](session::Sessions::forget): they do not expire.
 //! - A follower refuses writes and linearizable reads, and does not forward them to the leader.

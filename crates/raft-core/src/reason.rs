@@ -2,7 +2,7 @@
 
 use crate::{Index, NodeId, Position, ReadId, Round, Term};
 
-/// A decision of a node, and what it rests on.
+/// A decision of a node, and what it rests on. Later releases can add variants, so a `match` needs a wildcard arm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The election timeout passed without a leader or an election result: the server starts an election in a new term

@@ -90,6 +90,7 @@ transcripts! {
     compaction
     compaction_keeps_entries_for_live_follower
     compaction_keeps_entries_for_slow_follower
+    compaction_reserve_skips_conflicting_term
     compaction_reserve_spares_snapshot
     crash_between_write_and_confirmation
     crash_keeps_durable_vote

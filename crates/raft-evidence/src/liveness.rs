@@ -213,6 +213,13 @@ impl LivenessChecker {
         self.check(world)
     }
 
+    /// How long the cluster may take to commit something. Without PreVote and CheckQuorum a faulty server can spoil any
+    /// election by chance (dissertation, §9.6), so the others get three times as many attempts.
+    pub fn commit_timeout_us(&self, world: &World) -> u64 {
+        let factor = if self.guarantee == Guarantee::Commits { 3 } else { 1 };
+        factor * world.liveness_timeout_us()
+    }
+
     /// Whether the cluster must be able to commit a write now.
     pub fn expects_commits(&self) -> bool {
         self.guarantee != Guarantee::Nothing
@@ -265,7 +272,7 @@ impl LivenessChecker {
         if progress > self.progress || is_idle(world) {
             (self.progress_at, self.progress) = (world.now(), progress);
         }
-        if world.now().since_us(self.progress_at) >= world.liveness_timeout_us() {
+        if world.now().since_us(self.progress_at) >= self.commit_timeout_us(world) {
             return Err(Outage::NothingCommitted);
         }
         self.check_cost(world)
@@ -591,7 +598,7 @@ mod tests {
     const MS: u64 = 1_000;
 
     /// Runs a cluster in which server 1 campaigns first, carries out these commands at these milliseconds, and checks
-    /// ten seconds.
+    /// twenty seconds.
     fn check_cluster(config: Config, commands: &[(u64, Command)]) -> (Result<(), Outage>, LivenessChecker, World) {
         let mut world = World::new(config, 1);
         let mut checker = LivenessChecker::default();
@@ -603,7 +610,7 @@ mod tests {
             }
             world.command(command, &mut checker);
         }
-        let ends = checker.advance(&mut world, Instant(10_000 * MS));
+        let ends = checker.advance(&mut world, Instant(20_000 * MS));
         (ends, checker, world)
     }
 

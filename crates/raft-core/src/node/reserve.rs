@@ -7,7 +7,7 @@
 use alloc::collections::VecDeque;
 
 use super::Node;
-use crate::{Command, Index, Instant, Log, NodeId, Progress, ProgressState, Timer};
+use crate::{Command, Index, Instant, Log, NodeId, Progress, ProgressState, Term, Timer};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reserve<C> {
@@ -61,6 +61,12 @@ impl<C: Command> Node<C> {
             reserve.log.compact(oldest.last);
         }
         self.maybe_trim_reserve(now);
+    }
+
+    /// Continues the search for the last entry of at most `term`, if it has reached the start of the log.
+    pub(super) fn skip_terms_in_reserve(&self, term: Term, reached: Index) -> Index {
+        let reserve = self.reserve.as_ref().filter(|_| reached <= self.log.base().index);
+        reserve.map_or(reached, |reserve| reserve.log.last_with_term_at_most(term, reached))
     }
 
     /// Frees what no server should need any more.

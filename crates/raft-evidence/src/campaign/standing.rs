@@ -160,7 +160,11 @@ impl Campaign {
         let committed = |campaign: &Campaign| campaign.properties().committed().last_index();
         let before = committed(self);
         // A new voter can have a long log to fetch first. The liveness checker sees whether it makes progress.
-        let deadline = self.world.now().after_us(self.world.liveness_timeout_us());
+        let timeout_us = self
+            .liveness
+            .as_ref()
+            .map_or(0, |liveness| liveness.commit_timeout_us(&self.world));
+        let deadline = self.world.now().after_us(timeout_us);
         let mut writers = WRITERS.cycle();
         while committed(self) == before
             && self.world.now() < deadline
