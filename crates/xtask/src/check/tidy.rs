@@ -21,7 +21,32 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
         let path = file.path.strip_prefix(&root).unwrap_or(&file.path);
         problem_of(path, &file.text)
     });
-    Ok(problems.collect())
+    Ok(problems.chain(unlisted_tests(&files)).collect())
+}
+
+/// A crate's integration tests are the modules of its `tests/main.rs`. A file that is not listed there would never run.
+fn unlisted_tests(files: &[TextFile]) -> impl Iterator<Item = String> {
+    files.iter().filter_map(|file| {
+        let folder = file.path.parent().filter(|folder| folder.ends_with("tests"))?;
+        let name = file
+            .path
+            .file_name()?
+            .to_str()?
+            .strip_suffix(".rs")
+            .filter(|&name| name != "main")?;
+        let text_of = |path: PathBuf| files.iter().find(|file| file.path == path).map(|file| &file.text);
+        let (main, manifest) = (
+            text_of(folder.join("main.rs"))?,
+            text_of(folder.with_file_name("Cargo.toml"))?,
+        );
+        let is_listed = main.contains(&format!("mod {name};")) || manifest.contains(&format!("tests/{name}.rs"));
+        (!is_listed).then(|| {
+            format!(
+                "{} never runs: add `mod {name};` to the main.rs beside it",
+                file.path.display()
+            )
+        })
+    })
 }
 
 /// All text files in a folder and its subfolders, sorted by path.
