@@ -30,7 +30,7 @@ crate::macros::texts! {
     // Keys.
     keys = "Keys", "快捷键";
     space = "Space", "空格";
-    play_or_pause = "play or pause; Space presses the server, link or button that keys have led to",
+    play_or_pause = "play or pause; Space presses the focused server, link or button",
         "播放或暂停；用键盘移到节点、链路或按钮上时，空格键会按下它";
     next_event = "next event", "下一个事件";
     previous_event = "previous event", "上一个事件";

@@ -119,7 +119,7 @@ crate::macros::texts! {
     previous_missing(previous_index, last) = "The leader’s message continues from entry {previous_index}, but its log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
     /// Explains rejected entries.
-    log_empty(previous_index) = "The leader’s message continues from entry {previous_index}, but its log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
+    log_empty(previous_index) = "The leader’s message continues from entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
     /// Explains rejected entries.
     previous_differs(previous_index, previous_term, mine) =
         "The leader’s message continues from entry {previous_index} of term {previous_term}, but its own entry {previous_index} is of term {mine}.",
@@ -270,13 +270,13 @@ crate::macros::texts! {
     /// Explains a redirected client.
     leader_named(from, leader) = "S{from} named S{leader} as the leader.", "S{from} 说 Leader 是 S{leader}。";
     /// Explains a client that waits.
-    no_leader_named(from) = "S{from} could not complete the request, and named no other leader.", "S{from} 无法完成请求，也没有告知别的 Leader。";
+    no_leader_named(from) = "S{from} could not complete the request, and named no other leader.", "S{from} 无法完成请求，也没有告知谁是 Leader。";
     /// Explains why a former leader does not say that a write has failed.
-    may_still_commit = "It stepped down before the write was committed. The next leader may still commit it, so the client retries with the same number.",
-        "写入还没提交，它就退位了。下一任 Leader 仍可能提交这条写入，所以客户端沿用原来的请求编号重试。";
+    may_still_commit = "It stepped down before the write was committed. It cannot know whether another leader commits it. The retry keeps the request’s number, so the write is applied only once.",
+        "这条写入还没提交，它就退位了，无从知道别的 Leader 会不会提交它。重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains why a leader sends its log again.
-    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost its disk. It has forgotten its votes too, and should have returned under a new ID.",
-        "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。它也忘了自己投过的票，本应换一个新编号重新加入。";
+    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost its disk. The paper assumes that this never happens. Such a server should return under a new ID, because it could vote twice in one term.",
+        "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
     no_answer_in_time = "No answer arrived in time. The request keeps its number, so that it is carried out only once.",
         "没有及时收到响应。请求的编号不变，因此不会重复执行。";

@@ -29,7 +29,7 @@ crate::macros::texts! {
     to(server) = "to S{server}", "发给 S{server}";
     tries(tries) = "sent {tries} times", "共发送 {tries} 次";
     rejected(server) = "S{server} rejected it: it is not the leader", "S{server} 不是 Leader，拒绝了请求";
-    outcome_unknown(server) = "S{server} stepped down before committing it", "S{server} 还没提交就退位了";
+    outcome_unknown(server) = "S{server} stepped down before committing it", "S{server} 还没提交这条写入就退位了";
     redirected(server, leader) = "S{server} rejected it and named S{leader} as the leader",
         "S{server} 拒绝了请求，并说出 Leader 是 S{leader}";
     entry(server, index, term) = "on S{server}, as entry {index} of term {term}", "位于 S{server}，条目 {index}，任期 {term}";

@@ -143,7 +143,13 @@ impl StepContext<'_> {
             true => story::crashed_while_writing(server.0),
             false => story::crashed(server.0),
         };
-        crashed(event, Story::new(event, Actor::Server(server.0), what))
+        let story = Story::new(event, Actor::Server(server.0), what);
+        // The line about the erased disk says what is lost.
+        let is_erased = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::EraseDisk { .. }));
+        match self.events.iter().any(is_erased) {
+            true => story.of_kind(StoryKind::Crashed),
+            false => crashed(event, story),
+        }
     }
 
     /// The rule, if it is off.
