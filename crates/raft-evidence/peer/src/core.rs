@@ -231,6 +231,11 @@ impl<C: Write, const LIST: bool> Cluster for Servers<C, LIST> {
             call!(self, server, step_into, Input::Compact { index, data });
         }
         self.drain();
+        // Followers free the compacted entries two election timeouts later, which is part of compacting.
+        let settings = self.servers[0].node.settings();
+        for _ in 0..=2 * settings.election_timeout_us_max / settings.heartbeat_interval_us {
+            self.beat();
+        }
     }
 
     fn applied(&self) -> Vec<Applied> {
