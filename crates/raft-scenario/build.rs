@@ -58,7 +58,7 @@ fn main() {
         );
         for File { name: file, setting } in files {
             let Some(path) = all.iter().find(|path| name_of(path) == file) else {
-                println!("cargo::error=scenarios/contents.txt names `{file}`, and there is no such scenario");
+                println!("cargo::error=scenarios/contents.txt lists `{file}`, but there is no such scenario");
                 continue;
             };
             // An editor or a checkout on Windows may have given it CRLF line endings.
@@ -68,7 +68,9 @@ fn main() {
                 // In place of the empty line after the head, so that errors still name the right line.
                 match source.split_once("\n\n") {
                     Some((head, script)) => source = format!("{head}\n{setting}\n{script}"),
-                    None => println!("cargo::error=`{file}` needs an empty line after its head, for `{setting}`"),
+                    None => println!(
+                        "cargo::error=`{file}` needs an empty line after its header to make room for `{setting}`"
+                    ),
                 }
             }
             let id = if is_course { format!("{name}-{file}") } else { file };

@@ -79,7 +79,7 @@ impl fmt::Display for Change {
             Change::AddVoter(id) => write!(f, "add server {id} as a voter"),
             Change::AddLearner(id) => write!(f, "add server {id} as a learner"),
             Change::Remove(id) => write!(f, "remove server {id}"),
-            Change::Replace(next) => write!(f, "replace the members by {next}"),
+            Change::Replace(next) => write!(f, "replace the members with {next}"),
         }
     }
 }
@@ -192,7 +192,7 @@ impl fmt::Display for Refusal {
             Refusal::Transferring { to } => {
                 write!(
                     f,
-                    "the leader is transferring its leadership to server {to}; ask that server in a moment"
+                    "the leader is transferring leadership to server {to}; ask that server in a moment"
                 )
             }
             Refusal::TooMuchUncommitted { bytes } => {
@@ -202,7 +202,7 @@ impl fmt::Display for Refusal {
             Refusal::ChangeUnderWay { index } => {
                 write!(
                     f,
-                    "the previous change of members (entry {index}) is not finished; try again later"
+                    "the previous membership change (entry {index}) is still in progress; try again later"
                 )
             }
             Refusal::NothingCommittedInTerm => {
@@ -210,7 +210,7 @@ impl fmt::Display for Refusal {
             }
             Refusal::NoChange => f.write_str("the cluster already has these members"),
             Refusal::NoVoters => f.write_str("the change would leave the cluster without voters; keep at least one"),
-            Refusal::NotAVoter => f.write_str("the leadership can only be transferred to another voter"),
+            Refusal::NotAVoter => f.write_str("leadership can only be transferred to another voter"),
         }
     }
 }
@@ -311,7 +311,10 @@ mod tests {
 
         let next = Configuration::new([1, 2, 4].map(NodeId)).with_learner(NodeId(5));
         let change = Change::Replace(next);
-        assert_eq!(change.to_string(), "replace the members by voters 1, 2, 4; learners 5");
+        assert_eq!(
+            change.to_string(),
+            "replace the members with voters 1, 2, 4; learners 5"
+        );
     }
 
     #[test]

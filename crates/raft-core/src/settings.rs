@@ -148,15 +148,15 @@ pub enum SettingsError {
 impl fmt::Display for SettingsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::EmptyElectionTimeout => "the shortest election timeout is longer than the longest one",
+            Self::EmptyElectionTimeout => "the minimum election timeout exceeds the maximum",
             Self::NoHeartbeatInterval => "the heartbeat interval is zero",
-            Self::HeartbeatTooSlow => "the heartbeat interval is not below the shortest election timeout",
-            Self::NothingInFlight => "the number of messages in flight is limited to zero",
-            Self::EmptyChunks => "the size of snapshot chunks is zero",
-            Self::HeartbeatTimeoutTooShort => "the heartbeat interval is not below the heartbeat timeout",
+            Self::HeartbeatTooSlow => "the heartbeat interval must be less than the minimum election timeout",
+            Self::NothingInFlight => "the limit on messages in flight is zero",
+            Self::EmptyChunks => "the snapshot chunk size is zero",
+            Self::HeartbeatTimeoutTooShort => "the heartbeat interval must be less than the heartbeat timeout",
             Self::PreVoteInTwoStages => "PreVote cannot be combined with the two-stage election",
             Self::LeaseWithoutCheckQuorum => "lease reads need CheckQuorum, which is off",
-            Self::LeaseDrift => "the clock drift allowed for lease reads is 100 % or more",
+            Self::LeaseDrift => "the clock drift allowed for lease reads must be less than 100%",
         })
     }
 }

@@ -53,7 +53,7 @@ impl std::fmt::Display for Measurement {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Measurement { name, figure, unit, .. } = self;
         write!(f, "{name:<48} {figure:>12.1} {unit:<28}")?;
-        let verdict = if self.meets_budget() { "kept" } else { "MISSED" };
+        let verdict = if self.meets_budget() { "met" } else { "MISSED" };
         match self.budget {
             Budget::AtLeast(least) => write!(f, "at least {least:>8}  {verdict}"),
             Budget::AtMost(most) => write!(f, "at most  {most:>8}  {verdict}"),
@@ -127,7 +127,7 @@ fn yardstick() -> Measurement {
         start.elapsed()
     });
     Measurement {
-        name: "random numbers of the node",
+        name: "the node's random number generator",
         figure: 20.0 / seconds,
         budget: Budget::Yardstick,
         unit: "million per second",
@@ -175,13 +175,13 @@ fn in_wasm(wasm: &Path, native: f64) -> Result<[Measurement; 2], String> {
     let figure = 1_000.0 / seconds;
     Ok([
         Measurement {
-            name: "the same as WebAssembly",
+            name: "simulation in WebAssembly",
             figure,
             budget: Budget::Yardstick,
             unit: "simulated seconds per second",
         },
         Measurement {
-            name: "the same, relative to native",
+            name: "WebAssembly speed relative to native",
             figure: 100.0 * figure / native,
             budget: Budget::AtLeast(50.0),
             unit: "%",

@@ -77,8 +77,8 @@ impl Finding {
         match self {
             Finding::Violated(violation) => format!("{} was violated", violation.property.id()),
             Finding::Outage(outage) => outage.describe().to_owned(),
-            Finding::NoAnswer => "everything worked, but a client got no answer".to_owned(),
-            Finding::NotHealthy => "the cluster was not healthy after the repair".to_owned(),
+            Finding::NoAnswer => "no faults remained, but a client got no answer".to_owned(),
+            Finding::NotHealthy => "the cluster did not recover after all faults were repaired".to_owned(),
             Finding::Panicked(words) => format!("an assertion failed: {words}"),
         }
     }

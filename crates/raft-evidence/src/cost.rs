@@ -116,7 +116,7 @@ impl Resource {
     pub fn name(self) -> &'static str {
         match self {
             Resource::Appends => "AppendEntries",
-            Resource::EntryBytes => "bytes of entries",
+            Resource::EntryBytes => "entry bytes",
             Resource::Snapshots => "snapshots",
             Resource::Chunks => "chunks",
             Resource::VoteRequests => "vote requests",
@@ -127,10 +127,10 @@ impl Resource {
     pub fn describe(self) -> &'static str {
         match self {
             Resource::Appends => "a server received more AppendEntries than it needed",
-            Resource::EntryBytes => "a server received the same entries again and again",
-            Resource::Snapshots => "a server received one snapshot after the other",
-            Resource::Chunks => "a server received the chunks of a snapshot again and again",
-            Resource::VoteRequests => "a server was asked for its vote again and again",
+            Resource::EntryBytes => "a server received the same entries repeatedly",
+            Resource::Snapshots => "a server received one snapshot after another",
+            Resource::Chunks => "a server received a snapshot's chunks repeatedly",
+            Resource::VoteRequests => "a server was asked for its vote repeatedly",
         }
     }
 }

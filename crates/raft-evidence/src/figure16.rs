@@ -79,7 +79,7 @@ impl Distance {
 impl fmt::Display for Distance {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Distance::Percent(percent) => write!(f, "within {percent} %"),
+            Distance::Percent(percent) => write!(f, "within {percent}%"),
             Distance::Factor(factor) => write!(f, "within a factor of {factor}"),
             Distance::LongerThanMs(ms) => write!(f, "over {} s", ms / 1e3),
         }

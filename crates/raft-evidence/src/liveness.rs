@@ -55,12 +55,12 @@ impl Outage {
     pub fn describe(self) -> &'static str {
         match self {
             Outage::NothingCommitted => "a majority was up and connected, but nothing was committed",
-            Outage::NeedlessTimeout => "a server timed out although there was a working leader",
+            Outage::NeedlessTimeout => "a server timed out even though there was a working leader",
             Outage::RemovedDeposes => "a removed server deposed a leader",
             Outage::RemovedCampaigns => {
-                "a removed server that received the leader's messages campaigned again and again"
+                "a removed server kept campaigning even though it was receiving the leader's messages"
             }
-            Outage::TransferFailed => "a transfer of leadership to a healthy server failed",
+            Outage::TransferFailed => "a leadership transfer to a healthy server failed",
             Outage::Waste(resource) => resource.describe(),
             Outage::Wait(wait) => wait.describe(),
         }

@@ -27,8 +27,8 @@ fn main() -> ExitCode {
         ["rule", id] => run_rule(id),
         ["rules", path] => run_rules(Some(path)),
         ["verify"] => ExitCode::from(u8::from(!verify::verify())),
-        [] => usage("no command"),
-        [other, ..] => usage(&format!("`{other}` is not a command, or has the wrong arguments")),
+        [] => usage("no command given"),
+        [other, ..] => usage(&format!("`{other}` is not a command or has the wrong arguments")),
     }
 }
 
@@ -61,7 +61,8 @@ fn run_figure16() -> ExitCode {
     });
     eprintln!("done in {:.1} s\n", start.elapsed().as_secs_f64());
     println!(
-        "Time from the crash of a leader until all other servers have received the next leader's first heartbeat, in ms\n\n{}",
+        "Time from a leader's crash until all other servers have received the next leader's first heartbeat, in ms\n\n\
+         {}",
         figure16::HEAD
     );
     for row in &rows {
@@ -93,7 +94,7 @@ impl FuzzArgs {
                 "--seeds" => campaign.seeds = number(name, value, &(1..=u64::MAX))?,
                 "--from" => campaign.from = number(name, value, &(0..=u64::MAX))?,
                 "--jobs" => campaign.jobs = number(name, value, &(1..=jobs::JOBS_MAX))?,
-                _ => return Err(format!("there is no flag `{name}`")),
+                _ => return Err(format!("unknown flag `{name}`")),
             }
         }
         Ok(campaign)
@@ -122,14 +123,15 @@ impl FuzzArgs {
             jobs::threads(self.seeds, self.jobs),
         );
         println!(
-            "No property was violated, every working majority kept committing beside faulty servers, and every cluster recovered."
+            "No property was violated, every working majority kept committing despite faulty servers, and every \
+             cluster recovered."
         );
         let usages = total.usages.iter();
         let shares: Vec<String> = usages
-            .map(|(resource, usage)| format!("{} % of the {}", usage.share(), resource.name()))
+            .map(|(resource, usage)| format!("{}% for {}", usage.share(), resource.name()))
             .collect();
         println!(
-            "Of what it may receive at most, a server received up to {}.",
+            "The most that any server received, as a share of its limit, was {}.",
             shares.join(", ")
         );
         ExitCode::SUCCESS
@@ -150,7 +152,7 @@ fn print_failure(failure: &FailedCampaign) {
     let seed = failure.seed;
     let what = failure.problem.describe();
     println!("Seed {seed}: {what}, after {:.1} s.", failure.moment.at.0 as f64 / 1e6);
-    println!("To repeat it: cargo xtask fuzz --seeds 1 --from {seed}");
+    println!("To reproduce it: cargo xtask fuzz --seeds 1 --from {seed}");
     println!(
         "Shrinking its {} commands, which can take a minute.\n",
         failure.recording.commands.len()
@@ -164,7 +166,7 @@ fn print_failure(failure: &FailedCampaign) {
 /// Searches for a violation without one rule, and prints the full report.
 fn run_rule(id: &str) -> ExitCode {
     let Some(search) = rules::SEARCHES.iter().find(|search| search.rule.id() == id) else {
-        return usage(&format!("there is no rule `{id}`"));
+        return usage(&format!("unknown rule `{id}`"));
     };
     let result = search.run();
     println!("{id} off: {} after {:?} seeds", search.breaks.id(), result.seeds);
@@ -223,9 +225,6 @@ mod tests {
         }
         assert!(jobs(&["--seeds", "0"]).is_err_and(|why| why.starts_with("`--seeds` needs a number from 1")));
         assert_eq!(jobs(&["--jobs"]), Err("`--jobs` needs a number".to_owned()));
-        assert_eq!(
-            jobs(&["--threads", "2"]),
-            Err("there is no flag `--threads`".to_owned())
-        );
+        assert_eq!(jobs(&["--threads", "2"]), Err("unknown flag `--threads`".to_owned()));
     }
 }

@@ -39,7 +39,8 @@ pub fn of_failure(failure: &FailedCampaign, shrunk: Option<&Counterexample>) -> 
     shrunk.map_or_else(
         || {
             format!(
-                "A replay by time does not reproduce it, so the history was not shrunk.\n\n  Link: {}\n",
+                "Replaying the commands by time does not reproduce the failure, so the history was not shrunk.\n\n  \
+                 Link: {}\n",
                 link(&failure.recording, failure.moment)
             )
         },

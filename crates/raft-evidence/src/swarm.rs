@@ -251,5 +251,5 @@ pub(crate) fn coin(random: &mut Random) -> bool {
 /// A random index of a list with this length.
 pub(crate) fn pick(random: &mut Random, of: usize) -> usize {
     let last = of.saturating_sub(1) as u64;
-    usize::try_from(random.between(0, last)).expect("a place in a list")
+    usize::try_from(random.between(0, last)).expect("an index into a list")
 }

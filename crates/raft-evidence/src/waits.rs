@@ -22,9 +22,11 @@ impl NeedlessWait {
     /// The wait as a clause of a sentence.
     pub fn describe(self) -> &'static str {
         match self {
-            NeedlessWait::ForFormerLeader => "a former leader let a writer wait",
-            NeedlessWait::BehindSmallerWrites => "smaller writes overtook a refused write again and again",
-            NeedlessWait::ForSlowDisk => "a leader lost its quorum while a follower's answers waited for its disk",
+            NeedlessWait::ForFormerLeader => "a former leader kept a writer waiting",
+            NeedlessWait::BehindSmallerWrites => "smaller writes repeatedly overtook a refused write",
+            NeedlessWait::ForSlowDisk => {
+                "a leader lost its quorum while a follower's replies were waiting for its disk"
+            }
         }
     }
 }

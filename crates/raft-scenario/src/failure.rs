@@ -93,14 +93,14 @@ impl fmt::Display for Failure {
             FailureKind::TrueTooEarly => {
                 write!(
                     f,
-                    "this happened before the last \"when\" began to wait, and not again: {text}"
+                    "this happened before the last \"when\" started waiting, but not since: {text}"
                 )
             }
             FailureKind::TimePassed => write!(f, "this time had already passed: {text}"),
             FailureKind::NoServer(id) => write!(f, "there is no S{id}: {text}"),
             FailureKind::NotActive(id) => write!(f, "S{id} is down or paused: {text}"),
             FailureKind::NotWriting(id) => {
-                write!(f, "S{id} writes nothing; wait with \"when S{id} is writing\": {text}")
+                write!(f, "S{id} is not writing; wait with \"when S{id} is writing\": {text}")
             }
             FailureKind::Refused { by: None, request, .. } => {
                 let wait = "when the leader has committed an entry of its term";
@@ -126,7 +126,7 @@ impl fmt::Display for Failure {
                 f,
                 "no such message is in flight; \"the next\" selects one that is sent later: {text}"
             ),
-            FailureKind::Settings(error) => write!(f, "this cannot be set, because {error}: {text}"),
+            FailureKind::Settings(error) => write!(f, "this cannot be set because {error}: {text}"),
             FailureKind::False => write!(f, "this is not true: {text}"),
             FailureKind::Violated(property) => {
                 let id = property.id();
@@ -146,10 +146,13 @@ impl fmt::Display for Failure {
                 write!(f, "\"may\" does not allow move {nth} of the solution: {}", tool.name())
             }
             FailureKind::OtherMoves(moves) => {
-                write!(f, "the solution has another number of moves; write \"moves: {moves}\"")
+                write!(
+                    f,
+                    "the solution has a different number of moves; write \"moves: {moves}\""
+                )
             }
-            FailureKind::SolvesItself => f.write_str("the goal is reached without any move"),
-            FailureKind::TooManySteps => write!(f, "the script was stopped here, because it takes too much: {text}"),
+            FailureKind::SolvesItself => f.write_str("the goal is reached without making a move"),
+            FailureKind::TooManySteps => write!(f, "the script was stopped here because it exceeded a limit: {text}"),
         }
     }
 }
@@ -157,12 +160,12 @@ impl fmt::Display for Failure {
 /// Why a server refused. "It" is the server.
 fn reason(why: Refusal) -> String {
     match why {
-        Refusal::NotLeader { leader: Some(leader) } => format!("it does not lead; the leader is S{leader}"),
-        Refusal::NotLeader { leader: None } => "it does not lead, and knows no leader".to_string(),
-        Refusal::Transferring { to } => format!("it is transferring its leadership to S{to}"),
-        Refusal::ChangeUnderWay { index } => format!("the change of the members in entry {index} is not complete yet"),
-        Refusal::NothingCommittedInTerm => "it has not committed an entry of its term yet".to_string(),
-        Refusal::NoVoters => "no voter would be left".to_string(),
+        Refusal::NotLeader { leader: Some(leader) } => format!("it is not the leader; the leader is S{leader}"),
+        Refusal::NotLeader { leader: None } => "it is not the leader and does not know who is".to_string(),
+        Refusal::Transferring { to } => format!("it is transferring leadership to S{to}"),
+        Refusal::ChangeUnderWay { index } => format!("the membership change in entry {index} is still in progress"),
+        Refusal::NothingCommittedInTerm => "it has not committed an entry in its term yet".to_string(),
+        Refusal::NoVoters => "no voters would be left".to_string(),
         Refusal::NotAVoter => "only another voter can become leader".to_string(),
         Refusal::NoChange | Refusal::NoLeases | Refusal::TooMuchUncommitted { .. } => why.to_string(),
     }

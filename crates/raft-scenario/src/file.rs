@@ -29,9 +29,9 @@ const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
 
 /// The first bytes of other file formats, with a description.
 const NO_TEXTS: &[(&[u8], &str)] = &[
-    (b"PK\x03\x04", "a document of a word processor, or an archive"),
-    (b"{\\rtf", "a document in rich text (RTF)"),
-    (b"\xd0\xcf\x11\xe0", "a document of a word processor"),
+    (b"PK\x03\x04", "a word processor document or an archive"),
+    (b"{\\rtf", "a rich text (RTF) document"),
+    (b"\xd0\xcf\x11\xe0", "a word processor document"),
     (b"%PDF", "a PDF"),
     (b"\xff\xfe\0\0", "saved as UTF-32"),
     (b"\0\0\xfe\xff", "saved as UTF-32"),
@@ -54,7 +54,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String>
         })
     };
     if let Some((_, what)) = NO_TEXTS.iter().find(|(start, _)| bytes.starts_with(start)) {
-        return Err(format!("line 1: the file is {what}; save it as plain text, in UTF-8"));
+        return Err(format!("line 1: the file is {what}; save it as UTF-8 plain text"));
     }
     if bytes.iter().all(u8::is_ascii_whitespace) {
         return Err("line 1: the file is empty; begin with a line like \"title: My first scenario\"".to_string());
@@ -68,7 +68,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String>
     if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
         let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
         return Err(format!(
-            "line {line}: the file is damaged: a zero byte is no text; retype the line"
+            "line {line}: the file is damaged: it contains a null byte; retype the line"
         ));
     }
     if let Some(saved) = decode(UTF_8, false) {
@@ -110,7 +110,7 @@ fn broken(bytes: &[u8], encoding: &'static str) -> String {
     let first = match std::str::from_utf8(bytes) {
         Err(error) if encoding == UTF_8 => error.valid_up_to(),
         _ => {
-            return format!("the file is damaged: it is not wholly {encoding}; save it as UTF-8");
+            return format!("the file is damaged: part of it is not valid {encoding}; save it as UTF-8");
         }
     };
     let before = String::from_utf8_lossy(&bytes[..first]);

@@ -56,10 +56,12 @@ pub(crate) type TextField = fn(&mut Head) -> &mut Option<String>;
 pub(crate) const HEADINGS: &[(&[&str], &str, TextField)] = &[
     (&["title"], "the title", |head| &mut head.title.en),
     (&["标题", "標題"], "the Chinese title", |head| &mut head.title.zh),
-    (&["text", "description"], "the text", |head| &mut head.text.en),
-    (&["说明", "說明"], "the Chinese text", |head| &mut head.text.zh),
-    (&["keywords"], "the keywords", |head| &mut head.keywords.en),
-    (&["关键词", "關鍵詞"], "the Chinese keywords", |head| {
+    (&["text", "description"], "the description", |head| &mut head.text.en),
+    (&["说明", "說明"], "the Chinese description", |head| {
+        &mut head.text.zh
+    }),
+    (&["keywords"], "the keyword list", |head| &mut head.keywords.en),
+    (&["关键词", "關鍵詞"], "the Chinese keyword list", |head| {
         &mut head.keywords.zh
     }),
     (&["hint"], "the hint", |head| &mut head.puzzle.hint.en),
@@ -156,7 +158,7 @@ impl Head {
             line.expect_colon(&start)?;
             let us = line.time_us()?;
             if self.wait_us_max.replace(us).is_some() {
-                return Err(repeated(start, "the patience"));
+                return Err(repeated(start, "the patience setting"));
             }
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("it begins so");
@@ -174,7 +176,7 @@ impl Head {
                         error.with_hint(format!("write \"title: {written}\""))
                     }
                     Continuation::Text(_) if is_prose && error.hint.is_none() => {
-                        error.with_hint("indent the lines that continue a text")
+                        error.with_hint("indent continuation lines")
                     }
                     _ => error,
                 }
@@ -224,7 +226,7 @@ impl Head {
         })?;
         let first_unpaired_line = first_unpaired_line(&self.lines_of_questions);
         let questions = questions(self.questions).ok_or_else(|| {
-            let hint = "each question needs an answer, in the same languages";
+            let hint = "each question needs an answer in the same languages";
             missing(first_unpaired_line.unwrap_or(last_line), "an answer", hint)
         })?;
         if script.is_empty() {

@@ -32,18 +32,18 @@ impl Limits {
     /// Describes the exceeded limit, if any, and how to stay within it. `steps` includes the undone steps.
     pub(crate) fn exceeded(&mut self, world: &World, steps: u64, tally: &EventTally) -> Option<String> {
         if world.steps() >= STEPS_MAX {
-            let advice = "wait for less time, or let the clients of the workload write less often";
+            let advice = "wait for less time, or make the workload's clients write less often";
             return Some(format!("the cluster has taken {} steps; {advice}", grouped(STEPS_MAX)));
         }
         if steps >= ALL_STEPS_MAX {
-            let advice = "lower the patience, or wait for what has not happened yet";
+            let advice = "lower the patience, or wait for something that has not happened yet";
             return Some(format!(
-                "the script has waited in vain for {} steps; {advice}",
+                "the script has waited {} steps without success; {advice}",
                 grouped(steps - world.steps())
             ));
         }
         if world.events() >= EVENTS_MAX {
-            let advice = "wait for less time, or let the clients of the workload write less often";
+            let advice = "wait for less time, or make the workload's clients write less often";
             return Some(format!("there have been {} events; {advice}", grouped(EVENTS_MAX)));
         }
         if tally.work() >= WORK_MAX {
@@ -76,8 +76,8 @@ fn most_common(world: &World) -> String {
     for in_flight in world.in_flight() {
         let what = match &in_flight.packet {
             Packet::Raft(message) => format!("{} from S{} to S{}", name(&message.body), message.from, message.to),
-            Packet::Request(_) => "requests of clients".to_string(),
-            Packet::Reply(_) => "answers to clients".to_string(),
+            Packet::Request(_) => "client requests".to_string(),
+            Packet::Reply(_) => "replies to clients".to_string(),
         };
         *counts.entry(what).or_default() += 1;
     }
@@ -89,9 +89,9 @@ fn name<C>(body: &Body<C>) -> &'static str {
     match body {
         Body::AppendEntries(_) => "AppendEntries",
         Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => "replies to AppendEntries",
-        Body::InstallSnapshot(_) => "parts of a snapshot",
-        Body::InstallSnapshotReply { .. } => "replies to parts of a snapshot",
-        _ => "messages about elections",
+        Body::InstallSnapshot(_) => "snapshot chunks",
+        Body::InstallSnapshotReply { .. } => "replies to snapshot chunks",
+        _ => "election messages",
     }
 }
 

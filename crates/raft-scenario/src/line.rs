@@ -157,7 +157,7 @@ impl<'a> Line<'a> {
         let error = self.error(ParseErrorKind::Expected { what, found });
         match self.suggestion() {
             Some(meant) => error.with_hint(format!("did you mean \"{meant}\"?")),
-            None if is_chinese => error.with_hint("only titles and texts can be in Chinese"),
+            None if is_chinese => error.with_hint("only titles and prose can be in Chinese"),
             None => error,
         }
     }
@@ -216,7 +216,7 @@ impl<'a> Line<'a> {
         }
         self.skip(word.len());
         if is_quoted && !self.accept_sign("\"") {
-            return Err(self.expected("a quotation mark: a value is one word"));
+            return Err(self.expected("a quotation mark: a value must be one word"));
         }
         Ok(word)
     }
@@ -298,7 +298,7 @@ impl<'a> Line<'a> {
         } else {
             let error = self.expected("the end of the line");
             Err(match self.is_at_name('s') {
-                true => error.with_hint("servers are joined by commas, like \"S1, S2\""),
+                true => error.with_hint("separate servers with commas, like \"S1, S2\""),
                 false => error,
             })
         }

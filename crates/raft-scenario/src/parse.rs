@@ -51,7 +51,7 @@ impl Scenario {
                 match continues {
                     Continuation::Text(_) if is_certainly_script(line) => {
                         let error = line.error(ParseErrorKind::Indented);
-                        return Err(error.with_hint("remove the spaces before it"));
+                        return Err(error.with_hint("remove the leading spaces"));
                     }
                     Continuation::Text(of) => {
                         continue_text(of(&mut head).get_or_insert_default(), line.rest_as_written());
@@ -77,7 +77,7 @@ impl Scenario {
                     }
                     Continuation::Nothing => {
                         let error = line.error(ParseErrorKind::Indented);
-                        return Err(error.with_hint("remove the spaces before it"));
+                        return Err(error.with_hint("remove the leading spaces"));
                     }
                 }
                 continue;

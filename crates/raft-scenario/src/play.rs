@@ -337,7 +337,7 @@ impl ScriptRunner {
         let situation = match kind {
             FailureKind::NoServer(_) => {
                 let ids = self.world.servers().iter().map(Server::id);
-                format!("there are {}", ServerSelector::List(ids.collect()))
+                format!("the servers are {}", ServerSelector::List(ids.collect()))
             }
             _ => situation(self.context(Epoch::FIRST), conditions),
         };

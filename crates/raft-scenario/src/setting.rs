@@ -161,7 +161,7 @@ impl Setting {
         };
         if whose.is_some() && !setting.can_differ() {
             let hint = match setting.is_of_links() {
-                true => "write it without \"of\", or name links, like \"latency S1 <-> S2: 10 ms\"",
+                true => "write it without \"of\", or specify links, like \"latency S1 <-> S2: 10 ms\"",
                 false => "write it without \"of\"",
             };
             return Err(start.error(ParseErrorKind::SameForAll).with_hint(hint));
@@ -338,7 +338,7 @@ fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
         } else if line.accept("locally") {
             workload.read_mode = ReadMode::Local;
         } else {
-            let number = line.integer("\"4 keys\", \"30 % reads\", \"with lease\" or \"locally\"")?;
+            let number = line.integer("\"4 keys\", \"30% reads\", \"with lease\" or \"locally\"")?;
             if line.accept("keys") {
                 workload.keys = number;
                 continue;

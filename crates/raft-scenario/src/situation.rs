@@ -190,22 +190,22 @@ impl Aspect {
             },
             Aspect::Disks if server.disk().is_stalled() => "has a stalled disk".to_string(),
             Aspect::Disks => match server.disk().pending() {
-                0 => "writes nothing".to_string(),
+                0 => "is not writing".to_string(),
                 _ => "is writing".to_string(),
             },
             Aspect::Clocks => match server.clock().drift_ppm() {
-                0 => "has a clock that runs right".to_string(),
-                fast @ 1.. => format!("has a clock that runs {} % fast", fast as f64 / 10_000.0),
-                slow => format!("has a clock that runs {} % slow", slow.unsigned_abs() as f64 / 10_000.0),
+                0 => "has an accurate clock".to_string(),
+                fast @ 1.. => format!("has a clock that runs {}% fast", fast as f64 / 10_000.0),
+                slow => format!("has a clock that runs {}% slow", slow.unsigned_abs() as f64 / 10_000.0),
             },
             Aspect::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
             Aspect::KnownLeaders => match node?.leader() {
-                Some(leader) => format!("believes S{leader} leads"),
-                None => "believes nobody leads".to_string(),
+                Some(leader) => format!("believes S{leader} is the leader"),
+                None => "believes there is no leader".to_string(),
             },
             Aspect::KnownLogs => {
                 let Some(leader) = node?.leader_state() else {
-                    return Some("is no leader".to_string());
+                    return Some("is not the leader".to_string());
                 };
                 let peers = leader.progress.iter();
                 let peers = peers.map(|(id, peer)| format!("S{id} has entry {}", peer.match_index));
@@ -234,7 +234,7 @@ fn describe_members(members: &Configuration) -> String {
 fn of_client(context: Context<'_>, client: ClientId) -> String {
     let told = match context.tally.latest().answer_to(client) {
         None => "has no answer yet".to_string(),
-        Some((None, _)) => "was last told not as expected".to_string(),
+        Some((None, _)) => "was last told \"not as expected\"".to_string(),
         Some((Some((key, value)), is_stale)) => {
             let stale = if *is_stale { "stale " } else { "" };
             match value {
@@ -247,7 +247,7 @@ fn of_client(context: Context<'_>, client: ClientId) -> String {
         .world
         .client(client)
         .is_some_and(|client| client.call().is_some());
-    format!("c{} {told}{}", client.0, if waits { ", and waits" } else { "" })
+    format!("c{} {told}{}", client.0, if waits { " and is waiting" } else { "" })
 }
 
 /// The role of a server, and its term.
@@ -256,7 +256,7 @@ fn role(node: &Node<kv::Command>) -> String {
     match node.role() {
         Role::Leader(_) => format!("leads term {term}"),
         Role::Candidate(_) => format!("is a candidate in term {term}"),
-        Role::PreCandidate(_) => format!("asks for pre-votes in term {term}"),
+        Role::PreCandidate(_) => format!("is asking for pre-votes in term {term}"),
         Role::Follower(follower) => match follower.leader {
             Some(leader) => format!("follows S{leader} in term {term}"),
             None => format!("follows nobody in term {term}"),

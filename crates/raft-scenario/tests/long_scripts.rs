@@ -122,7 +122,7 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
     let play = stopped(&(script + &lines(4, again)));
     assert!(play.end.step < 10_000, "the waits are undone: {:?}", play.end);
     let why = &play.failures[0].situation;
-    assert!(why.contains("waited in vain"), "{why}");
+    assert!(why.contains("steps without success"), "{why}");
 }
 
 #[test]

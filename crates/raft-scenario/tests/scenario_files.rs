@@ -194,12 +194,12 @@ fn a_missing_unit_is_reported() {
         ),
         (
             "heartbeat: 1,000 ms",
-            "line 2, column 12: there is a comma inside a number; write \"1000\" for a thousand, and \"0.5\" for a half",
+            "line 2, column 12: a number cannot contain a comma; write \"1000\" for one thousand and \"0.5\" for one \
+             half",
         ),
         (
             "latency: 10'000 us",
-            "line 2, column 10: the thousands of a number are written without a sign between them; write \"10000\" for ten \
-             thousand",
+            "line 2, column 10: a number cannot contain a thousands separator; write \"10000\" for ten thousand",
         ),
     ]);
 }
@@ -220,12 +220,12 @@ fn misplaced_lines_get_a_hint() {
         ),
         (
             "text: A text.\n  servers: 3\nat 0 ms: crash S1",
-            "line 3, column 3: this line is indented, so it belongs to the line above; remove the spaces before it",
+            "line 3, column 3: this line is indented, so it belongs to the line above; remove the leading spaces",
         ),
         (
             "text: A text that\ngoes on.",
-            "line 3, column 1: expected a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 leads:\", \
-             found \"goes\"; indent the lines that continue a text",
+            "line 3, column 1: expected a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 \
+             leads:\", found \"goes\"; indent continuation lines",
         ),
     ]);
 }
@@ -233,14 +233,14 @@ fn misplaced_lines_get_a_hint() {
 #[test]
 fn common_mistakes_get_a_hint() {
     for (written, hint) in [
-        ("at 0: crash S1 S2", "servers are joined by commas, like \"S1, S2\""),
+        ("at 0: crash S1 S2", "separate servers with commas, like \"S1, S2\""),
         (
             "when S1 does not lead",
-            "\"not\" stands before the server, like \"not S1 leads\"",
+            "\"not\" goes before the server, like \"not S1 leads\"",
         ),
         (
             "at 0: write x=hello world by c1",
-            "a value is one word, like \"hello-world\"",
+            "a value must be one word, like \"hello-world\"",
         ),
         (
             "when S1 lacks entry 2 on disk",
@@ -262,12 +262,12 @@ fn an_error_names_the_line_to_change() {
         (
             format!("title: t\nquestion: Why?\nquestion: How?\nanswer: So.\nservers: 3\n{step}"),
             3,
-            "each question needs an answer, in the same languages",
+            "each question needs an answer in the same languages",
         ),
         (
             format!("title: t\nquestion: Why?\nanswer: So.\n问题: 为什么？\nservers: 3\n{step}"),
             4,
-            "each question needs an answer, in the same languages",
+            "each question needs an answer in the same languages",
         ),
     ] {
         let error = Scenario::parse(&written).unwrap_err();
@@ -308,7 +308,7 @@ fn misspelt_keywords_get_a_suggestion() {
 fn chinese_is_for_titles_and_texts() {
     let error = Scenario::parse("标题: 题\n任期 2: crash S1").unwrap_err().to_string();
     assert!(
-        error.ends_with("found \"任期\"; only titles and texts can be in Chinese"),
+        error.ends_with("found \"任期\"; only titles and prose can be in Chinese"),
         "{error}"
     );
 }
@@ -361,7 +361,7 @@ fn other_file_formats_get_a_hint() {
         ),
         (
             b"title: t\nat 0 \0ms: crash S1",
-            "line 2: the file is damaged: a zero byte is no text; retype the line",
+            "line 2: the file is damaged: it contains a null byte; retype the line",
         ),
         (
             b" \r\n",
@@ -369,15 +369,15 @@ fn other_file_formats_get_a_hint() {
         ),
         (
             b"PK\x03\x04\x14\0",
-            "line 1: the file is a document of a word processor, or an archive; save it as plain text, in UTF-8",
+            "line 1: the file is a word processor document or an archive; save it as UTF-8 plain text",
         ),
         (
             b"{\\rtf1\\ansi title: t}",
-            "line 1: the file is a document in rich text (RTF); save it as plain text, in UTF-8",
+            "line 1: the file is a rich text (RTF) document; save it as UTF-8 plain text",
         ),
         (
             b"\xff\xfet\0i\0t",
-            "the file is damaged: it is not wholly UTF-16LE; save it as UTF-8",
+            "the file is damaged: part of it is not valid UTF-16LE; save it as UTF-8",
         ),
     ] {
         assert_eq!(text::read(bytes), Err(message.to_string()));
@@ -418,16 +418,16 @@ fn mistakes_are_explained_in_chinese() {
             "title: t"
         };
         let words: Vec<&str> = line.split(' ').collect();
-        for place in (0..words.len()).filter(|&place| !words[place].is_empty()) {
+        for index in (0..words.len()).filter(|&index| !words[index].is_empty()) {
             if !tried.insert(
-                words[place.saturating_sub(1)..=place]
+                words[index.saturating_sub(1)..=index]
                     .join(" ")
                     .replace(char::is_numeric, ""),
             ) {
                 continue;
             }
             for wrong in ["#", "", "0", "99999999", "1,5", "宕机"] {
-                let line = [&words[..place], &[wrong], &words[place + 1..]].concat().join(" ");
+                let line = [&words[..index], &[wrong], &words[index + 1..]].concat().join(" ");
                 let error = Scenario::parse(&format!("{head}\n{line}\n{line}")).err();
                 english.extend(error.and_then(|error| english_in(&error.to_string())));
             }

@@ -35,7 +35,7 @@ fn links_can_have_their_own_latency_and_loss() {
     holds("loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2");
     let head = "title: t\nservers: 3\nloss S2, S3 <-> S1: 100 %\nat 10 ms: time out S1\n+200 ms: expect not S1 leads";
     assert_eq!(Scenario::parse(head).unwrap().play().failures, []);
-    assert!(error("latency of S1: 5 ms").ends_with("or name links, like \"latency S1 <-> S2: 10 ms\""));
+    assert!(error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
     assert!(error("at 0 ms: latency S1 5 ms").contains("expected \"->\" or \"<->\", found \"5\""));
 }
 
@@ -72,7 +72,8 @@ fn members_can_be_replaced_by_voters_and_learners() {
     holds("replace S3 by S4\n+200 ms: expect the members are S1, S2, S4");
     holds("make S3 a learner\n+200 ms: expect the members are S1, S2 and learner S3");
     assert!(
-        error("at 0 ms: remove S2, S3").contains("a leader adds and removes one server at a time; write \"replace")
+        error("at 0 ms: remove S2, S3")
+            .contains("a leader can only add or remove one server at a time; write \"replace")
     );
 }
 
@@ -92,7 +93,7 @@ fn conditions_can_check_what_a_server_believes() {
         situations,
         [
             "S1, S2 and S3 believe the members are S1, S2, S3",
-            "S1, S2 and S3 believe S1 leads"
+            "S1, S2 and S3 believe S1 is the leader"
         ]
     );
 }
@@ -101,20 +102,23 @@ fn conditions_can_check_what_a_server_believes() {
 fn a_refused_request_is_a_failure() {
     assert_eq!(
         failures("remove S3 at S2"),
-        ["S2 refused to remove S3: it does not lead; the leader is S1; if that is intended, add \"expect S2 refused\""]
+        [
+            "S2 refused to remove S3: it is not the leader; the leader is S1; if that is intended, add \"expect S2 \
+             refused\""
+        ]
     );
     assert_eq!(
         failures("isolate S1; add learner S4; remove S3"),
         [
-            "S1 refused to remove S3: the change of the members in entry 2 is not complete yet; wait with \"when S1 has \
+            "S1 refused to remove S3: the membership change in entry 2 is still in progress; wait with \"when S1 has \
              committed 2\""
         ]
     );
     assert_eq!(
         failures("time out S2\nwhen S2 leads: remove S3"),
         [
-            "S2 refused to remove S3: it has not committed an entry of its term yet; wait with \"when S2 has committed an \
-             entry of its term\""
+            "S2 refused to remove S3: it has not committed an entry in its term yet; wait with \"when S2 has \
+             committed an entry of its term\""
         ]
     );
     assert_eq!(
@@ -176,7 +180,7 @@ fn disks_can_fail() {
     );
     assert_eq!(
         failures("crash S2 in the middle of a write"),
-        ["S2 writes nothing; wait with \"when S2 is writing\": crash S2 in the middle of a write"]
+        ["S2 is not writing; wait with \"when S2 is writing\": crash S2 in the middle of a write"]
     );
     holds("stall the disk of S2\nexpect the disk of S2 is stalled and not the disk of S3 is stalled");
     holds("disk 30 ms; write x=1 by c1 to S1\n+35 ms: expect S1 has entry 2 and not S1 has entry 2 on disk");

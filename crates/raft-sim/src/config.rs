@@ -149,17 +149,17 @@ pub enum ConfigError {
 impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Servers(n) => write!(f, "there can be 1 to {} servers, not {n}", Config::SERVERS_MAX),
+            Self::Servers(n) => write!(f, "there must be 1 to {} servers, not {n}", Config::SERVERS_MAX),
             Self::Raft(error) => error.fmt(f),
-            Self::EmptyLatency => f.write_str("the shortest latency is longer than the longest"),
-            Self::Ppm(ppm) => write!(f, "{ppm} of {} messages are more than all", Config::PPM_MAX),
-            Self::EmptyWriteTime => f.write_str("the shortest write takes longer than the longest"),
-            Self::NoClientInterval => f.write_str("the time between two calls of a client is zero"),
-            Self::Clients(n) => write!(f, "there can be 1 to {} clients, not {n}", Config::CLIENTS_MAX),
-            Self::Keys(n) => write!(f, "there can be 1 to 8 keys, not {n}"),
-            Self::Percent(n) => write!(f, "{n} % of the calls are more than all"),
-            Self::NoLeases => f.write_str("clients can read by lease only if the servers use leases"),
-            Self::EmptySnapshots => f.write_str("a server cannot take a snapshot after every zero entries"),
+            Self::EmptyLatency => f.write_str("the minimum latency exceeds the maximum"),
+            Self::Ppm(ppm) => write!(f, "{ppm} out of {} messages is over 100%", Config::PPM_MAX),
+            Self::EmptyWriteTime => f.write_str("the minimum write time exceeds the maximum"),
+            Self::NoClientInterval => f.write_str("the interval between a client's requests is zero"),
+            Self::Clients(n) => write!(f, "there must be 1 to {} clients, not {n}", Config::CLIENTS_MAX),
+            Self::Keys(n) => write!(f, "there must be 1 to 8 keys, not {n}"),
+            Self::Percent(n) => write!(f, "{n}% of requests is over 100%"),
+            Self::NoLeases => f.write_str("lease reads require the servers to use leases"),
+            Self::EmptySnapshots => f.write_str("the snapshot interval must be at least one entry"),
         }
     }
 }

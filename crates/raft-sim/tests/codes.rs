@@ -667,17 +667,20 @@ fn errors_have_readable_messages() {
             .map_err(|error| error.to_string())
             .expect_err("an invalid code")
     };
-    assert_eq!(said("hello"), "a code starts with its version, like `v1.`");
-    assert_eq!(said("v7.AAAA"), "the code has version 7, but only version 1 is known");
+    assert_eq!(said("hello"), "a code must start with its version, like `v1.`");
+    assert_eq!(
+        said("v7.AAAA"),
+        "the code is version 7, but only version 1 is supported"
+    );
     assert_eq!(
         said("v1.AAAA="),
-        "character 8 is `=`, but after the version a code has only letters, digits, `-` and `_`"
+        "character 8 is `=`, but after the version a code can only contain letters, digits, `-` and `_`"
     );
-    assert_eq!(said("v1.AAAA"), "at the start of the code: the code ends early");
+    assert_eq!(said("v1.AAAA"), "at the start of the code: the code ends too soon");
     let mut code = a_code();
     code.recording.config.servers = 11;
     assert_eq!(
         said(&code.encode()),
-        "in the configuration: there can be 1 to 9 servers, not 11"
+        "in the configuration: there must be 1 to 9 servers, not 11"
     );
 }

@@ -46,7 +46,7 @@ fn main() {
     let slowest = (0..1_000).map(seek).max().expect("there are some");
     println!("slowest of 1000 seeks: {slowest:.2?}");
     println!(
-        "memory: {} MB at most, {} MB at the end, of which {} MB are the history",
+        "memory: {} MB peak, {} MB at the end, including {} MB of history",
         memory_mb("VmHWM").saturating_sub(before_mb),
         memory_mb("VmRSS").saturating_sub(before_mb),
         history.memory_bytes() / 1_000_000

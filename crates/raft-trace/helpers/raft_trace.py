@@ -12,7 +12,7 @@ _lock = threading.Lock()
 
 @contextmanager
 def run(name: str) -> Iterator[None]:
-    """Marks the begin and the end of a run: `with run("my test"): ...`"""
+    """Marks the start and end of a run: `with run("my test"): ...`"""
     _write({"run": name})
     try:
         yield

@@ -1,4 +1,4 @@
-// A whole Raft server to copy. Test it with: go build raft.go && raft-trace run -- ./raft
+// A complete Raft server that you can copy. Test it with: go build raft.go && raft-trace run -- ./raft
 package main
 
 import (

@@ -1,4 +1,4 @@
-"""A whole Raft server to copy. Test it with: raft-trace run -- python3 raft.py"""
+"""A complete Raft server that you can copy. Test it with: raft-trace run -- python3 raft.py"""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ use raft_trace::run::{Fault, Found, Maelstrom, Options, Outcome, Program, Progre
 /// Where `cargo xtask serve` serves the page.
 const PAGE: &str = "http://127.0.0.1:8080/";
 
-const PROTOCOL: &str = r#"The program is one server. It answers each line of JSON with one line:
+const PROTOCOL: &str = r#"The program acts as one server. It answers each line of JSON input with one line of JSON:
 
   > {"us":0,"start":{"server":"S1","servers":["S1","S2","S3"],"seed":1,"saved":null}}
   < {"role":"follower","term":0,"vote":null,"log":[],"commit":0,"wake":185000}
@@ -25,14 +25,14 @@ const PROTOCOL: &str = r#"The program is one server. It answers each line of JSO
   < {"role":"candidate","term":1,"vote":"S1","save":{"term":1},"send":[{"to":"S2","type":"RequestVote","term":1}]}
   > {"us":197000,"receive":{"from":"S2","type":"RequestVoteReply","term":1,"ok":true}}
 
-docs/your-own-raft.md has all fields, and servers to copy.
-The exit code is 0 if nothing was found, 1 after a finding, and 2 if the program could not be tested."#;
+docs/your-own-raft.md describes every field and has example servers that you can copy.
+The exit code is 0 if nothing was found, 1 if a problem was found, and 2 if the program could not be tested."#;
 
 pub(crate) fn main() -> ExitCode {
     let done = match command().get_matches().subcommand() {
         Some(("run", flags)) => run(flags),
         Some((_, flags)) => print_link(flags),
-        None => Err("name a command".to_string()),
+        None => Err("specify a command".to_string()),
     };
     done.unwrap_or_else(|problem| {
         let _ = writeln!(io::stderr(), "{problem}");
@@ -46,32 +46,45 @@ fn command() -> Command {
     };
     let number =
         |name, min: u64, max: u64, help| option(name, "N", help).value_parser(value_parser!(u64).range(min..=max));
-    let page = option("page", "ADDRESS", "The page that the link opens").default_value(PAGE);
-    let timeout_help = "A typical election timeout of the program [default: measured]";
-    let jobs_help = "How many seeds to play at once [default: the number of cores]";
+    let page = option("page", "ADDRESS", "The URL of the page that the link opens").default_value(PAGE);
+    let timeout_help = "The program's typical election timeout [default: measured]";
+    let jobs_help = "Number of seeds to run in parallel [default: the number of cores]";
     let run = Command::new("run")
-        .about("Runs a program as each server of a cluster, in virtual time, with the faults that a seed chooses")
+        .about("Run a program as every server in a cluster, in virtual time, with faults chosen by a random seed")
         .after_help(PROTOCOL)
-        .arg(number("seeds", 1, 1 << 40, "How many seeds to play").default_value("1000"))
+        .arg(number("seeds", 1, 1 << 40, "Number of seeds to run").default_value("1000"))
         .arg(number("from", 0, 1 << 52, "The first seed").default_value("1"))
-        .arg(number("servers", 2, 9, "The size of the cluster [default: 3 to 5]"))
+        .arg(number(
+            "servers",
+            2,
+            9,
+            "Number of servers in the cluster [default: 3 to 5]",
+        ))
         .arg(
-            option("without", "FAULTS", "Faults to leave out, with commas between them")
+            option("without", "FAULTS", "Comma-separated list of faults to leave out")
                 .value_delimiter(',')
                 .action(ArgAction::Append)
                 .value_parser(PossibleValuesParser::new(Fault::ALL.map(Fault::id))),
         )
         .arg(number("timeout-ms", 1, 600_000, timeout_help))
-        .arg(number("wait", 1, 86_400, "Real seconds to wait for an answer").default_value("10"))
+        .arg(
+            number(
+                "wait",
+                1,
+                86_400,
+                "How long to wait for an answer, in wall-clock seconds",
+            )
+            .default_value("10"),
+        )
         .arg(number("jobs", 1, 256, jobs_help))
         .arg(
             Arg::new("maelstrom")
                 .long("maelstrom")
                 .action(ArgAction::SetTrue)
-                .help("The program is a Maelstrom node for lin-kv, in Python or JavaScript, with one thread"),
+                .help("Run the program as a single-threaded Maelstrom lin-kv node written in Python or JavaScript"),
         )
         .arg(
-            option("trace", "FILE", "Where to write the trace of a finding")
+            option("trace", "FILE", "Where to write the trace if a problem is found")
                 .value_parser(value_parser!(PathBuf))
                 .default_value("raft-failure.jsonl"),
         )
@@ -85,9 +98,11 @@ fn command() -> Command {
                 .trailing_var_arg(true)
                 .required(true),
         );
-    let file = Arg::new("file").value_name("FILE").help("A trace; - reads from a pipe");
+    let file = Arg::new("file")
+        .value_name("FILE")
+        .help("The trace file, or - to read from standard input");
     let link = Command::new("link")
-        .about("Prints a link that opens a short trace in the page")
+        .about("Print a link that opens a short trace in the page")
         .arg(file.value_parser(value_parser!(PathBuf)).required(true))
         .arg(page);
     Command::new("raft-trace").subcommands([run, link])
@@ -145,24 +160,24 @@ fn run(flags: &ArgMatches) -> Result<ExitCode, String> {
 fn report(found: &Found, flags: &ArgMatches) {
     say(&found.to_string());
     say(&format!(
-        "To repeat it, use the same options with --from {} --seeds 1",
+        "To reproduce it, use the same options with --from {} --seeds 1",
         found.seed
     ));
     if let Some(file) = flags.get_one::<PathBuf>("trace") {
         let name = plain(&file.to_string_lossy());
         match fs::write(file, &found.trace) {
             Ok(()) => say(&format!("The trace is in {name}")),
-            Err(error) => say(&format!("The trace cannot be written to {name}: {error}")),
+            Err(error) => say(&format!("The trace could not be written to {name}: {error}")),
         }
     }
     match link::to(page(flags), found.trace.as_bytes()) {
-        Some(link) => say(&format!("See it: {link}")),
-        None => say("It is too long for a link: drop the file on the page."),
+        Some(link) => say(&format!("View it: {link}")),
+        None => say("The trace is too long for a link. To view it, drop the file onto the page."),
     }
 }
 
 fn print_link(flags: &ArgMatches) -> Result<ExitCode, String> {
-    let file = flags.get_one::<PathBuf>("file").ok_or("name a file")?;
+    let file = flags.get_one::<PathBuf>("file").ok_or("specify a file")?;
     let name = plain(&file.to_string_lossy());
     let mut bytes = Vec::new();
     let read = match file.as_os_str() == "-" {
@@ -176,7 +191,7 @@ fn print_link(flags: &ArgMatches) -> Result<ExitCode, String> {
     }
     let link = link::to(page(flags), &bytes);
     say(&link.ok_or(format!(
-        "{name} is too long for a link: send the file, and drop it on the page."
+        "{name} is too long for a link. Share the file instead; it opens when dropped onto the page."
     ))?);
     Ok(ExitCode::SUCCESS)
 }

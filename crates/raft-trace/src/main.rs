@@ -11,30 +11,30 @@ use std::process::ExitCode;
 
 const USAGE: &str = r#"usage: raft-trace FILE
        raft-trace link FILE        prints a link that opens a short trace in the page
-       raft-trace run -- PROGRAM   runs your server with faults, in virtual time; see run --help
+       raft-trace run -- PROGRAM   runs your server in virtual time with injected faults; see run --help
 
-Checks Raft's guarantees on a trace of any implementation. - reads from a pipe.
-The exit code is 0 if they hold, 1 if one is broken, and 2 if nothing could be read.
+Checks Raft's guarantees on a trace from any implementation. Use - to read from standard input.
+The exit code is 0 if all guarantees hold, 1 if one is broken, and 2 if nothing could be read.
 
-Each line of a trace is JSON that says when, which server, and what is new there:
+Each line of a trace is a JSON object that gives a time, a server, and what changed on that server:
 
   {"t":0.15,"server":"S1","role":"leader","term":2,"vote":"S1","log":[1,2],"commit":1}
 
-  t          seconds or a date; or else ms, us or ns
-  server     its name or number
+  t          the time, in seconds or as a date; alternatively, use ms, us or ns
+  server     the server's name or number
   role       follower, pre-candidate, candidate or leader
   term, vote, commit
-  log        the terms of the entries, or only how many they are
-  after      log has only the entries after this index
-  snapshot   the last index that a snapshot replaces
-  members    the voters; in a joint configuration old_members too
-  cut        the servers that its messages do not reach; [] when all links work again
+  log        the term of each entry, or just the number of entries
+  after      log lists only the entries after this index
+  snapshot   the last index that the snapshot covers
+  members    the voters; in a joint configuration, also give old_members
+  cut        the servers that this server's messages cannot reach; [] when all links work again
   event      start, crash, or a note
   send, receive, lose
              a message: type, to, from, id, term, ok, index, index_term, entries, commit
 
 {"run":"name"} begins a run, and {"end":"name"} ends it.
-Traces of etcd's library, built with_tla, are read as they are."#;
+Traces from etcd's Raft library, built with the with_tla tag, can be read as is."#;
 
 fn main() -> ExitCode {
     let files: Vec<_> = std::env::args_os().skip(1).collect();

@@ -35,7 +35,7 @@ pub fn report(trace: &Trace) -> Report {
         lines.extend(verdict.doubts.iter().map(|it| indented(&describe::doubt(it))));
     }
     if !trace.skipped.is_empty() {
-        lines.push("Not read, or only in part:".to_string());
+        lines.push("Skipped or only partly read:".to_string());
         lines.extend(trace.skipped.iter().map(|it| indented(&describe::skipped(it))));
     }
     lines.push(match (trace.runs.len(), violations) {

@@ -63,8 +63,8 @@ fn read(text: &str) -> History {
 }
 
 fn compare(history: &History, state: &State, servers: &[Seen]) -> Result<(), String> {
-    for (place, seen) in servers.iter().enumerate() {
-        let name = format!("S{}", place + 1);
+    for (slot, seen) in servers.iter().enumerate() {
+        let name = format!("S{}", slot + 1);
         let id = history.servers().iter().position(|server| *server == name);
         let server = state.server(ServerId(id.ok_or("a server is missing")? as u16));
         let same_role = server.role == seen.role;

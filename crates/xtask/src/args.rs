@@ -25,22 +25,37 @@ fn commands() -> Vec<(Command, CommandFn)> {
             Command::new("serve")
                 .about("Build the page and serve it on 127.0.0.1")
                 .arg(port("Port to serve on [default: 8080, or the next free port]"))
-                .arg(switch("quick", "Build fast, but a larger and slower page [default]"))
-.arg(switch("optimised", "Build the page that visitors get, which takes minutes").conflicts_with("quick")),
+                .arg(switch(
+                    "quick",
+                    "Build quickly, at the cost of a larger, slower page [default]",
+                ))
+                .arg(
+                    switch(
+                        "optimised",
+                        "Build the optimized page that visitors get; takes several minutes",
+                    )
+                    .conflicts_with("quick"),
+                ),
             serve::run,
         ),
         (
             Command::new("test")
-                .about("Run all tests, native and in browsers")
-                .arg(switch("native", "Run only the tests that need no browser"))
+                .about("Run all native and browser tests")
+                .arg(switch("native", "Run only the tests that don't need a browser"))
                 .arg(switch("browser", "Build the page and run only the browser tests"))
                 .arg(no_skip()),
             test::run,
         ),
         (
             Command::new("check")
-                .about("Check format, lints, docs, spelling, dependencies and licences; run this before each commit")
-                .arg(switch("all", "Also compile the fuzz targets and the comparisons with other crates; needs protoc")),
+                .about(
+                    "Check formatting, lints, docs, spelling, dependencies and licenses; run this before each \
+                    commit",
+                )
+                .arg(switch(
+                    "all",
+                    "Also compile the fuzz targets and the comparisons with other crates; needs protoc",
+                )),
             check::run,
         ),
         (
@@ -51,69 +66,87 @@ fn commands() -> Vec<(Command, CommandFn)> {
         ),
         (
             Command::new("site").about(
-                "Build the page for a public address into target/site/, with compressed files beside the plain ones",
+                "Build the page for public hosting into target/site/, with a compressed copy alongside each file",
             ),
             site::run,
         ),
         (
             Command::new("package")
-                .about("Build the npm package raft-playground into target/npm/")
+                .about("Build the raft-playground npm package into target/npm/")
                 .arg(
                     Arg::new("page")
                         .long("page")
                         .value_name("ADDRESS")
                         .value_parser(address)
-                        .help("Where the page is, for the links that readers share"),
+                        .help("The page's URL, used in the links that readers share"),
                 )
-                .arg(switch("no-build", "Take the page that is in dist/, such as the one that was just tested")),
+                .arg(switch(
+                    "no-build",
+                    "Use the existing build in dist/, such as the one you just tested",
+                )),
             package::run,
         ),
         (
             Command::new("systems")
-                .about("Build sites that use the npm package with Next.js, Angular, Vite and others, and open them; needs Node 24")
-                .arg(Arg::new("name").value_name("NAME").num_args(0..).help("A folder of e2e/systems [default: all]")),
+                .about(
+                    "Build and open sites that use the npm package with Next.js, Angular, Vite and others; needs \
+                    Node 24",
+                )
+                .arg(
+                    Arg::new("name")
+                        .value_name("NAME")
+                        .num_args(0..)
+                        .help("A folder in e2e/systems [default: all]"),
+                ),
             systems::run,
         ),
         (
-            Command::new("assets").about("Write the texts and examples of the page: Trunk calls this").hide(true),
+            Command::new("assets")
+                .about("Write the page's text and examples (called by Trunk)")
+                .hide(true),
             hooks::assets,
         ),
         (
-            Command::new("finish").about("Add the scripts and licences to the page: Trunk calls this").hide(true),
+            Command::new("finish")
+                .about("Add the scripts and licenses to the page (called by Trunk)")
+                .hide(true),
             hooks::finish,
         ),
         (
-            Command::new("size").about("Build the page and compare the size of a first visit with the budget"),
+            Command::new("size").about("Build the page and check the first visit's download size against the budget"),
             size::run,
         ),
         (
             Command::new("bench")
-                .about("Measure speed and memory, and compare them with their budgets")
+                .about("Measure speed and memory use and check them against their budgets")
                 .arg(switch("browser", "Measure the page in a browser instead")),
             bench::run,
         ),
         (
-            Command::new("figure16").about("Measure how long elections take, and compare with figure 16 of the paper"),
+            Command::new("figure16").about(
+                "Measure how long elections take and compare the results with Figure 16 of \
+                the Raft paper",
+            ),
             figure16::run,
         ),
         (fuzz(), fuzz::run),
         (
             Command::new("play")
-                .about("Play a scenario from a file, report what fails or is refused, and print a link to the page")
+                .about("Play a scenario file, report any failures or refused requests, and print a link to the page")
                 .after_help(
                     "Example: cargo xtask play my.raft\n\n\
-                     docs/scenarios.md lists what a scenario can say. The exit code is 1 if an expectation fails, or if a \
-                     server refuses a request and the script does not expect it.",
+                     docs/scenarios.md describes the scenario language. The exit code is 1 if an expectation fails or \
+                     a server unexpectedly refuses a request.",
                 )
                 .arg(
                     Arg::new("file")
                         .value_name("FILE")
                         .required(true)
                         .value_parser(value_parser!(PathBuf))
-                        .help("The scenario; crates/raft-scenario/scenarios has many"),
+                        .help("The scenario file; see crates/raft-scenario/scenarios for examples"),
                 )
-                .arg(switch("code", "Print only the code of the recording"))
-                .arg(switch("events", "Print every event too"))
+                .arg(switch("code", "Print only the recording's code"))
+                .arg(switch("events", "Also print every event"))
                 .arg(
                     Arg::new("trace")
                         .long("trace")
@@ -121,42 +154,59 @@ fn commands() -> Vec<(Command, CommandFn)> {
                         .value_parser(value_parser!(PathBuf))
                         .help("Write the history to this file as a trace"),
                 )
-                .arg(switch("all-rules", "Switch on all rules, whatever the scenario says"))
+                .arg(switch("all-rules", "Turn on all rules, overriding the scenario"))
                 .arg(number("seed", "Use this random seed instead of the scenario's").value_parser(value_parser!(u64)))
-                .arg(number("search", "Make so many attempts at a puzzle, to find shorter or unintended solutions").value_parser(value_parser!(u64)))
-                .arg(port("Port of `cargo xtask serve`, for the link [default: 8080]")),
+                .arg(
+                    number(
+                        "search",
+                        "Make N attempts at a puzzle to look for shorter or unintended solutions",
+                    )
+                    .value_parser(value_parser!(u64)),
+                )
+                .arg(port(
+                    "The port that `cargo xtask serve` listens on, used in the link [default: 8080]",
+                )),
             play::run,
         ),
         (
             Command::new("trace")
-                .about("Check a trace of any Raft implementation; the exit code is 1 if it breaks a guarantee")
+                .about("Check a trace from any Raft implementation; the exit code is 1 if a guarantee is broken")
                 .after_help("Example: cargo xtask trace my.jsonl")
                 .arg(
                     Arg::new("file")
                         .value_name("FILE")
                         .required(true)
                         .value_parser(value_parser!(PathBuf))
-                        .help("The trace; docs/traces.md describes the format"),
+                        .help("The trace file; docs/traces.md describes the format"),
                 ),
             trace::run,
         ),
         (
             Command::new("libraries")
-                .about("Try the reader of traces on random runs of the crates raft and openraft, and on planted bugs")
-                .arg(number("seeds", "How many runs of each library [default: 50]").value_parser(value_parser!(u64).range(1..)))
+                .about("Test the trace reader on random runs of the raft and openraft crates and on planted bugs")
+                .arg(
+                    number("seeds", "Number of runs per library [default: 50]")
+                        .value_parser(value_parser!(u64).range(1..)),
+                )
                 .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64))),
             libraries::run,
         ),
         (
             Command::new("servers")
-                .about("Try `raft-trace run` on correct servers and on planted bugs, with many seeds")
-                .arg(number("seeds", "How many seeds for each correct server [default: 10000]").value_parser(value_parser!(u64).range(1..)))
+                .about("Test `raft-trace run` on correct servers and planted bugs, using many seeds")
+                .arg(
+                    number("seeds", "Number of seeds per correct server [default: 10000]")
+                        .value_parser(value_parser!(u64).range(1..)),
+                )
                 .arg(number("from", "The first seed [default: 1]").value_parser(value_parser!(u64)))
                 .arg(no_skip()),
             servers::run,
         ),
         (
-            Command::new("rules").about("Switch off each rule, find what breaks, and write the table of the results"),
+            Command::new("rules").about(
+                "Turn off each rule in turn, find what breaks, and write a table of the \
+                results",
+            ),
             rules::run,
         ),
         (
@@ -166,7 +216,7 @@ fn commands() -> Vec<(Command, CommandFn)> {
         ),
         (
             Command::new("screenshots")
-                .about("Build the page and take pictures of it: wide and narrow, light and dark, in both languages"),
+                .about("Build the page and take screenshots: wide and narrow, light and dark, in both languages"),
             screenshots::run,
         ),
     ]
@@ -174,17 +224,17 @@ fn commands() -> Vec<(Command, CommandFn)> {
 
 fn fuzz() -> Command {
     Command::new("fuzz")
-        .about("Simulate clusters with random faults; or run a fuzzer on the core or on the recording codes")
+        .about("Simulate clusters with random faults, or run a fuzzer on the core or on recording codes")
         .arg(
             number(
                 "seeds",
-                "How many clusters to simulate, each with its own seed [default: 1000]",
+                "Number of clusters to simulate, each with its own seed [default: 1000]",
             )
             .value_parser(value_parser!(u64).range(1..=u64::from(u32::MAX))),
         )
         .arg(number("from", "The first seed [default: 0]").value_parser(value_parser!(u64)))
         .arg(
-            number("jobs", "Number of threads, up to 256 [default: one for each processor]")
+            number("jobs", "Number of threads, up to 256 [default: one per processor]")
                 .value_parser(value_parser!(u64).range(1..=256)),
         )
         .arg(
@@ -192,7 +242,7 @@ fn fuzz() -> Command {
                 .value_name("TARGET")
                 .value_parser(fuzz::TARGETS.iter().map(|target| target.word).collect::<Vec<_>>())
                 .conflicts_with_all(["seeds", "from", "jobs"])
-                .help("Run a fuzzer on this part; needs a nightly toolchain"),
+                .help("Run a fuzzer on this target; needs a nightly toolchain"),
         )
         .arg(
             number("seconds", "How long to run the fuzzer [default: 60]")
@@ -215,7 +265,7 @@ fn no_skip() -> Arg {
 fn quick() -> Arg {
     switch(
         "quick",
-        "Build faster, but a larger and slower page: for work on the page",
+        "Build quickly for development, at the cost of a larger, slower page",
     )
 }
 
@@ -235,15 +285,15 @@ fn port(help: &'static str) -> Arg {
 fn address(text: &str) -> Result<String, String> {
     match text.starts_with("https://") || text.starts_with("http://") {
         true => Ok(text.to_owned()),
-        false => Err("it must begin with https://".to_owned()),
+        false => Err("the URL must begin with https://".to_owned()),
     }
 }
 
 fn command_line() -> Command {
     Command::new("xtask")
         .bin_name("cargo xtask")
-        .about("All commands for developers of the Raft Playground. They install the tools that they need.")
-        .after_help("`cargo xtask <COMMAND> --help` explains the options of a command.")
+        .about("Development commands for the Raft Playground. Each command installs the tools it needs.")
+        .after_help("Run `cargo xtask <COMMAND> --help` to see a command's options.")
         .no_binary_name(true)
         .subcommand_required(true)
         .args_override_self(true)

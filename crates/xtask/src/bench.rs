@@ -30,7 +30,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 fn simulation() -> TaskResult {
     tools::require(&[&tools::WASM_TARGET, &tools::WASM_OPT])?;
-    say::step("measuring the simulation: about 4 minutes to build, 1 minute to run");
+    say::step("benchmarking the simulation: about 4 minutes to build, 1 minute to run");
     let wasm = world_as_wasm()?;
     let bench = "run --release --locked --package raft-evidence -- bench --wasm";
     let figures = process::run(process::cargo(bench).arg(wasm));
@@ -53,7 +53,7 @@ fn world_as_wasm() -> Result<PathBuf, String> {
 
 fn peer() -> TaskResult {
     tools::require(&[&tools::PROTOC])?;
-    say::step("comparing the core with the crate `raft`: about 2 minutes to build and to run");
+    say::step("comparing the core with the `raft` crate: about 2 minutes to build and run");
     process::run(process::cargo(&format!(
         "run --release --locked --manifest-path {PEER} --target-dir target/peer"
     )))

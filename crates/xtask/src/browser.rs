@@ -15,7 +15,7 @@ pub(crate) fn script(name: &str, takes: &str) -> TaskResult {
 
 /// Announces such a script, and returns the command that runs it.
 pub(crate) fn command(name: &str, takes: &str) -> Result<Command, String> {
-    say::step(&format!("running `{name}` of e2e in browsers: {takes}"));
+    say::step(&format!("running the e2e script `{name}` in browsers: {takes}"));
     let mut command = process::npm("e2e", &format!("run --silent {name}"));
     command.env("PLAYGROUND_PORT", free_port()?.to_string());
     let browsers = [
@@ -29,7 +29,7 @@ pub(crate) fn command(name: &str, takes: &str) -> Result<Command, String> {
     }
     if tools::CHROMIUM.is_snap() || tools::FIREFOX.is_snap() {
         let folder = process::root().join("target/browsers");
-        std::fs::create_dir_all(&folder).map_err(|error| format!("cannot make {}: {error}", folder.display()))?;
+        std::fs::create_dir_all(&folder).map_err(|error| format!("cannot create {}: {error}", folder.display()))?;
         command.env("TMPDIR", folder);
     }
     Ok(command)
@@ -40,5 +40,5 @@ fn free_port() -> Result<u16, String> {
     TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
         .and_then(|listener| listener.local_addr())
         .map(|address| address.port())
-        .map_err(|error| format!("there is no free port: {error}"))
+        .map_err(|error| format!("cannot find a free port: {error}"))
 }

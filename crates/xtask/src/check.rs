@@ -57,23 +57,23 @@ const CHECKS: &[Check] = &[
         run: lints,
     },
     Check {
-        name: "lints of the page",
+        name: "page lints",
         run: web_lints,
     },
     Check {
-        name: "lints of the JavaScript",
+        name: "JavaScript lints",
         run: || process::run(process::npm(".", "run --silent lint")),
     },
     Check {
-        name: "scopes of the style sheets",
+        name: "style sheet scopes",
         run: || process::run(process::npm(".", "run --silent styles")),
     },
     Check {
-        name: "types of the element",
+        name: "custom element types",
         run: || process::run(process::npm(".", "run --silent types")),
     },
     Check {
-        name: "lints and types of the Python",
+        name: "Python lints and types",
         run: || process::run(process::npm(".", "run --silent python")),
     },
     Check {
@@ -84,7 +84,7 @@ const CHECKS: &[Check] = &[
 
 /// Only with `--all`, because it needs `protoc` and compiles many crates that nothing else needs.
 const OTHER_WORKSPACES: Check = Check {
-    name: "lints of the other workspaces",
+    name: "lints in the other workspaces",
     run: other_workspaces,
 };
 

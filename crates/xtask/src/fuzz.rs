@@ -84,9 +84,9 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 fn missing_nightly(target: &FuzzTarget) -> String {
     format!(
-        "the fuzzer needs the nightly toolchain, which is not installed. To install it: \
-         rustup toolchain install nightly --profile minimal\n       \
-         The same test runs with random bytes without it: cargo test {}",
+        "the fuzzer needs the nightly toolchain, which is not installed. Install it with: rustup toolchain install \
+         nightly --profile minimal\n       \
+         To run the same test on random bytes without nightly: cargo test {}",
         target.test
     )
 }

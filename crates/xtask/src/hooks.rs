@@ -58,5 +58,6 @@ fn assets_folder() -> Result<PathBuf, String> {
 }
 
 fn trunk_variable(name: &str) -> Result<String, String> {
-    env::var(name).map_err(|_| "only Trunk calls this, while it builds the page: `cargo xtask build`".to_owned())
+    env::var(name)
+        .map_err(|_| "Trunk calls this command while building the page; run `cargo xtask build` instead".to_owned())
 }

@@ -14,8 +14,8 @@ const STANDARD_LIBRARY: &str = include_str!("notices/standard-library.txt");
 
 /// The experiments draw these measurements.
 const PUBLISHED_CURVES: &str = "The published curves in experiments-published.js and experiment-downtime.*.svg:\n\n\
-    By Diego Ongaro, from https://github.com/ongardie/dissertation, digitised from the figure and thinned out.\n\
-    Under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
+    By Diego Ongaro, from https://github.com/ongardie/dissertation, digitized from the figure and downsampled.\n\
+    Licensed under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
 
 /// How the names of files with licences begin.
 const NAMES: &[&str] = &["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
@@ -40,10 +40,10 @@ pub(crate) fn write(page: &Path) -> TaskResult {
         if texts.is_empty() {
             let license = package.license.as_deref().unwrap_or_default();
             if !license.contains("Apache-2.0") {
-                return Err(format!("`{name}` comes without the text of its licence"));
+                return Err(format!("`{name}` does not include its license text"));
             }
             // Our own files, at the top, have the text.
-            texts.push(format!("By {}, under {license}.", package.authors.join(", ")));
+            texts.push(format!("By {}, licensed under {license}.", package.authors.join(", ")));
         }
         add(&name, &texts, &mut notices);
     }
@@ -57,7 +57,7 @@ pub(crate) fn write(page: &Path) -> TaskResult {
 
 /// The texts of all licences in a folder, sorted by the names of their files.
 fn texts(folder: &Path) -> Result<Vec<String>, String> {
-    let problem = |error| format!("cannot read the licences in {}: {error}", folder.display());
+    let problem = |error| format!("cannot read the licenses in {}: {error}", folder.display());
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(problem)? {
         let path = entry.map_err(problem)?.path();

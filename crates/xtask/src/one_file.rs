@@ -23,7 +23,7 @@ pub(crate) const FOR_TUTORIAL: &str = "learn-from-disk.js";
 pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
     // Links lead to this file.
     let script = join(page, "main.js", "location.pathname")?;
-    let licences = page.get(notices::FILE).ok_or("the page has no licences")?;
+    let licences = page.get(notices::FILE).ok_or("the page has no license file")?;
     let html = fs::read_to_string(process::root().join("web/one-file").join(NAME));
     let html = html.map_err(|error| format!("{NAME}: {error}"))?;
     let html = html.replace(SCRIPT, &format!("<script>{script}</script>"));

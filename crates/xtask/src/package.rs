@@ -28,9 +28,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     }
     make(flags.get_one::<String>("page").map(String::as_str))?;
     say::line(
-        "\nThe package is in target/npm.\n\
-         To make one file of it: npm pack ./target/npm\n\
-         To publish it: npm publish ./target/npm",
+        "\nThe package is in target/npm.\nTo pack it into a tarball: npm pack ./target/npm\nTo publish it: npm \
+         publish ./target/npm",
     );
     Ok(())
 }

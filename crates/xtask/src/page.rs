@@ -43,10 +43,10 @@ pub(crate) fn trunk(command: &str, is_release: bool) -> Result<Command, String> 
     let mut trunk = process::program("trunk");
     trunk.args([command, "--locked", "--offline", "--skip-version-check"]);
     if is_release {
-        say::step("building the page, optimised: about 4 minutes at first, 3 minutes later");
+        say::step("building the optimized page: about 4 minutes the first time, 3 minutes after that");
         trunk.arg("--release");
     } else {
-        say::step("building the page, not optimised: about 3 minutes at first, 20 seconds later");
+        say::step("building the unoptimized page: about 3 minutes the first time, 20 seconds after that");
     }
     // Trunk and the tools that it calls are found on this path.
     trunk.env("PATH", tools::path());

@@ -11,7 +11,7 @@ use crate::serve::DEFAULT_PORT;
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let player = format!("target/debug/examples/play{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(player).is_file() {
-        say::note("building the player: about a minute, once");
+        say::note("building the player: about a minute the first time");
     }
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let status = command(file, flags).status();

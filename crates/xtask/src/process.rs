@@ -113,7 +113,7 @@ pub(crate) fn path() -> OsString {
 fn not_started(command: &Command, error: &std::io::Error) -> String {
     let name = name(command);
     match error.kind() {
-        ErrorKind::NotFound => format!("`{name}` is not installed, or not on the PATH"),
+        ErrorKind::NotFound => format!("`{name}` is not installed or is not on the PATH"),
         _ => format!("`{name}` could not be started: {error}"),
     }
 }

@@ -10,7 +10,7 @@ use crate::say;
 const TABLE: &str = "crates/raft-evidence/rules.md";
 
 pub(crate) fn run(_: &Flags) -> TaskResult {
-    say::step("searching for what breaks without each of 32 rules: about 2 minutes to build, a few to run");
+    say::step("searching for what breaks without each of the 32 rules: about 2 minutes to build, a few to run");
     process::run(process::cargo(&format!("{EVIDENCE} rules {TABLE}")))
 }
 

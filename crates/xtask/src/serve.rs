@@ -33,7 +33,9 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let started = SystemTime::now();
     let mut trunk = trunk.spawn().map_err(|error| format!("cannot start Trunk: {error}"))?;
     report_address(port, started, &mut trunk)?;
-    let status = trunk.wait().map_err(|error| format!("lost sight of Trunk: {error}"))?;
+    let status = trunk
+        .wait()
+        .map_err(|error| format!("cannot wait for Trunk: {error}"))?;
     Err(format!("Trunk stopped serving ({status})"))
 }
 
@@ -41,7 +43,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 fn report_address(port: u16, started: SystemTime, trunk: &mut Child) -> TaskResult {
     while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
         if let Ok(Some(status)) = trunk.try_wait() {
-            return Err(format!("Trunk ended before it served the page ({status})"));
+            return Err(format!("Trunk exited before serving the page ({status})"));
         }
         thread::sleep(Duration::from_millis(200));
     }
@@ -49,10 +51,10 @@ fn report_address(port: u16, started: SystemTime, trunk: &mut Child) -> TaskResu
         .and_then(|file| file.modified())
         .is_ok_and(|modified| modified >= started);
     say::step(&match built {
-        true => format!("the playground runs at http://127.0.0.1:{port}/ (Ctrl-C ends it)"),
-        false => "the page could not be built, see above; it is tried again \
-                  as soon as a file changes (Ctrl-C ends this)"
-            .to_owned(),
+        true => format!("the playground is running at http://127.0.0.1:{port}/ (press Ctrl-C to stop)"),
+        false => {
+            "the build failed (see above) and will be retried when a file changes; press Ctrl-C to stop".to_owned()
+        }
     });
     Ok(())
 }
@@ -62,13 +64,13 @@ fn choose_port(wanted: Option<u16>) -> Result<u16, String> {
         return match is_free(port) {
             true => Ok(port),
             false => Err(format!(
-                "port {port} cannot be used: another program has it, or it needs more rights. \
-                 Without `--port` a free one is found"
+                "port {port} cannot be used: it is already in use or requires higher privileges. Omit `--port` to use \
+                 a free port"
             )),
         };
     }
     first_free(DEFAULT_PORT..=DEFAULT_PORT + OTHER_PORTS)
-        .ok_or_else(|| format!("no port from {DEFAULT_PORT} on is free; name one with `--port N`"))
+        .ok_or_else(|| format!("no free port found starting at {DEFAULT_PORT}; specify one with `--port N`"))
 }
 
 fn first_free(ports: impl IntoIterator<Item = u16>) -> Option<u16> {

@@ -16,8 +16,8 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
     page::build()?;
     make()?;
     say::line(
-        "\nThe site is in target/site. Any web server can serve it, at any path.\n\
-         raft-playground.html in it also works alone, without a server.",
+        "\nThe site is in target/site. Any web server can serve it from any path.\nThe file raft-playground.html also \
+         works on its own, without a server.",
     );
     Ok(())
 }

@@ -20,18 +20,18 @@ struct Visit {
 
 const VISITS: [Visit; 3] = [
     Visit {
-        what: "the page, until a click works",
+        what: "the page, until it is interactive",
         files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
         // Slow 4G delivers this in 3.75 seconds. Round trips and the start take the rest of 4.3.
         budget: 750_000,
     },
     Visit {
-        what: "the text of the tutorial",
+        what: "the tutorial text",
         files: "learn.zh.html learn.css",
         budget: 18_000,
     },
     Visit {
-        what: "an experiment, until its first run has ended",
+        what: "an experiment, until its first run finishes",
         files: "experiments.js folder.js experiments-figure.js experiments-published.js experiments.wasm experiments-worker.js",
         budget: 140_000,
     },
@@ -60,10 +60,10 @@ fn weigh(Visit { what, files, budget }: &Visit, page: &Files) -> TaskResult {
         say::line(&format!("{:>10} {compressed:>10}  {name}", content.len()));
         total += compressed;
     }
-    say::line(&format!("{total:>21}  together; the budget is {budget}"));
+    say::line(&format!("{total:>21}  total; the budget is {budget}"));
     match total.saturating_sub(*budget) {
         0 => Ok(()),
-        excess => Err(format!("{what}: {excess} bytes above the budget")),
+        excess => Err(format!("{what}: {excess} bytes over budget")),
     }
 }
 
@@ -88,7 +88,7 @@ mod tests {
         assert_eq!(visit("a.js b.css", 2 * each), Ok(()));
         assert_eq!(
             visit("a.js b.css", 2 * each - 2),
-            Err("it: 2 bytes above the budget".to_owned())
+            Err("it: 2 bytes over budget".to_owned())
         );
         assert_eq!(visit("d.js", each), Err("dist/ has no d.js".to_owned()));
     }

@@ -13,11 +13,15 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         .collect();
     let folder = process::root().join("e2e/systems");
     if let Some(name) = chosen.iter().find(|name| !folder.join(name).is_dir()) {
-        return Err(format!("there is no system `{name}`: each is a folder in e2e/systems"));
+        return Err(format!(
+            "unknown system `{name}`: use the name of a folder in e2e/systems"
+        ));
     }
     tools::require(tools::FOR_PAGE)?;
     tools::require(&[&tools::BROWSER_TESTS, &tools::CHROMIUM])?;
     page::build()?;
     package::make(None)?;
-    process::run(browser::command("systems", "about 4 minutes for all")?.env("PLAYGROUND_SYSTEMS", chosen.join(" ")))
+    process::run(
+        browser::command("systems", "about 4 minutes for all systems")?.env("PLAYGROUND_SYSTEMS", chosen.join(" ")),
+    )
 }

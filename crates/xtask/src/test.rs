@@ -142,7 +142,7 @@ const STAGES: &[Stage] = &[
 
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
 fn native() -> TaskResult {
-    say::step("native tests of all crates: about 5 minutes with a cold build");
+    say::step("running every crate's native tests: about 5 minutes from a cold build");
     process::run(process::cargo("test --locked --no-fail-fast --workspace --exclude web"))
 }
 
@@ -266,7 +266,7 @@ impl Report {
         }
         let before = stage.after?;
         let passed = |line: &StageResult| line.stage == before && line.verdict.is_pass();
-        (!self.lines.iter().any(passed)).then(|| format!("it needs the stage `{before}`"))
+        (!self.lines.iter().any(passed)).then(|| format!("requires the `{before}` stage"))
     }
 
     /// One line for each stage, and a last line that CI programs can parse.

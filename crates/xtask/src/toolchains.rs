@@ -51,7 +51,7 @@ impl Toolchain {
     }
 
     pub(crate) fn test(&self) -> TaskResult {
-        say::step(&format!("tests that need {}: about 10 seconds", self.name));
+        say::step(&format!("running the tests that need {}: about 10 seconds", self.name));
         let list = process::read(process::cargo(TEST).args(["--list", "--format=terse"]))?;
         process::run(process::cargo(TEST).arg("--exact").args(self.tests_in(&list)?))
     }
@@ -61,11 +61,13 @@ impl Toolchain {
         let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
         let has_toolchain = |name: &&str| [PYTHON, GO, JAVA].iter().any(|it| name.ends_with(it.suffix));
         if let Some(name) = names.clone().find(|name| !has_toolchain(name)) {
-            return Err(format!("`{name}` is ignored, but its name ends in no toolchain"));
+            return Err(format!(
+                "`{name}` is ignored, but its name does not end in a toolchain's name"
+            ));
         }
         let own: Vec<&str> = names.filter(|name| name.ends_with(self.suffix)).collect();
         match own.is_empty() {
-            true => Err(format!("no ignored test ends in `{}`", self.suffix)),
+            true => Err(format!("no ignored test has a name ending in `{}`", self.suffix)),
             false => Ok(own),
         }
     }
@@ -81,7 +83,7 @@ mod tests {
         assert_eq!(GO.tests_in(list), Ok(vec!["helper_in_go"]));
         assert_eq!(
             JAVA.tests_in(list),
-            Err("no ignored test ends in `_in_java`".to_owned())
+            Err("no ignored test has a name ending in `_in_java`".to_owned())
         );
         let reason = GO.tests_in("helper_in_go: test\nslow: test\n").unwrap_err();
         assert!(reason.starts_with("`slow` is ignored"), "{reason}");

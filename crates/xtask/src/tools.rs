@@ -41,28 +41,28 @@ enum Source {
 
 pub(crate) const WASM_TARGET: Tool = Tool {
     name: "the Rust target wasm32-unknown-unknown",
-    purpose: "the page is WebAssembly",
+    purpose: "the page is compiled to WebAssembly",
     takes: "about 10 seconds",
     source: Source::Target(RustTarget("wasm32-unknown-unknown")),
 };
 
 pub(crate) const BARE_METAL_TARGET: Tool = Tool {
     name: "the Rust target thumbv7em-none-eabihf",
-    purpose: "raft-core must build where there is no standard library",
+    purpose: "raft-core must build without the standard library",
     takes: "about 10 seconds",
     source: Source::Target(RustTarget("thumbv7em-none-eabihf")),
 };
 
 pub(crate) const RUSTFMT: Tool = Tool {
     name: "rustfmt",
-    purpose: "checks the format",
+    purpose: "checks formatting",
     takes: "about 10 seconds",
     source: Source::Component(Component("rustfmt")),
 };
 
 pub(crate) const CLIPPY: Tool = Tool {
     name: "clippy",
-    purpose: "checks for mistakes",
+    purpose: "catches common mistakes",
     takes: "about 10 seconds",
     source: Source::Component(Component("clippy")),
 };
@@ -84,7 +84,7 @@ pub(crate) const TRUNK: Tool = Tool {
 /// Must have exactly the version of the crate `wasm-bindgen` in Cargo.lock.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen 0.2.129",
-    purpose: "joins WebAssembly and JavaScript",
+    purpose: "connects WebAssembly to JavaScript",
     takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "wasm-bindgen-cli",
@@ -98,7 +98,7 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
 
 pub(crate) const TYPOS: Tool = Tool {
     name: "typos 1.52.0",
-    purpose: "checks the spelling",
+    purpose: "checks spelling",
     takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "typos-cli",
@@ -141,7 +141,7 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
 /// Their versions are pinned by package-lock.json.
 pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
     name: "ESLint 10.17.0 with TypeScript 7.0.2",
-    purpose: "check the JavaScript; Ruff and Pyright come with them, for the Python",
+    purpose: "check the JavaScript code; Ruff and Pyright are included for the Python code",
     takes: "about 10 seconds",
     source: Source::Folder(Folder(".")),
 };
@@ -149,7 +149,7 @@ pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
 /// Their versions are pinned by web/package-lock.json.
 pub(crate) const WASM_OPT: Tool = Tool {
     name: "esbuild with wasm-opt 132",
-    purpose: "optimise the WebAssembly, and join scripts",
+    purpose: "optimize the WebAssembly and bundle the scripts",
     takes: "about 10 seconds",
     source: Source::Folder(Folder("web")),
 };
@@ -157,7 +157,7 @@ pub(crate) const WASM_OPT: Tool = Tool {
 /// Their versions are pinned by e2e/package-lock.json.
 pub(crate) const BROWSER_TESTS: Tool = Tool {
     name: "Playwright 1.64.1 with axe",
-    purpose: "controls the browsers and checks the accessibility of the page",
+    purpose: "drives the browsers and checks the page's accessibility",
     takes: "about 10 seconds",
     source: Source::Folder(Folder("e2e")),
 };
@@ -165,14 +165,14 @@ pub(crate) const BROWSER_TESTS: Tool = Tool {
 /// Their versions are pinned by e2e/package/package-lock.json.
 pub(crate) const PACKAGE_TESTS: Tool = Tool {
     name: "Vite with React and Preact",
-    purpose: "the npm package is tested in an app",
+    purpose: "used to test the npm package in an app",
     takes: "about 10 seconds",
     source: Source::Folder(Folder("e2e/package")),
 };
 
 pub(crate) const CHROMIUM: Tool = Tool {
     name: "Chromium",
-    purpose: "the page is tested in it",
+    purpose: "used to test the page",
     takes: "about 2 minutes",
     source: Source::Package(Package {
         // It has no browser around the page, and takes a fifth less time for the tests.
@@ -194,7 +194,7 @@ pub(crate) const CHROMIUM: Tool = Tool {
 
 pub(crate) const FIREFOX: Tool = Tool {
     name: "Firefox",
-    purpose: "the page is tested in it",
+    purpose: "used to test the page",
     takes: "about 1 minute",
     source: Source::Package(Package {
         name: "firefox-esr",
@@ -212,7 +212,7 @@ pub(crate) const FIREFOX: Tool = Tool {
 #[cfg(target_os = "linux")]
 pub(crate) const WEBKIT: Tool = Tool {
     name: "WebKit",
-    purpose: "the page is tested in the engine of iPhones",
+    purpose: "used to test the page in the iPhone's browser engine",
     takes: "about 1 minute",
     source: Source::Package(Package {
         name: "webkit2gtk-driver",
@@ -225,7 +225,7 @@ pub(crate) const WEBKIT: Tool = Tool {
 #[cfg(target_os = "linux")]
 pub(crate) const SCREEN: Tool = Tool {
     name: "Xvfb",
-    purpose: "WebKit needs a screen",
+    purpose: "WebKit needs a display",
     takes: "about 10 seconds",
     source: Source::Package(Package {
         name: "xvfb",
@@ -237,7 +237,7 @@ pub(crate) const SCREEN: Tool = Tool {
 
 pub(crate) const CHINESE_FONT: Tool = Tool {
     name: "a font with Chinese characters",
-    purpose: "the page is also in Chinese",
+    purpose: "needed for the Chinese version of the page",
     takes: "about 1 minute",
     source: Source::Package(Package {
         name: "fonts-noto-cjk",
@@ -249,7 +249,7 @@ pub(crate) const CHINESE_FONT: Tool = Tool {
 
 pub(crate) const PROTOC: Tool = Tool {
     name: "the protobuf compiler",
-    purpose: "the benchmark builds the crate `raft`, which needs it",
+    purpose: "needed to build the `raft` crate for the benchmark",
     takes: "about 20 seconds",
     source: Source::Package(Package {
         name: "protobuf-compiler",
@@ -276,7 +276,7 @@ pub(crate) struct Missing {
 impl fmt::Display for Missing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Missing { tool, reason, by_hand } = self;
-        write!(f, "{tool} is missing: {reason}. By hand: {by_hand}")
+        write!(f, "{tool} is missing: {reason}. To install it manually: {by_hand}")
     }
 }
 
@@ -345,7 +345,7 @@ impl Tool {
         // Checks again, because an interrupted installation may have left a program that does not run.
         match installed {
             Ok(()) if self.is_ready() => Ok(()),
-            Ok(()) => Err(self.missing("it was installed, but does not run".to_owned())),
+            Ok(()) => Err(self.missing("it was installed but does not run".to_owned())),
             Err(reason) => Err(self.missing(reason)),
         }
     }

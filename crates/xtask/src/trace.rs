@@ -13,7 +13,7 @@ const UNREADABLE: i32 = 2;
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let program = format!("target/release/raft-trace{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(program).is_file() {
-        say::note("building the reader of traces: less than a minute, once");
+        say::note("building the trace reader: less than a minute the first time");
     }
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let status = command(file).status();
@@ -26,7 +26,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
             say::error(&format!("{file} cannot be read: see above"));
             std::process::exit(UNREADABLE);
         }
-        _ => Err(format!("the reader of traces failed ({status})")),
+        _ => Err(format!("the trace reader failed ({status})")),
     }
 }
 

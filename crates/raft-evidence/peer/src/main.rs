@@ -121,7 +121,7 @@ const TASKS: [Task; 5] = [
         rounds: 999,
     },
     Task {
-        name: "the same, 9 servers, 256 bytes",
+        name: "batches of 64, 9 servers, 256 B",
         setup: Setup {
             servers: 9,
             value_bytes: 256,
@@ -237,7 +237,7 @@ impl<C: Cluster> Bench<C> {
 
 fn main() -> ExitCode {
     println!(
-        "{} servers in memory, medians; in brackets the messages delivered\n",
+        "Median times for {} in-memory servers, with the number of messages delivered in parentheses\n",
         SMALL.servers
     );
     println!(
@@ -254,7 +254,10 @@ fn main() -> ExitCode {
     let missed = TASKS.iter().filter(is_missed).count();
     let ns = core::clone_ns(SMALL, ENTRIES_CLONED);
     println!("{:<34} {ns:>9.0}", format!("a clone, {ENTRIES_CLONED} entries"));
-    println!("\nthe budget is {BUDGET} times as fast on each: {}", verdict(missed));
+    println!(
+        "\nthe budget is {BUDGET} times as fast on every task: {}",
+        verdict(missed)
+    );
     if missed == 0 {
         ExitCode::SUCCESS
     } else {

@@ -7,7 +7,7 @@ use super::TimeoutRange;
 
 /// The author and the licence of the measurements. They must be named wherever the data is shown.
 pub const ATTRIBUTION: &str =
-    "Published curves: Diego Ongaro, dissertation, chapter 9, CC BY 4.0; digitised from the figure.";
+    "Published curves: Diego Ongaro, dissertation, chapter 9, CC BY 4.0; digitized from the figure.";
 
 /// The published curve of a line.
 ///
@@ -30,7 +30,7 @@ pub fn published(line: &TimeoutRange) -> Curve {
 fn number(field: &str) -> f64 {
     field
         .parse()
-        .unwrap_or_else(|error| panic!("`{field}` in the data is no number: {error}"))
+        .unwrap_or_else(|error| panic!("`{field}` in the data is not a number: {error}"))
 }
 
 #[cfg(test)]

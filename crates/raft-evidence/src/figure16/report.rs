@@ -65,9 +65,10 @@ fn ms(ms: f64) -> String {
 pub fn summary(rows: &[CurveComparison; LINES.len()]) -> String {
     let [none, _, five_ms, _, fifty_ms, _] = rows;
     format!(
-        "Published: without randomness \"consistently\" over 10 s. Ours: {:.0} % of the trials over 10 s.\n\
-         Published: with 5 ms of randomness a median of 287 ms. Ours: {} ms.\n\
-         Published: with 50 ms the worst of 1,000 trials took 513 ms. Ours: {} ms.",
+        "Published: without randomness, elections \"consistently\" took over 10 s. Ours: {:.0}% of trials took over \
+         10 s.\n\
+         Published: with 5 ms of randomness, the median was 287 ms. Ours: {} ms.\n\
+         Published: with 50 ms of randomness, the worst of 1,000 trials took 513 ms. Ours: {} ms.",
         none.ours.share_over(10_000.0) * 100.0,
         ms(five_ms.ours.median()),
         ms(fifty_ms.ours.longest()),
@@ -83,8 +84,8 @@ mod tests {
         let of = |ms: u64| Curve::of_trials(vec![Some(ms * 1_000)]);
         let row = |line: TimeoutRange, ours: Curve| CurveComparison::new(line, ours).to_string();
         let [none, .., widest] = LINES;
-        assert!(row(widest, of(171)).ends_with("1.00   within 10 %: yes"));
-        assert!(row(widest, of(342)).ends_with("2.00   within 10 %: NO"));
+        assert!(row(widest, of(171)).ends_with("1.00   within 10%: yes"));
+        assert!(row(widest, of(342)).ends_with("2.00   within 10%: NO"));
         let never = row(none, Curve::of_trials(vec![None]));
         assert!(
             never.contains(" >600000 ") && never.ends_with("over 10 s: yes"),

@@ -42,7 +42,7 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::MatchVoteTerm,
-        off: "replies to an earlier candidacy count",
+        off: "votes from an earlier election are counted",
         breaks: Property::ElectionSafety,
         bias: "timeouts and delayed messages, because an old reply must arrive late",
         apply_bias: |swarm, random| {
@@ -67,9 +67,9 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::Majority,
-        off: "half of the servers are enough",
+        off: "half of the servers count as a majority",
         breaks: Property::ElectionSafety,
-        bias: "an even number of servers, because only then two halves exist",
+        bias: "an even number of servers, so that the cluster can split into equal halves",
         apply_bias: |swarm, random| swarm.config.servers = 2 * random.between(1, 2),
     },
     RuleSearch {
@@ -88,23 +88,25 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::CommitOwnTermOnly,
-        off: "entries of earlier terms are committed by counting servers",
+        off: "entries from earlier terms are committed by counting replicas",
         breaks: Property::LeaderCompleteness,
-        bias: "an opening with random deviations in time: the paper's figure 8, with one entry per message so that earlier entries arrive before the leader's own",
+        bias: "a scripted opening with randomized timing: the paper's Figure 8, with one entry per message so that \
+            earlier entries arrive before the leader's own",
         apply_bias: figure_8,
     },
     RuleSearch {
         rule: Rule::AdoptHigherTerm,
-        off: "a vote at a higher term is granted without adopting the term",
+        off: "a server grants a vote for a higher term without adopting that term",
         breaks: Property::LeaderCompleteness,
         bias: "frequent elections and cut links",
         apply_bias: frequent_elections,
     },
     RuleSearch {
         rule: Rule::RefuseLowerTerm,
-        off: "AppendEntries of a lower term is accepted",
+        off: "AppendEntries from a lower term is accepted",
         breaks: Property::LeaderCompleteness,
-        bias: "three servers and a third of all messages delayed, because the old leader's entries must arrive after the new one's",
+        bias: "three servers, with a third of all messages delayed, because the old leader's entries must arrive \
+            after the new one's",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
             only(
@@ -123,7 +125,7 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::CheckPreviousEntry,
-        off: "the term of the previous entry is not compared",
+        off: "the previous entry's term is not checked",
         breaks: Property::LogMatching,
         bias: "frequent elections and cut links",
         apply_bias: frequent_elections,
@@ -132,7 +134,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         rule: Rule::TruncateOnlyOnConflict,
         off: "all entries after the previous one are removed, even if they match",
         breaks: Property::LeaderCompleteness,
-        bias: "messages out of order, several of them in flight, and frequent elections",
+        bias: "reordered messages, several messages in flight at once, and frequent elections",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
             swarm.set_weight(Fault::Message, 6);
@@ -145,7 +147,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         rule: Rule::BoundCommitByMatch,
         off: "a follower commits up to its own last entry, even if it does not match",
         breaks: Property::StateMachineSafety,
-        bias: "frequent elections, and one entry per message",
+        bias: "frequent elections and one entry per message",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
             one_entry_per_message(swarm);
@@ -155,7 +157,9 @@ pub const SEARCHES: &[RuleSearch] = &[
         rule: Rule::AcknowledgeOnlyTheRequest,
         off: "a follower acknowledges its own last entry",
         breaks: Property::LeaderCompleteness,
-        bias: "an opening with random deviations in time: a follower keeps old entries at the end of its log. A new leader's no-op is off as well, because it would replace them with the first accepted message",
+        bias: "a scripted opening with randomized timing: a follower keeps old entries at the end of its log. The new \
+            leader's no-op is also turned off, because it would overwrite those entries in the first message that the \
+            follower accepts",
         apply_bias: stale_tail,
     },
     RuleSearch {
@@ -167,9 +171,9 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::PersistBeforeAcknowledge,
-        off: "entries are acknowledged before they are durable, also by the leader itself",
+        off: "entries are acknowledged before they are durable, even by the leader itself",
         breaks: Property::LeaderCompleteness,
-        bias: "crashes and slow disks, because a crash loses only what is not durable",
+        bias: "crashes and slow disks, because a crash only loses writes that are not yet durable",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
             swarm.set_weight(Fault::QuickRestart, 6);
@@ -178,9 +182,10 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::WriteTermWithEntries,
-        off: "the term is written after the entries, and the acknowledgement waits only for the entries",
+        off: "the term is written after the entries, and the acknowledgment waits only for the entries",
         breaks: Property::LeaderCompleteness,
-        bias: "an opening with random deviations in time: a server learns a new term with entries, crashes between the two writes, and then hears from an older leader",
+        bias: "a scripted opening with randomized timing: a server receives entries along with a new term, crashes \
+            between the two writes, and then hears from an older leader",
         apply_bias: term_after_entries,
     },
     RuleSearch {
@@ -197,7 +202,7 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OwnTermBeforeReads,
-        off: "a leader answers reads before it has committed an entry of its term",
+        off: "a leader answers reads before it has committed an entry from its own term",
         breaks: Property::Linearizability,
         bias: "frequent elections, slow disks, and many reads of one key, because a read must come before the leader's first commit",
         apply_bias: |swarm, random| {
@@ -212,14 +217,15 @@ pub const SEARCHES: &[RuleSearch] = &[
         rule: Rule::LeaseMargin,
         off: "a lease lasts for a full election timeout after the reply",
         breaks: Property::Linearizability,
-        bias: "an opening with random deviations in time: clocks drift as much as allowed, and the leader is cut off",
+        bias: "a scripted opening with randomized timing: clocks drift as much as allowed, and the leader is cut off",
         apply_bias: old_lease,
     },
     RuleSearch {
         rule: Rule::OwnTermBeforeMembership,
-        off: "a leader changes the members before it has committed an entry of its term",
+        off: "a leader changes the membership before it has committed an entry from its own term",
         breaks: Property::LeaderCompleteness,
-        bias: "four servers, frequent membership changes and elections, because a change must come before the new leader's first commit",
+        bias: "four servers with frequent membership changes and elections, because a change must come before the new \
+            leader's first commit",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
             only(
@@ -239,23 +245,25 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::OverlappingMajorities,
-        off: "the new half of a joint configuration decides alone",
+        off: "in a joint configuration, a majority of the new voters is enough",
         breaks: Property::ElectionSafety,
-        bias: "an opening with random deviations in time: the new servers have the log, and are then cut off together with one of the old ones",
+        bias: "a scripted opening with randomized timing: the new servers catch up and are then cut off along with \
+            one of the old ones",
         apply_bias: new_side_decides,
     },
     RuleSearch {
         rule: Rule::OnlyVotersCount,
-        off: "learners count for majorities",
+        off: "learners count toward a majority",
         breaks: Property::LeaderCompleteness,
-        bias: "an opening with random deviations in time: a change by joint consensus that drops the learners, because only then two majorities do not overlap",
+        bias: "a scripted opening with randomized timing: a joint-consensus change drops the learners, because that \
+            is the only way to get two majorities that do not overlap",
         apply_bias: learners_decide,
     },
     RuleSearch {
         rule: Rule::KeepMatchingSuffix,
-        off: "a snapshot removes all entries after it",
+        off: "installing a snapshot discards all later entries",
         breaks: Property::LeaderCompleteness,
-        bias: "an opening with random deviations in time: a snapshot arrives after entries that were sent before it",
+        bias: "a scripted opening with randomized timing: a snapshot arrives after entries that were sent before it",
         apply_bias: late_snapshot,
     },
     RuleSearch {
@@ -289,17 +297,17 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::EqualLogsMayWin,
-        off: "only a strictly newer log gets a vote",
+        off: "only a candidate with a strictly newer log gets a vote",
         breaks: Property::LeaderEmerges,
         bias: "no faults: all servers start with the same log",
         apply_bias: no_faults,
     },
     RuleSearch {
         rule: Rule::KeepTimerOnDeniedVote,
-        off: "a denied vote restarts the election timer",
+        off: "denying a vote resets the election timer",
         breaks: Property::LeaderEmerges,
-        bias: "after the repair all servers restart, and one clock runs so fast that its server campaigns before the others \
-                  time out; its log must be short",
+        bias: "all servers restart after the faults are repaired, and one server's clock runs so fast that it \
+            campaigns before the others time out; that server's log must be behind",
         apply_bias: |swarm, random| {
             swarm.config.servers = swarm.config.servers.max(3);
             swarm.set_weight(Fault::CrashLeader, 2);
@@ -324,9 +332,9 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::NoOpPerTerm,
-        off: "a new leader appends no entry of its own",
+        off: "a new leader does not append a no-op entry",
         breaks: Property::LogsAgree,
-        bias: "clients that do not retry until the cluster has been repaired for a while",
+        bias: "clients that do not retry until some time after the faults are repaired",
         apply_bias: |swarm, _| {
             swarm.config.client_timeout_us = 120_000 * MS;
             swarm.set_weight(Fault::CrashLeader, 4);
@@ -334,7 +342,7 @@ pub const SEARCHES: &[RuleSearch] = &[
     },
     RuleSearch {
         rule: Rule::AnswerStaleLeaders,
-        off: "a leader of an earlier term gets no reply",
+        off: "a leader from an earlier term gets no reply",
         breaks: Property::LeaderEmerges,
         bias: "PreVote and CheckQuorum",
         apply_bias: |swarm, random| {

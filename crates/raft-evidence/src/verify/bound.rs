@@ -119,11 +119,11 @@ impl fmt::Display for Bound {
         } = self;
         write!(f, "{servers} servers")?;
         if voters < servers {
-            write!(f, " ({voters} of them voters at first)")?;
+            write!(f, " (initially {voters} of them voters)")?;
         }
         write!(f, ", {}", count(*timeouts, "election timeout", "election timeouts"))?;
         if self.campaigners < self.servers {
-            write!(f, " (of servers 1 to {})", self.campaigners)?;
+            write!(f, " (on servers 1 to {})", self.campaigners)?;
         }
         write!(f, ", {}", count(*heartbeats, "heartbeat", "heartbeats"))?;
         write!(f, ", {}", count(*crashes, "crash", "crashes"))?;
@@ -137,7 +137,7 @@ impl fmt::Display for Bound {
         if !self.logs.is_empty() {
             let terms = |log: &Vec<Entry<u64>>| log.iter().map(|entry| entry.term.0).collect::<Vec<_>>();
             let logs: Vec<_> = self.logs.iter().map(terms).collect();
-            write!(f, "; the logs start with entries of the terms {logs:?}")?;
+            write!(f, "; the logs start with entries from terms {logs:?}")?;
         }
         Ok(())
     }
@@ -159,11 +159,11 @@ impl fmt::Display for LeaderRequest {
             LeaderRequest::Members(Change::AddLearner(id)) => write!(f, "a change that makes S{id} a learner"),
             LeaderRequest::Members(Change::Remove(id)) => write!(f, "a change that removes S{id}"),
             LeaderRequest::Members(Change::Replace(next)) => {
-                f.write_str("a change of the voters to")?;
+                f.write_str("a change that sets the voters to")?;
                 next.voters().iter().try_for_each(|id| write!(f, " S{id}"))
             }
             LeaderRequest::Compact => f.write_str("a compaction"),
-            LeaderRequest::Transfer(to) => write!(f, "a transfer of leadership to S{to}"),
+            LeaderRequest::Transfer(to) => write!(f, "a leadership transfer to S{to}"),
             LeaderRequest::Read => f.write_str("a read"),
         }
     }

@@ -81,14 +81,14 @@ pub fn bounds() -> Vec<Bound> {
             timeouts: 2,
             crashes: 1,
             requests: vec![LeaderRequest::Transfer(NodeId(2))],
-            ..bound("a transfer of leadership")
+            ..bound("a leadership transfer")
         },
         Bound {
             servers: 4,
             campaigners: 2,
             timeouts: 2,
             requests: vec![LeaderRequest::Members(Change::AddVoter(NodeId(4)))],
-            ..bound("one more voter")
+            ..bound("adding a voter")
         },
         Bound {
             timeouts: 2,
@@ -115,7 +115,7 @@ pub fn small_bounds() -> Vec<Bound> {
             Bound {
                 timeouts: 2,
                 requests: vec![LeaderRequest::Write],
-                ..bound("a write through two terms")
+                ..bound("a write across two terms")
             },
             Bound {
                 timeouts: 1,
@@ -128,7 +128,7 @@ pub fn small_bounds() -> Vec<Bound> {
     let reads = Bound {
         timeouts: 2,
         requests: vec![LeaderRequest::Read],
-        ..Bound::new("a read through two terms", ElectionStyle::Standard)
+        ..Bound::new("a read across two terms", ElectionStyle::Standard)
     };
     of_either_style.concat().into_iter().chain([reads]).collect()
 }

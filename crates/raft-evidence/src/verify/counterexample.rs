@@ -50,7 +50,7 @@ fn event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> St
         }
         Transition::Request(id) => {
             let request = &cluster.bound.requests[usize::from(state.used.requests)];
-            format!("S{id} received the request for {request}")
+            format!("S{id} received a request for {request}")
         }
     }
 }
@@ -91,7 +91,7 @@ fn violation(property: &str, end: &ClusterState) -> String {
         "Election Safety" => format!("leaders were {}", led.join(", ")),
         "Log Matching" => format!("logs are {}", logs.join(", ")),
         _ => format!(
-            "leaders were {}; committed are entries of the terms {}; logs are {}",
+            "leaders were {}; committed entries are from terms {}; logs are {}",
             led.join(", "),
             committed.join(", "),
             logs.join(", ")

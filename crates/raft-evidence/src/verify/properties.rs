@@ -35,7 +35,7 @@ const ALWAYS: [(&str, StateCheck); 6] = [
 const SOMETIMES: [(&str, StateCheck); 10] = [
     ("a server leads", |_, state| !state.history.leaders.is_empty()),
     ("an entry is committed", |_, state| !state.history.committed.is_empty()),
-    ("a message has an effect again", |cluster, _| {
+    ("a duplicate message has an effect", |cluster, _| {
         cluster.seen.duplicated.load(Ordering::Relaxed)
     }),
     ("two candidates at once", two_candidates_at_once),
@@ -43,10 +43,11 @@ const SOMETIMES: [(&str, StateCheck); 10] = [
     ("a crash loses a write", |cluster, _| {
         cluster.seen.lost_write.load(Ordering::Relaxed)
     }),
-    ("a crash hides that a write is durable", |cluster, _| {
-        cluster.seen.hidden_write.load(Ordering::Relaxed)
-    }),
-    ("every wish is granted", |cluster, state| {
+    (
+        "a server crashes before learning that a write is durable",
+        |cluster, _| cluster.seen.hidden_write.load(Ordering::Relaxed),
+    ),
+    ("every request is delivered", |cluster, state| {
         usize::from(state.used.requests) == cluster.bound.requests.len()
     }),
     ("a snapshot is installed", |cluster, _| {

@@ -13,15 +13,18 @@ use super::run::{Exploration, Explored, SearchOrder, run};
 pub fn verify() -> bool {
     let started = Clock::now();
     let (bounds, needed_rules) = (bounds(), needed_rules());
-    println!("With all rules on: every interleaving within the bound, with the real node.");
+    println!("With all rules on: exploring every interleaving within each bound, using the real node implementation.");
     println!("Messages are lost, delayed, reordered and duplicated without limit.");
     let explored: Vec<Exploration> = bounds.iter().map(explore).collect();
-    println!("\nWithout one rule: the shortest path to a violation. With the rule there is none in as many steps.");
+    println!(
+        "\nWith one rule off: finding the shortest path to a violation. With the rule on, there must be none within \
+         the same number of steps."
+    );
     let confirmed = needed_rules.iter().filter(|needed| check_needed(needed)).count();
     let held = explored.iter().filter(|outcome| outcome.holds()).count();
     let states = explored.iter().map(|outcome| outcome.explored.states as u64).sum();
     println!(
-        "\n{held} of {} bounds hold, {} states in all; {confirmed} of {} rules are shown to be necessary; {}",
+        "\n{held} of {} bounds hold, {} states in total; {confirmed} of {} rules are shown to be necessary; {}",
         bounds.len(),
         grouped(states),
         needed_rules.len(),
@@ -60,7 +63,7 @@ fn check_needed(needed: &NeededRule) -> bool {
     let on = run(bound, SearchOrder::Steps(steps.len() - 1), &mut print_progress);
     let holds = on.violated.is_empty();
     let verdict = if holds {
-        "no property is violated in as many steps"
+        "no property is violated within the same number of steps"
     } else {
         "STILL VIOLATED"
     };

@@ -68,14 +68,16 @@ fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
             Some(("--search", attempts)) => {
                 let attempts = attempts
                     .parse()
-                    .map_err(|_| format!("the attempts must be a number, not \"{attempts}\"\n{USAGE}"));
+                    .map_err(|_| format!("the number of attempts must be an integer, not \"{attempts}\"\n{USAGE}"));
                 options.search = Some(attempts?);
             }
             Some(("--page", page)) => options.page = Some(page.to_string()),
             Some(("--trace", file)) => options.trace = Some(file.to_string()),
-            _ if arg.starts_with("--") => return Err(format!("there is no flag \"{arg}\"\n{USAGE}")),
+            _ if arg.starts_with("--") => return Err(format!("unknown flag \"{arg}\"\n{USAGE}")),
             _ if options.file.is_some() => {
-                return Err(format!("there can be only one file, so \"{arg}\" is too many\n{USAGE}"));
+                return Err(format!(
+                    "unexpected argument \"{arg}\": only one file can be given\n{USAGE}"
+                ));
             }
             _ => options.file = Some(word.into()),
         }
@@ -84,10 +86,7 @@ fn parse(args: impl Iterator<Item = OsString>) -> Result<Options, String> {
 }
 
 fn play(options: &Options) -> Result<ExitCode, String> {
-    let path = options
-        .file
-        .as_ref()
-        .ok_or_else(|| format!("the file is missing\n{USAGE}"))?;
+    let path = options.file.as_ref().ok_or_else(|| format!("no file given\n{USAGE}"))?;
     let file = &path.display().to_string();
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let saved = text::read(&bytes).map_err(|error| format!("{file}: {error}"))?;
@@ -109,7 +108,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     }
     if options.search.is_some() && scenario.puzzle.is_none() {
         return Err(format!(
-            "{file} has no \"goal:\" in its head, so there is nothing to search for"
+            "{file} has no \"goal:\" in its header, so there is nothing to search for"
         ));
     }
     let findings = options.search.and_then(|attempts| scenario.search(attempts));
@@ -135,7 +134,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
                     let name = raft_sim::example_name(&saved.text);
                     report::findings(findings, &format!("{page}#puzzle={name}"), &mut out);
                 }
-                out += &format!("\nTo see it while `cargo xtask serve` is running: {page}#{link}\n");
+                out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
             }
             Err(reason) => out += &format!("\n{reason}\n"),
         }

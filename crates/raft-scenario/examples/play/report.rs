@@ -71,11 +71,16 @@ pub(crate) fn findings(findings: &Findings, puzzle: &str, out: &mut String) {
     let _ = writeln!(out, "\n{} attempts solved the puzzle.", findings.solutions);
     for (found, what) in [
         (&findings.shorter, "with fewer moves"),
-        (&findings.around, "without its idea"),
+        (&findings.around, "without using the intended idea"),
     ] {
         let _ = match found {
-            Some(found) => writeln!(out, "One did so {what}, in {}: {puzzle}&{}", found.moves, found.code()),
-            None => writeln!(out, "None did so {what}."),
+            Some(found) => writeln!(
+                out,
+                "One solved it {what} (moves: {}): {puzzle}&{}",
+                found.moves,
+                found.code()
+            ),
+            None => writeln!(out, "None solved it {what}."),
         };
     }
 }

@@ -156,7 +156,8 @@ impl Condition {
                     .any(|new| said.starts_with(new))
                 {
                     true => error.with_hint(
-                        "write \"somebody leads\", or \"S2 or S3 leads\" while the old leader may still be one",
+                        "write \"somebody leads\", or \"S2 or S3 leads\" if the old leader may not have stepped down \
+                         yet",
                     ),
                     false => error,
                 }
@@ -258,7 +259,7 @@ impl ClientState {
             return Ok(ClientState::TurnedAway { by, to });
         }
         if !line.accept("was told") {
-            return Err(line.expected("a condition of a client, like \"waits\" or \"was told x=1\""));
+            return Err(line.expected("a client condition, like \"waits\" or \"was told x=1\""));
         }
         if line.accept("not as expected") {
             return Ok(ClientState::NotAsExpected);

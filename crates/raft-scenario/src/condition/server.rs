@@ -108,10 +108,10 @@ impl ServerState {
             return line.key_value().map(|(key, value)| ServerState::Logged(key, value));
         }
         line.accept("has").then_some(()).ok_or_else(|| {
-            let error = line.expected("a condition of a server, like \"leads\" or \"has entry 2\"");
+            let error = line.expected("a server condition, like \"leads\" or \"has entry 2\"");
             let mut words = line.rest_as_written().split([' ', '\'', '’']).take(2);
             match words.any(|word| ["not", "doesn", "isn", "didn", "hasn", "never"].contains(&word)) {
-                true => error.with_hint("\"not\" stands before the server, like \"not S1 leads\""),
+                true => error.with_hint("\"not\" goes before the server, like \"not S1 leads\""),
                 false => error,
             }
         })?;

@@ -141,7 +141,7 @@ impl Instruction {
             match Setting::parse_after(&start, line)? {
                 Some((setting, Some(who))) => Ok(Instruction::set_of(who, setting)),
                 Some((setting, None)) if setting.is_node_setting() => Ok(Instruction::Set(setting)),
-                _ => Err(ahead.expected("a setting of the servers, like \"heartbeat: 50 ms\"")),
+                _ => Err(ahead.expected("a server setting, like \"heartbeat: 50 ms\"")),
             }
         } else {
             Err(line.expected("an instruction, like \"crash S1\", or \"expect\""))
@@ -184,7 +184,7 @@ impl Instruction {
             return parse_jump(line, who);
         }
         if !line.accept("runs") {
-            return Err(line.expected("\"runs 5 % fast\" or \"jumps back by 100 ms\""));
+            return Err(line.expected("\"runs 5% fast\" or \"jumps back by 100 ms\""));
         }
         drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
     }
@@ -212,7 +212,7 @@ impl Instruction {
             parse_asker(line).map_err(
                 |error| match start.peek().eq_ignore_ascii_case("by") || start.is_at_end() {
                     true => error,
-                    false => error.with_hint("a value is one word, like \"hello-world\""),
+                    false => error.with_hint("a value must be one word, like \"hello-world\""),
                 },
             )?;
         Ok(Instruction::Ask(client, to, Operation::Write(write)))

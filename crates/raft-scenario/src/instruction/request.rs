@@ -44,7 +44,7 @@ impl Instruction {
                 may_be_refused,
             })),
             None if may_be_refused || asked.is_some() => {
-                let what = "what a leader can refuse, like \"remove S3\" or \"transfer leadership to S2\"";
+                let what = "a request that a leader can refuse, like \"remove S3\" or \"transfer leadership to S2\"";
                 Err(line.expected(what))
             }
             None => Ok(None),
@@ -159,7 +159,7 @@ fn one(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     match ServerSelector::parse_joined(line)? {
         ServerSelector::List(_) => {
             let error = start.error(ParseErrorKind::OneAtATime);
-            Err(error.with_hint("write \"replace members by\" and all members to change several at once"))
+            Err(error.with_hint("write \"replace members by\" and list all members to change several at once"))
         }
         who => Ok(who),
     }

@@ -60,7 +60,7 @@ impl Line<'_> {
     fn reject_comma(&self, after_digits: &str) -> Result<(), ParseError> {
         let more = after_digits.strip_prefix(',').unwrap_or_default();
         if more.starts_with(|char: char| char.is_ascii_digit()) {
-            let hint = "write \"1000\" for a thousand, and \"0.5\" for a half";
+            let hint = "write \"1000\" for one thousand and \"0.5\" for one half";
             return Err(self.error(ParseErrorKind::Comma).with_hint(hint));
         }
         let thousands = after_digits.strip_prefix(['\'', '’', '_']).unwrap_or_default();
@@ -95,7 +95,8 @@ impl Line<'_> {
             return self.expected(ways);
         }
         let number = self.written_since(start).to_string();
-        let hint = format!("write \"{number} {}\"", units[0]);
+        let space = if units[0] == "%" { "" } else { " " };
+        let hint = format!("write \"{number}{space}{}\"", units[0]);
         self.error(ParseErrorKind::NoUnit { number }).with_hint(hint)
     }
 
@@ -168,7 +169,7 @@ impl Line<'_> {
     /// Reads "5 %", in millionths.
     pub(crate) fn percent_ppm(&mut self) -> Result<u64, ParseError> {
         let start = *self;
-        let number = self.millionths("a share, like \"5 %\"")?;
+        let number = self.millionths("a percentage, like \"5%\"")?;
         if self.accept_sign("%") || self.accept_any(&["percent", "per cent"]) {
             Ok(number / 100)
         } else if number == 0 && self.peek().is_empty() {

@@ -101,28 +101,29 @@ pub enum CodeProblem {
 impl fmt::Display for CodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoVersion => f.write_str("a code starts with its version, like `v1.`"),
+            Self::NoVersion => f.write_str("a code must start with its version, like `v1.`"),
             Self::UnknownVersion { version } => {
                 write!(
                     f,
-                    "the code has version {version}, but only version {} is known",
+                    "the code is version {version}, but only version {} is supported",
                     Code::VERSION
                 )
             }
             Self::TooLong { bytes } => {
                 write!(
                     f,
-                    "the text is too long for a code: {bytes} bytes of at most {}",
+                    "the text is too long for a code: {bytes} bytes, but the limit is {}",
                     Code::LEN_MAX
                 )
             }
             Self::NotALetter { nth, found } => write!(
                 f,
-                "character {nth} is `{found}`, but after the version a code has only letters, digits, `-` and `_`"
+                "character {nth} is `{found}`, but after the version a code can only contain letters, digits, `-` and \
+                 `_`"
             ),
-            Self::Torn => f.write_str("the code is incomplete, or has too many characters"),
-            Self::Damaged => f.write_str("the code is damaged and cannot be inflated"),
-            Self::TooMuch => write!(f, "the code inflates to more than {} bytes", Code::BYTES_MAX),
+            Self::Torn => f.write_str("the code is incomplete or has extra characters"),
+            Self::Damaged => f.write_str("the code is damaged and cannot be decompressed"),
+            Self::TooMuch => write!(f, "the code decompresses to more than {} bytes", Code::BYTES_MAX),
             Self::Wrong { place, problem } => write!(f, "{place}: {problem}"),
         }
     }
@@ -137,7 +138,7 @@ impl fmt::Display for CodeSection {
             Self::Config => f.write_str("in the configuration"),
             Self::Commands => f.write_str("before the commands"),
             Self::Command { nth } => write!(f, "in command {nth}"),
-            Self::Moment => f.write_str("in the moment"),
+            Self::Moment => f.write_str("in the timeline position"),
             Self::End => f.write_str("at the end of the code"),
         }
     }
@@ -146,14 +147,14 @@ impl fmt::Display for CodeSection {
 impl fmt::Display for CodeProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::EndsEarly => f.write_str("the code ends early"),
-            Self::GoesOn => f.write_str("there are bits after the end"),
+            Self::EndsEarly => f.write_str("the code ends too soon"),
+            Self::GoesOn => f.write_str("there are extra bits after the end"),
             Self::NumberTooLarge => f.write_str("a number is too large"),
             Self::Unknown { what, tag } => write!(f, "{tag} is not a known {what}"),
             Self::TooMany { count, max } => write!(f, "there are {count} items, but at most {max} are allowed"),
-            Self::NotUtf8 => f.write_str("a text is not UTF-8"),
-            Self::NumberAsText => f.write_str("a text that is a number is not written as one"),
-            Self::OutOfOrder => f.write_str("the moments are not in order"),
+            Self::NotUtf8 => f.write_str("a string is not valid UTF-8"),
+            Self::NumberAsText => f.write_str("a numeric string is not encoded as a number"),
+            Self::OutOfOrder => f.write_str("the times are out of order"),
             Self::Config(error) => error.fmt(f),
             Self::Settings(error) => error.fmt(f),
         }

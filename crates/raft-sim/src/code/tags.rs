@@ -122,7 +122,7 @@ by_tag!(Command, "command", 1, {
     25 = SetSettings,
 });
 
-by_tag!(Links, "choice of links", 0, {
+by_tag!(Links, "link selection", 0, {
     0 = All {},
     1 = One { from, to },
 } {});
@@ -145,19 +145,19 @@ by_tag!(ReadMode, "kind of read", 0, {
     2 = Local {},
 } {});
 
-by_tag!(Change, "change of the members", 1, {} {
+by_tag!(Change, "membership change", 1, {} {
     0 = AddVoter,
     1 = Remove,
     2 = AddLearner,
     3 = Replace,
 });
 
-by_tag!(ElectionStyle, "style of elections", 0, {
+by_tag!(ElectionStyle, "election style", 0, {
     0 = Standard {},
     1 = TwoStage { heartbeat_timeout_us },
 } {});
 
-by_field!(Config, "field of the configuration", usual_config(), {
+by_field!(Config, "configuration field", usual_config(), {
     1 = servers,
     2 = raft,
     3 = network,
@@ -168,7 +168,7 @@ by_field!(Config, "field of the configuration", usual_config(), {
     8 = former_leaders_answer,
 });
 
-by_field!(NetworkConfig, "field of the network", usual_config().network, {
+by_field!(NetworkConfig, "network field", usual_config().network, {
     1 = latency_us_min,
     2 = latency_us_max,
     3 = loss_ppm,
@@ -176,12 +176,12 @@ by_field!(NetworkConfig, "field of the network", usual_config().network, {
     5 = reordering_ppm,
 });
 
-by_field!(DiskConfig, "field of the disk", usual_config().disk, {
+by_field!(DiskConfig, "disk field", usual_config().disk, {
     1 = write_us_min,
     2 = write_us_max,
 });
 
-by_field!(Workload, "field of the workload", usual_workload(), {
+by_field!(Workload, "workload field", usual_workload(), {
     1 = clients,
     2 = interval_us,
     3 = keys,

@@ -52,7 +52,7 @@ impl Clients {
         let index = (id as usize).wrapping_sub(1);
         let Some(request) = self.requests.get_mut(index) else {
             return Err(format!(
-                "replied to request {id}, which no client has made. Does `start` forget everything?"
+                "replied to request {id}, which no client has sent. Does `start` reset all state?"
             ));
         };
         if request.reply.is_some() {
@@ -116,12 +116,12 @@ impl Clients {
             let request = &self.requests[index];
             let kind = if request.is_write { "write" } else { "read" };
             let (server, id) = (name(request.server), index + 1);
-            facts.push((request.at_us, format!("{server} got {kind} {id}")));
+            facts.push((request.at_us, format!("{server} received {kind} {id}")));
             facts.extend(request.reply.map(|(at_us, _)| (at_us, self.outcome(index))));
         }
         facts.sort_by_key(|&(at_us, _)| at_us);
-        let reason = other.map_or("which no order of the writes explains".to_string(), |other| {
-            format!("although {} before", self.outcome(other))
+        let reason = other.map_or("which no ordering of the writes can explain".to_string(), |other| {
+            format!("although {} earlier", self.outcome(other))
         });
         let request = &self.requests[index];
         Contradiction {

@@ -9,7 +9,7 @@ use super::server::{Answer, Error, Failure, Input, Server, name};
 const WAKE_US_MAX: u64 = 3_600_000_000;
 
 pub(super) const USE_VIRTUAL_TIME: &str =
-    "The only time is `us` in each input, and `wake` is a time on that clock, in microseconds.";
+    "Use each input's `us` field as the only clock; `wake` is a time on that clock, in microseconds.";
 
 pub(super) type Make<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 

@@ -49,8 +49,8 @@ fn needless_truncation(history: &History) -> Option<String> {
         let is_cut = after.log.last_index() < last && ![before.role, after.role].contains(&Role::Down);
         (is_current && is_cut).then(|| {
             format!(
-                "a follower removes entries although they match the request (rule truncate-only-on-conflict). \
-                 That happens to entry {from} in line {} of the trace",
+                "a follower removes entries even though they match the request (rule truncate-only-on-conflict). This \
+                 happens to entry {from} on line {} of the trace",
                 event.line
             )
         })
@@ -75,8 +75,9 @@ pub(super) fn judge(played: &Played) -> Result<Option<Judgement>, Error> {
     }
     if let Some(wrong) = played.clients.contradiction() {
         let text = format!(
-            "Linearizability is broken: {}\n{}  The usual cause: a server replies to a write before it is committed, or to a \
-             read without making sure that it still leads.",
+            "Linearizability is broken: {}\n\
+             {}  The usual cause: a server replies to a write before it is committed, or to a read without confirming \
+             that it is still the leader.",
             wrong.headline,
             timed(&wrong.facts)
         );
@@ -98,15 +99,16 @@ pub(super) fn judge(played: &Played) -> Result<Option<Judgement>, Error> {
                 (true, Some(cut)) => (Finding::NoProgress, cut.as_str()),
                 (true, None) => (
                     Finding::NoProgress,
-                    "a leader does not send again what was lost, or its next index is stuck",
+                    "a leader does not resend lost entries, or its next index is stuck",
                 ),
                 (false, _) => (
                     Finding::NoLeader,
-                    "timeouts are not random, a timer is not set again, or an old leader never steps down",
+                    "timeouts are not randomized, a timer is not reset, or an old leader never steps down",
                 ),
             };
             let text = format!(
-                "The cluster does not recover: {}, {TIMEOUTS_MAX} election timeouts after everything was healed\n     {}\n  The usual cause: {cause}.",
+                "The cluster does not recover: {}, even {TIMEOUTS_MAX} election timeouts after all faults ended\n     \
+                 {}\n  The usual cause: {cause}.",
                 stuck.headline,
                 stuck.servers.join("\n     ")
             );

@@ -59,8 +59,8 @@ impl Maelstrom {
             .enumerate()
             .find_map(|(index, word)| Some((index, shim(word)?)));
         let (index, (usual, shim)) = found.ok_or(
-            "--maelstrom needs a file that ends in .py or .js: only there can the clock be replaced. A node in another \
-             language must speak the protocol of `raft-trace run --help`.",
+            "--maelstrom needs a file that ends in .py or .js, because the clock can only be replaced in those \
+             languages. A node in any other language must speak the protocol described in `raft-trace run --help`.",
         )?;
         let mut command = if index == 0 {
             vec![usual.into()]

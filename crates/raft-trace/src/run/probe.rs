@@ -40,7 +40,8 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
             return Ok(Err(format!(
-                "S1 never starts an election: its answer at {now_us} microseconds has no `wake`, so nothing calls it again."
+                "S1 never starts an election: its answer at {now_us} microseconds has no `wake`, so it is never \
+                 called again."
             )));
         };
         now_us = at_us.max(now_us + 1);
@@ -54,7 +55,8 @@ fn first_election_us(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<Resu
         wake_us = answer.wake_us;
     }
     Ok(Err(format!(
-        "S1 never starts an election: alone, it has sent nothing after {now_us} microseconds. {USE_VIRTUAL_TIME}"
+        "S1 never starts an election: running alone, it has still sent nothing after {now_us} microseconds. \
+         {USE_VIRTUAL_TIME}"
     )))
 }
 
@@ -96,9 +98,11 @@ pub(super) fn check_determinism(
     let differs = |(a, b): (&ServerCall, &ServerCall)| {
         let (field, [once, then]) = (a.answer != b.answer).then(|| difference([&a.answer, &b.answer]))??;
         let problem = format!(
-            "is not deterministic: after the same inputs, its `{field}` differs.\n  once: {once}\n  then: {then}\n  The usual \
-             causes: random numbers that do not come from `seed`, the order of a hash map, threads, the real clock, or state \
-             that survives `start`."
+            "is not deterministic: the same inputs produced different values for `{field}`.\n  \
+             first run:  {once}\n  \
+             second run: {then}\n  \
+             The usual causes: random numbers that do not come from `seed`, hash map iteration order, threads, the \
+             real clock, or state that survives `start`."
         );
         Some(error(a.server, a.at_us, &a.input, &problem))
     };

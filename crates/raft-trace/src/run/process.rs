@@ -98,13 +98,14 @@ impl Process {
                 }
             },
             Ok(Err(NoAnswer::Ended)) | Err(RecvTimeoutError::Disconnected) => return Err(self.ended()),
-            Ok(Err(NoAnswer::Endless)) => "writes without end, and never completes its answer.".to_string(),
+            Ok(Err(NoAnswer::Endless)) => "keeps writing output and never completes its answer.".to_string(),
             Ok(Err(NoAnswer::TwoAnswers)) => {
-                "answered with more than one line of JSON. Put all messages into the `send` of one answer.".to_string()
+                "answered with more than one line of JSON. Put all messages in the `send` field of a single answer."
+                    .to_string()
             }
             Err(RecvTimeoutError::Timeout) => format!(
-                "hangs: it has not answered for {} s. Each input needs one line of JSON, `{{}}` if nothing happens, and a \
-                 flush. If the program is only slow, raise --wait.",
+                "hangs: it has not answered for {} s. Answer each input with one line of JSON (`{{}}` if nothing \
+                 happens) and flush the output. If the program is just slow, increase --wait.",
                 self.wait.as_secs_f64()
             ),
         };

@@ -33,6 +33,7 @@ impl Server for Program {
             none => none.insert(Process::start(&self.words, self.wait)?),
         };
         let answer = process.call(&protocol::write_input(now_us, input))?;
-        protocol::read_answer(answer).map_err(|problem| Failure::Unusable(format!("gave a wrong answer: {problem}.")))
+        protocol::read_answer(answer)
+            .map_err(|problem| Failure::Unusable(format!("gave an invalid answer: {problem}.")))
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn write_input(now_us: u64, input: &Input) -> String {
 /// The error says what is wrong with the answer.
 pub(super) fn read_answer(line: Value) -> Result<Answer, String> {
     let Value::Object(fields) = line else {
-        return Err("it is no object".to_string());
+        return Err("it is not a JSON object".to_string());
     };
     let (mut answer, mut after, mut log) = (Answer::default(), None, None);
     for (key, value) in fields {
@@ -55,7 +55,12 @@ pub(super) fn read_answer(line: Value) -> Result<Answer, String> {
             "send" => answer.send = list(&key, value)?,
             "send_early" => answer.send_early = list(&key, value)?,
             "replies" => answer.replies = list(&key, value)?.iter().map(reply).collect::<Result<_, _>>()?,
-            _ => return Err(format!("it has the field `{}`; the fields are {FIELDS}", short(&key))),
+            _ => {
+                return Err(format!(
+                    "unknown field `{}`; the valid fields are {FIELDS}",
+                    short(&key)
+                ));
+            }
         }
     }
     answer.log = log.map(|entries| read_log(after, &entries)).transpose()?;
@@ -69,7 +74,7 @@ fn wrong(field: &str, expected: &str, value: &Value) -> String {
 fn number(field: &str, value: &Value) -> Result<u64, String> {
     value
         .as_u64()
-        .ok_or_else(|| wrong(field, "a whole number from 0", value))
+        .ok_or_else(|| wrong(field, "a non-negative integer", value))
 }
 
 fn list(field: &str, value: Value) -> Result<Vec<Value>, String> {
@@ -83,7 +88,7 @@ fn vote(value: &Value) -> Result<Option<String>, String> {
     match value {
         Value::String(name) if !name.is_empty() => Ok(Some(name.clone())),
         _ if value.is_null() || *value == "" || *value == -1 => Ok(None),
-        _ => Err(wrong("vote", "the name of a server or null", value)),
+        _ => Err(wrong("vote", "a server name or null", value)),
     }
 }
 
@@ -102,7 +107,7 @@ fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
         .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
     let entries = entries.iter().skip(usize::from(first_index == Some(0)));
     let entries = entries.map(|entry| {
-        read_entry(entry).ok_or_else(|| wrong("log", "a list of terms, or of objects with `term`", entry))
+        read_entry(entry).ok_or_else(|| wrong("log", "a list of terms or of objects with a `term` field", entry))
     });
     let log = Log {
         after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
@@ -110,7 +115,7 @@ fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
     };
     if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
         return Err(
-            r#"`log` begins with term 0: leave a placeholder out, or give it "index":1 if it is entry 1"#.to_string(),
+            r#"`log` begins with term 0: omit that entry if it is a placeholder, or give it "index":1 if it is entry 1"#.to_string(),
         );
     }
     Ok(log)

@@ -59,7 +59,7 @@ impl Recovery {
         let reports_roles = servers.iter().any(has_role) || clients.replies() == 0;
         let problem = match leader {
             None if reports_roles => Some("there is no single leader".to_string()),
-            Some(_) if is_new => Some("the leader still changes".to_string()),
+            Some(_) if is_new => Some("the leader keeps changing".to_string()),
             _ => self.lagging(servers).or_else(|| {
                 let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
                 is_mute.then(|| "no write gets a reply".to_string())
@@ -87,7 +87,7 @@ impl Recovery {
         let first = |is_behind: &dyn Fn(&TracedState) -> bool| servers.iter().position(is_behind).map(name);
         let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
         let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
-        let lacks = lacks.map(|server| format!("{server} still lacks entry {goal}"));
+        let lacks = lacks.map(|server| format!("{server} is still missing entry {goal}"));
         lacks.or(uncommitted.map(|server| format!("{server} has not committed entry {goal}")))
     }
 }

@@ -115,14 +115,14 @@ pub fn search(
     progress: &(dyn Fn(Progress) + Sync),
 ) -> Result<Outcome, Error> {
     if options.servers.is_some_and(|servers| !(2..=9).contains(&servers)) {
-        return Err(Error("A cluster has from 2 to 9 servers.".to_string()));
+        return Err(Error("A cluster must have 2 to 9 servers.".to_string()));
     }
     if options
         .timeout_us
         .is_some_and(|us| !(1_000..=600_000_000).contains(&us))
     {
         return Err(Error(
-            "An election timeout takes from a millisecond to ten minutes.".to_string(),
+            "The election timeout must be between one millisecond and ten minutes.".to_string(),
         ));
     }
     let mut cluster = RunningCluster::new(make);
@@ -155,8 +155,9 @@ pub fn search(
     if play(&case.script, &mut RunningCluster::new(make)).trace != case.played.trace {
         probe::check_determinism(&case.script, &mut cluster, make)?;
         return Err(Error(format!(
-            "Seed {seed}: the servers are not deterministic. This happened once, but not again with new servers; does `start` \
-             forget everything?\n{}",
+            "Seed {seed}: the servers are not deterministic. The following problem occurred once but did not recur \
+             with fresh servers. Does `start` reset all state?\n\
+             {}",
             case.verdict.text
         )));
     }
@@ -212,13 +213,13 @@ fn work(
 /// The size of the cluster, and the faults that last for the whole script.
 fn describe_conditions(script: &FaultScript) -> String {
     let network = script.network;
-    let share = |percent: u64, fate: &str| (percent, format!("{percent} % of the messages {fate}"));
+    let share = |percent: u64, fate: &str| (percent, format!("{percent}% of messages {fate}"));
     let disk_ms = script.disk_us.div_ceil(1_000);
     let facts = [
         share(network.loss_percent, "are lost"),
         share(network.repeat_percent, "arrive twice"),
         share(network.late_percent, "are late"),
-        (network.jitter_us, "messages can overtake each other".to_string()),
+        (network.jitter_us, "messages can be reordered".to_string()),
         (script.disk_us, format!("saving takes {disk_ms} ms")),
     ];
     let facts = facts.iter().filter(|(amount, _)| *amount > 0);
@@ -253,7 +254,10 @@ impl fmt::Display for Totals {
         )?;
         write!(f, "commits: {commits}, replies: {replies}.")?;
         if self.commits == 0 {
-            write!(f, "\nNo leader's `commit` ever rose, so replication was not checked.")?;
+            write!(
+                f,
+                "\nNo leader's `commit` ever advanced, so replication was not checked."
+            )?;
         }
         if self.replies == 0 {
             write!(f, "\nThere were no `replies`, so linearizability was not checked.")?;
@@ -267,7 +271,8 @@ impl fmt::Display for Found {
         let [before, after] = self.steps;
         write!(
             f,
-            "Seed {} fails. It has {before} steps, and {after} after shrinking; a step can be a fault with a request.\n\n{}",
+            "Seed {} fails. Shrinking took it from {before} steps to {after}; one step can combine a fault and a \
+             request.\n\n{}",
             self.seed, self.report
         )
     }

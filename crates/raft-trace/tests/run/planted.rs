@@ -188,7 +188,7 @@ fn the_trace_tells_which_links_are_cut() {
             };
             let message = history.messages()[id.0 as usize].message;
             let cut = history.state(event).server(message.from.unwrap()).cut;
-            let is_cut = cut.is_some_and(|place| history.cut(place).contains(&message.to.unwrap()));
+            let is_cut = cut.is_some_and(|cut| history.cut(cut).contains(&message.to.unwrap()));
             assert_eq!(is_cut, matches!(change, Change::Lost(_)));
             lost += u32::from(is_cut);
         }

@@ -100,7 +100,7 @@ fn a_long_trace_needs_its_file() {
     let mut random = raft_core::Random::new(1);
     let line = |us| format!("{{\"us\":{us},\"server\":1,\"event\":\"{}\"}}\n", random.next_u64());
     let folder = folder("long", "run", &(0..2_000).map(line).collect::<String>());
-    expect(&folder, "link run", 2, "too long for a link: send the file");
+    expect(&folder, "link run", 2, "too long for a link. Share the file");
     expect(&folder, "link missing", 2, "cannot read missing");
     // A file called `run` is still a trace.
     expect(&folder, "run", 0, "2,000 events");
@@ -139,33 +139,33 @@ fn a_program_that_cannot_be_tested_is_explained_in_python() {
         (
             answer(&format!(r#"{wake}, "send": [{{"to": "S2"}}] * 6000"#)),
             1,
-            "sends without end",
+            "never stops sending",
         ),
         (
             answer(&format!(r#"{send}, "wake": 9000"#)),
             2,
-            "asks to be woken at once",
+            "keeps asking to be woken immediately",
         ),
         (
             answer(&format!(r#"{wake}, "send": [{{"to": 2}}]"#)),
             2,
-            "`to` is none of the `servers`",
+            "`to` is not listed in `servers`",
         ),
         (
             answer(&format!(r#"{send}, {wake}, "replies": [{{"id": 0}}]"#)),
             2,
-            "which no client has made",
+            "which no client has sent",
         ),
         (
             answer(r#""term": -1"#),
             2,
-            "`term` must be a whole number from 0, not -1",
+            "`term` must be a non-negative integer, not -1",
         ),
-        (answer(r#""Term": 1"#), 2, "it has the field `Term`"),
-        (answer(r#""log": [0]"#), 2, "leave a placeholder out"),
+        (answer(r#""Term": 1"#), 2, "unknown field `Term`"),
+        (answer(r#""log": [0]"#), 2, "omit that entry if it is a placeholder"),
         (answer(""), 2, "has no `wake`"),
         ("print({'term': 1})".to_string(), 2, "not JSON"),
-        ("while True: print('thinking')".to_string(), 2, "writes without end"),
+        ("while True: print('thinking')".to_string(), 2, "keeps writing output"),
         ("1 / 0".to_string(), 2, "| ZeroDivisionError"),
     ];
     let nowhere = folder("unusable", "mute.py", "input(); input()");

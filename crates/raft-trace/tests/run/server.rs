@@ -146,7 +146,7 @@ impl Raft {
     fn term_at(&self, index: u64) -> Option<u64> {
         match index.checked_sub(self.snapshot.0)? {
             0 => Some(self.snapshot.1),
-            place => Some(self.log.get(place as usize - 1)?.0),
+            offset => Some(self.log.get(offset as usize - 1)?.0),
         }
     }
 
@@ -180,8 +180,8 @@ impl Raft {
     fn replicate(&mut self) {
         for (to, (next, _)) in self.progress.clone() {
             let index = next.checked_sub(1).expect("the next index is at least 1");
-            if let Some(place) = index.checked_sub(self.snapshot.0) {
-                let entries = &self.log[place as usize..];
+            if let Some(offset) = index.checked_sub(self.snapshot.0) {
+                let entries = &self.log[offset as usize..];
                 let request = json!({ "index": index, "index_term": self.term_at(index), "entries": entries, "commit": self.commit });
                 self.send(&to, "AppendEntries", request);
             } else {
@@ -256,9 +256,9 @@ impl Raft {
         }
         self.term_at(after).filter(|&term| term == after_term)?;
         let entries: Vec<(u64, i64)> = serde_json::from_value(request["entries"].clone()).unwrap();
-        let (place, last) = ((after - self.snapshot.0) as usize, after + entries.len() as u64);
-        if !self.log[place..].starts_with(&entries) || self.has(Bug::LateMessageCutsLog) {
-            self.log.splice(place.., entries);
+        let (offset, last) = ((after - self.snapshot.0) as usize, after + entries.len() as u64);
+        if !self.log[offset..].starts_with(&entries) || self.has(Bug::LateMessageCutsLog) {
+            self.log.splice(offset.., entries);
         }
         self.commit = self.commit.max(last.min(request["commit"].as_u64()?));
         Some(last)

@@ -72,7 +72,7 @@ pub(super) fn problems(metadata: &Metadata) -> Vec<String> {
 fn manifest(package: &Package, metadata: &Metadata) -> Vec<String> {
     let name = &package.name;
     let Some((_, allowed)) = MAY_USE.iter().find(|(member, _)| member == name) else {
-        return vec![format!("`{name}` is missing in MAY_USE")];
+        return vec![format!("`{name}` is missing from MAY_USE")];
     };
     let is_ours = |name: &str| metadata.ours().any(|package| package.name == name);
     let dependencies = package.dependencies.iter().map(String::as_str);
@@ -203,7 +203,7 @@ mod tests {
             &["web: raft-core", "raft-core:"],
             &["`web` must not depend on `raft-core`"],
         );
-        check(&["unlisted:"], &["missing in MAY_USE"]);
+        check(&["unlisted:"], &["missing from MAY_USE"]);
     }
 
     #[test]

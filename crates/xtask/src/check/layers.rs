@@ -32,8 +32,9 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
         let root = folder.join("lib.rs");
         let text = fs::read_to_string(&root).map_err(|error| format!("{}: {error}", root.display()))?;
         let unknown = modules(&text).filter(|module| !layers.contains(module));
-        problems.extend(unknown.map(|module| format!("{}: the module `{module}` has no layer", root.display())));
-        for (place, layer) in layers.iter().enumerate() {
+        problems
+            .extend(unknown.map(|module| format!("{}: module `{module}` is not assigned to a layer", root.display())));
+        for (index, layer) in layers.iter().enumerate() {
             let mut files = Vec::new();
             collect(&folder.join(layer), &mut files)?;
             let file = folder.join(format!("{layer}.rs"));
@@ -43,7 +44,7 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
             }
             for file in files {
                 let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-                let found = wrong(&text, layers, place);
+                let found = wrong(&text, layers, index);
                 problems.extend(found.into_iter().map(|problem| format!("{}{problem}", file.display())));
             }
         }
@@ -77,8 +78,8 @@ fn collect(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result<(), Str
 }
 
 /// The lines of a module that import from a higher layer or use a reserved type.
-fn wrong(text: &str, layers: &[&str], place: usize) -> Vec<String> {
-    let layer = layers[place];
+fn wrong(text: &str, layers: &[&str], index: usize) -> Vec<String> {
+    let layer = layers[index];
     let mut problems = Vec::new();
     // The tests at the end of a file may import everything.
     let lines = text.lines().take_while(|line| !line.starts_with("#[cfg(test)]"));
@@ -86,12 +87,15 @@ fn wrong(text: &str, layers: &[&str], place: usize) -> Vec<String> {
     for (number, line) in lines.enumerate() {
         let code = line.split("//").next().unwrap_or_default();
         let imported = modules_of_crate(code, &mut open_braces);
-        let higher = layers[place + 1..].iter().filter(|other| imported.contains(other));
+        let higher = layers[index + 1..].iter().filter(|other| imported.contains(other));
         problems.extend(higher.map(|other| format!(":{}: `{layer}` imports `{other}`, a higher layer", number + 1)));
         for (name, allowed) in RESERVED {
             if words(code).any(|word| word == *name) && !allowed.contains(&layer) {
                 let allowed = allowed.join(", ");
-                problems.push(format!(":{}: `{layer}` names `{name}`; only {allowed} may", number + 1));
+                problems.push(format!(
+                    ":{}: `{layer}` uses `{name}`, which is reserved for {allowed}",
+                    number + 1
+                ));
             }
         }
     }

@@ -37,11 +37,11 @@ pub(super) fn problems(metadata: &Metadata) -> Vec<String> {
 
 fn problem(package: &Package) -> Option<String> {
     let reason = match &package.license {
-        None => "names no licence".to_owned(),
+        None => "does not declare a license".to_owned(),
         Some(license) => match Expression::parse_mode(license, MODE) {
             Ok(expression) if expression.evaluate(is_allowed) => return None,
-            Ok(_) => format!("is under {license}, which is not allowed"),
-            Err(error) => format!("has a wrong licence expression:\n{error}"),
+            Ok(_) => format!("is licensed under {license}, which is not allowed"),
+            Err(error) => format!("has an invalid license expression:\n{error}"),
         },
     };
     Some(format!("`{}` {} {reason}", package.name, package.version))
@@ -113,7 +113,7 @@ mod tests {
         for malformed in ["", "MIT OR", "MIT MIT", "(MIT", "MIT)", "AND MIT", "MIT WITH"] {
             let problem = problem_of(malformed);
             assert!(
-                problem.is_some_and(|text| text.contains("wrong licence expression")),
+                problem.is_some_and(|text| text.contains("invalid license expression")),
                 "`{malformed}`"
             );
         }
@@ -126,7 +126,7 @@ mod tests {
             is_ours,
             ..Package::default()
         };
-        assert!(problem(&package(None, false)).is_some_and(|text| text.contains("no licence")));
+        assert!(problem(&package(None, false)).is_some_and(|text| text.contains("does not declare a license")));
         let packages = vec![package(None, true), package(Some("MIT"), false)];
         assert!(
             problems(&Metadata {

@@ -42,7 +42,7 @@ fn unlisted_tests(files: &[TextFile]) -> impl Iterator<Item = String> {
         let is_listed = main.contains(&format!("mod {name};")) || manifest.contains(&format!("tests/{name}.rs"));
         (!is_listed).then(|| {
             format!(
-                "{} never runs: add `mod {name};` to the main.rs beside it",
+                "{} never runs: add `mod {name};` to the main.rs next to it",
                 file.path.display()
             )
         })

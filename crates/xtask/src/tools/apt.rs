@@ -42,7 +42,7 @@ impl Package {
 
     pub(super) fn install(&self) -> TaskResult {
         if process::find("apt-get", &process::path()).is_none() {
-            return Err("this is not Debian or Ubuntu".to_owned());
+            return Err("automatic installation requires Debian or Ubuntu".to_owned());
         }
         if !is_root() {
             return Err("only root can install it".to_owned());
@@ -50,7 +50,7 @@ impl Package {
         update();
         process::run(apt_get().args(["install", "--yes", "--no-install-recommends", self.name()]))?;
         match self.has_stub() && !self.is_ready() {
-            true => Err("the package has only a script that starts a snap, and the snap is not installed".to_owned()),
+            true => Err("the package is only a wrapper for a snap that is not installed".to_owned()),
             false => Ok(()),
         }
     }
@@ -62,7 +62,7 @@ impl Package {
             None => format!("install {}", self.name),
         };
         match self.variable {
-            Some(variable) => format!("{install}, or set {variable} to the path of the program"),
+            Some(variable) => format!("{install}, or set {variable} to the program's path"),
             None => install,
         }
     }

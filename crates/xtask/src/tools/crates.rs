@@ -43,7 +43,7 @@ impl Program {
     pub(super) fn install(&self) -> TaskResult {
         let cache = cache();
         std::fs::create_dir_all(&cache)
-            .map_err(|error| format!("cannot make the folder {}: {error}", cache.display()))?;
+            .map_err(|error| format!("cannot create the folder {}: {error}", cache.display()))?;
         let mut command = process::cargo(&self.by_hand()["cargo ".len()..]);
         command.args(["--force", "--root"]).arg(self.root());
         // Outside the repository, so that its cargo settings do not apply.
@@ -121,10 +121,10 @@ mod tests {
     fn the_tool_cache_falls_back_to_home_and_then_target() {
         let root = process::root();
         let (cache, home) = (Some(root.join("cache")), Some(root.join("home")));
-        let place = |folder: &str| root.join(folder).join("raft-playground/tools");
-        assert_eq!(cache_of(cache, home.clone()), place("cache"));
-        assert_eq!(cache_of(None, home.clone()), place("home/.cache"));
-        assert_eq!(cache_of(Some("relative".into()), home), place("home/.cache"));
+        let tools_dir = |folder: &str| root.join(folder).join("raft-playground/tools");
+        assert_eq!(cache_of(cache, home.clone()), tools_dir("cache"));
+        assert_eq!(cache_of(None, home.clone()), tools_dir("home/.cache"));
+        assert_eq!(cache_of(Some("relative".into()), home), tools_dir("home/.cache"));
         assert_eq!(cache_of(None, None), root.join("target/tools"));
         assert_eq!(cache_of(None, Some(PathBuf::new())), root.join("target/tools"));
     }

@@ -70,13 +70,13 @@ fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
         let event = truth.events()[theirs.position() - 1];
         let (ours, theirs) = (&ours.server(event.server).log, theirs.server(event.server));
         if ours.last_index() != theirs.log.last_index() {
-            return Err(format!("line {}: the inferred log has another length", event.line));
+            return Err(format!("line {}: the inferred log has the wrong length", event.line));
         }
         for (index, entry) in theirs.log.iter_from(theirs.snapshot + 1) {
             match ours.get(index).and_then(|entry| inferred.entry(entry).term) {
                 None => (),
                 term if term == truth.entry(entry).term => known += 1,
-                Some(term) => return Err(format!("line {}: entry {index} is not of term {term}", event.line)),
+                Some(term) => return Err(format!("line {}: entry {index} is not from term {term}", event.line)),
             }
         }
     }
@@ -110,11 +110,11 @@ fn in_our_world(seeds: &Range<u64>, file: &Path) -> bool {
         }
     };
     let Outcome::Found(found) = run(true, 1..1_001) else {
-        println!("raft that sends before it saves: not found");
+        println!("raft, sending before saving: bug not found");
         return false;
     };
     println!(
-        "raft that sends before it saves: {:?} at seed {}",
+        "raft, sending before saving: {:?} at seed {}",
         found.finding, found.seed
     );
     is_correct
@@ -163,7 +163,10 @@ fn planted_bugs(file: &Path) -> bool {
                 }
             }
         }
-        println!("raft without {}: named in {named} of {broken} broken traces", bug.id());
+        println!(
+            "raft without {}: rule identified in {named} of {broken} broken traces",
+            bug.id()
+        );
         passed &= named > 0;
     }
     passed

@@ -65,15 +65,15 @@ async fn disturb(mut random: Rng) {
     first.initialize(BTreeSet::from(IDS)).await.expect("the cluster is new");
     for round in 0..ROUNDS {
         sleep(Duration::from_millis(random.u64(20..100))).await;
-        let (place, dice) = (random.usize(..IDS.len()), random.u32(0..100));
-        let is_down = !network.servers().running.contains_key(&IDS[place]);
+        let (index, dice) = (random.usize(..IDS.len()), random.u32(0..100));
+        let is_down = !network.servers().running.contains_key(&IDS[index]);
         match dice {
             0..6 => network.servers().apart = random.choose_multiple(IDS, 2).into_iter().collect(),
             6..10 => network.servers().apart.clear(),
-            _ if dice < 16 || is_down => network.toggle(IDS[place], &disks[place]).await,
+            _ if dice < 16 || is_down => network.toggle(IDS[index], &disks[index]).await,
             _ => (),
         }
-        let voters: BTreeSet<u64> = random.choose_multiple(IDS, 3 + place % 3).into_iter().collect();
+        let voters: BTreeSet<u64> = random.choose_multiple(IDS, 3 + index % 3).into_iter().collect();
         for (raft, _) in network.servers().running.values() {
             let (raft, voters) = (raft.clone(), voters.clone());
             // Only a leader accepts, and it may never answer.

@@ -34,14 +34,14 @@ impl VirtualWorld<'_, '_> {
                 }
             }
             StepAction::Crash { down_us } => {
-                self.narrate(up, |target| format!("crash of {target} for {}", duration(down_us)));
+                self.narrate(up, |target| format!("crash {target} for {}", duration(down_us)));
                 for server in members(up, servers) {
                     self.crash(server);
                     self.schedule(down_us, ScheduledEvent::Start(server, self.hosts[server].crashes));
                 }
             }
             StepAction::Pause { us } => {
-                self.narrate(up, |target| format!("pause of {target} for {}", duration(us)));
+                self.narrate(up, |target| format!("pause {target} for {}", duration(us)));
                 for server in members(up, servers) {
                     self.hosts[server].paused_until_us = self.now_us + us;
                     self.recorder
@@ -51,7 +51,7 @@ impl VirtualWorld<'_, '_> {
             }
             StepAction::SlowDisk { write_us } => {
                 self.narrate(group, |target| {
-                    format!("the disk of {target} takes {} for a write", duration(write_us))
+                    format!("disk writes on {target} take {}", duration(write_us))
                 });
                 members(group, servers).for_each(|server| self.hosts[server].disk_us = write_us);
             }
@@ -98,7 +98,7 @@ impl VirtualWorld<'_, '_> {
 
     /// Ends all faults.
     pub(super) fn heal(&mut self) -> Result<(), Halt> {
-        self.story.push((self.now_us, "everything is healed".to_string()));
+        self.story.push((self.now_us, "all faults end".to_string()));
         self.waiting.clear();
         self.set_links(|_, _| 0);
         self.network = NetworkFaults {

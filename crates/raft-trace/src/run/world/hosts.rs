@@ -204,12 +204,15 @@ impl VirtualWorld<'_, '_> {
         let mut messages = answer.send.iter().chain(&answer.send_early);
         if let Some(message) = messages.find(|message| !message["to"].as_str().is_some_and(is_server)) {
             return Err(format!(
-                "sent a message whose `to` is none of the `servers`: {}",
+                "sent a message whose `to` is not listed in `servers`: {}",
                 short(&message.to_string())
             ));
         }
         match answer.vote.iter().flatten().find(|vote| !is_server(vote)) {
-            Some(vote) => Err(format!("voted for `{}`, which is none of the `servers`.", short(vote))),
+            Some(vote) => Err(format!(
+                "voted for `{}`, which is not listed in `servers`.",
+                short(vote)
+            )),
             None => Ok(()),
         }
     }
@@ -222,7 +225,7 @@ impl VirtualWorld<'_, '_> {
         }
         if host.busy_alarms > BUSY_ALARMS_MAX {
             return Err(format!(
-                "asks to be woken at once, again and again: its `wake` is {wake_us}. {USE_VIRTUAL_TIME}"
+                "keeps asking to be woken immediately: its `wake` is {wake_us}. {USE_VIRTUAL_TIME}"
             ));
         }
         if host.alarm_us.replace(self.now_us + after_us) != Some(self.now_us + after_us) {

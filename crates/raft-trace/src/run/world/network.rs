@@ -58,7 +58,7 @@ impl VirtualWorld<'_, '_> {
 
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
         let how_many = if self.in_flight >= IN_FLIGHT_MAX {
-            format!("{} messages are on their way at once", grouped(IN_FLIGHT_MAX))
+            format!("{} messages are in flight at once", grouped(IN_FLIGHT_MAX))
         } else if self.counts.messages >= MESSAGES_MAX {
             format!("the servers have sent {} messages", grouped(MESSAGES_MAX))
         } else {
@@ -67,7 +67,7 @@ impl VirtualWorld<'_, '_> {
         let last = short(&message.to_string());
         Err(Halt::Flood(
             from,
-            format!("{} sends without end: {how_many}\n  the last one: {last}", name(from)),
+            format!("{} never stops sending: {how_many}\n  last message: {last}", name(from)),
         ))
     }
 
