@@ -4,7 +4,7 @@ type Method =
   | "play" | "pause" | "step" | "seek" | "reset" | "crash" | "restart" | "partition" | "heal" | "write" | "setRule" | "command" | "holds"
   | "snapshot" | "getState" | "setState" | "shareUrl" | "toSVG" | "setAttribute" | "removeAttribute";
 
-/** A playground in a frame. It has the events of the element, and its methods, each of which gives a promise. */
+/** A playground in an iframe. It has the same events and methods as the element, but every method returns a promise. */
 export type FramedPlayground = {
   [Name in Method]: (...args: Parameters<RaftPlaygroundElement[Name]>) => Promise<Awaited<ReturnType<RaftPlaygroundElement[Name]>>>;
 } & {
@@ -12,5 +12,5 @@ export type FramedPlayground = {
   addEventListener<Name extends keyof RaftPlaygroundEvents>(name: Name, listener: (event: RaftPlaygroundEvents[Name]) => void): void;
 } & EventTarget;
 
-/** The frame must show `embed.html`. If that has another origin than this page, its address must have `origin=` and this one. */
+/** Connects to an iframe that shows `embed.html`. A cross-origin iframe's URL must include `origin=` followed by this page's origin. */
 export function connect(frame: HTMLIFrameElement): FramedPlayground;

@@ -1,107 +1,111 @@
 /**
- * The custom element `<raft-playground>`: a Raft cluster that you can see, break and understand.
+ * The `<raft-playground>` custom element: a Raft cluster that you can watch, break and understand.
  *
- * Importing the package defines the element. On a server it does nothing.
+ * Importing the package defines the element. On a server, the import has no effect.
  */
 export interface RaftPlaygroundElement extends HTMLElement {
-  /** Fulfilled when the playground has started. Reading it starts a `lazy` one. Before that, every method throws. */
+  /**
+   * Resolves once the playground has started. Reading this property starts a `lazy` element.
+   *
+   * `command`, `holds` and `toSVG` wait for it; the other methods throw if they are called too early.
+   */
   readonly ready: Promise<RaftPlaygroundElement>;
 
   /** The parts to show, separated by spaces: any of {@link Part}, or `all`. */
   get show(): string | null;
   set show(parts: Part | "all" | (string & {}) | null | undefined);
-  /** The id of an example to open, such as `split-vote`. Setting the same one again shows it again. */
+  /** The ID of an example to open, such as `split-vote`. Setting the same ID again restarts the example. */
   get example(): string | null;
   set example(id: string | null | undefined);
-  /** The id of a puzzle to open, such as `next-in-line`. It replaces `example`. Setting the same one again starts over. */
+  /** The ID of a puzzle to open, such as `next-in-line`. Overrides `example`. Setting the same ID again restarts the puzzle. */
   get puzzle(): string | null;
   set puzzle(id: string | null | undefined);
   /** The text of a scenario to play. */
   get scenario(): string | null;
   set scenario(text: string | null | undefined);
-  /** The code of a recording, `v1.…`, or a link with one. It replaces `seed`, `nodes` and `writesPerSecond`. */
+  /** A recording code (`v1.…`) or a link that contains one. Overrides `scenario`, `seed`, `nodes` and `writesPerSecond`. */
   get state(): string | null;
   set state(code: string | null | undefined);
-  /** The address of a trace on the same site. It replaces everything above. */
+  /** The URL of a trace on the same origin, or a `#trace=` link. Overrides `puzzle`, `example`, `state` and `scenario`. */
   get trace(): string | null;
   set trace(address: string | null | undefined);
-  /** The time at which it begins, such as `520 ms` or `1.5 s`; a number is in microseconds. */
+  /** The start time, such as `520 ms` or `1.5 s`. A plain number is in microseconds. */
   get at(): string | null;
   set at(time: string | number | null | undefined);
-  /** From 0 to 18446744073709551615. The same seed gives the same history. */
+  /** From 0 to 18446744073709551615. The same seed always produces the same history. */
   get seed(): string | null;
   set seed(seed: string | number | bigint | null | undefined);
-  /** How many times slower than real time: 0.1 to 1000. */
+  /** How many times slower than real time the simulation runs, from 0.1 to 1000. */
   get speed(): string | null;
   set speed(slowdown: string | number | null | undefined);
-  /** The number of servers: 1 to 9. */
+  /** The number of servers, from 1 to 9. */
   get nodes(): string | null;
   set nodes(servers: string | number | null | undefined);
-  /** Writes by clients of their own, per second of the cluster: 0 to 1000. */
+  /** How many writes automatic clients send per simulated second, from 0 to 1000. */
   get writesPerSecond(): string | null;
   set writesPerSecond(writes: string | number | null | undefined);
-  /** `auto` follows the page. */
+  /** The color theme. `auto` matches the background of the page. */
   get theme(): string | null;
   set theme(theme: Theme | null | undefined);
-  /** Whether the element loads only when it comes near the visible part of the page. */
+  /** `lazy` waits until the element is near the viewport; `eager` loads it immediately. */
   get loading(): string | null;
   set loading(loading: Loading | null | undefined);
-  /** Whether time runs from the start. */
+  /** Whether playback starts immediately. */
   autoplay: boolean;
-  /** Whether readers can only watch. */
+  /** Whether readers are prevented from changing the cluster. */
   readOnly: boolean;
 
-  /** Lets time run, also if the element is out of sight now. */
+  /** Starts playback, even if the element is currently off screen. */
   play(): void;
   pause(): void;
-  /** Goes to the next event. */
+  /** Advances to the next event. */
   step(): void;
-  /** Goes to a time in microseconds of the cluster, at most one minute beyond what has been played. */
+  /** Jumps to a simulated time in microseconds, up to one minute past the end of the history so far. */
   seek(us: number): void;
-  /** Starts again, with the attributes of the element. */
+  /** Starts over from the element's current attributes. */
   reset(): void;
 
   /** Crashes a server. Servers are numbered from 1. */
   crash(server: number): void;
   /** Restarts a crashed server. */
   restart(server: number): void;
-  /** Splits the network: only servers of the same group reach each other, as in `[[1, 2], [3, 4, 5]]`. */
+  /** Partitions the network so that only servers in the same group can communicate, as in `[[1, 2], [3, 4, 5]]`. */
   partition(groups: number[][]): void;
-  /** Repairs all links. */
+  /** Restores all links. */
   heal(): void;
   /**
-   * Lets a client send a write to the leader, or try one server after another.
+   * Makes a client send a write to the leader. If there is no leader, the client tries each server in turn.
    *
    * @param key 1 to 64 characters
    * @param value up to 256 characters
    * @returns whether there is a leader
    */
   write(key: string, value: string): boolean;
-  /** Switches a rule of Raft on or off, on all servers. Throws a `RangeError` if there is no such rule. */
+  /** Turns one of Raft's rules on or off for all servers. Throws a `RangeError` if there is no such rule. */
   setRule(id: Rule, on: boolean): void;
-  /** Does what a button with this `command` does, as in `--crash-leader` or `--heal --write=x=1`. It waits for `ready`. */
+  /** Runs one or more commands, such as `--crash-leader` or `--heal --write=x=1`. Waits for `ready` first. */
   command(words: string): Promise<void>;
 
-  /** Whether a condition of a scenario is true at the moment that is shown, as in `two servers lead`. It waits for `ready`. */
+  /** Checks whether a scenario condition, such as `two servers lead`, is true at the current moment. Waits for `ready` first. */
   holds(condition: string): Promise<boolean>;
-  /** What is shown, as a plain object. */
+  /** Returns the current state as a plain object. */
   snapshot(): Snapshot;
-  /** The code of what is shown, `v1.…`. It replays exactly, everywhere. */
+  /** Returns a recording code (`v1.…`) for the current moment. The code replays identically on every platform. */
   getState(): string;
   /**
-   * Shows a recording. Throws an `Error` if the code is invalid.
+   * Loads a recording. Throws an `Error` if the code is invalid.
    *
-   * @returns whether the history is exactly the one that its author saw
+   * @returns whether the replayed history exactly matches the original
    */
   setState(code: string): boolean;
-  /** A link to what is shown. */
+  /** Returns a link to the current moment. */
   shareUrl(): string;
-  /** A picture of what is shown, which needs no style sheet. */
+  /** Renders the current moment as a self-contained SVG image. Waits for `ready` first. */
   toSVG(): Promise<string>;
 }
 
 export type Part = "ring" | "logs" | "guide" | "rules" | "guarantees" | "time" | "controls";
-/** The rules of Raft that can be switched off. */
+/** The Raft rules that can be turned off. */
 export type Rule =
   | "one-vote-per-term" | "persist-vote" | "record-own-vote" | "match-vote-term" | "distinct-votes" | "majority"
   | "log-up-to-date" | "compare-term-first" | "commit-own-term-only" | "adopt-higher-term" | "refuse-lower-term"
@@ -113,11 +117,11 @@ export type Rule =
 export type Theme = "auto" | "light" | "dark";
 export type Loading = "lazy" | "eager";
 
-/** The details of the events. They bubble, also out of shadow roots. */
+/** The element's events. All of them bubble and cross shadow DOM boundaries. */
 export interface RaftPlaygroundEvents {
   /** The playground has started. */
   "raft-ready": CustomEvent<{ lang: string; title: string }>;
-  /** Something has changed in what `snapshot()` tells, other than the running time and the messages in flight. */
+  /** Something in `snapshot()` has changed, other than the clock and the messages in flight. */
   "raft-change": CustomEvent<{
     kind:
       | "elected"
@@ -135,23 +139,23 @@ export interface RaftPlaygroundEvents {
       | "reached"
       | "interrupted"
       | "changed";
-    /** `null` if it concerns the cluster as a whole. */
+    /** `null` if the change affects the cluster as a whole. */
     server: number | null;
     atUs: number;
     text: string;
   }>;
-  /** The reader has solved the open puzzle. `#puzzle=…&` and the code are the link that proves it. */
+  /** The reader has solved the current puzzle. To link to the solution, append `code` to `#puzzle=…&`. */
   "raft-solved": CustomEvent<{ puzzle: string; moves: number; code: string }>;
-  /** An attribute or a command is invalid, or the program could not be loaded or has stopped. */
+  /** An attribute or command is invalid, or the playground has failed to load or has crashed. */
   "raft-error": CustomEvent<{ message: string }>;
 }
 
 export interface Snapshot {
   nowUs: number;
   playing: boolean;
-  /** Whether it plays, but time stands because the element is out of sight. */
+  /** Whether playback is on but suspended because the element is off screen. */
   waiting: boolean;
-  /** How many times slower than real time. */
+  /** How many times slower than real time the simulation runs. */
   slowdown: number;
   lang: string;
   seed: string;
@@ -161,20 +165,20 @@ export interface Snapshot {
   /** The server that would receive a write. */
   leader: number | null;
   servers: Server[];
-  /** The directions of links that are cut. */
+  /** One pair for each link direction that is cut. */
   cut: [from: number, to: number][];
-  /** The rules that are switched off. */
+  /** The rules that are turned off. */
   rulesOff: Rule[];
-  /** The open example, until the reader changes its cluster. Steps count from 1. */
+  /** The open example, or `null` if there is none or the reader has changed its cluster. Steps are numbered from 1. */
   example: { id: string; step: number; steps: number } | null;
-  /** While homework is open: what a link needs at its end to keep the task. `shareUrl()` has it already. */
+  /** While homework is open, the suffix that adds the assignment to a link. `shareUrl()` already includes it. */
   task: string | null;
   /** The messages in flight. */
   messages: Message[];
   clients: Client[];
   /** Raft's guarantees. */
   properties: { name: string; holds: boolean }[];
-  /** What happened, in sentences. */
+  /** Descriptions of the most recent events, newest first. */
   story: string[];
 }
 
@@ -186,15 +190,15 @@ export interface Server {
   term: number;
   leader: number | null;
   votedFor: number | null;
-  /** The servers that have granted it their vote. */
+  /** The servers that have voted for this server. */
   votes: number[];
   commitIndex: number;
-  /** The last entry on its disk. */
+  /** The index of the last entry on this server's disk. */
   durableIndex: number;
   log: { index: number; term: number; label: string; committed: boolean; durable: boolean }[];
-  /** The keys and values of its state machine. */
+  /** The keys and values in this server's state machine. */
   state: Record<string, string>;
-  /** What the leader knows of this server. */
+  /** The leader's replication progress for this server. */
   nextIndex: number | null;
   matchIndex: number | null;
 }
@@ -223,22 +227,22 @@ export interface Message {
     | "turned-away";
   sentUs: number;
   arrivesUs: number;
-  /** Whether it will be lost on its way. */
+  /** Whether the message will be dropped in transit. */
   lost: boolean;
   text: string;
 }
 
 export interface Client {
   id: number;
-  /** The pending request: a write as in `x=8`, or the key that it reads. */
+  /** The pending request: either a write, such as `x=8`, or the key being read. */
   waitsFor: string | null;
-  /** The server that it has asked. */
+  /** The server that the request was sent to. */
   asked: number | null;
   tries: number;
   queued: number;
 }
 
-/** What JSX accepts, beside what every element has. Names with `-` also work when a server renders them. */
+/** The element's JSX props, in addition to the standard HTML ones. Hyphenated names also work with server-side rendering. */
 export interface RaftPlaygroundProps {
   show?: Part | "all" | (string & {}) | undefined;
   example?: string | undefined;
@@ -268,7 +272,7 @@ declare global {
   interface GlobalEventHandlersEventMap extends RaftPlaygroundEvents {}
 }
 
-// Each ignored line is an error only where that library is not installed.
+// Each `ts-ignore` below suppresses an error that occurs only when that library is not installed.
 
 // @ts-ignore
 declare module "react" {
