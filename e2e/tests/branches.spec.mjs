@@ -120,7 +120,7 @@ test('Ctrl+wheel zooms the diagram around the pointer, and a click near an arrow
   });
   await page.mouse.click(middle.x + 3, middle.y - 7);
   await expect(diagram.locator('.arrow.selected')).toHaveCount(1);
-  await diagram.getByText('What the signs mean').click();
+  await diagram.getByText('Legend').click();
   await expect(diagram.getByText('becomes a candidate')).toBeVisible();
 });
 

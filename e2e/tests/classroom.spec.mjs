@@ -18,9 +18,9 @@ test('in lecture mode, the menus fit and can be read from the back row @chromium
   await page.setViewportSize({ width: 1920, height: 1080 });
   const playground = await Playground.open(page, 'index.html#example=partition&step=2');
   await playground.button('Lesson').click();
-  await playground.button('Keep this moment').click();
+  await playground.button('Add this moment').click();
   await playground.host.getByLabel('Note on moment 1').fill('Who can commit?');
-  await playground.button('Keep this moment').click();
+  await playground.button('Add this moment').click();
   await playground.button('Start the lesson').click();
   await page.keyboard.press('f');
   await expect(playground.host.locator('.playground')).toHaveClass(/\blecture\b/);
@@ -39,11 +39,11 @@ test('homework keeps its task in an iframe and in the submission, and the PNG is
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 1_000_000);
   await playground.button('Lesson').click();
-  await playground.button('Keep this moment').click();
+  await playground.button('Add this moment').click();
   await playground.host.getByLabel('Note on moment 1').fill('让 S3 当选。');
   const { hash } = new URL(await copy(page, playground, 'Copy as homework'));
   await page.evaluate((hash) => (location.hash = hash.slice(0, -5)), hash);
-  await expect(playground.host.getByRole('alert')).toContainText('cut off or damaged');
+  await expect(playground.host.getByRole('alert')).toContainText('truncated or damaged');
 
   await page.goto(`embed.html${hash}`);
   await expect(playground.host.getByRole('region', { name: 'Task' })).toContainText('让 S3 当选。');

@@ -79,7 +79,7 @@ test('a write is not committed before a majority has it @chromium', async ({ pag
 test('a client retries until there is a leader @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call('seek', 0);
-  const title = 'There is no leader now: the client asks one server after another.';
+  const title = 'There is no leader right now, so the client tries each server in turn.';
   await expect(playground.writeButton()).toHaveAttribute('title', title);
   await playground.writeButton().click();
   await expect(playground.writeButton()).toHaveText('Write y=2');
@@ -88,7 +88,7 @@ test('a client retries until there is a leader @chromium', async ({ page }) => {
   await expect(playground.story().first()).toContainText(`Client 1 asked S${asking.clients[0].asked} to write x=1`);
   await playground.call('seek', 2_000_000);
   for (const server of others()) await expect(playground.state(server)).toHaveText('x 1');
-  await expect(playground.story().filter({ hasText: /Client 1 received the answer of S\d: x=1 is written/ })).toHaveCount(1);
+  await expect(playground.story().filter({ hasText: /Client 1 received S\d’s reply: x=1 is written/ })).toHaveCount(1);
   expect((await playground.snapshot()).clients).toMatchObject([{ id: 1, waitsFor: null, queued: 0 }]);
 });
 

@@ -38,7 +38,7 @@ test('fallback content stays until the elements have loaded', async ({ page }) =
       return error.message;
     }
   });
-  expect(early).toContain('wait for its promise `ready`');
+  expect(early).toContain('wait for its `ready` promise');
   letGo();
   await expect(page.locator('.playground')).toHaveCount(2);
   for (const fallback of await fallbacks.all()) await expect(fallback).toBeHidden();
@@ -62,7 +62,7 @@ test('every method throws until the first frame is drawn @chromium', async ({ pa
     document.querySelector('main').append(element);
     return answer;
   });
-  expect(early).toContain('wait for its promise `ready`');
+  expect(early).toContain('wait for its `ready` promise');
 });
 
 test('without JavaScript the page shows its fallback content @chromium', async ({ browser, baseURL }) => {
@@ -218,8 +218,8 @@ test('invalid attributes show an error, and the element still runs @chromium', a
   const third = new Playground(page.locator('#third'));
   const message = third.host.getByRole('alert');
   for (const words of [
-    '“seven” is not a seed', '“0” is not a speed', '“10” is not a number of servers',
-    '“-1” is not a number of writes per second', '“pink” is not a theme', '“rings” is not a part',
+    '“seven” is not a valid seed', '“0” is not a valid speed', '“10” is not a valid number of servers',
+    '“-1” is not a valid number of writes per second', '“pink” is not a valid theme', '“rings” is not a part',
   ]) {
     await expect(message).toContainText(words);
     expect(told).toContain(words);
@@ -229,11 +229,11 @@ test('invalid attributes show an error, and the element still runs @chromium', a
 });
 
 for (const [name, value, words] of [
-  ['seed', '-3', '“-3” is not a seed'],
-  ['speed', 'fast', '“fast” is not a speed'],
-  ['nodes', '0', '“0” is not a number of servers: use a whole number from 1 to 9'],
-  ['writes-per-second', '2.5', '“2.5” is not a number of writes per second: use a whole number from 0 to 1000'],
-  ['theme', 'pink', '“pink” is not a theme'],
+  ['seed', '-3', '“-3” is not a valid seed'],
+  ['speed', 'fast', '“fast” is not a valid speed'],
+  ['nodes', '0', '“0” is not a valid number of servers: use a whole number from 1 to 9'],
+  ['writes-per-second', '2.5', '“2.5” is not a valid number of writes per second: use a whole number from 0 to 1000'],
+  ['theme', 'pink', '“pink” is not a valid theme'],
   ['show', 'rings', '“rings” is not a part of the playground'],
 ]) {
   test(`setting an invalid ${name} at run time shows an error and changes nothing @chromium`, async ({ page }) => {

@@ -73,7 +73,7 @@ test('a search without results offers the chapters @chromium', async ({ page }) 
   // These letters are also keyboard shortcuts.
   await page.keyboard.type('qwertz wmpf');
   await expect(search(playground)).toHaveValue('qwertz wmpf');
-  await expect(playground.host.locator('.examples [role=group]')).toContainText('No example answers this.');
+  await expect(playground.host.locator('.examples [role=group]')).toContainText('No matching examples.');
   await expect(playground.host.locator('.examples summary').first()).toBeVisible();
 });
 
@@ -93,14 +93,14 @@ test('a rule example shows a violation with the rule off and none with it on @ch
   await expect(playground.host.locator('.verdict')).toHaveClass(/violated/);
   await expect(guide(playground).getByRole('row', { name: /Guarantees/ })).toContainText(/violated: .*9 guarantees hold/);
   const violation = await playground.call('getState');
-  await guide(playground).getByRole('button', { name: 'The same with the rule on' }).click();
+  await guide(playground).getByRole('button', { name: 'Replay with the rule on' }).click();
   await expect(guide(playground)).toContainText('Every guarantee holds');
   await expect(playground.host.locator('.verdict')).not.toHaveClass(/violated/);
 
   // With two leaders in one term, the first steps do not promise that one of them steps down.
   await playground.call('setState', violation);
   await playground.host.getByRole('tab', { name: 'Start here' }).click();
-  await expect(playground.host.locator('.first-steps h2')).toContainText('One of Raft’s guarantees is violated.');
+  await expect(playground.host.locator('.first-steps h2')).toContainText('A Raft guarantee has been violated.');
 });
 
 test('on a phone, the tour shows the entries that it mentions @chromium', async ({ page }) => {
@@ -131,7 +131,7 @@ isolated('a moment can be shared as a link, a picture and a file @chromium', asy
   const link = await copied();
   await share('Copy the element');
   await expect.poll(copied).toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
-  await share('Copy a frame');
+  await share('Copy iframe');
   await expect.poll(copied).toMatch(/^<iframe src="http.*#v1\./);
 
   const saved = async (name) => {
@@ -203,7 +203,7 @@ isolated('a custom example is shared and saved with its captions @chromium', asy
 
   // A failed expectation is reported, and the example still opens.
   await open(Buffer.from(OWN.replace('say: It is only late.', 'expect S3 leads')));
-  await expect(page.getByRole('alert')).toContainText('does not do what it says: line 14');
+  await expect(page.getByRole('alert')).toContainText('does not behave as described: line 14');
   await expect(guide(other)).toContainText('What about S3?');
 });
 

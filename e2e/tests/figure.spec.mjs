@@ -11,8 +11,8 @@ test('a rule lights up with its server and source code, and a click switches it 
   await playground.button('Watch the rules at work').click();
   await playground.shape(3).focus();
   await page.keyboard.press('t');
-  await expect(playground.host.locator('.clause.lit', { hasText: 'vote for yourself' }).locator('b')).toHaveText('S3');
-  await expect(playground.host.locator('.quote')).toContainText(/S3: Raise the term.*node\/election\.rs:\d+.*Rule::RecordOwnVote/);
+  await expect(playground.host.locator('.clause.lit', { hasText: 'vote for self' }).locator('b')).toHaveText('S3');
+  await expect(playground.host.locator('.quote')).toContainText(/S3: Bump term.*node\/election\.rs:\d+.*Rule::RecordOwnVote/);
   const rule = playground.host.getByRole('switch', { name: ONE_VOTE });
   await rule.click();
   await expect(rule).toHaveAttribute('aria-checked', 'false');

@@ -30,7 +30,7 @@ isolated('a script that only listens receives `raft-ready` and `raft-change`', a
   await expect.poll(() => page.evaluate(() => [globalThis['raft-ready'], globalThis['raft-change']])).toEqual([5, 5]);
 });
 
-isolated('in an article, “Open in full” works on the first click @chromium', async ({ page }) => {
+isolated('in an article, “Full page” works on the first click @chromium', async ({ page }) => {
   await page.goto('example.html');
   const full = page.waitForEvent('popup');
   await page.locator('#first .full').click();
@@ -176,7 +176,7 @@ test('a configured folder from another build does not prompt a reload @chromium'
   site.add('app/raft-playground.js', entry);
   site.add('app.html', '<meta name="raft-playground" content="/"><script src="app/raft-playground.js"></script><raft-playground></raft-playground>');
   await site.open('app.html');
-  await expect(page.getByRole('alert')).toContainText(/copy all files.*Try again/);
+  await expect(page.getByRole('alert')).toContainText(/copy all of the playground files.*Try again/);
 });
 
 test('a file that is missing in the current build is no reason to reload @chromium', async ({ page, site }) => {

@@ -274,6 +274,6 @@ test('retained entries that a snapshot covers are marked @chromium', async ({ pa
   await playground.call('seek', 2_500_000);
   const covered = (server) => playground.row(server).locator('.entry-cell.in-snapshot .entry');
   await expect(covered(leader)).toHaveCount(5);
-  await expect(covered(leader).first()).toHaveAttribute('aria-label', /The snapshot includes it/);
+  await expect(covered(leader).first()).toHaveAttribute('aria-label', /This entry is in the snapshot/);
   await expect(covered((leader % 5) + 1)).toHaveCount(0);
 });

@@ -15,10 +15,10 @@ test('a first step describes its action, and shows a shortcut only if it has the
   await steps.nth(2).click();
   const guide = playground.host.locator('.first-steps');
   await expect(guide).toContainText(`S${leader}’s side is cut off: 2 of 5 servers.`);
-  await expect(guide).toContainText('Crashed servers were restarted for this.');
+  await expect(guide).toContainText('Crashed servers were restarted first.');
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.button('Heal').click();
-  await expect(guide.locator('h2')).toContainText('The number in a server counts elections: its term.');
+  await expect(guide.locator('h2')).toContainText('Each server shows its term, an election counter.');
   await expect(guide.locator('h2 small')).toBeInViewport({ ratio: 0.99 });
 });
 
@@ -151,7 +151,7 @@ test('starting a new cluster takes two clicks and can be undone @chromium', asyn
 
 for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
   const words = {
-    en: `“${seed}” is not a seed: use a whole number from 0 to 18446744073709551615.`,
+    en: `“${seed}” is not a valid seed: use a whole number from 0 to 18446744073709551615.`,
     zh: `“${seed}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。`,
   };
 
@@ -160,7 +160,7 @@ for (const seed of ['abc', '-1', '18446744073709551616', '1.5', '+7']) {
     const message = page.getByRole('alert');
     await expect(message).toContainText(words.en);
     const { seed: instead } = await playground.snapshot();
-    await expect(message).toContainText(`This is seed ${instead} instead.`);
+    await expect(message).toContainText(`Using seed ${instead} instead.`);
     await playground.button('中文').click();
     await expect(message).toContainText(words.zh);
     await expect(message).toContainText(`现在改用随机种子 ${instead}。`);

@@ -34,7 +34,7 @@ test('a guess resumes playback and gets its answer, in an example and in a live 
   const question = playground.host.locator('.prediction');
   await expect(question).toBeFocused();
   await choices.getByRole('button').first().click();
-  await expect(question).toContainText('ran out first');
+  await expect(question).toContainText('expired first');
   const { servers } = await playground.snapshot();
-  await expect(question).toContainText(`The timer of S${servers.find(({ role }) => role === 'candidate').id} ran out first.`);
+  await expect(question).toContainText(`S${servers.find(({ role }) => role === 'candidate').id}’s timer expired first.`);
 });

@@ -195,7 +195,7 @@ test('on a phone a menu opens next to its button, and a submenu replaces it @chr
   const more = playground.host.locator('#more');
   await playground.button('Partition').click();
   await isNextToRow(playground.host.locator('#partition'));
-  for (const [name, opened] of [['Share', '#share'], ['What the signs mean', '#signs']]) {
+  for (const [name, opened] of [['Share', '#share'], ['Legend', '#signs']]) {
     await playground.button('More').click();
     await isNextToRow(more);
     await more.getByRole('button', { name }).click();
@@ -210,7 +210,7 @@ test('the legend names the last messages, and adds new signs without moving the 
   const signs = playground.host.locator('#signs');
   await playground.call('play');
   await playground.button('More').click();
-  await playground.host.locator('#more').getByRole('button', { name: 'What the signs mean' }).click();
+  await playground.host.locator('#more').getByRole('button', { name: 'Legend' }).click();
   const heartbeat = signs.getByText('heartbeat', { exact: true });
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText('client request')).toHaveCount(0);
@@ -220,7 +220,7 @@ test('the legend names the last messages, and adds new signs without moving the 
   const before = await place();
   await playground.call('write', 'x', '1');
   await expect(signs.getByText('client request')).toBeVisible();
-  await expect(signs.getByText('answer to a client')).toBeVisible();
+  await expect(signs.getByText('reply to a client')).toBeVisible();
   expect(await place()).toEqual(before);
   await page.keyboard.press('Escape');
 });

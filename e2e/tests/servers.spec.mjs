@@ -61,7 +61,7 @@ test('server details show the state from figure 2 and the last role change @chro
   await playground.label(leader).click();
   await expect(details(playground).locator('.stage-box.now')).toContainText('leader');
   await expect(details(playground).locator('.way.lit')).toHaveCount(1);
-  await expect(details(playground).locator('.role-diagram p')).toContainText('are needed');
+  await expect(details(playground).locator('.role-diagram p')).toContainText('votes and needed');
   // Expand the collapsed sections.
   await details(playground).locator('details:not([open]) > summary').evaluateAll((all) => all.forEach((one) => one.click()));
   for (const field of ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex']) {
@@ -76,7 +76,7 @@ test('an incompatible option is disabled with an explanation @chromium', async (
   await playground.button('Cluster').click();
   const lease = playground.host.getByRole('switch', { name: /^Lease reads/ });
   await expect(lease).toHaveAttribute('aria-disabled', 'true');
-  await expect(lease).toContainText('need CheckQuorum');
+  await expect(lease).toContainText('require CheckQuorum');
   await playground.host.getByRole('switch', { name: /^CheckQuorum/ }).click();
   await lease.click();
   await expect(lease).toHaveAttribute('aria-checked', 'true');

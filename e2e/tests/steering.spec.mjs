@@ -26,7 +26,7 @@ test('command buttons and links need no script, and a live sentence stays up to 
   const { leader, nowUs } = await one.snapshot();
   expect(nowUs).toBe(400_000);
   const sentence = page.locator('#now');
-  await expect(sentence).toHaveText(`Right now S${leader} leads, and 5 of 5 servers are up.`);
+  await expect(sentence).toHaveText(`Right now S${leader} is the leader, and 5 of 5 servers are up.`);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(sentence).toContainText('4 of 5');
   expect((await roles(one))[leader - 1]).toBe('crashed');
@@ -34,16 +34,16 @@ test('command buttons and links need no script, and a live sentence stays up to 
   await expect(sentence).toContainText('5 of 5');
   expect(new URL(page.url()).hash).toBe('');
   await one.call('command', '--seek=2s --pause');
-  await expect(sentence).toContainText(/S\d leads/);
+  await expect(sentence).toContainText(/S\d is the leader/);
   const start = await one.onSlider(0.01);
   await page.mouse.click(start.x, start.y);
-  await expect(sentence).toContainText('nobody leads');
+  await expect(sentence).toContainText('there is no leader');
 });
 
 test('the text inside an element is its scenario @chromium', async ({ page }) => {
   const three = await open(page, 'three');
-  await page.getByRole('link', { name: 'Begin again' }).click();
-  await expect(three.host.locator('.example')).toContainText('S1 is cut off, and only it has x=1');
+  await page.getByRole('link', { name: 'Start again' }).click();
+  await expect(three.host.locator('.example')).toContainText('S1 is cut off and is the only server with x=1');
   expect((await three.snapshot()).cut).toHaveLength(8);
   await three.hurry();
   await page.getByRole('link', { name: 'Heal the network' }).click();
@@ -69,10 +69,10 @@ test('an example that fails to load shows an error and can be retried @chromium'
 test('a failed command explains why @chromium', async ({ page }) => {
   const one = await open(page);
   for (const [words, problem] of [
-    ['--explode', '“--explode” does not exist'],
+    ['--explode', '“--explode” is unknown'],
     ['--crash=9', '“--crash=9”'],
     ['--crash', '“--crash”'],
-    ['--seek=soon --isolate-leader', 'is not a time'],
+    ['--seek=soon --isolate-leader', 'is not a valid time'],
     ['--crash=1,2,3,4,5 --crash-leader', 'There is no leader'],
   ]) {
     await expect(one.call('command', words)).rejects.toThrow();
@@ -121,7 +121,7 @@ test('the page keeps scrolling at the end of a list', async ({ page }) => {
 });
 
 test('a page can control an iframe that allows its origin @chromium', async ({ page, watch, baseURL }) => {
-  watch.expects(/left the origin|may not steer/);
+  watch.expects(/left the origin|is not allowed to control/);
   const { origin, port } = new URL(baseURL);
   // A page that the test itself fulfils may not frame another origin on this machine.
   await page.goto('embed.html');
@@ -145,7 +145,7 @@ test('a page can control an iframe that allows its origin @chromium', async ({ p
     'crashed',
     'crashed',
     expect.stringContaining('RangeError'),
-    expect.stringContaining('not possible in a frame'),
+    expect.stringContaining('not available in a frame'),
     expect.stringContaining(`add origin=${origin}`),
   ]);
 });
@@ -153,7 +153,7 @@ test('a page can control an iframe that allows its origin @chromium', async ({ p
 test('a meta tag sets where the files are, and a missing file is named in the error @chromium', async ({ page, watch }) => {
   watch.expects(/404|net::ERR_ABORTED/);
   const lost = await write(page, `<meta name="raft-playground" content="/nowhere">${SCRIPT}<raft-playground></raft-playground>`);
-  await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all files/);
+  await expect(lost.host.getByRole('alert')).toContainText(/nowhere.*\.(js|wasm) could not be loaded.*copy all of the playground files/);
   await page.unrouteAll();
   const found = await write(page, `<meta name="raft-playground" content="/strict">${SCRIPT}<raft-playground></raft-playground>`);
   await found.ready();

@@ -147,5 +147,5 @@ isolated('with two versions on a page, the first one runs and logs a warning @ch
   await serve(page, `${ELEMENT}<script type="module" src="other/raft-playground.js"></script>`);
   await page.goto('article.html');
   await new Playground(page.locator('raft-playground')).ready();
-  expect(warnings).toEqual([expect.stringMatching(/It uses version \d.*, which came first, and not version 99\.0\.0/)]);
+  expect(warnings).toEqual([expect.stringMatching(/It uses version \d.*, which loaded first, instead of version 99\.0\.0/)]);
 });

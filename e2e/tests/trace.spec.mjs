@@ -81,14 +81,14 @@ isolated('an element shows the trace in its attribute, and its cluster once the 
 isolated('an invalid trace is reported and leaves the page unchanged @chromium', async ({ page, watch }) => {
   const playground = await Playground.openPaused(page);
   await choose(page, playground, { name: 'notes.txt', buffer: Buffer.from('{"a":1}\n') });
-  await expect(page.getByRole('alert')).toContainText('notes.txt has no events of Raft servers.');
+  await expect(page.getByRole('alert')).toContainText('notes.txt contains no Raft server events.');
   await expect(playground.button(/^Write/)).toBeVisible();
 
   watch.expects(/404/);
   const missing = await Playground.open(page, 'index.html?trace=missing.jsonl');
   await expect(missing.host.getByRole('alert')).toContainText('missing.jsonl could not be read: 404');
   const elsewhere = await Playground.open(page, 'index.html?trace=https://example.org/a.jsonl');
-  await expect(elsewhere.host.getByRole('alert')).toContainText('a.jsonl is on another site.');
+  await expect(elsewhere.host.getByRole('alert')).toContainText('a.jsonl is on another site,');
 });
 
 isolated('the page stays responsive while it reads a trace, and reading can be cancelled @chromium', async ({ page }) => {
@@ -110,7 +110,7 @@ isolated('the page stays responsive while it reads a trace, and reading can be c
   const lines = Array.from({ length: 100_000 }, (_, at) => line(at)).join('');
   await choose(page, playground, { name: 'large.jsonl', buffer: Buffer.from(lines) });
   const progress = playground.host.getByRole('status').filter({ hasText: 'large.jsonl' });
-  await expect(progress).toContainText(/Reading large.jsonl: \d+ %/);
+  await expect(progress).toContainText(/Reading large.jsonl: \d+%/);
   await playground.button(/^Write/).click();
   await playground.host.getByRole('button', { name: 'Cancel' }).click();
   await page.evaluate(() => window.release());

@@ -37,7 +37,7 @@ test('candidate details list each vote with its reason @chromium', async ({ page
   const votes = details(playground).locator('.votes li');
   await expect(votes).toHaveCount(5);
   await votes.nth(candidate - 1).getByRole('button', { name: 'why?' }).click();
-  await expect(details(playground)).toContainText('election timeout ran out');
+  await expect(details(playground)).toContainText('election timeout expired');
 });
 
 test('a message explains why it was sent and links to its causes @chromium', async ({ page }) => {
@@ -111,7 +111,7 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
       await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     }
     const place = `${nodes} servers at ${width} x ${height}`;
-    await expect(details(playground).getByRole('status'), place).toContainText('the client has its answer');
+    await expect(details(playground).getByRole('status'), place).toContainText('the client has its reply');
     await expect(details(playground).getByRole('status'), place).toBeInViewport({ ratio: 0.99 });
     const hasLogs = await playground.host.locator('.logs').count();
     const entries = details(playground).locator('.few-entries .committed');

@@ -7,8 +7,8 @@ import { RULES } from "./rules.js";
  * @param {boolean} on
  */
 export function checkRule(id, on) {
-  if (typeof id !== "string" || typeof on !== "boolean") throw new TypeError("setRule(id, on): id must be a string, and on a boolean.");
-  if (!RULES.includes(id)) throw new RangeError(`setRule(id, on): there is no rule "${id}". These exist: ${RULES.join(", ")}.`);
+  if (typeof id !== "string" || typeof on !== "boolean") throw new TypeError("setRule(id, on): id must be a string and on must be a boolean.");
+  if (!RULES.includes(id)) throw new RangeError(`setRule(id, on): there is no rule "${id}". Valid rules: ${RULES.join(", ")}.`);
 }
 
 /**
@@ -31,7 +31,7 @@ export function checkText(name, text, least, most) {
  */
 export function checkServer(call, server, { servers: { length } }) {
   if (!Number.isInteger(server)) throw new TypeError(`${call}: each server must be a whole number.`);
-  if (server < 1 || server > length) throw new RangeError(`${call}: servers are numbered from 1 to ${length}, and ${server} is none.`);
+  if (server < 1 || server > length) throw new RangeError(`${call}: there is no server ${server}; servers are numbered from 1 to ${length}.`);
 }
 
 /**

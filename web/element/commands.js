@@ -107,7 +107,7 @@ async function leader(element) {
     element.seek(nowUs + passedUs);
   }
   element.seek(nowUs);
-  throw new NoLeader("No server leads.");
+  throw new NoLeader("There is no leader.");
 }
 
 /**
@@ -150,7 +150,7 @@ export async function run(instance, words) {
     try {
       const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
       const act = [MOVES, CHANGES].find((table) => Object.hasOwn(table, name))?.[name];
-      if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is no command.`);
+      if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is not a command.`);
       if (name in MOVES) {
         hasFailed = (await MOVES[name](instance, value)) === false;
         // A frame would let time pass between two of these.
@@ -165,6 +165,6 @@ export async function run(instance, words) {
       else instance.playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
       throw reason;
     }
-    if (hasFailed) throw new Error(`"${command}" has failed.`);
+    if (hasFailed) throw new Error(`"${command}" failed.`);
   }
 }

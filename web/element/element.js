@@ -77,7 +77,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** @param {number} us */
   seek(us) {
     if (typeof us !== "number") throw new TypeError("seek(us): us must be a number of microseconds.");
-    if (!Number.isFinite(us) || us < 0) throw new RangeError(`seek(us): us must be finite and not negative, and is ${us}.`);
+    if (!Number.isFinite(us) || us < 0) throw new RangeError(`seek(us): us must be finite and non-negative, but got ${us}.`);
     this.#lifecycle.do((playground) => playground.seek(us));
   }
   /** @param {number} server */

@@ -20,7 +20,7 @@ export function connect(frame) {
   const calls = new Map();
   let lastId = 0;
   let port = handshake(frame, onMessage, (next) => {
-    for (const { reject } of calls.values()) reject(new Error("The frame was loaded again."));
+    for (const { reject } of calls.values()) reject(new Error("The frame was reloaded."));
     calls.clear();
     port = next;
   });

@@ -250,7 +250,7 @@ export class Lifecycle {
   #notLoaded(reason) {
     const words = this.locale.lang === "zh" ? WORDS.zh : WORDS.en;
     const needed = [...blocked].map((directive) => `Content-Security-Policy: ${directive}`);
-    if (needed.length) console.error(`<raft-playground> needs more of this page. ${needed.join("; ")}`);
+    if (needed.length) console.error(`<raft-playground> is blocked by this page. It needs ${needed.join("; ")}`);
     if (reason instanceof LoadError && reason.isOutdated) this.#fail([words.outdated], String(reason), words.reload, () => location.reload());
     else {
       this.#fail([words.notLoaded, ...needed], String(reason), words.again, () => {
@@ -301,7 +301,7 @@ export class Lifecycle {
   running() {
     if (this.playground && this.isReady) return this.playground;
     if (this.element.isConnected) this.want();
-    throw new Error("<raft-playground> is not running yet: wait for its promise `ready`.");
+    throw new Error("<raft-playground> is not running yet: wait for its `ready` promise.");
   }
 
   /** @type {(event: string, detail: unknown) => void} */

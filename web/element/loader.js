@@ -24,7 +24,7 @@ export class LoadError extends Error {
   constructor(file, reason, isOutdated) {
     const remedy = isOutdated
       ? "The playground has been updated: reload the page."
-      : 'If it is missing, copy all files of the playground into a folder of your site, and name that folder: <meta name="raft-playground" content="/folder/">.';
+      : 'If it is missing, copy all of the playground files into a folder on your site and point to that folder with <meta name="raft-playground" content="/folder/">.';
     super(`${file} could not be loaded (${reason}). ${remedy}`);
     this.isOutdated = isOutdated;
   }
@@ -81,7 +81,7 @@ export async function fetchWasm(name) {
  * @param {string} policy the name under which a page with Trusted Types allows it
  */
 export function startWorker(name, policy) {
-  if (!folder) throw new Error("A bundle has no script for a worker.");
+  if (!folder) throw new Error("A bundled build has no worker script.");
   const address = folder + NAMES[name];
   trusted ??= /** @type {any} */ (globalThis).trustedTypes?.createPolicy(policy, { createScriptURL: () => address });
   return new Worker(trusted?.createScriptURL(address) ?? address, { type: "module" });

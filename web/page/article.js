@@ -6,7 +6,7 @@ const sentence = /** @type {HTMLOutputElement} */ (document.querySelector("#now"
 function describe() {
   const { leader, servers } = playground.snapshot();
   const up = servers.filter(({ role }) => role !== "crashed").length;
-  const text = `Right now ${leader ? `S${leader}` : "nobody"} leads, and ${up} of ${servers.length} servers are up.`;
+  const text = `Right now ${leader ? `S${leader} is the leader` : "there is no leader"}, and ${up} of ${servers.length} servers are up.`;
   // A screen reader would read it again.
   if (sentence.value !== text) sentence.value = text;
 }

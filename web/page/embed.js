@@ -37,7 +37,7 @@ async function carryOut({ method, args }) {
   await element.ready;
   if (method === "ready") return undefined;
   const isAllowed = METHODS.includes(method) && (!method.endsWith("Attribute") || attributes.includes(String(args[0])));
-  if (!isAllowed) throw new TypeError(`${method}(${args[0]}) is not possible in a frame.`);
+  if (!isAllowed) throw new TypeError(`${method}(${args[0]}) is not available in a frame.`);
   return Reflect.get(element, method).apply(element, args);
 }
 
@@ -48,7 +48,7 @@ addEventListener("message", ({ source, origin, data }) => {
   if (source !== parent || !data?.raftPlayground?.connect || port) return;
   const to = origin === "null" ? "*" : origin;
   if (!maySteer(origin)) {
-    const refused = `${origin} may not steer this playground: add origin=${origin} to the address of the frame.`;
+    const refused = `${origin} is not allowed to control this playground: add origin=${origin} to the frame's URL.`;
     console.error(refused);
     parent.postMessage({ raftPlayground: { refused, height: element.offsetHeight } }, to);
     return;

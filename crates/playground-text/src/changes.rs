@@ -8,8 +8,8 @@ crate::macros::texts! {
     partitioned = "Links were cut", "有链路断开";
     healed = "Links were healed", "有链路恢复";
     moved(time: crate::Text) = "The time is now {time}", "时间跳到 {time}";
-    played = "Time runs", "开始播放";
-    paused = "Time stands", "已暂停";
-    reached = "Time has stopped where it was asked to", "已运行到指定的位置";
+    played = "Playback started", "开始播放";
+    paused = "Playback paused", "已暂停";
+    reached = "Playback stopped at the requested point", "已运行到指定的位置";
     changed = "The cluster has changed", "集群状态有变化";
 }

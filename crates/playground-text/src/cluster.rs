@@ -5,23 +5,23 @@ crate::macros::texts! {
 
     // Partitions.
     partition = "Partition", "网络分区";
-    partition_hint = "Split the cluster; or drag a line across the ring", "把节点隔开；也可以在环上画一条线";
+    partition_hint = "Split the cluster (or drag a line across the ring)", "把节点隔开；也可以在节点之间划一条线";
     leader_alone(leader) = "Leader S{leader} alone", "隔离 Leader S{leader}";
     server_alone(server) = "S{server} alone", "隔离 S{server}";
     leader_in_minority(leader) = "Leader S{leader} in a minority", "Leader S{leader} 在少数派一侧";
     server_in_minority(server) = "S{server} in a minority", "S{server} 在少数派一侧";
     halves = "Two halves", "分成两组";
     three_groups = "Three groups", "分成三组";
-    bridge = "Two sides, linked by one server", "两侧仅靠一个节点相连";
+    bridge = "Two sides linked by one server", "两侧仅靠一个节点相连";
     each_alone = "Every server alone", "所有节点互相隔离";
     leader_deaf(leader) = "Leader S{leader} receives nothing", "Leader S{leader} 收不到任何消息";
     server_deaf(server) = "S{server} receives nothing", "S{server} 收不到任何消息";
-    draw_line = "Draw a line", "画一条线";
-    draw_line_where = "across the ring, in any direction", "穿过环，方向不限";
-    draw_line_now = "Draw a line across the ring: it splits the cluster in two.", "在环上画一条线，把集群分成两侧。";
+    draw_line = "Draw a line", "划一条线";
+    draw_line_where = "across the ring, in any direction", "从节点之间划过，方向不限";
+    draw_line_now = "Draw a line across the ring to split the cluster in two.", "在节点之间划一条线，把集群分成两侧。";
     heal = "Heal", "恢复网络";
-    heal_hint = "Heal all links that are cut", "恢复所有断开的链路";
-    nothing_to_heal = "No link is cut", "没有断开的链路";
+    heal_hint = "Heal all cut links", "恢复所有断开的链路";
+    nothing_to_heal = "No links are cut", "没有断开的链路";
 
     // Links.
     links = "Links", "链路";
@@ -51,7 +51,7 @@ crate::macros::texts! {
     starts_new_cluster = "Starts a new cluster", "会新建集群";
     servers = "servers", "节点数";
     writes_per_second = "writes per second", "每秒写入次数";
-    snapshot_every = "snapshot after (entries)", "自动快照（条目数）";
+    snapshot_every = "entries per snapshot", "自动快照（条目数）";
     never = "never", "从不";
     election = "Election", "选举方式";
     /// An option with what it does.
@@ -59,28 +59,28 @@ crate::macros::texts! {
     standard_election = "Standard election", "标准选举";
     standard_election_does = "wait a random time, then become a candidate, as in the paper", "随机等待后立即竞选，与论文一致";
     two_stage_election = "Two-stage election", "两阶段选举";
-    two_stage_election_does = "first the heartbeat timeout, then a random wait", "先心跳超时，再随机等待";
+    two_stage_election_does = "a heartbeat timeout first, then a random wait", "先心跳超时，再随机等待";
     pre_vote = "PreVote", "PreVote";
-    pre_vote_does = "a server asks whether it could win before it raises its term", "先询问能否当选，再增加任期";
+    pre_vote_does = "a server checks whether it could win before incrementing its term", "先询问能否当选，再增加任期";
     check_quorum = "CheckQuorum", "CheckQuorum";
     check_quorum_does = "a leader that cannot reach a majority steps down", "Leader 联系不到过半节点时主动退位";
     lease_reads = "Lease reads", "租约读";
     lease_reads_do = "the leader answers reads without asking the others", "Leader 不必询问其他节点就能响应读请求";
     announce_commits = "Announce commits immediately", "提交后立即通知";
-    announce_commits_does = "not only with the next heartbeat", "不等下一次心跳";
+    announce_commits_does = "instead of waiting for the next heartbeat", "不等下一次心跳";
 
     // What an option protects from, and why it cannot be changed.
     without_pre_vote =
         "Without PreVote and CheckQuorum, a server that receives nothing forces one leader after another to step down; writes still commit in between.",
         "PreVote 与 CheckQuorum 都不开时，收不到消息的节点会一再迫使 Leader 退位；不过其间仍能提交写入。";
     without_check_quorum =
-        "Without it, a leader that receives nothing blocks the cluster. PreVote alone cannot replace that leader if the only server that connects both sides still receives its heartbeats.",
+        "Without CheckQuorum, a leader that receives nothing blocks the cluster. PreVote alone cannot replace that leader if the only server linking the two sides still receives its heartbeats.",
         "不开时，收不到任何消息的 Leader 会让集群停摆；若两侧仅靠一个节点相连，而它仍能收到旧 Leader 的心跳，只开 PreVote 就选不出新的 Leader。";
     pre_vote_in_two_stages =
-        "PreVote and the two-stage election exclude each other: PreVote raises the term only once the server can win, the two-stage election raises it first.",
+        "PreVote and the two-stage election are mutually exclusive: PreVote increments the term only once the server can win, while the two-stage election increments it first.",
         "PreVote 与两阶段选举互斥：前者确认能当选才增加任期，后者先增加任期。";
     lease_without_check_quorum =
-        "Lease reads need CheckQuorum: without it, the others may elect a new leader while the lease is still valid.",
+        "Lease reads require CheckQuorum: without it, the other servers could elect a new leader while the lease is still valid.",
         "租约读需要 CheckQuorum：没有它，租约到期之前就可能选出新的 Leader。";
     impossible_setting = "The cluster cannot work with this setting.", "集群无法在这种设置下工作。";
 }

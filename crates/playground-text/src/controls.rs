@@ -5,8 +5,8 @@ crate::macros::texts! {
 
     title = "Raft Playground", "Raft 演练场";
     // Shown for an embedded playground that has the focus.
-    enter = "Enter: use the playground. Tab: read on.", "按 Enter 键操作演练场，按 Tab 键继续阅读。";
-    open_in_full = "Open in full ↗", "在新页面打开 ↗";
+    enter = "Enter: use the playground. Tab: skip it.", "按 Enter 键操作演练场，按 Tab 键继续阅读。";
+    open_in_full = "Full page ↗", "在新页面打开 ↗";
     /// The name of the other language, in that language.
     other_language = "中文", "English";
     /// What the button with that name does, in that language.
@@ -22,7 +22,7 @@ crate::macros::texts! {
 
     // Panels.
     cluster = "Cluster", "集群";
-    signs = "What the signs mean", "图例";
+    signs = "Legend", "图例";
     guide = "Guide", "向导";
     first_steps = "Start here", "从这里开始";
     what_happened = "What happened", "发生了什么";
@@ -41,7 +41,7 @@ crate::macros::texts! {
     previous_event = "Previous event", "上一个事件";
     /// Shown while the cursor is in the past.
     back_to_present = "Back to the present", "回到最新时刻";
-    time_slider = "Time in the cluster", "集群时间";
+    time_slider = "Cluster time", "集群时间";
     /// A moment with its unit.
     seconds(us) = "{us:s} s", "{us:s} 秒";
     milliseconds(us) = "{us:ms} ms", "{us:ms} ms";
@@ -69,16 +69,16 @@ crate::macros::texts! {
     write(key: &str, value: &str) = "Write {key}={value}", "写入 {key}={value}";
     write_to_leader(leader) = "The client sends the write to the leader, S{leader}.", "客户端把写请求发给 Leader S{leader}。";
     follow_write = "Follow a write", "跟踪写入";
-    follow_write_hint = "Follow the latest write step by step, from the request to the answer",
+    follow_write_hint = "Follow the latest write step by step, from request to response",
         "从请求到响应，一步步跟踪最近一次写入";
     read(key: &str) = "Read {key}", "读取 {key}";
-    read_from_leader(leader) = "The leader, S{leader}, answers after a majority has confirmed that it still leads (ReadIndex).",
+    read_from_leader(leader) = "The leader, S{leader}, answers once a majority confirms that it is still the leader (ReadIndex).",
         "Leader S{leader} 先向过半节点确认自己仍是 Leader，再响应（ReadIndex）。";
-    no_leader = "There is no leader now: the client asks one server after another.",
+    no_leader = "There is no leader right now, so the client tries each server in turn.",
         "现在没有 Leader：客户端会逐个询问节点。";
     /// Beside the button that writes to the new leader, while an old one does not know of it.
     write_to(server) = "Write to S{server}", "写到 S{server}";
-    write_to_old_leader(server) = "S{server} still believes that it leads: another client writes there.",
+    write_to_old_leader(server) = "S{server} still thinks it is the leader. A second client sends it this write.",
         "S{server} 仍以为自己是 Leader：由另一个客户端向它写入。";
     undo(what: crate::Text) = "Undo: {what}", "撤销：{what}";
     nothing_to_undo = "Nothing to undo", "没有可撤销的操作";
@@ -86,11 +86,11 @@ crate::macros::texts! {
     done(what: crate::Text) = "Done: {what}", "已执行：{what}";
     undone(what: crate::Text) = "Undone: {what}", "已撤销：{what}";
     results(count) = "{count} {count|result|results}", "{count} 个结果";
-    one_side = "Or choose the servers of one side", "或者选出同一侧的节点";
+    one_side = "Or pick the servers on one side", "或者选出同一侧的节点";
     split_off = "Split them off", "与其余节点断开";
     replaying(now, until) = "Replaying the link: {now} of {until} s", "正在重放链接中的历史：{now} 秒 / 共 {until} 秒";
     more = "More", "更多";
     new_cluster = "New cluster", "新建集群";
-    new_cluster_hint = "with other random numbers", "使用另一个随机种子";
+    new_cluster_hint = "with a different random seed", "使用另一个随机种子";
     seed(seed) = "Seed {seed}", "随机种子 {seed}";
 }

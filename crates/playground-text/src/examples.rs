@@ -7,10 +7,10 @@ crate::macros::texts! {
 
     examples = "Examples", "示例";
     /// In the search field.
-    search = "Ask a question, or search", "提个问题，或搜索";
-    nothing_found = "No example answers this. Try other words, or look through the chapters:", "没有示例回答这个问题。换个说法试试，或看看各章：";
+    search = "Search or ask a question", "提个问题，或搜索";
+    nothing_found = "No matching examples. Try different words, or browse the chapters:", "没有示例回答这个问题。换个说法试试，或看看各章：";
     not_loaded = "The examples could not be loaded.", "示例无法加载。";
-    loading = "Loading …", "正在加载……";
+    loading = "Loading…", "正在加载……";
     example = "Example", "示例";
     look_at(what: Vec<Text>) = "Look at {what}.", "请看{what}。";
     /// As it is called beside the ring.
@@ -21,7 +21,7 @@ crate::macros::texts! {
     entries_below(indices: Vec<Text>) = "entries {indices}", "条目 {indices}";
     entries(indices: Vec<Text>) = "entries {indices} in the logs", "日志中的条目 {indices}";
     index(index) = "{index}", "{index}";
-    think_first = "Think first, then go on.", "先想一想，再继续。";
+    think_first = "Think, then continue.", "先想一想，再继续。";
     next = "Next", "下一步";
     /// While time runs to the next caption.
     skip = "Skip", "跳过";
@@ -29,33 +29,33 @@ crate::macros::texts! {
     show_me = "Show me", "演示给我看";
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";
-    to_try_more = "Not solved so far. Make another move, or start again.", "还没有解开。可以再走一步，或者重新开始。";
-    to_play_before_writing = "Nobody leads yet, so nobody can take a request. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
-    to_watch = "Watch …", "看……";
+    to_try_more = "Not solved yet. Make another move or start again.", "还没有解开。可以再走一步，或者重新开始。";
+    to_play_before_writing = "There is no leader to take a request yet. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
+    to_watch = "Watch…", "看……";
     to_write = "Now press Write.", "现在点“写入”。";
-    to_write_to(server) = "Now press “Write to S{server}”: it still believes that it leads.", "现在点“写到 S{server}”：它还以为自己是 Leader。";
+    to_write_to(server) = "Now press “Write to S{server}”: it still thinks it is the leader.", "现在点“写到 S{server}”：它还以为自己是 Leader。";
     to_crash_leader(server) = "Now click the leader, S{server}.", "现在点一下 Leader S{server}。";
     to_crash_another = "Now click any server to crash it.", "现在点任意一个节点，让它宕机。";
     to_restart(server) = "S{server} is down. Click it to restart it.", "S{server} 宕机了。点一下，让它重启。";
     to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
     to_heal = "Now press Heal.", "现在点“恢复网络”。";
-    empty_entry = "“no-op” is the leader’s first entry; it is empty.", "每个新 Leader 上任，都先写一个空条目。";
+    empty_entry = "“no-op” is the leader’s empty first entry.", "每个新 Leader 上任，都先写一个空条目。";
     take_the_tour = "Take the tour", "入门导览";
-    go_on_with_tour(step) = "Go on with the tour: {step} of 8", "继续导览：{step}/8";
+    go_on_with_tour(step) = "Resume the tour: {step} of 8", "继续导览：{step}/8";
     back = "Back", "上一步";
     show_answer = "What happens?", "看看结果";
     step_of(step, of) = "{step} of {of}", "{step}/{of}";
     next_example(title: &str) = "Next: {title}", "下一个：{title}";
     // After the last example of a course.
-    end_of_course(title: &str) = "That was “{title}”. You have seen:", "《{title}》到此结束。你看到了：";
-    now_the_tour = "Now do it yourself: the tour", "亲手试试：入门导览";
+    end_of_course(title: &str) = "You have finished “{title}”. It covered:", "《{title}》到此结束。你看到了：";
+    now_the_tour = "Your turn: take the tour", "亲手试试：入门导览";
     what_breaks_next = "See what breaks without a rule", "看看少了一条规则会怎样";
     try_yourself = "Try it yourself", "自己试试";
     close = "Close the example", "关闭示例";
-    has_left = "You changed the cluster. The example waits where you left it.", "你改动了集群，示例停在刚才那一步。";
+    has_left = "You changed the cluster. The example is paused where you left it.", "你改动了集群，示例停在刚才那一步。";
     back_to_example = "Back to the example", "回到示例";
     what_breaks = "Show me what breaks", "看看会出什么错";
-    same_with_rule = "The same with the rule on", "开启规则，再看一遍";
+    same_with_rule = "Replay with the rule on", "开启规则，再看一遍";
     same_without_rule = "Without the rule", "看看关掉规则会怎样";
     /// The heads of two columns that show how it ends without and with the rule.
     rule_off = "Rule off", "规则关闭";
@@ -65,21 +65,21 @@ crate::macros::texts! {
     violated(properties: Vec<Text>) = "violated: {properties}", "已违反：{properties}";
     /// The head of a row with the answers to a client.
     told(client) = "C{client} was told", "C{client} 得到的响应";
-    told_but_lost(answer: Text) = "{answer}, but that was lost", "{answer}，却丢了";
+    told_but_lost(answer: Text) = "{answer}, but the write was lost", "{answer}，却丢了";
     told_wrongly(answer: Text) = "{answer}, which is wrong", "{answer}，这是错的";
-    no_answer_yet(label: &str) = "no answer to {label} yet", "{label} 还没有响应";
+    no_answer_yet(label: &str) = "no reply to {label} yet", "{label} 还没有响应";
     in_term(role: Text, term) = "{role}, term {term}", "{role}，任期 {term}";
     with_detail(state: Text, detail: &str) = "{state}: {detail}", "{state}：{detail}";
     /// What a log contains.
     no_writes = "no writes", "没有写入";
     committed_up_to(index) = "committed up to entry {index}", "已提交到条目 {index}";
     // At the end of a user's file that has no captions of its own.
-    as_expected = "This is the end of the script. Everything happened as it expects.", "脚本到此结束，一切都符合预期。";
-    not_as_expected = "This is the end of the script. Not everything happened as it expects.", "脚本到此结束，但有的地方不符合预期。";
-    stopped_before = "In the next line, the script takes too much and was stopped. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";
+    as_expected = "The script has finished. Everything happened as expected.", "脚本到此结束，一切都符合预期。";
+    not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";
+    stopped_before = "The script was stopped because its next line is too expensive to run. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";
     // While a user's file is played.
     playing(line, now, until) = "Playing the script: line {line}, {now} of at most {until} s", "正在运行脚本：第 {line} 行，{now} 秒 / 最多 {until} 秒";
-    preparing(percent) = "Preparing the example: {percent} %", "正在准备示例：{percent}%";
+    preparing(percent) = "Preparing the example: {percent}%", "正在准备示例：{percent}%";
     cancel = "Cancel", "取消";
-    with_rule(rule: Text) = "The same, with the rule on. {rule} Every guarantee holds.", "过程不变，这次开启规则“{rule}”所有保证都成立。";
+    with_rule(rule: Text) = "Here is the same run with the rule on. {rule} Every guarantee holds.", "过程不变，这次开启规则“{rule}”所有保证都成立。";
 }

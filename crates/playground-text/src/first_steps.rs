@@ -3,21 +3,21 @@
 crate::macros::texts! {
     first_steps;
 
-    heading = "These servers keep one log. One of them must lead.", "这些节点共同维护一份日志，其中一个必须担任 Leader。";
-    intro = "Each waits a random time for a leader. The first to time out asks the others for their votes.",
+    heading = "These servers share a log. One of them must lead.", "这些节点共同维护一份日志，其中一个必须担任 Leader。";
+    intro = "Each server waits a random time for a leader. The first to time out asks the others for votes.",
         "每个节点都随机等待一段时间。谁先等到超时，谁就向其他节点请求投票。";
     /// Follows the heading while time is paused.
     press_play = " Press Play and watch.", "点“播放”。";
     /// Follows the heading once there is a leader.
     heading_led(leader) = "S{leader} leads. The others copy its log.", "S{leader} 是 Leader，其他节点复制它的日志。";
     // What follows a heading fits into one line of a phone.
-    about_terms = "The number in a server counts elections: its term.", "节点里的数字是任期，每次选举都会进入新的任期。";
+    about_terms = "Each server shows its term, an election counter.", "节点里的数字是任期，每次选举都会进入新的任期。";
     /// After that, where there is room.
-    now_disturb = " Now try to disturb them.", "现在来制造点故障。";
-    write = "Write a value and follow it into every log", "写入一个值，看它进入每一份日志";
-    crash_leader = "Crash the leader: click it", "点击 Leader，让它宕机";
-    cut_off_leader = "Cut the leader off, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
-    go_back = "Go back in time and do it differently", "回到过去，换一种做法";
+    now_disturb = " Now try to break things.", "现在来制造点故障。";
+    write = "Write a value and watch it reach every log", "写入一个值，看它进入每一份日志";
+    crash_leader = "Click the leader to crash it", "点击 Leader，让它宕机";
+    cut_off_leader = "Cut off the leader, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
+    go_back = "Go back in time and change something", "回到过去，换一种做法";
     go_back_where = "drag below", "拖动下方时间轴";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
@@ -25,43 +25,43 @@ crate::macros::texts! {
     /// The file of that article in this language.
     tutorial_address = "learn.html", "learn.zh.html";
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
-    no_majority = "That is no majority: it cannot commit.", "这一侧不过半，无法提交。";
+    no_majority = "With no majority, it cannot commit.", "这一侧不过半，无法提交。";
     /// The network is cut so that no part of it has a majority of running servers.
-    heading_no_side = "No side has a majority: none can elect a leader.", "没有一侧过半，哪一侧都选不出 Leader。";
+    heading_no_side = "No side has a majority to elect a leader.", "没有一侧过半，哪一侧都选不出 Leader。";
     heal_to_go_on = "Nothing can be committed. Heal the network.", "现在什么都提交不了，请恢复网络。";
-    heading_too_few = "Too few servers run to elect a leader.", "运行的节点不过半，选不出 Leader。";
+    heading_too_few = "Too few servers are up to elect a leader.", "运行的节点不过半，选不出 Leader。";
     restart_to_go_on = "Nothing can be committed. Restart a server.", "现在什么都提交不了，请重启节点。";
-    has_restarted = "Crashed servers were restarted for this.", "为此，宕机的节点已重启。";
+    has_restarted = "Crashed servers were restarted first.", "为此，宕机的节点已重启。";
     /// The other headings explain what Raft does, which can be false now.
-    heading_violated = "One of Raft’s guarantees is violated.", "Raft 的一条保证被破坏了。";
+    heading_violated = "A Raft guarantee has been violated.", "Raft 的一条保证被破坏了。";
     see_violation = "Press ✗ beside the tabs to see why.", "点标签页旁边的 ✗ 查看原因。";
     /// A leader that is cut off does not know that it has been replaced.
-    heading_split(new, old) = "S{new} leads. S{old} is cut off and does not know.", "S{new} 是新的 Leader，被隔离的 S{old} 还不知道。";
-    intro_split(old) = "S{old} still accepts writes in its old term, but without a majority it cannot commit them.",
+    heading_split(new, old) = "S{new} leads, but S{old} is cut off and unaware.", "S{new} 是新的 Leader，被隔离的 S{old} 还不知道。";
+    intro_split(old) = "S{old} still accepts writes in its old term but cannot commit them without a majority.",
         "S{old} 仍在旧任期里接受写入，但联系不到过半节点，无法提交。";
     /// The network is healed, but the old leader has not heard of the new one.
-    heading_healed(new, old) = "S{new} leads. S{old} has not heard of it yet.", "S{new} 是新的 Leader，S{old} 还没收到消息。";
-    intro_healed(old) = "Then S{old} will follow, and its conflicting entries are overwritten.", "收到后，S{old} 会成为 Follower，有冲突的条目会被覆盖。";
+    heading_healed(new, old) = "S{new} leads, but S{old} has not heard yet.", "S{new} 是新的 Leader，S{old} 还没收到消息。";
+    intro_healed(old) = "S{old} will step down and lose its conflicting entries.", "收到后，S{old} 会成为 Follower，有冲突的条目会被覆盖。";
     heading_overwritten(new, old) = "S{new} leads. S{old}’s entry was overwritten.", "S{new} 是 Leader，S{old} 的条目已被覆盖。";
-    will_ask_again = "Its client has no answer, and will ask again.", "客户端没有收到响应，会重发请求。";
-    has_asked_again = "Its client sent it again: now it is committed.", "客户端重发了请求，这次提交了。";
+    will_ask_again = "The client got no reply and will retry.", "客户端没有收到响应，会重发请求。";
+    has_asked_again = "The client retried, and the write committed.", "客户端重发了请求，这次提交了。";
     // What comes next in a step. Each fits into one line of a phone, so that no step moves.
     await_leader = "First the servers have to elect a leader", "先等节点选出 Leader";
-    await_election(crashed) = "S{crashed} is silent. Soon another asks for votes", "S{crashed} 没有心跳了，很快会有节点请求投票";
+    await_election(crashed) = "S{crashed} is down. Another server will time out", "S{crashed} 没有心跳了，很快会有节点请求投票";
     await_second_leader(old) = "S{old} is cut off. The others will elect a leader", "S{old} 被隔离，其他节点会选出新的 Leader";
-    write_to_both(new, old) = "S{new} and S{old} both lead now. Write to each", "S{new} 和 S{old} 都是 Leader，各写入一个值";
+    write_to_both(new, old) = "S{new} and S{old} both act as leader. Write to each", "S{new} 和 S{old} 都是 Leader，各写入一个值";
     write_to(other) = "Now write to the other leader, S{other}, too", "再向另一个 Leader S{other} 写入一个值";
     await_commit = "Which of the two writes will be committed?", "两个写入，哪一个会被提交？";
-    heal = "Only a majority commits. Now press Heal", "只有过半的一侧能提交。现在恢复网络";
-    crash_in_past(server) = "This is the past. Change it: crash S{server}, say", "这里是过去。做点改变：让 S{server} 宕机";
-    heal_in_past = "This is the past. Change it: heal the network", "这里是过去。做点改变：恢复网络";
-    restart_in_past = "This is the past. Restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
+    heal = "Only a majority can commit. Press Heal", "只有过半的一侧能提交。现在恢复网络";
+    crash_in_past(server) = "Now change the past: try crashing S{server}", "这里是过去。做点改变：让 S{server} 宕机";
+    heal_in_past = "Now change the past: heal the network", "这里是过去。做点改变：恢复网络";
+    restart_in_past = "Change the past: restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
     // What each step has shown.
-    written = "Committed: a majority has it, so it stays", "已提交：过半节点都有它，不会丢失";
-    written_in_tab = "Committed: see who has it under Logs", "已提交：打开“日志”，看谁有它";
-    crashed = "Without a leader, the others elected one", "收不到心跳，其他节点选出了新的 Leader";
+    written = "Committed: a majority has it, so it’s safe", "已提交：过半节点都有它，不会丢失";
+    written_in_tab = "Committed: open Logs to see who has it", "已提交：打开“日志”，看谁有它";
+    crashed = "The other servers elected a new leader", "收不到心跳，其他节点选出了新的 Leader";
     split = "Only the side with a majority could commit", "只有过半的一侧能提交";
-    went_back = "A new branch began; the old one is kept", "开始了新的分支，原来的分支仍然保留";
-    all_done = "That was Raft: elections, a replicated log, and a majority for both. “What happened” explains each step. Next, open Rules and choose “Show me what breaks”.",
+    went_back = "You made a new branch; the old one is kept", "开始了新的分支，原来的分支仍然保留";
+    all_done = "That’s Raft: elections and a replicated log, both decided by majority. “What happened” explains each step. Next, open Rules and choose “Show me what breaks”.",
         "这就是 Raft：选举、日志复制，两者都要过半数。每一步的原因都在“发生了什么”里。接下来，关闭一条规则，看看会出什么问题。";
 }

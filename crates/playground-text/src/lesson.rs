@@ -6,11 +6,11 @@ crate::macros::texts! {
     /// The button in the header, and a lesson without a title.
     lesson = "Lesson", "教案";
     my_lesson = "My lesson", "我的教案";
-    my_lesson_hint = "keep this moment, or set it as homework", "收藏此刻，或布置成作业";
-    keep = "Keep this moment", "收藏此刻";
-    how_to = "Bring the cluster to where you want it, or open an example, and keep the moment. Several moments make a lesson; one with a task is homework.",
+    my_lesson_hint = "add this moment or set it as homework", "收藏此刻，或布置成作业";
+    keep = "Add this moment", "收藏此刻";
+    how_to = "Set up the cluster the way you want it, or open an example, and add the moment. Several moments make a lesson; a single moment with a task is homework.",
         "把集群调到要讲的状态，或者打开一个示例，然后收藏此刻。几个时刻连起来是一堂课；单个时刻写上题目，就是一份作业。";
-    name = "Title of the lesson", "这堂课的题目";
+    name = "Lesson title", "这堂课的题目";
     moment(nth) = "Moment {nth}", "时刻 {nth}";
     title_of(nth) = "Title of moment {nth}", "时刻 {nth} 的标题";
     note_of(nth) = "Note on moment {nth}", "时刻 {nth} 的说明";
@@ -28,21 +28,21 @@ crate::macros::texts! {
     undo = "Undo", "撤销";
     others = "Other lessons", "其他教案";
     moments(count) = "{count} {count|moment|moments}", "{count} 个时刻";
-    go_on_at(nth, of) = "go on at {nth} of {of}", "从 {nth}/{of} 接着上";
+    go_on_at(nth, of) = "resume at {nth} of {of}", "从 {nth}/{of} 接着上";
     add_to_mine = "Add to mine", "加入我的教案";
-    full(most) = "A lesson has room for {most} moments.", "一份教案最多 {most} 个时刻。";
-    no_trace = "A trace cannot be kept: a link cannot carry it.", "事件记录放不进链接，所以不能收藏。";
-    not_stored = "This browser does not store the lesson. Copy its link before you leave.", "浏览器无法保存教案，离开前请先复制链接。";
-    unreadable = "This page cannot read the lesson that is stored here, and leaves it as it is. What you keep now lasts until you leave: copy its link.",
+    full(most) = "A lesson can have up to {most} moments.", "一份教案最多 {most} 个时刻。";
+    no_trace = "A trace cannot be added because a lesson link cannot hold it.", "事件记录放不进链接，所以不能收藏。";
+    not_stored = "This browser cannot save the lesson. Copy its link before you leave.", "浏览器无法保存教案，离开前请先复制链接。";
+    unreadable = "This page cannot read the saved lesson and will leave it untouched. Moments you add now are lost when you leave, so copy the lesson’s link.",
         "本页读不了这里原有的教案，不会改动它。现在收藏的内容离开页面就没了，请复制链接。";
 
     task = "Task", "作业";
     nth_of(nth, of) = "{nth}/{of}", "{nth}/{of}";
     go_to(nth, title: &str) = "Moment {nth}: {title}", "时刻 {nth}：{title}";
     go_to_ticked(nth, title: &str) = "Moment {nth}, done: {title}", "时刻 {nth}（已讲）：{title}";
-    forward = "On in the lesson (Page Down)", "下一步（Page Down）";
-    backward = "Back in the lesson (Page Up)", "上一步（Page Up）";
-    next_moment = "On in the lesson", "接着往下讲";
+    forward = "Next step (Page Down)", "下一步（Page Down）";
+    backward = "Previous step (Page Up)", "上一步（Page Up）";
+    next_moment = "Continue lesson", "接着往下讲";
     back_to_lesson = "Back to the lesson", "回到课上";
     over = "End of the lesson", "本课结束";
     close = "Close the lesson", "结束上课";
@@ -52,6 +52,6 @@ crate::macros::texts! {
     pointer = "Pointer", "激光笔";
 
     /// After “This link cannot be opened:”.
-    damaged = "the lesson or the task in it is cut off or damaged", "其中的教案或作业不完整，或者已损坏";
-    of_newer_page = "a newer version of this page has written the lesson in it", "其中的教案出自本页更新的版本";
+    damaged = "its lesson or task is truncated or damaged", "其中的教案或作业不完整，或者已损坏";
+    of_newer_page = "its lesson was created by a newer version of this page", "其中的教案出自本页更新的版本";
 }

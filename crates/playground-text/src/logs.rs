@@ -14,20 +14,20 @@ crate::macros::texts! {
     state_empty = "empty", "空";
     /// Replaces the values, which were only in memory.
     state_down = "down", "已宕机";
-    rebuilt_from_log = "These values were in memory. The log is on disk: after a restart, the server rebuilds them from it.",
+    rebuilt_from_log = "These values were in memory. The log is on disk, so the server can rebuild them after a restart.",
         "状态机的值在内存中，日志在磁盘上。重启后，节点用日志重建这些值。";
     rebuilt_from_snapshot(last_index) =
-        "These values were in memory. The snapshot (entries 1 to {last_index}) and the log are on disk: after a restart, the server rebuilds them from both.",
+        "These values were in memory. The snapshot (entries 1 to {last_index}) and the log are on disk, so the server can rebuild the values after a restart.",
         "状态机的值在内存中，快照（条目 1–{last_index}）和日志在磁盘上。重启后，节点先恢复快照，再用日志重建其余的值。";
     value_differs = "different on the leader", "与 Leader 上的值不同";
     log_facts(entries, committed) = "log: {entries} {entries|entry|entries}, {committed} committed",
         "日志：{entries} 个条目，{committed} 个已提交";
     progress(server, match_index, next_index) = "S{server}: matches up to entry {match_index}, next is entry {next_index}",
         "S{server}：条目 {match_index} 及之前的都一致，下一个发送条目 {next_index}";
-    progress_without_match(server, next_index) = "S{server}: nothing known to match, next is entry {next_index}",
+    progress_without_match(server, next_index) = "S{server}: no known match, next is entry {next_index}",
         "S{server}：尚不知哪些条目一致，下一个发送条目 {next_index}";
     snapshot = "snapshot", "快照";
-    snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last one is of term {term}",
+    snapshot_of(last_index, term) = "Snapshot of entries 1 to {last_index}; the last entry is from term {term}",
         "快照：包含条目 1–{last_index}，最后一个条目的任期是 {term}";
 
     // One entry of it.
@@ -35,22 +35,22 @@ crate::macros::texts! {
     entry_facts(index, entry: Option<Arg>, term, state: Text) = "entry {index}, {entry}, term {term}, {state}",
         "索引 {index}，{entry}，任期 {term}，{state}";
     /// Names an entry that repeats an earlier one.
-    copy_without_effect(entry: Arg) = "{entry} again (a copy without effect)", "重复的 {entry}（不再生效）";
-    copy_that_is_applied(entry: Arg) = "{entry} again (a copy)", "重复的 {entry}";
+    copy_without_effect(entry: Arg) = "{entry} again (a duplicate with no effect)", "重复的 {entry}（不再生效）";
+    copy_that_is_applied(entry: Arg) = "{entry} again (a duplicate)", "重复的 {entry}";
     committed = "committed", "已提交";
     /// As far as this server knows: another one may know more.
     uncommitted = "not known to be committed", "还不知道已提交";
     not_durable(state: Text) = "{state}, not on disk yet", "{state}，尚未落盘";
     kept_on_disk = "kept on disk", "已落盘";
     differs = "The leader has a different entry here.", "Leader 在此处的条目不同。";
-    in_snapshot_too = "The snapshot includes it; it stays in the log for followers that lag behind.",
+    in_snapshot_too = "This entry is in the snapshot but stays in the log for lagging followers.",
         "快照已包含此条目；它暂留在日志中，供落后的 Follower 补齐。";
 
     // The same in detail.
 
     heading(index, term) = "Entry {index}, term {term}", "条目 {index}，任期 {term}";
     /// Describes a leader's first entry.
-    no_op = "Each new leader begins its term with this empty entry. It may count copies only of entries of its own term; older ones commit together with them (§5.4.2).",
+    no_op = "Each new leader begins its term with this empty entry. A leader only counts replicas for entries from its current term; older entries are committed along with them (§5.4.2).",
         "每个新 Leader 上任，都先写一个空条目。只有本任期的条目，它才能靠过半的副本提交；更早的条目随之提交（§5.4.2）。";
     previous_entry = "Previous entry", "上一个条目";
     next_entry = "Next entry", "下一个条目";
@@ -58,24 +58,24 @@ crate::macros::texts! {
     durable = "on disk", "已落盘";
     volatile = "in memory, not on disk yet", "仅在内存中，尚未落盘";
     durable_and_down = "on disk; the server is down", "已落盘；节点已宕机";
-    other(term) = "a different entry, of term {term}", "另一个条目，任期 {term}";
+    other(term) = "a different entry, from term {term}", "另一个条目，任期 {term}";
     missing = "missing", "没有";
     compacted = "included in the snapshot", "已包含在快照中";
     stored_on_majority(servers, voters) = "Committed: stored on {servers} of {voters} voters.",
         "已提交：{voters} 个投票成员中，已有 {servers} 个落盘。";
     /// The second sentence about a copy.
-    copy_of(verdict: Text, first) = "{verdict} It is a copy of entry {first}, because the client sent its request again: only the first takes effect (§8).",
+    copy_of(verdict: Text, first) = "{verdict} It duplicates entry {first} because the client retried its request; only the first takes effect (§8).",
         "{verdict}它与条目 {first} 重复，因为客户端重发了请求：只有第一个生效（§8）。";
-    committed_on_too_few(servers, voters) = "Taken for committed, but stored on only {servers} of {voters} voters.",
+    committed_on_too_few(servers, voters) = "Treated as committed, but stored on only {servers} of {voters} voters.",
         "被当作已提交，但 {voters} 个投票成员中只有 {servers} 个落盘。";
     committed_before = "Committed: a majority stored it, and every later leader has it.",
         "已提交：它曾在过半节点上落盘，之后的每任 Leader 都有它。";
     stored_on_too_few(servers, needed) = "Not committed: stored on {servers} {servers|server|servers}; {needed} are needed.",
         "尚未提交：已在 {servers} 个节点上落盘，需要 {needed} 个。";
     of_earlier_term(term) =
-        "Not committed, although a majority stores it: it is of an earlier term, and commits only together with an entry of term {term} (§5.4.2).",
+        "Stored on a majority but not committed: it is from an earlier term, so it can only be committed along with an entry from term {term} (§5.4.2).",
         "虽已在过半节点上落盘，仍未提交：它属于更早的任期，要等任期 {term} 的条目提交，才随之提交（§5.4.2）。";
-    not_acknowledged = "A majority stores it, but the leader has not received enough acknowledgements yet.",
+    not_acknowledged = "Stored on a majority, but the leader has not received enough acknowledgments yet.",
         "已在过半节点上落盘，但 Leader 还没有收到足够的确认。";
     no_leader = "Not committed, and there is no leader: a later leader may keep it or overwrite it.",
         "尚未提交，且没有 Leader：之后的 Leader 可能保留它，也可能覆盖它。";
@@ -84,12 +84,12 @@ crate::macros::texts! {
 
     overwritten(leader, term, server) = "S{leader}, the leader of term {term}, overwrote it on S{server}.",
         "它在 S{server} 上已被任期 {term} 的 Leader S{leader} 覆盖。";
-    removed(leader, term, server) = "S{leader}, the leader of term {term}, removed it from the log of S{server}.",
+    removed(leader, term, server) = "S{leader}, the leader of term {term}, removed it from S{server}’s log.",
         "任期 {term} 的 Leader S{leader} 已把它从 S{server} 的日志中删除。";
-    replaced_before(term, server) = "It is no longer in the log of S{server}: an entry of term {term} replaced it.",
+    replaced_before(term, server) = "It is no longer in S{server}’s log: an entry from term {term} replaced it.",
         "S{server} 的日志中已经没有它：任期 {term} 的条目取代了它。";
-    lost_in_crash(server) = "S{server} lost it in a crash, because it was not on disk yet.", "它尚未落盘，S{server} 宕机时丢失了它。";
-    now_in_snapshot(server) = "S{server} has compacted its log up to here: its snapshot replaces the entry.",
+    lost_in_crash(server) = "S{server} lost it in a crash because it was not on disk yet.", "它尚未落盘，S{server} 宕机时丢失了它。";
+    now_in_snapshot(server) = "S{server} has compacted this part of its log, so the entry is now covered by its snapshot.",
         "S{server} 已压缩到此处的日志，由快照代替这个条目。";
     not_there(server) = "S{server} does not have it at this moment.", "此刻 S{server} 的日志中没有它。";
 

@@ -4,33 +4,33 @@ crate::macros::texts! {
     problems;
 
     // What a page asks for and cannot have.
-    bad_seed(given: &str) = "“{given}” is not a seed: use a whole number from 0 to 18446744073709551615.",
+    bad_seed(given: &str) = "“{given}” is not a valid seed: use a whole number from 0 to 18446744073709551615.",
         "“{given}”不是有效的随机种子：应为 0 到 18446744073709551615 之间的整数。";
-    other_seed(seed) = "This is seed {seed} instead.", "现在改用随机种子 {seed}。";
-    bad_speed(given: &str) = "“{given}” is not a speed: use a number from 0.1 (10× faster than real time) to 1000 (1000× slower).",
+    other_seed(seed) = "Using seed {seed} instead.", "现在改用随机种子 {seed}。";
+    bad_speed(given: &str) = "“{given}” is not a valid speed: use a number from 0.1 (10× faster than real time) to 1000 (1000× slower).",
         "“{given}”不是有效的速度：应为 0.1（10 倍速）到 1000（1/1000 倍速）之间的数。";
-    bad_nodes(given: &str, max) = "“{given}” is not a number of servers: use a whole number from 1 to {max}.",
+    bad_nodes(given: &str, max) = "“{given}” is not a valid number of servers: use a whole number from 1 to {max}.",
         "“{given}”不是有效的节点数：应为 1 到 {max} 之间的整数。";
-    bad_writes(given: &str, max) = "“{given}” is not a number of writes per second: use a whole number from 0 to {max}.",
+    bad_writes(given: &str, max) = "“{given}” is not a valid number of writes per second: use a whole number from 0 to {max}.",
         "“{given}”不是有效的每秒写入次数：应为 0 到 {max} 之间的整数。";
-    bad_snapshots(given: &str, max) = "“{given}” is not a number of entries between snapshots: use a whole number from 0 to {max}.",
+    bad_snapshots(given: &str, max) = "“{given}” is not a valid number of entries between snapshots: use a whole number from 0 to {max}.",
         "“{given}”不是有效的快照间隔：应为 0 到 {max} 之间的整数。";
-    bad_switch(given: &str, option: crate::Text) = "“{given}” is not a setting of {option}: use on or off.",
+    bad_switch(given: &str, option: crate::Text) = "“{given}” is not a valid setting for {option}: use on or off.",
         "“{given}”不是 {option} 的有效设置：应为 on 或 off。";
-    bad_time(given: &str, option: crate::Text) = "“{given}” is not a value for “{option}”: use a number of milliseconds up to 1000.",
+    bad_time(given: &str, option: crate::Text) = "“{given}” is not a valid value for “{option}”: use a number of milliseconds up to 1000.",
         "“{given}”不是“{option}”的有效值：应为不超过 1000 的毫秒数。";
-    bad_share(given: &str, option: crate::Text) = "“{given}” is not a share of messages that are {option}: use a number of percent up to 100.",
+    bad_share(given: &str, option: crate::Text) = "“{given}” is not a valid percentage of messages that are {option}: use a number up to 100.",
         "“{given}”不是“{option}”的有效比例：应为 0 到 100 之间的百分数。";
-    bad_rule(given: &str) = "There is no rule “{given}”: use names such as one-vote-per-term, with commas between them.",
+    bad_rule(given: &str) = "There is no rule “{given}”: use names such as one-vote-per-term, separated by commas.",
         "没有“{given}”这条规则：应为 one-vote-per-term 这样的名称，用逗号隔开。";
     bad_combination(why: crate::Text) = "These options cannot be combined, so their defaults are used. {why}",
         "这些选项不能同时使用，现已改用默认值。{why}";
-    bad_theme(given: &str) = "“{given}” is not a theme: use auto, light or dark.", "“{given}”不是有效的主题：应为 auto、light 或 dark。";
+    bad_theme(given: &str) = "“{given}” is not a valid theme: use auto, light or dark.", "“{given}”不是有效的主题：应为 auto、light 或 dark。";
     bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, guide, rules, guarantees, time, controls or all.",
         "演练场没有“{given}”这个部分：应为 ring、logs、guide、rules、guarantees、time、controls 或 all。";
 
     // The program itself.
-    language_not_loaded = "The texts of the other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
+    language_not_loaded = "The other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
     examples_not_loaded = "The examples could not be loaded.", "示例加载失败。";
     try_again = "Try again", "重试";
     stopped = "The playground has stopped.", "演练场停止运行了。";
@@ -39,48 +39,48 @@ crate::macros::texts! {
     reload = "Reload", "重新加载";
 
     // Commands, scripts and files.
-    bad_at(given: &str) = "“{given}” is not a time: write it like 520 ms, 1.5 s, or 520000 for microseconds.",
+    bad_at(given: &str) = "“{given}” is not a valid time: use a value such as 520 ms, 1.5 s, or 520000 (microseconds).",
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
-    bad_command(given: &str, valid: &str) = "The command “{given}” does not exist, or its value does not fit. These work: {valid}",
+    bad_command(given: &str, valid: &str) = "The command “{given}” is unknown or has an invalid value. Valid commands: {valid}",
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
     bad_phrase(given: &str, why: &str) = "“{given}” does not work: {why}", "无法执行“{given}”：{why}";
-    not_in_a_trace(given: &str) = "“{given}” needs a cluster, and this is a trace.", "“{given}”只能用于集群，不能用于事件记录。";
-    no_leader = "There is no leader, and none is elected within 3 seconds. Restart servers or heal the network first.",
+    not_in_a_trace(given: &str) = "“{given}” only works on a cluster, not on a trace.", "“{given}”只能用于集群，不能用于事件记录。";
+    no_leader = "There is no leader, and none will be elected within 3 seconds. Restart servers or heal the network first.",
         "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
-    no_png(needed: &str) = "This page does not allow making a PNG: its Content Security Policy lacks “{needed}”. Save as SVG instead.",
+    no_png(needed: &str) = "This page cannot create a PNG because its Content Security Policy lacks “{needed}”. Save as SVG instead.",
         "这个网页不允许生成 PNG：它的内容安全策略缺少“{needed}”。可以改存为 SVG。";
-    bad_file(why: &str) = "This cannot be opened. As a scenario it has a mistake: {why}", "无法打开。按场景文件读取时出错：{why}";
-    not_as_it_says(why: &str) = "This example does not do what it says: {why}.", "这个示例的实际过程与描述不符：{why}。";
-    script_stopped(line, seconds, why: &str) = "This script takes too much, so it was stopped in line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
-    cancelled = "Loading was cancelled.", "已取消加载。";
+    bad_file(why: &str) = "This cannot be opened as a scenario: {why}", "无法打开。按场景文件读取时出错：{why}";
+    not_as_it_says(why: &str) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
+    script_stopped(line, seconds, why: &str) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
+    cancelled = "Loading was canceled.", "已取消加载。";
     no_example(given: &str) = "There is no example “{given}”.", "没有“{given}”这个示例。";
 
     // Links.
     bad_link(why: crate::Text) = "This link cannot be opened: {why}.", "这个链接打不开：{why}。";
-    other_version = "This link was made with another version of the playground, or it was mistyped: its author may have seen something else.",
+    other_version = "This link was mistyped or made with a different version of the playground, so its author may have seen something different.",
         "这个链接由另一版本的演练场生成，或者输入有误：看到的内容可能与作者当时所见不同。";
-    beyond_one_hour = "This link goes beyond one hour; showing the one-hour mark.", "这个链接指向一小时之后，这里停在一小时处。";
-    link_cut_off = "it seems to be cut off", "似乎没有复制完整";
-    link_damaged = "it is damaged or cut off", "链接已损坏，或没有复制完整";
+    beyond_one_hour = "This link points past the one-hour limit, so it opens at one hour.", "这个链接指向一小时之后，这里停在一小时处。";
+    link_cut_off = "it appears to be truncated", "似乎没有复制完整";
+    link_damaged = "it is damaged or truncated", "链接已损坏，或没有复制完整";
     link_without_version = "it does not begin with a version, such as v1.", "开头没有版本号，例如 v1.";
-    link_of_other_version(version, known) = "it has version {version}, and only version {known} is known here",
+    link_of_other_version(version, known) = "it uses version {version}, but this page only supports version {known}",
         "它的版本是 {version}，这里只支持版本 {known}";
-    link_too_long(bytes, max) = "it is {bytes} bytes long; at most {max} are allowed", "它有 {bytes} 字节，最多允许 {max} 字节";
+    link_too_long(bytes, max) = "it is {bytes} bytes long, and the limit is {max}", "它有 {bytes} 字节，最多允许 {max} 字节";
     link_bad_character(nth, found: &str) = "character {nth} is “{found}”; only letters, digits, “-” and “_” are allowed there",
         "第 {nth} 个字符是“{found}”，那里只能有字母、数字、“-”和“_”";
     link_unpacks_too_large(max) = "it contains more than {max} bytes", "解压后超过 {max} 字节";
     link_wrong(place: crate::Text, problem: crate::Text) = "{problem} {place}", "{place}{problem}";
-    in_head = "at its beginning", "链接开头";
-    in_config = "in the configuration of the cluster", "集群配置中";
+    in_head = "at the start of the link", "链接开头";
+    in_config = "in the cluster configuration", "集群配置中";
     in_commands = "before the commands", "命令之前";
     in_command(nth) = "in command {nth}", "第 {nth} 条命令中";
-    in_moment = "in the moment that it opens", "目标时刻中";
-    at_end = "at its end", "链接末尾";
+    in_moment = "in the moment it points to", "目标时刻中";
+    at_end = "at the end of the link", "链接末尾";
     too_much = "there is unexpected data", "有多余的内容";
     number_too_large = "a number is too large", "有一个数太大";
     number_unknown(number) = "the number {number} is unknown", "编号 {number} 没有含义";
-    too_many(count, max) = "there are {count} items where at most {max} are allowed", "有 {count} 项，最多允许 {max} 项";
-    not_utf8 = "a text is not valid UTF-8", "有一段文字不是有效的 UTF-8";
+    too_many(count, max) = "there are {count} items (the limit is {max})", "有 {count} 项，最多允许 {max} 项";
+    not_utf8 = "a string is not valid UTF-8", "有一段文字不是有效的 UTF-8";
     number_as_text = "a number is written as text", "有一个数写成了文字";
     out_of_order = "two moments are out of order", "时刻的先后顺序不对";
     impossible_cluster = "there are invalid values", "有无效的值";

@@ -14,24 +14,24 @@ crate::macros::texts! {
     // Elections.
 
     /// Explains a new election.
-    election_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its election timeout ran out.",
+    election_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its election timeout expired.",
         "{waited_ms} ms 内没有收到心跳：选举超时，于是开始竞选。";
     /// Explains a candidate that starts another election.
-    no_majority(waited_ms) = "It won no majority within {waited_ms} ms: the vote was split, or too few servers agreed.",
+    no_majority(waited_ms) = "It did not win a majority within {waited_ms} ms: the vote was split, or too few servers voted for it.",
         "竞选 {waited_ms} ms 仍未获得过半选票（选票被瓜分，或同意的太少）：重新选举。";
     /// Explains any timeout.
-    made_to_time_out = "Somebody triggered the timeout by hand.", "超时由手动触发，不是定时器到期。";
+    made_to_time_out = "The timeout was triggered manually.", "超时由手动触发，不是定时器到期。";
     /// Explains a request that is sent again.
-    no_reply = "No reply has arrived: a message may have been lost, or the other server is down.",
+    no_reply = "No reply has arrived: a message may have been lost, or the other server may be down.",
         "没有收到响应：消息可能丢失了，对方也可能宕机了。";
     /// Explains a new term.
     higher_term(from, mine, theirs) = "It was in term {mine} and learned of term {theirs} from S{from}: the higher term wins.",
         "它还在任期 {mine}，而 S{from} 已在任期 {theirs}：以更高的任期为准。";
     /// Explains a vote.
-    vote_free(to) = "It has recorded no other vote in this term (first come, first served), and the log of S{to} is at least as up-to-date as its own.",
+    vote_free(to) = "It has recorded no other vote in this term (first come, first served), and S{to}’s log is at least as up-to-date as its own.",
         "它在本任期没有投给别人的记录（先到先得），而且 S{to} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
-    candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate of term {theirs}, but this is already term {mine}.",
+    candidate_in_lower_term(to, mine, theirs) = "S{to} is a candidate in term {theirs}, but the current term is already {mine}.",
         "S{to} 在任期 {theirs} 竞选，而现在已是任期 {mine}。";
     /// Explains a denied vote.
     voted_for_another(candidate) = "It has already voted for S{candidate}: one vote per term, first come, first served.",
@@ -40,49 +40,49 @@ crate::macros::texts! {
     voted_for_itself = "It has already voted for itself: one vote per term, first come, first served.",
         "它已经投票给自己：每个任期只有一票，先到先得。";
     /// Explains a denied vote.
-    log_behind(to, mine: Text, theirs: Text) = "Its own log is more up-to-date: it {mine}, while the log of S{to} {theirs}.",
+    log_behind(to, mine: Text, theirs: Text) = "Its own log is more up-to-date: it {mine}, while S{to}’s log {theirs}.",
         "它自己的日志更新一些：它的日志{mine}，而 S{to} 的日志{theirs}。";
     /// Explains a new leader.
-    majority_voted(votes, servers) = "{votes} of {servers} servers voted for it: a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
-    vote_restarts_timer(why: Text) = "{why} Voting restarts its election timer.", "{why}投票会重置它的选举定时器。";
+    majority_voted(votes, servers) = "{votes} of {servers} servers voted for it, which is a majority.", "{servers} 个节点中有 {votes} 个投票给它，已过半。";
+    vote_restarts_timer(why: Text) = "{why} Voting resets its election timer.", "{why}投票会重置它的选举定时器。";
     /// Explains a timer that starts again although the leader is gone.
-    late_heartbeat(from) = "A heartbeat that S{from} had sent earlier was still on its way. Each heartbeat restarts the timer.",
+    late_heartbeat(from) = "An earlier heartbeat from S{from} was still in flight. Each heartbeat resets the timer.",
         "S{from} 此前发出的心跳这时才送到。每收到一次心跳，都要重新计时。";
-    entries_restart_timer(ms) = "The message restarted its election timer: {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
+    entries_restart_timer(ms) = "The message reset its election timer to {ms} ms.", "这条消息也重置了它的选举定时器：{ms} ms。";
     /// Explains a candidacy given up.
-    another_won(leader, term) = "S{leader} has won the election of term {term}.", "S{leader} 已赢得任期 {term} 的选举。";
+    another_won(leader, term) = "S{leader} has won the election for term {term}.", "S{leader} 已赢得任期 {term} 的选举。";
     /// Explains a pre-vote request.
-    checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: before it raises its term, it checks whether it could win.",
+    checks_before_election(waited_ms) = "No heartbeat for {waited_ms} ms: it checks whether it could win before incrementing its term.",
         "{waited_ms} ms 内没有收到心跳：先确认自己能否当选，再增加任期。";
     /// Explains an election after a pre-vote.
-    majority_would_vote(votes, servers) = "{votes} of {servers} servers would vote for it: a majority, so it starts the election.",
+    majority_would_vote(votes, servers) = "{votes} of {servers} servers would vote for it. That is a majority, so it starts the election.",
         "{servers} 个节点中有 {votes} 个同意，已过半：正式竞选。";
     /// Explains a pre-vote.
-    no_leader_heard(to) = "It hears from no leader either, and the log of S{to} is at least as up-to-date as its own.",
+    no_leader_heard(to) = "It has not heard from a leader either, and S{to}’s log is at least as up-to-date as its own.",
         "它同样没有收到 Leader 的心跳，而且 S{to} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     has_leader = "There is a leader, so no election is needed.", "Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
     heard_leader(ms) = "It heard from a leader {ms} ms ago, so no election is needed.", "它在 {ms} ms 前收到过 Leader 的消息，不需要选举。";
     /// Explains the first stage of a two-stage election.
-    heartbeat_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its heartbeat timeout ran out. While it waits, it can still vote for another server.",
+    heartbeat_timed_out(waited_ms) = "No heartbeat for {waited_ms} ms: its heartbeat timeout expired. While it waits, it can still vote for another server.",
         "{waited_ms} ms 内没有收到心跳：心跳超时，任期加一。随机等待期间，它的选票仍可投给其他节点。";
     /// Explains the second stage.
-    wait_ended = "Its random wait has ended, and it has heard from no leader.", "随机等待结束，仍没有收到 Leader 的心跳。";
+    wait_ended = "Its random wait has ended, and it has not heard from a leader.", "随机等待结束，仍没有收到 Leader 的心跳。";
     /// Explains the second stage if the server has voted in between.
     wait_ended_after_vote(candidate) = "Its random wait has ended; it has already voted for S{candidate} in this term.",
         "随机等待结束；它在本任期已经投票给 S{candidate}。";
     /// Explains an election after a TimeoutNow.
-    leader_transfers(from) = "S{from} transfers leadership to it, so it need not wait for a timeout.",
+    leader_transfers(from) = "S{from} is transferring leadership to it, so it does not have to wait for a timeout.",
         "S{from} 把领导权移交给它，不必等待超时。";
     /// Explains a leader that steps down.
-    quorum_lost = "It has not heard from a majority for a whole election timeout: the others may have elected a new leader.",
+    quorum_lost = "It has not heard from a majority for a full election timeout, so the others may have elected a new leader.",
         "它在整个选举超时内都联系不到过半节点：其他节点可能已选出新的 Leader。";
     /// Explains a leader that steps down.
     removed(index) = "The configuration in entry {index} is committed, and this server is not a voter in it.",
         "条目 {index} 中的配置已提交，它不再是投票成员。";
     /// Explains why a removed server starts no more elections.
-    removal_reported(from, index) = "S{from} knows a configuration without it, committed by entry {index}. A removed server starts no more elections.",
+    removal_reported(from, index) = "S{from} has a configuration that excludes it, committed as of entry {index}. A removed server no longer starts elections.",
         "S{from} 知道一份截至条目 {index} 已提交的配置，其中没有它。被移除的节点不再发起选举。";
     /// Explains why a server with a slow disk starts no election.
     disk_is_busy = "Its disk is still writing its last term and vote, so it could not save a vote in a new term.",
@@ -91,44 +91,44 @@ crate::macros::texts! {
     // Replication.
 
     /// Explains a leader's new entry.
-    client_wrote(index) = "The leader appends what a client writes to its own log, here as entry {index}, and then replicates it.",
+    client_wrote(index) = "The leader appends the client’s write to its own log as entry {index} and then replicates it.",
         "Leader 先把客户端的写入追加到自己的日志（条目 {index}），再复制给其他节点。";
     /// Explains a leader's new entry that repeats an earlier one.
-    client_repeated(first) = "The client sent its request again, so this is a copy of entry {first}: only the first takes effect.",
+    client_repeated(first) = "The client retried its request, so this duplicates entry {first}; only the first takes effect.",
         "客户端重发了请求，所以它与条目 {first} 重复：只有第一个生效。";
     /// Explains a leader's first entry.
-    new_leader = "A new leader starts with a no-op of its own term: when that commits, the older entries before it commit too.",
+    new_leader = "A new leader starts its term with a no-op. Committing the no-op also commits all earlier entries.",
         "新 Leader 先追加一个本任期的空条目（no-op）：它提交时，之前任期的条目随之提交。";
     /// Explains entries that a follower appends.
-    previous_matches(from, index, term) = "Its log matches that of S{from} up to there: both have entry {index} of term {term}.",
+    previous_matches(from, index, term) = "Its log matches S{from}’s up to that point: both have entry {index} from term {term}.",
         "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
     /// Explains appended entries if the logs may differ further back.
-    has_previous(from, index, term) = "The message of S{from} continues from entry {index} of term {term}, which it has.",
+    has_previous(from, index, term) = "S{from}’s message follows entry {index} from term {term}, and this server has that entry.",
         "S{from} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
     /// Explains the first entries that a follower appends.
-    from_first_entry(from) = "S{from} sent its log from the first entry on: there is nothing before it that could differ.",
+    from_first_entry(from) = "S{from} sent its log starting at the first entry, so there is nothing earlier that could differ.",
         "S{from} 从第一个条目开始发送，前面没有可能不一致的内容。";
     /// Explains entries that a follower replaces.
-    conflict(from) = "They conflicted with the log of S{from}: same index, different term.",
+    conflict(from) = "The old entries conflicted with S{from}’s log: same index, different term.",
         "它们与 S{from} 的日志冲突：索引相同，任期不同。";
-    never_committed(why: Text) = "{why} They were never committed, so they may go.", "{why}被删除的条目从未提交，所以可以丢弃。";
+    never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
     /// Explains rejected entries.
-    leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but this is already term {mine}.",
+    leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but the current term is already {mine}.",
         "S{from} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
     /// Explains rejected entries.
-    previous_missing(previous_index, last) = "The leader’s message continues from entry {previous_index}, but its log ends with entry {last}.",
+    previous_missing(previous_index, last) = "The leader’s message follows entry {previous_index}, but the follower’s log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
     /// Explains rejected entries.
-    log_empty(previous_index) = "The leader’s message continues from entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
+    log_empty(previous_index) = "The leader’s message follows entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
     /// Explains rejected entries.
     previous_differs(previous_index, previous_term, mine) =
-        "The leader’s message continues from entry {previous_index} of term {previous_term}, but its own entry {previous_index} is of term {mine}.",
+        "The leader’s message follows entry {previous_index} from term {previous_term}, but the follower’s entry {previous_index} is from term {mine}.",
         "发来的内容应接在任期 {previous_term} 的条目 {previous_index} 之后，而它的条目 {previous_index} 属于任期 {mine}。";
     /// Explains a leader that goes back.
-    follower_differs(to) = "The logs do not match there: the leader looks for the last entry that S{to} has in common with it.",
+    follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with S{to}.",
         "两者的日志在那里不一致：Leader 逐步回退，直到找到与 S{to} 一致的条目。";
     /// Explains a commit.
-    stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index} of its own term is stored on {servers}: {count} of {of} servers, a majority.",
+    stored_on_majority(index, servers: Vec<Text>, count, of) = "Entry {index}, from its current term, is stored on {servers}: {count} of {of} servers, which is a majority.",
         "本任期的条目 {index} 已在{servers}上落盘：{of} 个节点中的 {count} 个，已过半。";
     /// Explains a commit that rests on a wrong belief.
     counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
@@ -136,24 +136,24 @@ crate::macros::texts! {
     /// Explains a commit if the size of the cluster is unknown.
     replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
-    of_earlier_term(entry_term, current_term) = "It is stored on a majority, but it is of term {entry_term}: it commits together with an entry of the leader’s own term {current_term}.",
+    of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so it can only be committed along with an entry from the leader’s current term, {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "S{from} told it that all entries up to {index} are committed.", "S{from} 通知它：条目 {index} 及之前的条目都已提交。";
     /// Explains an ignored message.
-    second_leader = "This term already has another leader: a term must not have a second leader.", "这个任期已有 Leader：同一任期不该有第二个。";
+    second_leader = "This term already has a different leader, and a term must never have two.", "这个任期已有 Leader：同一任期不该有第二个。";
     /// Explains an ignored message.
     deletes_committed(commit_index) = "That would delete committed entries: everything up to entry {commit_index} is committed.",
         "这会删除已提交的条目：条目 {commit_index} 及之前的都已提交。";
     /// Explains an ignored message.
     not_a_voter = "It is not a voter, so it cannot become leader.", "它不是投票成员，不能竞选。";
     /// Explains an ignored message.
-    piece_out_of_order(next_offset) = "That piece of the snapshot is out of order: the next one starts at byte {next_offset}.",
+    piece_out_of_order(next_offset) = "That snapshot chunk is out of order: the next one starts at byte {next_offset}.",
         "这一块快照的顺序不对：下一块应从第 {next_offset} 字节开始。";
     for_another_server = "The message is for another server.", "这条消息是发给其他节点的。";
     from_no_member = "The sender is not another member of the cluster.", "发送方不是集群的其他成员。";
-    invalid_message = "No correct server sends such a message.", "正常的节点不会发出这样的消息。";
-    term_is_over(term) = "The message is of term {term}, which is over.", "这条消息属于任期 {term}，该任期已经结束。";
+    invalid_message = "A correct server would never send this message.", "正常的节点不会发出这样的消息。";
+    term_is_over(term) = "The message is from term {term}, which is over.", "这条消息属于任期 {term}，该任期已经结束。";
     stale_message = "The message is outdated.", "这条消息已经过时。";
 
     // Crashes.
@@ -161,92 +161,92 @@ crate::macros::texts! {
     /// Explains a crash.
     log_was_empty = "Its role and its state are lost; its log was empty.", "它的角色和状态机内容丢失；日志本来就是空的。";
     /// Explains a crash.
-    log_lost(had) = "Its log, {had} {had|entry|entries}, was not on disk yet and is lost; so are its role and its state.",
+    log_lost(had) = "Its log ({had} {had|entry|entries}) was not on disk yet and is lost, along with its role and its state.",
         "日志中的 {had} 个条目都尚未落盘，全部丢失；角色和状态机内容也丢失。";
     /// Explains a crash.
-    log_kept(had) = "Its whole log, {had} {had|entry|entries}, is on disk; its role and its state are lost.",
+    log_kept(had) = "Its whole log ({had} {had|entry|entries}) is on disk; its role and its state are lost.",
         "日志中的 {had} 个条目都已落盘，不会丢失；角色和状态机内容丢失。";
     /// Explains a crash.
-    log_partly_kept(kept, had) = "{kept} of its {had} entries are on disk, the others are lost; so are its role and its state.",
+    log_partly_kept(kept, had) = "{kept} of its {had} entries {kept|is|are} on disk; the rest of the log is lost, along with its role and its state.",
         "{had} 个条目中有 {kept} 个已落盘，其余丢失；角色和状态机内容也丢失。";
     /// Explains a crash: deleted entries come back.
-    deletion_lost(kept, back) = "It had deleted entries, but the deletion was not on disk yet: {kept} of its entries stay, and {back} deleted ones are back. Its role and its state are lost.",
+    deletion_lost(kept, back) = "It had deleted entries, but the deletion was not on disk yet: it keeps {kept} of its entries and gets {back} deleted {back|entry|entries} back. Its role and its state are lost.",
         "条目的删除尚未落盘：{kept} 个条目保留，{back} 个已删除的条目又恢复了；角色和状态机内容丢失。";
     /// Explains a crash, besides what happened to the log.
-    term_and_vote_lost(term, candidate) = "Term {term} and its vote for S{candidate} were not on disk yet: it forgets both.",
+    term_and_vote_lost(term, candidate) = "Term {term} and its vote for S{candidate} were not on disk yet, so both are lost.",
         "任期 {term} 和投给 S{candidate} 的选票尚未落盘，也丢失了。";
     /// Explains a crash, besides what happened to the log.
-    term_lost(term) = "Term {term} was not on disk yet: it forgets it.", "任期 {term} 尚未落盘，也丢失了。";
+    term_lost(term) = "Term {term} was not on disk yet and is lost.", "任期 {term} 尚未落盘，也丢失了。";
     /// Explains a crash, besides what happened to the log.
-    vote_lost(candidate) = "Its vote for S{candidate} was not on disk yet: it forgets it.", "投给 S{candidate} 的选票尚未落盘，也丢失了。";
+    vote_lost(candidate) = "Its vote for S{candidate} was not on disk yet and is lost.", "投给 S{candidate} 的选票尚未落盘，也丢失了。";
     /// Explains a restart.
-    restarted(term, entries) = "It is a follower again, with what is on its disk: term {term}, {entries} {entries|entry|entries}.",
+    restarted(term, entries) = "It comes back as a follower with the state on its disk: term {term}, {entries} {entries|entry|entries}.",
         "它重新成为 Follower，从磁盘恢复：任期 {term}，{entries} 个条目。";
 
     // Members, transfers of leadership, snapshots.
 
     /// Explains a leader's new entry.
-    members_change(index) = "A change of the members is replicated like a write: the leader appends it to its own log, here as entry {index}.",
+    members_change(index) = "A membership change is replicated like a write: the leader appends it to its own log as entry {index}.",
         "成员变更和写入一样要复制：Leader 先把它追加到自己的日志（条目 {index}）。";
     /// Explains a joint configuration.
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains another configuration.
-    latest_configuration(index) = "A server uses the latest configuration in its log, committed or not, here as of entry {index}.",
+    latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains another configuration.
-    configuration_deleted = "The entry that changed it was deleted: the configuration before it applies again.",
+    configuration_deleted = "The entry that changed the configuration was deleted, so the previous configuration applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";
     /// Explains a transfer of leadership.
-    successor_catches_up(to) = "First S{to} receives the entries that it lacks. Meanwhile the leader rejects writes.",
+    successor_catches_up(to) = "First, S{to} receives the entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 S{to} 补齐日志；在此期间 Leader 拒绝写入。";
     /// Explains a transfer of leadership.
-    successor_has_all(to) = "S{to} has the whole log, so it can win an election at once.", "S{to} 的日志已经补齐，可以立即当选。";
+    successor_has_all(to) = "S{to} has the whole log, so it can win an election right away.", "S{to} 的日志已经补齐，可以立即当选。";
     /// Explains a transfer of leadership.
-    successor_silent(to) = "S{to} did not take over within an election timeout, so the leader stays.", "S{to} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
+    successor_silent(to) = "S{to} did not take over within an election timeout, so the current leader stays in charge.", "S{to} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
     /// Explains a snapshot.
-    entries_compacted(to) = "The entries that S{to} lacks are no longer in the leader’s log, but in its snapshot.",
+    entries_compacted(to) = "The entries S{to} is missing have been compacted into the leader’s snapshot.",
         "S{to} 缺少的条目已不在 Leader 的日志里，只能改发快照。";
     /// Explains an installed snapshot.
     snapshot_replaced_log = "The snapshot replaces its state and its whole log.", "快照取代它的状态机内容和全部日志。";
     /// Explains an installed snapshot.
-    snapshot_kept_entries(kept) = "The snapshot replaces its state and its log up to there; the {kept} {kept|entry|entries} after it {kept|matches and stays|match and stay}.",
+    snapshot_kept_entries(kept) = "The snapshot replaces its state and its log up to that point; the {kept} {kept|entry|entries} after the snapshot {kept|matches and is|match and are} kept.",
         "快照取代它的状态机内容和此前的日志；之后的 {kept} 个条目一致，予以保留。";
     /// Explains a snapshot of its own.
-    log_compacted(first_index) = "The snapshot has the state that these entries led to, so the log can begin with entry {first_index}.",
+    log_compacted(first_index) = "The snapshot holds the state these entries produced, so the log can start at entry {first_index}.",
         "快照包含这些条目执行后的状态，因此日志可以从条目 {first_index} 开始。";
     /// Explains a snapshot while the log keeps its entries.
-    log_not_compacted = "The snapshot has the state that these entries led to. They stay in the log for followers that lag behind.",
+    log_not_compacted = "The snapshot holds the state these entries produced. The entries stay in the log for lagging followers.",
         "快照包含这些条目执行后的状态。条目暂时留在日志中，供落后的 Follower 补齐。";
 
     // Reads and requests.
 
     /// Explains a leader that confirms its leadership.
-    may_be_deposed = "The others may have elected a new leader without its knowledge, so a majority has to confirm that it still leads.",
+    may_be_deposed = "The others may have elected a new leader without its knowledge, so a majority has to confirm that it is still the leader.",
         "其他节点可能已选出新的 Leader 而它还不知道，所以要由过半节点确认（ReadIndex）。";
     /// Explains an answered read.
-    leadership_confirmed = "After the request arrived, a majority confirmed that it still leads.", "收到请求之后，过半节点确认了它仍是 Leader。";
+    leadership_confirmed = "After the request arrived, a majority confirmed that it is still the leader.", "收到请求之后，过半节点确认了它仍是 Leader。";
     /// Explains an answered read.
-    lease_valid(left_ms) = "By its clock its lease lasts another {left_ms} ms, in which no other leader should be elected.",
+    lease_valid(left_ms) = "By its own clock, its lease lasts another {left_ms} ms, during which no other leader should be elected.",
         "按它的时钟，租约还剩 {left_ms} ms：在此之前不应有别的 Leader 当选。";
     /// Explains an answered read.
     local_read = "It answered from its own state without asking the others, so the value may be outdated.",
         "它没有向其他节点确认，直接读取自己的状态：可能是旧值。";
     /// Explains a read that waits, or a rejected request.
-    nothing_committed_in_term = "It has not committed an entry of its own term yet: until then it does not know which entries are committed.",
+    nothing_committed_in_term = "It has not committed an entry from its own term yet, so it does not know which entries are committed.",
         "它还没有提交过本任期的条目，因此不清楚哪些条目已提交。";
     /// Explains a rejected request.
     not_leader(leader) = "It is not the leader; as far as it knows, S{leader} is.", "它不是 Leader；据它所知，S{leader} 是。";
     /// Explains a rejected request.
-    not_leader_either = "It is not the leader, and does not know who is.", "它不是 Leader，也不知道谁是。";
+    not_leader_either = "It is not the leader and does not know who is.", "它不是 Leader，也不知道谁是。";
     /// Explains a rejected request.
-    transferring(to) = "It is transferring leadership to S{to}: try again there soon.", "它正在把领导权移交给 S{to}：请稍后向 S{to} 重试。";
+    transferring(to) = "It is transferring leadership to S{to}: try that server shortly.", "它正在把领导权移交给 S{to}：请稍后向 S{to} 重试。";
     /// Explains a rejected request.
     too_much_uncommitted(bytes) = "{bytes} bytes are already waiting to be committed: try again later.", "已有 {bytes} 字节在等待提交：请稍后再试。";
     /// Explains a rejected request.
     leases_off = "Lease reads are switched off.", "没有开启租约读。";
     /// Explains a rejected request.
-    change_under_way(index) = "The change in entry {index} is not complete yet: one change at a time.", "条目 {index} 的成员变更尚未完成：一次只能做一项变更。";
+    change_under_way(index) = "The change in entry {index} is not complete yet, and only one change is allowed at a time.", "条目 {index} 的成员变更尚未完成：一次只能做一项变更。";
     /// Explains a rejected request.
     already_in_effect = "The change is already in effect.", "变更已经生效。";
     /// Explains a rejected request.
@@ -257,123 +257,123 @@ crate::macros::texts! {
     // Clients.
 
     /// Explains a write.
-    leader_takes_writes = "The leader handles writes, and answers when the entry is committed.", "写入由 Leader 处理，条目提交后才响应。";
+    leader_takes_writes = "The leader handles writes and replies once the entry is committed.", "写入由 Leader 处理，条目提交后才响应。";
     /// Explains a read.
-    leader_takes_reads = "The leader answers when it is sure that it still leads.", "Leader 确认自己仍是 Leader 之后才响应。";
+    leader_takes_reads = "The leader replies once it is sure that it is still the leader.", "Leader 确认自己仍是 Leader 之后才响应。";
     /// Explains a read.
     anybody_reads = "Any server can answer a local read, but the value may be outdated.", "本地读可以由任何节点响应，但可能读到旧值。";
     /// Explains a request to the wrong server.
-    only_leaders_answer = "A server that does not lead rejects the request, and names the leader if it knows one.", "不是 Leader 的节点会拒绝请求；如果知道谁是 Leader，就告诉客户端。";
+    only_leaders_answer = "A server that is not the leader rejects the request and names the leader if it knows of one.", "不是 Leader 的节点会拒绝请求；如果知道谁是 Leader，就告诉客户端。";
     /// Explains a request that has to wait.
-    one_request_at_a_time = "A client makes one request at a time, and this one still waits for an answer.",
+    one_request_at_a_time = "A client makes one request at a time, and this client is still waiting for a reply.",
         "客户端一次只发一个请求，它还在等待上一个请求的响应。";
     /// Explains a redirected client.
     leader_named(from, leader) = "S{from} named S{leader} as the leader.", "S{from} 说 Leader 是 S{leader}。";
     /// Explains a client that waits.
-    no_leader_named(from) = "S{from} could not complete the request, and named no other leader.", "S{from} 无法完成请求，也没有告知谁是 Leader。";
+    no_leader_named(from) = "S{from} could not complete the request and did not name another leader.", "S{from} 无法完成请求，也没有告知谁是 Leader。";
     /// Explains why a former leader does not say that a write has failed.
-    may_still_commit = "It stepped down before the write was committed. It cannot know whether another leader commits it. The retry keeps the request’s number, so the write is applied only once.",
+    may_still_commit = "It stepped down before the write was committed and cannot know whether another leader will commit it. The retry uses the same request number, so the write is applied only once.",
         "这条写入还没提交，它就退位了，无从知道别的 Leader 会不会提交它。重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains why a leader sends its log again.
     follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost its disk. The paper assumes that this never happens. Such a server should return under a new ID, because it could vote twice in one term.",
         "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
-    no_answer_in_time = "No answer arrived in time. The request keeps its number, so that it is carried out only once.",
+    no_answer_in_time = "No reply arrived in time. The retry uses the same request number, so the request is executed only once.",
         "没有及时收到响应。请求的编号不变，因此不会重复执行。";
     /// Explains an outdated value.
-    server_behind(from) = "S{from} had not yet applied what other servers had applied when the client asked.",
+    server_behind(from) = "When the client asked, S{from} had not yet applied entries that other servers had.",
         "客户端发出请求时，S{from} 还没有应用其他节点已应用的条目。";
     /// Explains an answered write.
     committed_and_applied = "The entry is committed, and the leader has applied it to its state machine.", "条目已提交，Leader 也已把它应用到状态机。";
     /// Explains an answered write.
-    not_as_expected = "The old value was not the one that the client expected.", "原来的值与客户端预期的不同。";
+    not_as_expected = "The old value was not what the client expected.", "原来的值与客户端预期的不同。";
 
     // The network.
 
     /// Explains a lost message.
-    network_loses = "Networks lose messages: Raft sends them again.", "网络会丢失消息：Raft 会重新发送。";
+    network_loses = "Networks lose messages, so Raft resends them.", "网络会丢失消息：Raft 会重新发送。";
     /// Explains a lost message.
     link_is_cut = "The link is cut, so nothing arrives.", "链路已断开，消息无法送达。";
     /// Explains a delayed message.
-    network_delays = "Networks delay messages: that can slow Raft down, but never makes it unsafe.", "网络会延迟消息：这可能拖慢 Raft，但不会破坏安全性。";
+    network_delays = "Networks delay messages. This can slow Raft down but never makes it unsafe.", "网络会延迟消息：这可能拖慢 Raft，但不会破坏安全性。";
     /// Explains a duplicated message.
-    network_duplicates = "Networks duplicate messages: in Raft the second copy does no harm.", "网络会重复投递消息：Raft 重复收到也无妨。";
+    network_duplicates = "Networks duplicate messages. In Raft, the second copy does no harm.", "网络会重复投递消息：Raft 重复收到也无妨。";
     /// Explains a delayed or duplicated message while a rule is off.
-    network_can_harm = "Networks do that. It is harmless only with all rules on.", "网络就是这样。只有规则全部开启，这才无妨。";
+    network_can_harm = "This happens on real networks. It is only harmless with all rules on.", "网络就是这样。只有规则全部开启，这才无妨。";
     /// Explains a lost request.
-    client_will_retry = "Networks lose messages: the client will try again.", "网络会丢失消息：客户端会重试。";
+    client_will_retry = "Networks lose messages, so the client will retry.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.
-    server_down(server) = "S{server} is down: the client will try another server.", "S{server} 已宕机：客户端会改试其他节点。";
+    server_down(server) = "S{server} is down, so the client will try another server.", "S{server} 已宕机：客户端会改试其他节点。";
     /// Explains a lost answer.
-    retry_is_safe = "Networks lose messages: the client will try again, and its write is still carried out only once.",
+    retry_is_safe = "Networks lose messages. The client will retry, and its write will still be executed only once.",
         "网络会丢失消息：客户端会重试，而同一写入只执行一次。";
     /// Explains a link that was cut.
-    cut_one_way = "The link was cut in this direction; messages on the way are lost.", "这个方向的链路已断开，在途消息丢失。";
+    cut_one_way = "The link was cut in this direction; messages in flight are lost.", "这个方向的链路已断开，在途消息丢失。";
     /// Explains a partition.
-    only_within_groups = "Only servers of the same group can reach each other; messages on the way between groups are lost.",
+    only_within_groups = "Only servers in the same group can reach each other; messages in flight between groups are lost.",
         "只有同组的节点能互相通信，组与组之间的在途消息丢失。";
 
     // What was done to servers.
 
     /// Explains a paused server.
-    stands_still = "It does nothing, but it has not crashed: messages to it wait, and its clock keeps running.",
+    stands_still = "It is frozen but has not crashed: incoming messages queue up, and its clock keeps running.",
         "它停止运行，但没有宕机：收到的消息先积压，时钟照常走。";
     /// Explains a resumed server.
-    works_off_messages = "It now handles the messages that arrived in the meantime; its timers may have run out.",
+    works_off_messages = "It now handles the messages that arrived in the meantime; its timers may have expired.",
         "它开始处理积压的消息；其间定时器可能已经到期。";
     /// Explains a new server.
-    empty_disk = "Its disk is empty: it waits for a leader to send it the log.", "它的磁盘是空的，等待 Leader 发来日志。";
+    empty_disk = "Its disk is empty, so it waits for a leader to send it the log.", "它的磁盘是空的，等待 Leader 发来日志。";
     /// Explains a server that was made to time out.
-    clock_set_forward = "Its clock was set forward to the moment at which its timer runs out.", "它的定时器被手动置为到期。";
+    clock_set_forward = "Its clock was set forward to the moment its timer expires.", "它的定时器被手动置为到期。";
     /// Explains a clock that was set forward.
-    timers_run_out_early = "Timers that would have run out in between run out now.", "其间本该到期的定时器，现在立即到期。";
+    timers_run_out_early = "Timers that would have expired in the skipped time expire now.", "其间本该到期的定时器，现在立即到期。";
     /// Explains a clock that was set back.
-    timers_run_out_late = "Its timers run out late, and so does its lease. Lease reads are safe only if clocks are never set back.",
+    timers_run_out_late = "Its timers expire late, and so does its lease. Lease reads are safe only if clocks are never set back.",
         "它的定时器会晚到期，租约也一样。时钟不往回拨，租约读才是安全的。";
     /// Explains a clock that drifts.
-    clocks_differ = "No two clocks run at the same speed, and its timers follow its own.", "各节点的时钟快慢不一，定时器以自己的时钟为准。";
+    clocks_differ = "No two clocks run at the same speed, and each server’s timers follow its own clock.", "各节点的时钟快慢不一，定时器以自己的时钟为准。";
     /// Explains an erased disk.
     starts_from_nothing = "It forgets its term, its vote and its log. Raft relies on all three.", "任期、选票和日志都没有了，而 Raft 正是依靠它们。";
     /// Explains a failed disk write.
-    disk_unknown = "After a failed write nobody knows what is on the disk, so the server has to stop.",
+    disk_unknown = "After a failed write, the contents of the disk are unknown, so the server has to stop.",
         "写盘失败后，磁盘上到底有什么已无从知道，节点必须停止运行。";
     /// Explains a disk that stalls.
-    disk_holds_replies = "Only what is on disk counts, so its votes and acknowledgements have to wait.", "落盘之后才算数，因此它的投票和确认都要等待。";
+    disk_holds_replies = "Only what is on disk counts, so its votes and acknowledgments have to wait.", "落盘之后才算数，因此它的投票和确认都要等待。";
     /// Explains a rule that was switched off.
-    broken_on_purpose = "This bug is deliberate: see which guarantee of Raft it breaks.", "这是故意制造的缺陷：看看 Raft 的哪项保证会因此失效。";
+    broken_on_purpose = "This bug is deliberate: see which of Raft’s guarantees it breaks.", "这是故意制造的缺陷：看看 Raft 的哪项保证会因此失效。";
 
     // Reasons for messages and counted votes, which have no line in the story.
 
     /// Explains a heartbeat.
-    heartbeat_due = "A leader sends a heartbeat in every heartbeat interval. Without it the followers would time out and start an election.",
+    heartbeat_due = "A leader sends heartbeats at regular intervals. Without them, the followers would time out and start an election.",
         "Leader 每隔一个心跳间隔发送一次心跳；否则 Follower 会超时并开始竞选。";
     /// Explains a new leader's first message.
-    just_elected = "It has just been elected, and tells the others before they start another election.", "它刚刚当选，要赶在其他节点竞选之前通知它们。";
+    just_elected = "It has just been elected and tells the others before they start another election.", "它刚刚当选，要赶在其他节点竞选之前通知它们。";
     /// Explains entries.
-    new_entry = "The leader has a new entry and sends it to its followers at once.", "Leader 有了新的条目，立即复制给 Follower。";
+    new_entry = "The leader has a new entry and immediately sends it to its followers.", "Leader 有了新的条目，立即复制给 Follower。";
     /// Explains an acknowledgement.
-    log_matches(index) = "Its log matches the leader’s up to entry {index}, and is on disk up to there.",
+    log_matches(index) = "Its log matches the leader’s up to entry {index}, and those entries are on disk.",
         "条目 {index} 及之前的条目都与 Leader 一致，并且已经落盘。";
     /// Explains what a leader sends after an acknowledgement.
-    follower_acknowledged(from, index) = "S{from} has acknowledged entry {index}: the leader sends the entries after it, or the new commit index.",
+    follower_acknowledged(from, index) = "S{from} has acknowledged entry {index}, so the leader sends the next entries or the new commit index.",
         "S{from} 已确认条目 {index}：Leader 接着发送后面的条目，或新的提交索引。";
     /// Explains a message that brings a new commit index.
-    entry_committed(index) = "Entry {index} is committed: the leader tells its followers.", "条目 {index} 已提交，Leader 通知各 Follower。";
+    entry_committed(index) = "Entry {index} is committed, so the leader tells its followers.", "条目 {index} 已提交，Leader 通知各 Follower。";
     /// Explains entries that are sent again.
-    resends_from(to, index) = "The log of S{to} differs there: the leader goes back and sends its log from entry {index} on.",
+    resends_from(to, index) = "S{to}’s log differs at that index, so the leader backs up and sends its log starting at entry {index}.",
         "S{to} 的日志在那里不一致：Leader 回退，从条目 {index} 起重新发送。";
     /// Explains a request for a vote.
-    is_candidate(term) = "It is a candidate in term {term} and needs the votes of a majority.", "它在任期 {term} 竞选，需要过半选票。";
+    is_candidate(term) = "It is a candidate in term {term} and needs votes from a majority.", "它在任期 {term} 竞选，需要过半选票。";
     /// Explains a request for a pre-vote.
-    asks_before_election(term) = "Before it starts an election in term {term}, it checks whether it could win, so that it does not disturb a working leader.",
+    asks_before_election(term) = "Before starting an election in term {term}, it checks whether it could win, to avoid disrupting a working leader.",
         "在任期 {term} 竞选之前，它先确认自己能否当选，以免干扰正常工作的 Leader。";
     /// Explains a counted vote.
-    votes_so_far(votes, needed) = "It now has {votes} {votes|vote|votes}; {needed} are needed.", "已得 {votes} 票，需要 {needed} 票。";
+    votes_so_far(votes, needed) = "It now has {votes} {votes|vote|votes} and needs {needed} in total.", "已得 {votes} 票，需要 {needed} 票。";
     /// Explains a piece of a snapshot.
-    next_piece = "A snapshot is sent in pieces: when one is acknowledged, the next one follows.", "快照分块发送：一块得到确认后，再发下一块。";
+    next_piece = "A snapshot is sent in chunks: once one is acknowledged, the next one follows.", "快照分块发送：一块得到确认后，再发下一块。";
     /// Explains what a leader sends to its successor.
-    hands_over(to) = "The leader transfers leadership to S{to}: first it sends the entries that S{to} lacks, then it tells it to start an election.",
+    hands_over(to) = "The leader is transferring leadership to S{to}: it first sends any missing entries and then tells S{to} to start an election.",
         "Leader 要把领导权移交给 S{to}：先补齐它的日志，再让它立即竞选。";
     /// Explains a heartbeat.
-    read_waits = "Before it answers a read, the leader asks a majority to confirm that it still leads.", "响应读请求之前，Leader 要由过半节点确认自己仍是 Leader。";
+    read_waits = "Before answering a read, the leader asks a majority to confirm that it is still the leader.", "响应读请求之前，Leader 要由过半节点确认自己仍是 Leader。";
 }

@@ -27,7 +27,7 @@ crate::macros::texts! {
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
     /// A shorter form.
     votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
-    writing_own_vote = "writing its own vote", "自己的选票正在落盘";
+    writing_own_vote = "saving its own vote", "自己的选票正在落盘";
     /// What a crashed server still has.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
@@ -36,7 +36,7 @@ crate::macros::texts! {
     // What is unusual about a server.
     paused = "paused", "已暂停";
     isolated = "isolated", "已隔离";
-    transferring_to(to) = "transfers to S{to}", "移交给 S{to}";
+    transferring_to(to) = "handoff to S{to}", "移交给 S{to}";
     clock_fast(percent) = "clock +{percent}%", "时钟快 {percent}%";
     clock_slow(percent) = "clock −{percent}%", "时钟慢 {percent}%";
     disk_slow = "slow disk", "磁盘慢";
@@ -53,16 +53,16 @@ crate::macros::texts! {
     vote_missing(voter) = "S{voter}: no reply, nothing in flight", "S{voter}：无响应，没有在途消息";
 
     // The tooltip of a server.
-    shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The circle around it is its timer. Click: crash it",
+    shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The outer circle is its timer. Click to crash it",
         "S{server}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
-    crashed_shape(server) = "S{server} has crashed. Click: restart it", "S{server} 已宕机。点击：重启它";
+    crashed_shape(server) = "S{server} has crashed. Click to restart it", "S{server} 已宕机。点击：重启它";
 
     // For screen readers.
     server_facts(server: crate::Text, role: crate::Text, term, entries, committed) =
         "{server}, {role}, term {term}, {entries} {entries|entry|entries}, {committed} committed",
         "{server}，{role}，任期 {term}，{entries} 个条目，{committed} 个已提交";
     ring_with_leader(servers, leader: crate::Text) = "{servers} {servers|server|servers}, {leader} leads", "{servers} 个节点，Leader 是{leader}";
-    ring_with_leaders(servers, leaders: Vec<crate::Text>) = "{servers} servers, {leaders} each believe that they lead",
+    ring_with_leaders(servers, leaders: Vec<crate::Text>) = "{servers} servers, {leaders} each think they are the leader",
         "{servers} 个节点，{leaders} 都自认为是 Leader";
     ring_without_leader(servers) = "{servers} {servers|server|servers}, no leader", "{servers} 个节点，没有 Leader";
 
@@ -70,17 +70,17 @@ crate::macros::texts! {
     clients = "Clients", "客户端";
     own_client = "yours", "你的客户端";
     automatic_client = "automatic", "自动写入";
-    waits_for(what: &str) = "waits for {what}", "正在等待 {what}";
-    last_answer(what: &str) = "last answer {what}", "最近的响应 {what}";
+    waits_for(what: &str) = "waiting for {what}", "正在等待 {what}";
+    last_answer(what: &str) = "last reply {what}", "最近的响应 {what}";
 
     // The legend of the ring.
     legend_term = "number: the term", "数字：任期";
     legend_voted_for = "voted for this server", "投票给了该节点";
     legend_timer = "time left", "剩余时间";
-    legend_writing = "writes to disk", "正在落盘";
-    legend_transferring = "transfers its leadership", "正在移交领导权";
+    legend_writing = "writing to disk", "正在落盘";
+    legend_transferring = "transferring leadership", "正在移交领导权";
     legend_accused = "broke a guarantee", "违反了保证";
-    legend_client = "client; dashed while it waits", "客户端；虚线表示正在等待";
+    legend_client = "client; dashed while waiting", "客户端；虚线表示正在等待";
     legend_link_cut = "link cut", "链路已断开";
     legend_link_set_alone = "thick: link with its own delay or loss", "粗线：单独设置了延迟或丢包的链路";
     legend_heartbeat = "heartbeat", "心跳";
@@ -93,14 +93,14 @@ crate::macros::texts! {
     legend_vote_pending = "no reply yet", "等待响应";
     legend_vote_missing = "nothing in flight", "没有在途消息";
     legend_request = "client request", "客户端请求";
-    legend_answer = "answer to a client", "响应客户端";
+    legend_answer = "reply to a client", "响应客户端";
     legend_request_rejected = "client must try again", "让客户端重试";
     legend_pre_vote = "PreVote request", "预投票请求";
     legend_pre_vote_granted = "would vote", "预投票同意";
     legend_pre_vote_denied = "would not vote", "预投票拒绝";
-    legend_snapshot = "part of a snapshot", "快照分块";
-    legend_snapshot_received = "part received", "已收到分块";
-    legend_timeout_now = "TimeoutNow: transfer of leadership", "立即竞选（移交领导权）";
+    legend_snapshot = "snapshot chunk", "快照分块";
+    legend_snapshot_received = "chunk received", "已收到分块";
+    legend_timeout_now = "TimeoutNow: leadership transfer", "立即竞选（移交领导权）";
     legend_not_on_disk = "term or vote not on disk", "任期或选票未落盘";
     legend_isolated = "isolated: all links cut", "已隔离：所有链路断开";
     legend_clock = "clock fast or slow", "时钟偏快或偏慢";
@@ -110,9 +110,9 @@ crate::macros::texts! {
     legend_not_durable = "not on disk yet", "尚未落盘";
     legend_applied = "applied", "已应用";
     legend_no_op = "no-op: entry that changes nothing", "空条目，不改变状态";
-    legend_match = "matchIndex: the follower has all up to here", "matchIndex：Follower 已有此处及之前的条目";
+    legend_match = "matchIndex: the follower matches up to here", "matchIndex：Follower 已有此处及之前的条目";
     legend_next = "nextIndex: the leader sends this one next", "nextIndex：Leader 接下来从这里发送";
     legend_differs = "differs from the leader", "与 Leader 不一致";
-    legend_copy = "a copy, without effect", "重复的写入，不再生效";
+    legend_copy = "duplicate, no effect", "重复的写入，不再生效";
     legend_in_snapshot = "also in the snapshot", "快照已包含";
 }

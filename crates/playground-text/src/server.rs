@@ -17,7 +17,7 @@ crate::macros::texts! {
     isolate = "Isolate: cut all its links", "隔离：断开它的所有链路";
     reconnect = "Reconnect: heal its links", "重新连接：恢复它的链路";
     transfer = "Transfer leadership to it", "把领导权移交给它";
-    erase_disk = "Crash and lose the disk", "宕机并丢失磁盘数据";
+    erase_disk = "Crash and wipe the disk", "宕机并丢失磁盘数据";
     take_snapshot = "Take a snapshot", "生成快照";
     make_learner = "Make it a learner", "改为 Learner（只复制日志，不投票）";
     make_voter = "Make it a voter", "改为投票成员";
@@ -27,12 +27,12 @@ crate::macros::texts! {
     write_here = "Write here", "向它写入";
     read_here = "Read here", "从它读取";
     read_index = "ReadIndex", "ReadIndex";
-    read_index_hint = "The leader first confirms with a majority that it still leads (§8)",
+    read_index_hint = "The leader first confirms its leadership with a majority (§8)",
         "Leader 先向过半节点确认自己仍是 Leader（§8）";
     read_lease = "lease", "租约";
     read_lease_hint = "While its lease is valid, the leader answers immediately", "租约有效期内，Leader 直接响应";
     read_local = "local", "本地";
-    read_local_hint = "The server answers from its own state: the value may be outdated",
+    read_local_hint = "The server answers from its own state, so the value may be outdated",
         "直接读取它自己的状态机：可能读到旧值";
     clock = "Clock", "时钟";
     clock_slow = "half speed", "0.5 倍速";
@@ -51,23 +51,23 @@ crate::macros::texts! {
     leads_already = "It is already the leader", "它已经是 Leader";
     only_voters_lead = "Only voters can become leader", "只有投票成员才能成为 Leader";
     change_in_progress = "A membership change is in progress", "成员变更正在进行";
-    transfer_in_progress = "A transfer of leadership is in progress", "领导权正在移交";
+    transfer_in_progress = "A leadership transfer is in progress", "领导权正在移交";
     not_a_member = "It is not a member of the cluster", "它不是集群成员";
     only_voter = "It is the only voter", "它是唯一的投票成员";
-    cluster_is_full = "The cluster cannot have more servers", "节点数已达上限";
-    nothing_to_compact = "Nothing was applied since the last snapshot", "上次快照之后没有应用新的条目";
+    cluster_is_full = "The cluster is at its maximum size", "节点数已达上限";
+    nothing_to_compact = "Nothing has been applied since the last snapshot", "上次快照之后没有应用新的条目";
     no_leases = "Lease reads are off (see Cluster)", "未开启租约读（见“集群”）";
     no_other_server = "There is no other server", "没有其他节点";
 
     // What a server keeps, as in figure 2 of the paper.
 
-    persistent = "On all servers, persistent", "所有节点：持久状态";
-    volatile = "On all servers, volatile", "所有节点：易失状态";
+    persistent = "Persistent, on all servers", "所有节点：持久状态";
+    volatile = "Volatile, on all servers", "所有节点：易失状态";
     state_machine = "State machine", "状态机";
-    votes = "Votes of this candidate", "本次竞选的选票";
+    votes = "This candidate’s votes", "本次竞选的选票";
     on_leaders = "On leaders", "仅 Leader：对每个 Follower";
-    role_state = "State of its role", "当前角色的状态";
-    timers = "Timers: when due (duration); clock", "定时器：到期时刻（时长）；时钟";
+    role_state = "Role state", "当前角色的状态";
+    timers = "Timers (due, duration) and clock", "定时器：到期时刻（时长）；时钟";
     disk_and_crash = "Disk, and what a crash loses", "磁盘，以及宕机会丢失什么";
     configuration = "Configuration", "集群配置";
     sessions = "Client sessions", "客户端会话";
@@ -77,8 +77,8 @@ crate::macros::texts! {
     servers(servers: Vec<Text>) = "{servers}", "{servers}";
     with(one: Text, other: Text) = "{one} · {other}", "{one} · {other}";
     log_empty = "no entries", "没有条目";
-    log_of_one(index, term) = "entry {index}, of term {term}", "条目 {index}，任期 {term}";
-    log_of(first, last, term) = "entries {first} to {last}, the last of term {term}", "条目 {first}–{last}，末尾条目的任期是 {term}";
+    log_of_one(index, term) = "entry {index}, from term {term}", "条目 {index}，任期 {term}";
+    log_of(first, last, term) = "entries {first} to {last}, the last from term {term}", "条目 {first}–{last}，末尾条目的任期是 {term}";
     snapshot_up_to = "snapshot up to", "快照截至";
     entry_of_term(index, term) = "{index} (term {term})", "{index}（任期 {term}）";
 
@@ -93,19 +93,19 @@ crate::macros::texts! {
     votes_of_needed(votes, needed) = "{votes}, {needed} needed", "{votes} 票，需要 {needed} 票";
     own_vote = "own vote", "自己的一票";
     voted_for_itself = "for itself", "投给自己";
-    voted_before = "given to another candidate before", "竞选前已投给其他节点";
+    voted_before = "already given to another candidate", "竞选前已投给其他节点";
     lease = "lease valid until", "租约有效期至";
     queued_reads = "queued reads", "排队中的读请求";
-    transferring_to = "transfers leadership to", "正在移交给";
+    transferring_to = "transferring to", "正在移交给";
     uncommitted = "uncommitted", "未提交";
     bytes(bytes) = "{bytes} {bytes|byte|bytes}", "{bytes} 字节";
 
     election_timeout = "election timeout", "选举超时";
     random_wait = "random wait", "随机等待";
     next_heartbeat = "next heartbeat", "下次心跳";
-    requests_votes_again = "requests votes again", "再次请求投票";
+    requests_votes_again = "next vote request", "再次请求投票";
     quorum_check = "next CheckQuorum", "下次 CheckQuorum";
-    transfer_timeout = "gives up the transfer", "放弃移交";
+    transfer_timeout = "transfer deadline", "放弃移交";
     due(us, ms) = "{us:s} s ({ms} ms)", "{us:s} 秒（{ms} ms）";
     clock_field = "clock", "时钟";
     fast_by(percent) = "{percent}% fast", "快 {percent}%";
@@ -143,14 +143,14 @@ crate::macros::texts! {
 
     // The role diagram, and why the role has changed.
 
-    role_diagram(stage: Text) = "State diagram of its role: {stage}", "角色状态图：{stage}";
-    no_change = "It has not changed its role yet.", "还没有角色转变。";
-    started = "It started: every server starts as a follower.", "节点启动时都是 Follower。";
+    role_diagram(stage: Text) = "Role state diagram: {stage}", "角色状态图：{stage}";
+    no_change = "Its role has not changed yet.", "还没有角色转变。";
+    started = "It just started, and every server starts as a follower.", "节点启动时都是 Follower。";
     crashed = "It crashed.", "它宕机了。";
-    majority_would_vote = "A majority would vote for it: it becomes a candidate.", "过半节点预投票同意：正式竞选。";
-    won(votes, needed) = "It won {votes} votes; {needed} are needed.", "获得 {votes} 票，需要 {needed} 票。";
-    leader_elected(leader, term) = "S{leader} leads term {term}: it follows S{leader}.", "S{leader} 已是任期 {term} 的 Leader：跟随它。";
-    voted_for_another(candidate) = "It voted for S{candidate}, so it no longer waits to become a candidate.",
+    majority_would_vote = "A majority would vote for it, so it becomes a candidate.", "过半节点预投票同意：正式竞选。";
+    won(votes, needed) = "It won {votes} {votes|vote|votes} and needed {needed}.", "获得 {votes} 票，需要 {needed} 票。";
+    leader_elected(leader, term) = "S{leader} is the leader of term {term}, so this server follows it.", "S{leader} 已是任期 {term} 的 Leader：跟随它。";
+    voted_for_another(candidate) = "It voted for S{candidate}, so it is no longer waiting to become a candidate.",
         "它投票给了 S{candidate}，不再等待竞选。";
     long_ago = "The reason is no longer recorded.", "原因已没有记录。";
 }

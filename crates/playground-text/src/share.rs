@@ -9,8 +9,8 @@ crate::macros::texts! {
     for_your_page = "For your own page", "放进自己的网页";
     element = "Copy the element", "复制元素代码";
     element_hint = "two lines of HTML", "两行 HTML";
-    frame = "Copy a frame", "复制 iframe 代码";
-    frame_hint = "where scripts are not allowed", "适合不允许脚本的网站";
+    frame = "Copy iframe", "复制 iframe 代码";
+    frame_hint = "for sites that block scripts", "适合不允许脚本的网站";
     picture = "As a picture", "保存为图片";
     svg = "Save as SVG", "保存为 SVG";
     svg_hint = "sharp at any size", "任意缩放都清晰";
@@ -18,16 +18,16 @@ crate::macros::texts! {
     png_hint = "for slides", "适合幻灯片";
     file = "As a file", "文件";
     save = "Save to a file", "保存到文件";
-    save_hint = "opens again at this moment", "打开后回到此刻";
+    save_hint = "reopens at this moment", "打开后回到此刻";
     trace = "Save as a trace", "保存为事件记录（trace）";
-    trace_hint = "each event as a line of JSON", "每个事件一行 JSON";
+    trace_hint = "one line of JSON per event", "每个事件一行 JSON";
     open = "Open a file", "打开文件";
-    open_hint = "a saved one, your own scenario, or a trace of your own Raft", "保存过的文件、自己写的场景，或自己的 Raft 的事件记录（trace）";
+    open_hint = "a saved file, your own scenario, or a trace from your own Raft", "保存过的文件、自己写的场景，或自己的 Raft 的事件记录（trace）";
     copied = "Copied.", "已复制。";
-    copied_long(length) = "Copied, but the link has {length} characters, and some programs cut long links. A file is safer.",
+    copied_long(length) = "Copied, but the link is {length} characters long, and some apps truncate long links. A file is safer.",
         "已复制，但链接有 {length} 个字符，有些软件会截断长链接。用文件更稳妥。";
     trace_link = "Copy a link to this trace", "复制这份事件记录的链接";
     trace_link_hint = "the link contains the whole trace", "整份记录都在链接里";
-    needs_file = "This trace is too long for a link. Send its file instead.", "这份事件记录太长，链接里放不下，请直接发送文件。";
-    cannot_copy = "The browser does not allow copying. Copy it here:", "浏览器不允许复制，请在这里手动复制：";
+    needs_file = "This trace is too long for a link. Send the file instead.", "这份事件记录太长，链接里放不下，请直接发送文件。";
+    cannot_copy = "The browser blocked copying. Copy the text from here:", "浏览器不允许复制，请在这里手动复制：";
 }

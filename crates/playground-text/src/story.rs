@@ -24,16 +24,16 @@ crate::macros::texts! {
     granted_vote(server, to, term) = "S{server} voted for S{to} in term {term}", "S{server} 在任期 {term} 投票给 S{to}";
     denied_vote(server, to) = "S{server} denied S{to} its vote", "S{server} 拒绝投票给 S{to}";
     elected(server, term) = "S{server} is the leader of term {term}", "S{server} 当选任期 {term} 的 Leader";
-    lost_election(server, leader) = "S{server} gave up its candidacy and follows S{leader}", "S{server} 放弃竞选，跟随 S{leader}";
+    lost_election(server, leader) = "S{server} gave up its candidacy and now follows S{leader}", "S{server} 放弃竞选，跟随 S{leader}";
     started_pre_vote(server, term) = "S{server} asked whether it could win an election in term {term}",
         "S{server} 发起预投票：能否在任期 {term} 当选";
     /// The first stage of a two-stage election.
-    waits_to_campaign(server, term, delay_ms) = "S{server} moved to term {term} and waits {delay_ms} ms before it becomes a candidate",
+    waits_to_campaign(server, term, delay_ms) = "S{server} moved to term {term} and will wait {delay_ms} ms before becoming a candidate",
         "S{server} 进入任期 {term}，随机等待 {delay_ms} ms 后再竞选";
     /// Without a higher term: it lost its quorum, or is no longer a voter.
     resigned(server) = "S{server} stepped down as leader", "S{server} 主动退位";
 
-    restarted_timer(server, ms) = "S{server} restarted its election timer: {ms} ms", "S{server} 重置选举定时器：{ms} ms";
+    restarted_timer(server, ms) = "S{server} reset its election timer to {ms} ms", "S{server} 重置选举定时器：{ms} ms";
     learned_removal(server) = "S{server} learned that it is no longer a member", "S{server} 得知自己已不是集群成员";
     postponed_election(server) = "S{server} did not start an election", "S{server} 推迟竞选";
 
@@ -47,10 +47,10 @@ crate::macros::texts! {
     rejected_entries(server, from) = "S{server} rejected AppendEntries from S{from}", "S{server} 拒绝 S{from} 的复制请求";
     went_back(server, to, next_index) = "S{server} set nextIndex for S{to} to {next_index}",
         "S{server} 回退到条目 {next_index}，重新向 S{to} 复制";
-    reset_match_index(server, follower) = "S{server} reset matchIndex for S{follower} and sent its log again",
+    reset_match_index(server, follower) = "S{server} reset matchIndex for S{follower} and resent its log",
         "S{server} 将 S{follower} 的 matchIndex 清零，重新复制日志";
     committed(server, entries: Arg) = "S{server} committed {entries}", "S{server} 提交{entries}";
-    held_commit(server, index) = "S{server} did not commit entry {index} yet", "S{server} 暂不提交条目 {index}";
+    held_commit(server, index) = "S{server} held off committing entry {index}", "S{server} 暂不提交条目 {index}";
     applied(server, entries: Arg) = "S{server} applied {entries}", "S{server} 应用{entries}";
     ignored_message(server, from) = "S{server} ignored a message from S{from}", "S{server} 忽略 S{from} 发来的一条消息";
 
@@ -58,14 +58,14 @@ crate::macros::texts! {
 
     switched_configuration(server, members: Vec<Text>) = "S{server} switched to a configuration of {members}",
         "S{server} 启用新配置：{members}";
-    entered_joint_consensus(server, members: Vec<Text>) = "S{server} entered joint consensus, on the way to {members}",
+    entered_joint_consensus(server, members: Vec<Text>) = "S{server} entered joint consensus, moving to {members}",
         "S{server} 进入联合共识，新配置为{members}";
     voters(count) = "{count} {count|voter|voters}", "{count} 个投票成员";
     learners(count) = "{count} {count|learner|learners}", "{count} 个 Learner";
-    started_transfer(server, to) = "S{server} started to transfer leadership to S{to}", "S{server} 开始把领导权移交给 S{to}";
+    started_transfer(server, to) = "S{server} started transferring leadership to S{to}", "S{server} 开始把领导权移交给 S{to}";
     sent_timeout_now(server, to) = "S{server} told S{to} to start an election now", "S{server} 让 S{to} 立即竞选";
-    abandoned_transfer(server, to) = "S{server} gave up the transfer of leadership to S{to}", "S{server} 放弃向 S{to} 移交领导权";
-    started_snapshot(server, to, last_index) = "S{server} started to send S{to} its snapshot up to entry {last_index}",
+    abandoned_transfer(server, to) = "S{server} aborted the leadership transfer to S{to}", "S{server} 放弃向 S{to} 移交领导权";
+    started_snapshot(server, to, last_index) = "S{server} started sending S{to} its snapshot up to entry {last_index}",
         "S{server} 开始向 S{to} 发送快照（截至条目 {last_index}）";
     installed_snapshot(server, last_index) = "S{server} installed a snapshot up to entry {last_index}",
         "S{server} 安装快照（截至条目 {last_index}）";
@@ -74,7 +74,7 @@ crate::macros::texts! {
     // Requests of clients, on the server.
 
     queued_read(server) = "S{server} queued a read", "S{server} 让读请求排队等待";
-    confirms_leadership(server) = "S{server} asked the others to confirm that it still leads, to answer a read",
+    confirms_leadership(server) = "S{server} asked the others to confirm its leadership before answering a read",
         "S{server} 请其他节点确认它仍是 Leader，以便响应读请求";
     answered(server, client, answer: Text) = "S{server} answered client {client}: {answer}", "S{server} 响应客户端 {client}：{answer}";
     written(label: &str) = "{label} is written", "{label} 已写入";
@@ -92,7 +92,7 @@ crate::macros::texts! {
     add_voter(server_to_add) = "add S{server_to_add} as a voter", "把 S{server_to_add} 加为投票成员";
     add_learner(server_to_add) = "add S{server_to_add} as a learner", "把 S{server_to_add} 加为 Learner";
     remove_member(server_to_remove) = "remove S{server_to_remove}", "移除 S{server_to_remove}";
-    replace_members(members: &str) = "replace the members by {members}", "把成员换成 {members}";
+    replace_members(members: &str) = "replace the members with {members}", "把成员换成 {members}";
     transfer_leadership(to) = "transfer leadership to S{to}", "向 S{to} 移交领导权";
     /// There is no server that could reject it.
     no_leader = "Request failed: there is no leader", "请求失败：没有 Leader";
@@ -105,8 +105,8 @@ crate::macros::texts! {
     client_queued_read(client, key: &str) = "Client {client} queued the read of {key}", "客户端 {client} 排队等待读取 {key}";
     client_redirected(client, to) = "Client {client} sent its request to S{to} instead", "客户端 {client} 改向 S{to} 发送请求";
     client_waits(client) = "Client {client} will try again soon", "客户端 {client} 稍后重试";
-    client_retried(client, to) = "Client {client} sent its request again, to S{to}", "客户端 {client} 重发请求，发给 S{to}";
-    client_received(client, from, answer: Text) = "Client {client} received the answer of S{from}: {answer}",
+    client_retried(client, to) = "Client {client} resent its request to S{to}", "客户端 {client} 重发请求，发给 S{to}";
+    client_received(client, from, answer: Text) = "Client {client} received S{from}’s reply: {answer}",
         "客户端 {client} 收到 S{from} 的响应：{answer}";
     client_read_outdated(client, answer: Text) = "Client {client} read an outdated value: {answer}", "客户端 {client} 读到旧值：{answer}";
 
@@ -116,14 +116,14 @@ crate::macros::texts! {
         "S{server} 发给 S{to} 的{message}丢失";
     // The messages for `lost_message`.
 
-    vote_request = "a request for its vote", "投票请求";
-    vote_reply = "a reply about its vote", "投票响应";
-    pre_vote_request = "a request for a pre-vote", "预投票请求";
-    pre_vote_reply = "a reply about a pre-vote", "预投票响应";
+    vote_request = "a vote request", "投票请求";
+    vote_reply = "a vote reply", "投票响应";
+    pre_vote_request = "a pre-vote request", "预投票请求";
+    pre_vote_reply = "a pre-vote reply", "预投票响应";
     log_entries = "entries", "日志条目";
-    snapshot_piece = "a piece of its snapshot", "快照分块";
-    timeout_now = "the order to start an election", "竞选指令";
-    lost_answer(server, client) = "S{server} answered client {client}, but the answer was lost", "S{server} 给客户端 {client} 的响应丢失";
+    snapshot_piece = "a snapshot chunk", "快照分块";
+    timeout_now = "a request to start an election", "竞选指令";
+    lost_answer(server, client) = "S{server} answered client {client}, but the reply was lost", "S{server} 给客户端 {client} 的响应丢失";
     lost_request(client, to) = "Client {client} sent S{to} a request, but the request was lost", "客户端 {client} 发给 S{to} 的请求丢失";
 
     // What was done to servers.
@@ -134,11 +134,11 @@ crate::macros::texts! {
     paused(server) = "S{server} was paused", "S{server} 暂停";
     resumed(server) = "S{server} resumed", "S{server} 恢复运行";
     crashed_while_writing(server) = "S{server} crashed in the middle of a disk write", "S{server} 在写盘途中宕机";
-    write_will_fail(server) = "S{server} has a disk whose next write will fail", "S{server} 的下一次写盘将会失败";
+    write_will_fail(server) = "S{server} will fail its next disk write", "S{server} 的下一次写盘将会失败";
     write_failed(server) = "S{server} could not write to its disk", "S{server} 写盘失败";
     clock_set_forward(server, us) = "S{server} had its clock set forward by {us:ms} ms", "S{server} 的时钟被拨快 {us:ms} ms";
     clock_set_back(server, us) = "S{server} had its clock set back by {us:ms} ms", "S{server} 的时钟被拨慢 {us:ms} ms";
-    made_to_time_out(server) = "S{server} was made to time out", "S{server} 被强制超时";
+    made_to_time_out(server) = "S{server} was forced to time out", "S{server} 被强制超时";
     clock_right(server) = "S{server} has an accurate clock again", "S{server} 的时钟恢复准确";
     clock_fast(server, ppm) = "S{server} now has a clock that runs {ppm:%}% fast", "S{server} 的时钟快 {ppm:%}%";
     clock_slow(server, ppm) = "S{server} now has a clock that runs {ppm:%}% slow", "S{server} 的时钟慢 {ppm:%}%";
@@ -150,7 +150,7 @@ crate::macros::texts! {
 
     // What was done to the network.
 
-    cut_link(server, to) = "S{server} cannot reach S{to} any more", "S{server} 发往 S{to} 的消息无法送达";
+    cut_link(server, to) = "S{server} can no longer reach S{to}", "S{server} 发往 S{to} 的消息无法送达";
     healed_link(server, to) = "S{server} can reach S{to} again", "S{server} 到 S{to} 的链路已恢复";
     /// `groups` is as in `S1 S2 | S3`.
     partitioned(groups: &str) = "The network was partitioned: {groups}", "网络分区：{groups}";

@@ -7,20 +7,20 @@ crate::macros::texts! {
 
     // The list of branches.
 
-    branches_hint = "If you do something in the past, a new branch begins. The 20 most recent branches are kept.",
+    branches_hint = "Changing something in the past starts a new branch. The 20 most recent branches are kept.",
         "回到过去做一个操作，就会产生新的分支。最多保留最近的 20 个。";
-    no_branches = "There is only one branch so far. Go back in time and do something: a new branch begins, and this one is kept.",
+    no_branches = "There is only one branch so far. Go back in time and change something to start a new one; this branch will be kept.",
         "目前只有一个分支。回到过去做一个操作，就会产生新的分支，这一个也会保留。";
     branch(number) = "Branch {number}", "分支 {number}";
     shown_now = "Shown now", "当前显示";
-    reaches(us, leader: Text) = "reaches {us:s} s · {leader}", "到 {us:s} 秒 · {leader}";
+    reaches(us, leader: Text) = "runs to {us:s} s · {leader}", "到 {us:s} 秒 · {leader}";
     led_by(server, term) = "S{server} leads term {term}", "S{server} 是任期 {term} 的 Leader";
     no_leader = "no leader", "没有 Leader";
     begins_at = "branches off at", "分岔于";
     there(what: Text) = "there: {what}", "该分支：{what}";
     here(what: Text) = "here: {what}", "当前分支：{what}";
     later(us, what: Text) = "{us:s} s {what}", "{us:s} 秒 {what}";
-    nothing_done = "nothing was done", "没有操作";
+    nothing_done = "no action", "没有操作";
     switch = "Switch to it", "切换到此分支";
     compare = "Compare", "对比";
     stop_comparing = "Stop comparing", "结束对比";
@@ -41,9 +41,9 @@ crate::macros::texts! {
 
     // Two branches side by side.
 
-    simulated_since(us) = "without your actions since {us:s} s", "{us:s} 秒后无人操作";
+    simulated_since(us) = "no actions from you since {us:s} s", "{us:s} 秒后无人操作";
     first_difference = "First events that differ", "最先不同的事件";
-    nothing_until_now = "nothing else until now", "到此刻为止没有其他事件";
+    nothing_until_now = "nothing else so far", "到此刻为止没有其他事件";
     no_difference = "There is no difference at this moment.", "此刻没有区别。";
     not_started = "not started", "尚未加入";
     role = "role", "角色";
@@ -52,13 +52,13 @@ crate::macros::texts! {
     commit_index = "committed up to", "已提交至";
     last_entry = "last entry", "末尾条目";
     nothing = "—", "—";
-    logs_differ_from(index) = "the logs differ from entry {index} on", "日志从条目 {index} 起不同";
-    client_waits_for(client) = "client {client} waits for", "客户端 {client} 正在等待";
+    logs_differ_from(index) = "the logs diverge at entry {index}", "日志从条目 {index} 起不同";
+    client_waits_for(client) = "client {client} is waiting for", "客户端 {client} 正在等待";
 
     // The space-time diagram.
 
     diagram_hint =
-        "Lines are servers, arrows are messages. The arrow keys select an event, Enter goes to it, + and − zoom; drag to move through time.",
+        "Lines are servers and arrows are messages. Use the arrow keys to select an event, Enter to go to it, and + and − to zoom. Drag to move through time.",
         "每条横线是一个节点，每个箭头是一条消息。方向键选择事件，Enter 跳到该事件，+ 和 − 缩放，拖动可前后移动。";
     earlier = "Earlier", "往前";
     later_button = "Later", "往后";
@@ -73,7 +73,7 @@ crate::macros::texts! {
     message(us, message: Text, fate: Text) = "{us:s} {message} · {fate}", "{us:s} {message} · {fate}";
     arrived_after(us) = "arrived after {us:ms} ms", "{us:ms} ms 后到达";
     in_flight = "still in flight", "仍在途中";
-    lost = "lost on the way", "途中丢失";
+    lost = "lost in transit", "途中丢失";
     receiver_down = "the receiver was down", "到达时对方已宕机";
     turn(us, what: Text) = "{us:s} {what}", "{us:s} {what}";
     became_candidate(server, term) = "S{server} became a candidate in term {term}", "S{server} 在任期 {term} 开始竞选";

@@ -6,19 +6,19 @@ crate::macros::texts! {
     trace;
 
     // While a trace is read.
-    reading(name: &str, percent) = "Reading {name}: {percent} %", "正在读取 {name}：{percent}%";
+    reading(name: &str, percent) = "Reading {name}: {percent}%", "正在读取 {name}：{percent}%";
     reading_lines(name: &str, events: &str) = "Reading {name}: {events} events so far", "正在读取 {name}：已有 {events} 个事件";
-    checking(name: &str, percent) = "Checking {name}: {percent} %", "正在检查 {name}：{percent}%";
+    checking(name: &str, percent) = "Checking {name}: {percent}%", "正在检查 {name}：{percent}%";
 
     // What cannot be opened.
     no_events(name: &str, example: &str) =
-        "{name} has no events of Raft servers. Each line of a trace is JSON with a time and a server, such as {example}",
+        "{name} contains no Raft server events. Each line of a trace is a JSON object with a time and a server, such as {example}",
         "{name} 里没有 Raft 节点的事件。事件记录的每一行都是 JSON，包含时间和节点，例如 {example}";
-    too_large(name: &str, mb, max) = "{name} is too large: it has {mb} MB, and up to {max} MB can be opened here.",
+    too_large(name: &str, mb, max) = "{name} is too large: it is {mb} MB, and the limit is {max} MB.",
         "{name} 太大：共 {mb} MB，这里最多能打开 {max} MB。";
-    too_many_events(name: &str, max: &str) = "{name} is too large: up to {max} events can be opened here.",
+    too_many_events(name: &str, max: &str) = "{name} is too large: the limit is {max} events.",
         "{name} 太大：这里最多能打开 {max} 个事件。";
-    elsewhere(name: &str) = "{name} is on another site. An address can only name a trace on this one; download it, and drop it here.",
+    elsewhere(name: &str) = "{name} is on another site, and a URL can only load traces from this one. Download the file and drop it here.",
         "{name} 在别的网站上。地址中只能写本站的事件记录；请先下载，再拖到这里。";
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
 
@@ -32,73 +32,73 @@ crate::macros::texts! {
     run = "Run", "运行";
     run_number(number) = "Run {number}", "第 {number} 次运行";
     guessed_run(line, mark: &str) =
-        "In line {line} all servers start in a lower term, so another run begins there. If they should have kept their terms, votes and logs, these were not saved. A line {mark} before each run would decide it.",
+        "At line {line}, all servers start in a lower term, so this is treated as a new run. If they should have kept their terms, votes and logs, that state was not saved. To be sure, log {mark} before each run.",
         "在第 {line} 行，所有节点都以更低的任期启动，所以从那里算作另一次运行。如果它们本应保留任期、选票和日志，那就是没有保存。在每次运行前写一行 {mark} 即可确定。";
-    lines_not_read(count) = "{count} {count|line was|lines were} not read, or only in part", "有 {count} 行没有读取，或只读取了一部分";
+    lines_not_read(count) = "{count} {count|line was|lines were} skipped or partly read", "有 {count} 行没有读取，或只读取了一部分";
     skipped(what: Text, lines: &str) = "{what}: line {lines}", "{what}：第 {lines} 行";
     skipped_lines(what: Text, count: &str, lines: &str) = "{what}: {count} lines ({lines})", "{what}：{count} 行（第 {lines} 行）";
     not_json = "Not JSON", "不是 JSON";
-    cut_off = "Cut off", "不完整";
+    cut_off = "Truncated", "不完整";
     malformed = "Malformed JSON", "JSON 有错误";
     lacks_field(field: &str) = "JSON without “{field}”", "JSON 中没有“{field}”";
     too_many_servers = "More than a thousand servers", "节点超过一千个";
     unknown_field(field: &str) = "Unknown field “{field}”", "未知字段“{field}”";
-    wrong_value(field: &str) = "No valid value of “{field}”", "“{field}”的值无效";
-    misnamed_field(field: &str, meant: &str) = "Unknown field “{field}” (call it “{meant}”?)", "未知字段“{field}”（是否应为“{meant}”？）";
+    wrong_value(field: &str) = "Invalid value for “{field}”", "“{field}”的值无效";
+    misnamed_field(field: &str, meant: &str) = "Unknown field “{field}” (did you mean “{meant}”?)", "未知字段“{field}”（是否应为“{meant}”？）";
     wrong_time = "The time is neither a number nor a date such as 2026-12-21T12:35:27Z", "时间既不是数字，也不是 2026-12-21 12:35:27 这样的日期";
-    other_unit(unit: &str) = "“t” is too large for seconds and was read as {unit} (call it “{unit}”)", "时间太大，不可能是秒，已按 {unit} 读取（请把字段改名为“{unit}”）";
-    other_names(names: &str) = "The fields have other names (rename {names})", "字段名不同（请改名：{names}）";
+    other_unit(unit: &str) = "“t” is too large for seconds and was read as {unit} (rename it to “{unit}”)", "时间太大，不可能是秒，已按 {unit} 读取（请把字段改名为“{unit}”）";
+    other_names(names: &str) = "Unexpected field names (rename {names})", "字段名不同（请改名：{names}）";
     other_quotes = "JSON needs straight double quotes", "JSON 只能用半角双引号";
     not_utf_8 = "Not UTF-8 (save the file as UTF-8)", "不是 UTF-8（请另存为 UTF-8）";
     after_end = "Written after the end of its run", "写在运行结束之后";
     newest_first(command: &str) =
         "The newest line comes first (reverse the lines, for example with {command})",
         "最新的一行排在最前（请把各行的顺序倒过来，例如用 {command}）";
-    damaged = "The compressed file is damaged or cut off, and the rest is missing", "压缩文件已损坏或不完整，后面的内容缺失";
-    archive(kind: &str) = "This is a {kind} archive: unpack it", "这是 {kind} 压缩包，请先解压";
+    damaged = "The compressed file is damaged or truncated, and the rest is missing", "压缩文件已损坏或不完整，后面的内容缺失";
+    archive(kind: &str) = "This is a {kind} archive: extract it first", "这是 {kind} 压缩包，请先解压";
     not_read_because(name: &str, why: Text) = "{name} cannot be opened. {why}.", "{name} 打不开。{why}。";
     no_events_because(no_events: Text, why: Text) = "{why}. {no_events}", "{why}。{no_events}";
 
     // What a trace cannot decide.
     doubt_unsaved(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: a restart has lost a term or a vote, which is safe if no other server knew of it. A line with {field} for each message would decide it.",
+        "Cannot tell whether line {line} is a bug: a term or vote was lost in a restart, which is safe if no other server knew about it. To find out, log a line with {field} for each message.",
         "无法判断第 {line} 行是否有错：节点重启后丢了任期或选票；只要别的节点还不知道，这就是安全的。每发一条消息写一行 {field} 即可确定。";
     doubt_half_changed(line) =
-        "Cannot tell whether line {line} is a mistake: it has a new term with the old vote or role, which is safe in the middle of a change. One line where the server releases its lock would decide it.",
+        "Cannot tell whether line {line} is a bug: it has a new term with the old vote or role, which is safe in the middle of an update. To find out, log a single line when the server releases its lock.",
         "无法判断第 {line} 行是否有错：任期是新的，选票或角色还是旧的；如果只是改到一半，这就是安全的。改为在释放锁时写一行即可确定。";
     doubt_killed(line, field: &str) =
-        "Cannot tell which server wrote line {line}: it continues an instance that was killed, so such lines are left out. A line with {field} at the kill, and none after it, would decide it.",
+        "Cannot tell which server wrote line {line}: it continues an instance that was killed, so such lines are ignored. To find out, log a line with {field} when an instance is killed, and nothing after that.",
         "无法判断第 {line} 行是谁写的：它接续的是已被终止的旧实例，所以这类行没有计入。终止时写一行 {field}，此后不再写，即可确定。";
     doubt_first_entry(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: the entry of term 0 can be entry 1, or a placeholder at index 0. A line with its index, as in {field}, would decide it.",
+        "Cannot tell whether line {line} is a bug: the entry with term 0 could be entry 1 or a placeholder at index 0. To find out, log its index, as in {field}.",
         "无法判断第 {line} 行是否有错：任期为 0 的条目可能是条目 1，也可能是索引 0 处的占位条目。写出它的索引即可确定，例如 {field}。";
     doubt_check(line, field: &str) =
-        "Cannot tell which check is missing in line {line}: the follower commits beyond the end of the request, or it does not compare the previous entry. A line with {field} for each request would decide it.",
+        "Cannot tell which check is missing at line {line}: the follower either commits past the end of the request or does not compare the previous entry. To find out, log a line with {field} for each request.",
         "无法判断第 {line} 行缺的是哪项检查：Follower 可能提交到了请求的末尾之后，也可能没有核对前一个条目。每收到一个请求写一行 {field} 即可确定。";
     doubt_restart(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: the commit index falls, which is safe only in a restart. A line with {field} at each start would decide it.",
+        "Cannot tell whether line {line} is a bug: the commit index decreases, which is safe only on a restart. To find out, log a line with {field} at each startup.",
         "无法判断第 {line} 行是否有错：提交索引变小了，只有重启时这才是安全的。每次启动时写一行 {field} 即可确定。";
     doubt_log_start(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: the trace does not say where a log begins after a snapshot. The index before its first entry, as {field}, would decide it.",
+        "Cannot tell whether line {line} is a bug: the trace does not say where a log begins after a snapshot. To find out, log the index before the first entry as {field}.",
         "无法判断第 {line} 行是否有错：看不出快照之后的日志从哪里开始。用 {field} 写出第一个条目之前的索引即可确定。";
     doubt_snapshot(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: the server keeps entries that conflict with committed ones, unless a snapshot replaced them. Writing {field} in that line, with 0 for none, would decide it.",
+        "Cannot tell whether line {line} is a bug: the server keeps entries that conflict with committed ones, unless a snapshot replaced them. To find out, add {field} to that line (0 for no snapshot).",
         "无法判断第 {line} 行是否有错：该节点留着与已提交条目冲突的条目，除非它们已被快照取代。在这一行写上 {field}（没有快照时写 0）即可确定。";
     doubt_logs(line, field: &str) =
-        "Cannot tell whether line {line} is a mistake: the trace does not show which entries the followers accept. A line with {field} whenever a log changes would decide it.",
+        "Cannot tell whether line {line} is a bug: the trace does not show which entries the followers accept. To find out, log a line with {field} whenever a log changes.",
         "无法判断第 {line} 行是否有错：从记录中看不出 Follower 接受了哪些条目。日志每次变化时写一行 {field} 即可确定。";
 
     // The guarantees that only a trace is checked for, and what is shown of a broken one.
     guarantees = "Guarantees", "保证";
     all_hold = "No guarantee is broken", "没有违反任何保证";
-    checked(guarantees: Vec<Text>) = "As far as the trace tells, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";
+    checked(guarantees: Vec<Text>) = "As far as the trace shows, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";
     all_read_hold = "No guarantee is broken in what could be read", "能读取的部分没有违反任何保证";
     one_vote_per_term = "One Vote per Term", "每个任期一票";
     one_vote_per_term_says = "A server votes for at most one candidate in a term. §5.2", "一个节点在一个任期内最多投一票。§5.2";
-    terms_never_fall = "Terms Never Fall", "任期不减小";
-    terms_never_fall_says = "The current term of a server never falls, whether it restarts or not. §5.1", "节点的当前任期从不减小，重启也一样。§5.1";
-    commits_never_fall = "Commits Never Fall", "提交不倒退";
-    commits_never_fall_says = "The commit index of a running server never falls.", "节点运行期间，提交索引从不减小。";
+    terms_never_fall = "Monotonic Terms", "任期不减小";
+    terms_never_fall_says = "A server’s current term never decreases, even across restarts. §5.1", "节点的当前任期从不减小，重启也一样。§5.1";
+    commits_never_fall = "Monotonic Commits", "提交不倒退";
+    commits_never_fall_says = "A running server’s commit index never decreases.", "节点运行期间，提交索引从不减小。";
     what_led_to_it = "What led to it", "事情的经过";
     line(line: &str) = "line {line}", "第 {line} 行";
     also_broken = "Also broken later", "之后还违反了";
@@ -109,11 +109,11 @@ crate::macros::texts! {
     // The broken guarantee in a few words.
     two_leaders(term) = "Two leaders of term {term}", "任期 {term} 有两个 Leader";
     voted_twice(server: &str, term) = "{server} voted twice in term {term}", "{server} 在任期 {term} 投了两次票";
-    term_fell(server: &str) = "The term of {server} fell", "{server} 的任期变小了";
-    commit_fell(server: &str) = "The commit index of {server} fell", "{server} 的提交索引变小了";
-    leader_removed(server: &str) = "{server} removed entries of its own log while it led", "{server} 身为 Leader，却删除了自己日志中的条目";
-    logs_differ(index) = "Two logs have the same term at index {index}, and differ", "两份日志在索引 {index} 处任期相同，内容却不同";
-    leader_lacks(server: &str, index) = "The leader {server} lacks the committed entry {index}", "Leader {server} 缺少已提交的条目 {index}";
+    term_fell(server: &str) = "{server}’s term decreased", "{server} 的任期变小了";
+    commit_fell(server: &str) = "{server}’s commit index decreased", "{server} 的提交索引变小了";
+    leader_removed(server: &str) = "{server} removed entries from its own log while it was leader", "{server} 身为 Leader，却删除了自己日志中的条目";
+    logs_differ(index) = "Two logs have the same term at index {index} but differ", "两份日志在索引 {index} 处任期相同，内容却不同";
+    leader_lacks(server: &str, index) = "Leader {server} is missing committed entry {index}", "Leader {server} 缺少已提交的条目 {index}";
     committed_differently(index) = "Two servers committed different entries at index {index}", "两个节点在索引 {index} 提交了不同的条目";
 
     // What happened. Each begins with the name of a server and a space.
@@ -128,32 +128,32 @@ crate::macros::texts! {
     started(server: &str) = "{server} started", "{server} 启动";
     stopped(server: &str) = "{server} stopped", "{server} 停止运行";
     restarted(server: &str) = "{server} restarted", "{server} 重启";
-    restarted_in(server: &str, term) = "{server} restarted, in term {term}", "{server} 重启，任期为 {term}";
-    restarted_without_vote(server: &str, term) = "{server} restarted, in term {term}, without a vote", "{server} 重启，任期为 {term}，没有选票";
-    restarted_with_vote(server: &str, term, candidate: &str) = "{server} restarted, in term {term}, with its vote for {candidate}",
+    restarted_in(server: &str, term) = "{server} restarted in term {term}", "{server} 重启，任期为 {term}";
+    restarted_without_vote(server: &str, term) = "{server} restarted in term {term} without a vote", "{server} 重启，任期为 {term}，没有选票";
+    restarted_with_vote(server: &str, term, candidate: &str) = "{server} restarted in term {term} with its vote for {candidate}",
         "{server} 重启，任期为 {term}，仍记得投票给 {candidate}";
     term_went_back(server: &str, from, to) = "{server} went from term {from} back to term {to}", "{server} 从任期 {from} 退回任期 {to}";
-    commit_went_back(server: &str, from, to) = "{server} had committed up to entry {from}, and now only up to {to}",
+    commit_went_back(server: &str, from, to) = "{server} lowered its commit index from {from} to {to}",
         "{server} 曾提交到条目 {from}，现在只到 {to}";
     committed(server: &str, index, entry: Text) = "{server} committed entry {index}: {entry}", "{server} 提交条目 {index}：{entry}";
     committed_up_to(server: &str, index) = "{server} committed up to entry {index}", "{server} 提交到条目 {index}";
-    lacks(server: &str, index) = "{server} leads, and does not have entry {index}", "{server} 是 Leader，却没有条目 {index}";
+    lacks(server: &str, index) = "{server} is the leader but does not have entry {index}", "{server} 是 Leader，却没有条目 {index}";
     has(server: &str, index, entry: Text) = "{server} has {entry} at index {index}", "{server} 的条目 {index} 是{entry}";
     has_after(server: &str, index, entry: Text, previous: Text) = "{server} has {entry} at index {index}, after {previous}",
         "{server} 的条目 {index} 是{entry}，前一个是{previous}";
     removed(server: &str, index) = "{server} removed entry {index}", "{server} 删除条目 {index}";
     removed_many(server: &str, first, last) = "{server} removed entries {first} to {last}", "{server} 删除条目 {first} 到 {last}";
-    acknowledged_without(server: &str, index) = "{server} acknowledged entry {index}, and does not have it", "{server} 确认了条目 {index}，自己却没有它";
-    counted(server: &str, had, voters) = "{server} had {had} of {voters} servers for this: no majority",
+    acknowledged_without(server: &str, index) = "{server} acknowledged entry {index} but does not have it", "{server} 确认了条目 {index}，自己却没有它";
+    counted(server: &str, had, voters) = "{server} had only {had} of {voters} servers, which is not a majority",
         "{server} 这时只有 {had} 个节点（共 {voters} 个），没有过半";
     took_snapshot(server: &str, index) = "{server} has a snapshot up to entry {index}", "{server} 有了快照（截至条目 {index}）";
-    switched_members(server: &str, members: &str) = "{server} switched to the members {members}", "{server} 启用新的成员：{members}";
+    switched_members(server: &str, members: &str) = "{server} changed its membership to {members}", "{server} 启用新的成员：{members}";
     noted(server: &str, note: &str) = "{server} noted: {note}", "{server} 记录：{note}";
 
     // Entries.
-    entry_of(term) = "an entry of term {term}", "任期 {term} 的条目";
-    value_of(value: &str, term) = "{value} of term {term}", "任期 {term} 的 {value}";
-    some_entry = "an entry of an unknown term", "任期未知的条目";
+    entry_of(term) = "an entry from term {term}", "任期 {term} 的条目";
+    value_of(value: &str, term) = "{value} from term {term}", "任期 {term} 的 {value}";
+    some_entry = "an entry from an unknown term", "任期未知的条目";
 
     // Messages.
     message(kind: &str, from: &str, to: &str) = "{kind} from {from} to {to}", "{from} 发给 {to} 的 {kind}";
@@ -166,27 +166,27 @@ crate::macros::texts! {
     not_heard_of = "not seen", "未出现";
 
     // What is usually wrong in a program that breaks a rule.
-    blame_one_vote_per_term = "a server grants its vote although it has voted for another candidate", "节点已经投票给别的 Candidate，却又投了一次";
-    blame_persist_vote = "a server answers before it has saved its term and its vote", "节点还没有保存任期和选票就响应了";
-    blame_record_own_vote = "a candidate does not record the vote for itself", "Candidate 没有记录投给自己的一票";
-    blame_match_vote_term = "a candidate counts votes of earlier terms", "Candidate 把旧任期的选票也算了进去";
-    blame_distinct_votes = "a candidate counts a vote twice when its reply arrives twice", "响应重复送达时，同一票被算了两次";
-    blame_majority = "a server takes half of the servers for a majority", "节点把半数当成了过半";
+    blame_one_vote_per_term = "a server grants its vote even though it has voted for another candidate", "节点已经投票给别的 Candidate，却又投了一次";
+    blame_persist_vote = "a server replies before it has saved its term and vote", "节点还没有保存任期和选票就响应了";
+    blame_record_own_vote = "a candidate does not record its vote for itself", "Candidate 没有记录投给自己的一票";
+    blame_match_vote_term = "a candidate counts votes from earlier terms", "Candidate 把旧任期的选票也算了进去";
+    blame_distinct_votes = "a candidate counts a vote twice when the reply is duplicated", "响应重复送达时，同一票被算了两次";
+    blame_majority = "a server treats half of the servers as a majority", "节点把半数当成了过半";
     blame_log_up_to_date = "a server votes without comparing the logs", "节点不比较日志就投票";
-    blame_compare_term_first = "a server votes without comparing the last terms of the logs first", "节点投票时没有先比较末尾条目的任期";
-    blame_commit_own_term_only = "a leader counts servers to commit an entry of an earlier term", "Leader 靠统计副本数提交了旧任期的条目";
+    blame_compare_term_first = "a server votes without first comparing the logs’ last terms", "节点投票时没有先比较末尾条目的任期";
+    blame_commit_own_term_only = "a leader commits an entry from an earlier term by counting replicas", "Leader 靠统计副本数提交了旧任期的条目";
     blame_adopt_higher_term = "a server votes in a higher term without adopting that term", "节点在更高的任期投了票，却没有更新自己的任期";
-    blame_refuse_lower_term = "a server accepts messages of a lower term", "节点接受了任期更低的消息";
-    blame_check_previous_entry = "a follower appends entries without comparing the one before them", "Follower 不核对前一个条目就追加";
-    blame_truncate_only_on_conflict = "a follower removes entries although they match the request", "条目并不冲突，Follower 却删除了它们";
+    blame_refuse_lower_term = "a server accepts messages from a lower term", "节点接受了任期更低的消息";
+    blame_check_previous_entry = "a follower appends entries without checking the previous entry", "Follower 不核对前一个条目就追加";
+    blame_truncate_only_on_conflict = "a follower removes entries even though they match the request", "条目并不冲突，Follower 却删除了它们";
     blame_bound_commit_by_match = "a follower commits entries that it has not compared with the leader’s", "Follower 提交了没有与 Leader 核对过的条目";
     blame_acknowledge_only_the_request = "a follower acknowledges more than the request contained", "Follower 确认的条目比请求中的还多";
-    blame_hint_is_not_match = "a leader counts a server that has not acknowledged the entry, or takes too few for a majority",
+    blame_hint_is_not_match = "a leader counts a server that has not acknowledged the entry, or treats too few servers as a majority",
         "Leader 把没有确认条目的节点也算了进去，或者没有过半就提交了";
     blame_persist_before_acknowledge = "a server acknowledges entries before it has saved them", "节点还没有保存条目就确认了";
     blame_overlapping_majorities = "the new members decide alone before the change is complete", "成员变更还没有完成，新成员就单独做了决定";
-    blame_only_voters_count = "a leader counts a server that is no voter", "Leader 把没有投票权的节点也算了进去";
-    blame_own_term_before_membership = "a leader changes the members before it has committed an entry of its own term", "Leader 还没有提交本任期的条目就变更了成员";
+    blame_only_voters_count = "a leader counts a server that is not a voter", "Leader 把没有投票权的节点也算了进去";
+    blame_own_term_before_membership = "a leader changes the membership before it has committed an entry from its own term", "Leader 还没有提交本任期的条目就变更了成员";
     blame_keep_matching_suffix = "a snapshot removes entries that follow it", "安装快照时，删掉了快照之后的条目";
     blame_configuration_when_appended = "a server uses a new configuration only once it is committed", "节点等到新配置提交后才使用它";
 }

@@ -17,22 +17,22 @@ crate::macros::texts! {
     appended = "The leader appends the write to its log", "Leader 把写入追加到自己的日志";
     replicated = "The leader sends the entry to the followers", "Leader 把条目复制给 Follower";
     stored = "The followers write the entry to disk", "Follower 将条目落盘";
-    committed = "The entry is stored on a majority: the leader commits it", "条目已在过半节点上落盘：Leader 提交";
+    committed = "Once a majority has stored the entry, the leader commits it", "条目已在过半节点上落盘：Leader 提交";
     committed_without_rule = "The leader commits the entry", "Leader 提交该条目";
     applied = "The leader applies the entry", "Leader 把条目应用到状态机";
-    answered = "The client receives the answer", "客户端收到响应";
-    learned = "The others learn of the commit and apply the entry: no longer dashed",
+    answered = "The client receives the reply", "客户端收到响应";
+    learned = "The others learn of the commit and apply the entry: its outline turns solid",
         "其他节点得知已提交，也应用该条目：虚线框变为实线";
 
     // What is known of a stage.
 
     to(server) = "to S{server}", "发给 S{server}";
     tries(tries) = "sent {tries} times", "共发送 {tries} 次";
-    rejected(server) = "S{server} rejected it: it is not the leader", "S{server} 不是 Leader，拒绝了请求";
+    rejected(server) = "S{server} is not the leader and rejected it", "S{server} 不是 Leader，拒绝了请求";
     outcome_unknown(server) = "S{server} stepped down before committing it", "S{server} 还没提交这条写入就退位了";
     redirected(server, leader) = "S{server} rejected it and named S{leader} as the leader",
         "S{server} 拒绝了请求，并说出 Leader 是 S{leader}";
-    entry(server, index, term) = "on S{server}, as entry {index} of term {term}", "位于 S{server}，条目 {index}，任期 {term}";
+    entry(server, index, term) = "on S{server}, as entry {index} in term {term}", "位于 S{server}，条目 {index}，任期 {term}";
     copies(copies) = "appended {copies} times", "共追加 {copies} 次";
     messages(messages) = "{messages} {messages|message|messages}", "{messages} 条消息";
     followers(some, all) = "{some} of {all} {all|follower|followers}", "{all} 个 Follower 中的 {some} 个";
@@ -42,23 +42,23 @@ crate::macros::texts! {
     // What happened to the write.
 
     nothing_written = "No client has written anything yet.", "还没有客户端写入。";
-    out_of_sight = "This write was requested after the moment that is shown, or too long before it.",
+    out_of_sight = "This write was requested after the moment shown, or too long before it.",
         "这次写入发生在当前时刻之后，或者早得已没有记录。";
     not_appended = "No server has appended it yet.", "还没有节点把它追加到日志。";
     uncommitted(servers) = "In {servers} {servers|log|logs}, but not committed yet: it can still be lost.",
         "已在 {servers} 份日志中，但尚未提交：仍可能丢失。";
-    gone = "No log has it any more. The client will send its request again.", "已没有日志保留它。客户端会重发请求。";
-    overwritten(term) = "An entry of term {term} was committed in its place. The client will send its request again.",
+    gone = "It is no longer in any log. The client will retry its request.", "已没有日志保留它。客户端会重发请求。";
+    overwritten(term) = "An entry from term {term} was committed in its place. The client will retry its request.",
         "它的位置上已提交了任期 {term} 的条目。客户端会重发请求。";
     safe_unanswered =
-        "Committed, but the client has no answer yet. If it asks again, the write is still applied only once.",
+        "Committed, but the client has no reply yet. Even if it retries, the write is applied only once.",
         "已提交，不会丢失。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
-    safe = "Committed, and the client has its answer: it survives the crash of any minority.",
+    safe = "Committed, and the client has its reply. The write is safe even if a minority of servers crash.",
         "已提交，客户端也已收到响应：即使少数节点宕机，也不会丢失。";
-    unprotected = "Taken for committed. But with a rule off, even a committed write can be lost.",
+    unprotected = "Treated as committed, but with a rule off, even a committed write can be lost.",
         "已被当作提交。可是少了一条规则，提交过的写入也可能丢。";
-    stuck = "No further progress in the next 2 s, unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
+    stuck = "There will be no progress in the next 2 s unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
     stuck_safe =
-        "Committed, and the client has its answer. The other servers are down, paused or unreachable, and will catch up later.",
+        "Committed, and the client has its reply. The other servers are down, paused or unreachable and will catch up later.",
         "已提交，客户端也已收到响应。其余节点已宕机、暂停或无法联系，以后会补齐。";
 }

@@ -31,7 +31,7 @@ fn servers_are_listed() {
     let servers = |ids: &[u64]| ids.iter().copied().map(story::server).collect::<Vec<_>>();
     check(
         &reasons::stored_on_majority(5, servers(&[1, 2, 4]), 3, 5),
-        "Entry 5 of its own term is stored on S1, S2 and S4: 3 of 5 servers, a majority.",
+        "Entry 5, from its current term, is stored on S1, S2 and S4: 3 of 5 servers, which is a majority.",
         "本任期的条目 5 已在 S1、S2 和 S4 上落盘：5 个节点中的 3 个，已过半。",
     );
     check(
@@ -50,7 +50,7 @@ fn configurations_are_named_by_their_members() {
     );
     check(
         &story::entered_joint_consensus(4, vec![story::voters(1)]),
-        "S4 entered joint consensus, on the way to 1 voter",
+        "S4 entered joint consensus, moving to 1 voter",
         "S4 进入联合共识，新配置为 1 个投票成员",
     );
 }
@@ -64,7 +64,7 @@ fn one_sentence_can_name_clients_and_servers() {
     );
     check(
         &story::client_received(1, 2, story::written("x=1")),
-        "Client 1 received the answer of S2: x=1 is written",
+        "Client 1 received S2’s reply: x=1 is written",
         "客户端 1 收到 S2 的响应：x=1 已写入",
     );
 }
@@ -83,7 +83,7 @@ fn numbers_have_their_units() {
     );
     check(
         &reasons::restarted(2, 1),
-        "It is a follower again, with what is on its disk: term 2, 1 entry.",
+        "It comes back as a follower with the state on its disk: term 2, 1 entry.",
         "它重新成为 Follower，从磁盘恢复：任期 2，1 个条目。",
     );
 }
@@ -92,7 +92,7 @@ fn numbers_have_their_units() {
 fn message_texts_include_their_fate() {
     check(
         &messages::will_be_lost(messages::grants_vote(1, 2, 3)),
-        "S1 votes for S2 in term 3 (will be lost on the way)",
+        "S1 votes for S2 in term 3 (will be lost in transit)",
         "S1 在任期 3 投票给 S2（将在途中丢失）",
     );
     check(
@@ -139,7 +139,7 @@ fn diagram_texts_include_the_message_fate() {
     );
     check(
         &time::reaches(2_000_000, time::led_by(1, 2)),
-        "reaches 2.000 s · S1 leads term 2",
+        "runs to 2.000 s · S1 leads term 2",
         "到 2.000 秒 · S1 是任期 2 的 Leader",
     );
 }

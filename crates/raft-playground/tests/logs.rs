@@ -209,7 +209,10 @@ fn copies_of_a_write_say_that_only_the_first_takes_effect() {
         .collect();
     assert_eq!(copies[..3], [(1, false), (2, false), (3, true)], "{copies:?}");
     let names: Vec<String> = (2..4).map(|index| format!("{:?}", entries.name(index))).collect();
-    assert!(!names[0].contains("copy") && names[1].contains("copy"), "{names:?}");
+    assert!(
+        !names[0].contains("duplicate") && names[1].contains("duplicate"),
+        "{names:?}"
+    );
     let second = entries.iter().position(|entry| &*entry.label == "y=2").unwrap();
     assert!(!copies[second].1);
     session.update(Action::Select(Selection::Entry {

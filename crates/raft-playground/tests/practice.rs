@@ -227,15 +227,12 @@ fn forbidden_actions_are_disabled_and_ignored() {
     session.update(Action::ToggleLink { a: 2, b: 3 });
     assert_eq!(why(&mut session), None);
     session.update(Action::ToggleLink { a: 1, b: 3 });
-    assert_eq!(
-        why(&mut session).unwrap(),
-        "In this puzzle you may cut a link only once."
-    );
+    assert_eq!(why(&mut session).unwrap(), "This puzzle only lets you cut a link once.");
     (0..3).for_each(|_| session.update(Action::Undo));
     assert_eq!(session.recorded().0, before.0, "undoing ends at the start");
     session.update(Action::SeekTo { us: 50_000 });
     session.update(Action::ToggleLink { a: 1, b: 3 });
-    assert!(why(&mut session).unwrap().contains("begins later"));
+    assert!(why(&mut session).unwrap().contains("has not started yet"));
     session.update(Action::GoToStop(0));
     session.update(Action::ToggleLink { a: 1, b: 3 });
     play(&mut session);
@@ -276,12 +273,12 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
     let cheats: [(Cheat, &str); 5] = [
         (
             |code| code.recording.commands[0].1 = Command::TimeOut { server: NodeId(3) },
-            "Move 1: In this puzzle you may not",
+            "Move 1: This puzzle does not let you",
         ),
-        (|code| code.recording.seed = 1, "does not start as the puzzle does"),
+        (|code| code.recording.seed = 1, "starting state does not match"),
         (
             |code| code.recording.commands[0].0.at = code.moment.at,
-            "nobody can make it",
+            "an impossible time",
         ),
         (|code| code.moment.at = Instant(3_000_000_000), "too long"),
         (|code| code.moment.step -= 1, "Open"),
@@ -341,10 +338,10 @@ fn a_list_of_links_is_checked_row_by_row() {
     let expected = [
         ("A", "The next in line", "Solved { moves: 1 }"),
         ("B", "The next in line", "Open { moves: 1 }"),
-        ("C", "A tie", "does not start as the puzzle does"),
+        ("C", "A tie", "starting state does not match"),
         ("D", "The next in line (custom, ", "Solved { moves: 1 }"),
         ("D", "", "no such puzzle"),
-        ("F", "A tie", "without a solution"),
+        ("F", "A tie", "contains no solution"),
         ("G was ill", "", "no link"),
     ];
     assert_eq!(list.rows.len(), expected.len());
@@ -413,14 +410,14 @@ fn prediction_answers_match_what_the_cluster_does() {
         let candidates = servers.iter().filter(|it| it.role == Role::Candidate);
         assert_eq!(candidates.map(|it| format!("S{}", it.id)).collect::<Vec<_>>(), [first]);
         wait(&mut session);
-        assert_eq!(answer(&mut session, Action::WriteNext, "get an answer"), "Yes");
+        assert_eq!(answer(&mut session, Action::WriteNext, "get a reply"), "Yes");
 
         session.update(Action::WriteNextTo { server: old });
         session.update(Action::SeekTo {
             us: session.now_us() + 100_000,
         });
         assert_eq!(
-            answer(&mut session, Action::Do(Command::HealAll), "What becomes of"),
+            answer(&mut session, Action::Do(Command::HealAll), "What happens to"),
             "It is deleted"
         );
         wait(&mut session);
@@ -437,7 +434,7 @@ fn prediction_answers_match_what_the_cluster_does() {
         assert_eq!(session.scene().leader, Some(server.0));
 
         session.update(Action::Partition(Preset::EachAlone));
-        assert_eq!(answer(&mut session, Action::WriteNext, "get an answer"), "No");
+        assert_eq!(answer(&mut session, Action::WriteNext, "get a reply"), "No");
         session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         session.update(Action::WriteNext);
         assert_eq!(prediction(&mut session), None);

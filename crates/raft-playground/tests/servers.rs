@@ -259,7 +259,7 @@ fn the_inspector_has_every_field_of_figure_2() {
         assert!(field(&mut session, server, "votedFor").unwrap().starts_with('S'));
         assert_eq!(
             field(&mut session, server, "log[]").unwrap(),
-            "entries 1 to 2, the last of term 1"
+            "entries 1 to 2, the last from term 1"
         );
         assert_eq!(field(&mut session, server, "Client 1").unwrap(), "last write: no. 1");
     }
@@ -317,7 +317,7 @@ fn volatile_term_and_vote_are_shown_and_lost() {
     assert!(would.contains(&lost), "{would}");
     choose(&mut session, server, &words::crash());
     let told = session.scene().story[0].why.as_ref().unwrap().text(Lang::En);
-    let end = format!(" Term {term} and its vote for S{vote} were not on disk yet: it forgets both.");
+    let end = format!(" Term {term} and its vote for S{vote} were not on disk yet, so both are lost.");
     assert!(told.ends_with(&end), "{told}");
     let did = field(&mut session, server, "the last crash lost").unwrap();
     assert!(did.contains(&lost), "{did}");

@@ -47,7 +47,7 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
     let steps: Vec<String> = broken.steps.iter().map(|step| step.what.text(Lang::En)).collect();
     let expected = [
         "S3 voted for S1 in term 1",
-        "S3 restarted, in term 1, without a vote",
+        "S3 restarted in term 1 without a vote",
         "S3 voted for S2 in term 1",
     ];
     assert_eq!(steps, expected);
@@ -68,7 +68,7 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
     assert_eq!(viewer.time_us()[0], broken.steps[1].at_us);
     assert!(!scene.servers[2].violates_property);
     let latest = scene.story[0].what.text(Lang::En);
-    assert_eq!(latest, "S3 restarted, in term 1");
+    assert_eq!(latest, "S3 restarted in term 1");
 }
 
 #[test]
@@ -181,13 +181,16 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
 #[test]
 fn a_non_trace_gets_a_clear_error() {
     let why = open("hello\n").err().expect("no trace");
-    assert!(why.starts_with("my.jsonl has no events of Raft servers."), "{why}");
+    assert!(why.starts_with("my.jsonl contains no Raft server events."), "{why}");
     let why = open("PK\x03\x04 and so on").err().expect("an archive");
-    assert_eq!(why, "my.jsonl cannot be opened. This is a ZIP archive: unpack it.");
+    assert_eq!(
+        why,
+        "my.jsonl cannot be opened. This is a ZIP archive: extract it first."
+    );
     let why = Opening::new("my.jsonl", Some(3_000_000_000)).err().expect("too large");
     assert_eq!(
         why.text(Lang::En),
-        "my.jsonl is too large: it has 3000 MB, and up to 1000 MB can be opened here."
+        "my.jsonl is too large: it is 3000 MB, and the limit is 1000 MB."
     );
 }
 

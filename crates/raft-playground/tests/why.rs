@@ -243,7 +243,7 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
     let down = steps_down(&mut session, NodeId(leader));
     let lines = cause_chain(&event_of(&mut session, down));
     assert!(
-        lines.contains(&"All links were healed · by hand".to_owned()),
+        lines.contains(&"All links were healed · manual".to_owned()),
         "{lines:?}"
     );
 }
@@ -317,36 +317,36 @@ fn a_retry_explains_the_timeout() {
         s.update(Action::Do(lossy_for_all()));
     };
     let nothing: Deeds = |_| {};
-    let lost = Some("All links: 100% of messages are lost · by hand");
-    let split = Some("The network was partitioned: S2 S3 | S1 S4 S5 · by hand");
+    let lost = Some("All links: 100% of messages are lost · manual");
+    let split = Some("The network was partitioned: S2 S3 | S1 S4 S5 · manual");
     let ways: [Way; 23] = [
-        (isolate, nothing, nothing, Some("S2 cannot reach S4 any more · by hand")),
-        (pause, nothing, nothing, Some("S2 was paused · by hand")),
-        (nothing, pause, resume, Some("S2 was paused · by hand")),
-        (nothing, crash, nothing, Some("S2 crashed · by hand")),
-        (crash, restart, nothing, Some("S2 crashed · by hand")),
-        (crash_345, nothing, nothing, Some("S5 crashed · by hand")),
+        (isolate, nothing, nothing, Some("S2 can no longer reach S4 · manual")),
+        (pause, nothing, nothing, Some("S2 was paused · manual")),
+        (nothing, pause, resume, Some("S2 was paused · manual")),
+        (nothing, crash, nothing, Some("S2 crashed · manual")),
+        (crash, restart, nothing, Some("S2 crashed · manual")),
+        (crash_345, nothing, nothing, Some("S5 crashed · manual")),
         // An additional fault is not the cause.
-        (isolate, nothing, crash_4, Some("S2 cannot reach S4 any more · by hand")),
-        (crash_345, crash_1, nothing, Some("S5 crashed · by hand")),
-        (crash_345, part, nothing, Some("S5 crashed · by hand")),
-        (deaf, nothing, crash_4, Some("S4 cannot reach S2 any more · by hand")),
+        (isolate, nothing, crash_4, Some("S2 can no longer reach S4 · manual")),
+        (crash_345, crash_1, nothing, Some("S5 crashed · manual")),
+        (crash_345, part, nothing, Some("S5 crashed · manual")),
+        (deaf, nothing, crash_4, Some("S4 can no longer reach S2 · manual")),
         (
             part,
             nothing,
             nothing,
-            Some("The network was partitioned: S2 S3 | S1 S4 S5 · by hand"),
+            Some("The network was partitioned: S2 S3 | S1 S4 S5 · manual"),
         ),
         (
             stall,
             nothing,
             nothing,
-            Some("S5 can no longer write to its disk · by hand"),
+            Some("S5 can no longer write to its disk · manual"),
         ),
         (lose, nothing, nothing, lost),
         (cut_one, lose, nothing, lost),
         (nothing, lose, isolate, lost),
-        (part_others, crash_1, heal, Some("S1 crashed · by hand")),
+        (part_others, crash_1, heal, Some("S1 crashed · manual")),
         // Nor is a fault that is over: S2 is in the minority of the second partition, but not of the first.
         (part_others, part_23, nothing, split),
         (cut_one, part_23, nothing, split),
@@ -356,19 +356,19 @@ fn a_retry_explains_the_timeout() {
             slow,
             nothing,
             nothing,
-            Some("All links: messages take 2000 ms · by hand"),
+            Some("All links: messages take 2000 ms · manual"),
         ),
         (
             lose_here,
             nothing,
             nothing,
-            Some("S4 to S2: 100% of messages are lost · by hand"),
+            Some("S4 to S2: 100% of messages are lost · manual"),
         ),
         (
             nothing,
             nothing,
             nothing,
-            Some("Client 1 to S2: a message was dropped · by hand"),
+            Some("Client 1 to S2: a message was dropped · manual"),
         ),
     ];
     for (way, (before, after, later, told_of)) in ways.into_iter().enumerate() {
@@ -394,8 +394,8 @@ fn a_retry_explains_the_timeout() {
             assert!(session.now_us() < 5 * SECOND_US, "way {way}: no retry");
         };
         let lines = cause_chain(&event_of(&mut session, again));
-        let by_hand = lines.iter().filter(|line| line.ends_with("by hand"));
-        let asked = "Client 1 asked S2 to write x=1 · by hand";
+        let by_hand = lines.iter().filter(|line| line.ends_with("manual"));
+        let asked = "Client 1 asked S2 to write x=1 · manual";
         let others: Vec<&str> = by_hand.map(String::as_str).filter(|line| *line != asked).collect();
         assert_eq!(others, Vec::from_iter(told_of), "way {way}: {lines:?}");
         assert!(lines.iter().any(|line| line == asked), "way {way}: {lines:?}");
@@ -431,8 +431,8 @@ fn a_lost_answer_explains_the_timeout() {
     assert_eq!(
         lines[1..],
         [
-            "S2 to Client 1: a message was dropped · by hand",
-            "Client 1 asked S2 to write x=1 · by hand"
+            "S2 to Client 1: a message was dropped · manual",
+            "Client 1 asked S2 to write x=1 · manual"
         ]
     );
 }
@@ -691,11 +691,11 @@ fn acknowledgement_causes_skip_heartbeats() {
 
     let left = cause_chain(&event_of(&mut session, arrow.event));
     assert_eq!(left[0], format!("S{follower} acknowledges S{leader}"));
-    assert_eq!(left[1], format!("The heartbeat timer of S{leader} ran out"));
+    assert_eq!(left[1], format!("S{leader}’s heartbeat timer expired"));
     assert_eq!(left[2], format!("S{leader} is the leader of term 1"));
     let voted = format!(" voted for S{leader} in term 1");
     let voter = left.iter().find_map(|line| line.strip_suffix(&voted)).expect("a vote");
-    let durable = format!("The vote for S{leader} in term 1 is on the disk of {voter}");
+    let durable = format!("The vote for S{leader} in term 1 is on {voter}’s disk");
     assert!(left.contains(&durable), "{left:?}");
     assert!(left.len() < 10, "{left:?}");
 
@@ -747,12 +747,12 @@ fn election_causes_end_at_the_users_crash() {
         let lines = cause_chain(&event_of(&mut session, elected.event.0));
         let gone = lines
             .iter()
-            .position(|line| *line == format!("S{leader} {happened} · by hand"));
+            .position(|line| *line == format!("S{leader} {happened} · manual"));
         let stood = lines
             .iter()
             .position(|line| *line == text(&story::started_election(next, 2)));
         let (gone, stood) = (gone.expect("why it stood"), stood.expect("that it stood"));
-        let is_late_heartbeat = lines[stood + 1].contains("restarted its election timer");
+        let is_late_heartbeat = lines[stood + 1].contains("reset its election timer");
         assert_eq!(gone, stood + 1 + usize::from(is_late_heartbeat), "{lines:?}");
     }
 }
@@ -772,7 +772,7 @@ fn crash_causes_include_the_disk_fault() {
         .find(|event| matches!(event.kind, EventKind::Crashed { .. }));
     let crashed = crashed.expect("the server stops").id.0;
     let causes = cause_chain(&event_of(&mut session, crashed));
-    let fault = format!("S{server} has a disk whose next write will fail · by hand");
+    let fault = format!("S{server} will fail its next disk write · manual");
     assert!(causes.contains(&fault), "{causes:?}");
 }
 
@@ -787,7 +787,7 @@ fn election_causes_include_a_clock_jump() {
     let elected = *session.timeline().milestones().iter().rev().find(is_elected).unwrap();
     assert_ne!(elected.server, Some(server));
     let causes = cause_chain(&event_of(&mut session, elected.event.0));
-    let set_back = format!("S{server} had its clock set back by 1000 ms · by hand");
+    let set_back = format!("S{server} had its clock set back by 1000 ms · manual");
     assert!(causes.contains(&set_back), "{causes:?}");
 }
 
@@ -836,7 +836,7 @@ fn election_causes_skip_writes() {
         lines.contains(&format!("S{server} is the leader of term 1")),
         "{lines:?}"
     );
-    assert!(lines.contains(&format!("S{server} crashed · by hand")), "{lines:?}");
+    assert!(lines.contains(&format!("S{server} crashed · manual")), "{lines:?}");
     assert!(!lines.iter().any(|line| line.contains("Client")), "{lines:?}");
     assert_eq!(why.root, RootCause::Outside);
 }
@@ -894,7 +894,7 @@ fn election_causes_name_what_silenced_the_leader() {
         let silenced = why.causes.iter().any(|line| match &line.what {
             Statement::ByHand(what) => {
                 let what = what.text(Lang::En);
-                what.contains("cannot reach") || what.contains("was partitioned")
+                what.contains("can no longer reach") || what.contains("was partitioned")
             }
             _ => false,
         });
@@ -983,7 +983,7 @@ fn step_down_causes_name_the_candidate() {
             stood.is_some_and(|line| line.starts_with(&began)),
             "seed {seed}: {lines:?}"
         );
-        let cut = format!("S{leader} cannot reach S{} any more · by hand", to.0);
+        let cut = format!("S{leader} can no longer reach S{} · manual", to.0);
         seen += u64::from(lines.contains(&cut));
     }
     assert!(seen > 0, "no reply carried the new term");
@@ -1063,10 +1063,9 @@ fn causes_reach_beyond_the_story() {
         });
     }
     let lines = cause_chain(&event_of(&mut session, event));
-    let is_on_disk =
-        |line: &str| line.starts_with("Entry ") && line.ends_with(&format!(" is on the disk of S{follower}"));
+    let is_on_disk = |line: &str| line.starts_with("Entry ") && line.ends_with(&format!(" is on S{follower}’s disk"));
     assert!(is_on_disk(&lines[0]), "{lines:?}");
-    assert_eq!(lines[1], format!("S{leader} sends S{follower} entries · arrived"));
+    assert_eq!(lines[1], format!("S{leader} sends entries to S{follower} · arrived"));
 }
 
 /// The latest line of the story that is not a consequence of another one.
@@ -1141,7 +1140,7 @@ fn an_event_without_a_story_line_has_a_description() {
     let fired = fired.next().unwrap().id.0;
     let why = event_of(&mut session, fired);
     assert!(
-        why.what.text(Lang::En).starts_with("The election timer of S"),
+        why.what.text(Lang::En).ends_with("’s election timer expired"),
         "{why:?}"
     );
 }
@@ -1354,15 +1353,14 @@ fn a_stale_read_shows_both_answers_and_the_server() {
     let facts = broken.facts.sentence(Lang::En);
     assert_eq!(
         facts,
-        "The answer to request 1 of client 3 contradicts what client 2 had already been told in the answer to \
-         its request 1."
+        "The reply to client 3’s request 1 contradicts the earlier reply to client 2’s request 1."
     );
     let answers: Vec<String> = broken.answers.iter().map(|line| line.what.text(Lang::En)).collect();
     assert_eq!(
         answers,
         [
-            "Client 2 received the answer of S2: x=2 is written",
-            "Client 3 received the answer of S1: x = 1"
+            "Client 2 received S2’s reply: x=2 is written",
+            "Client 3 received S1’s reply: x = 1"
         ]
     );
     let accused: Vec<u64> = scene

@@ -83,11 +83,11 @@ fn timestamps_in_common_formats() {
 fn skipped_lines_name_their_cause() {
     let compressed = gzip(format!("{ONE}\n"));
     for (bytes, cause) in [
-        (&b"PK\x03\x04\x14\0\0\0"[..], "This is a ZIP archive: unpack it"),
-        (&compressed[..compressed.len() - 4], "damaged or cut off"),
+        (&b"PK\x03\x04\x14\0\0\0"[..], "This is a ZIP archive: extract it first"),
+        (&compressed[..compressed.len() - 4], "damaged or truncated"),
         (b"{'t': 1, 'server': 'a'}", "double quotes: line 1"),
         (br#"{"t":"noon","server":"a"}"#, "neither a number nor a date"),
-        (br#"{"t":1,"server":"a","votedFor":2}"#, "call it “vote”"),
+        (br#"{"t":1,"server":"a","votedFor":2}"#, "did you mean “vote”"),
         (
             br#"{"msg":{"node":1,"state":{"current_view":2}}}"#,
             "msg.node → server, msg.state.current_view → term",

@@ -30,7 +30,7 @@ async function takeFirstSteps(visitor, stop) {
 
   await visitor.button('Pause').click();
   await visitor.shape(first).click();
-  await expect(steps.nth(1)).toContainText(`S${first} is silent.`);
+  await expect(steps.nth(1)).toContainText(`S${first} is down.`);
   await expect(steps.nth(1), 'nobody has been elected').not.toHaveClass('done');
   await stop('a crashed leader');
   await visitor.button('Play').click();
@@ -40,22 +40,22 @@ async function takeFirstSteps(visitor, stop) {
   const second = await visitor.leader(first);
   await steps.nth(2).click();
   const third = await visitor.leader(second);
-  await expect(steps.nth(2)).toContainText(`S${third} and S${second} both lead now.`);
+  await expect(steps.nth(2)).toContainText(`S${third} and S${second} both act as leader.`);
   await stop('two leaders');
   for (const button of [visitor.writeButton(), visitor.button(`Write to S${second}`)]) {
     await expect(button).toHaveCSS('outline-style', 'dashed');
     await button.click();
   }
-  await expect(steps.nth(2)).toContainText('Now press Heal');
+  await expect(steps.nth(2)).toContainText('Press Heal');
   await expect(visitor.button('Heal')).toHaveCSS('outline-style', 'dashed');
   await steps.nth(2).click();
   await expect(visitor.host.locator('.link.cut')).toHaveCount(0);
   await expect(guide).toContainText(`S${second}’s entry was overwritten.`);
-  await expect(guide).toContainText('Its client sent it again: now it is committed.');
+  await expect(guide).toContainText('The client retried, and the write committed.');
   await stop('a healed network');
 
   await steps.nth(3).click();
-  await expect(steps.nth(3)).toContainText('This is the past.');
+  await expect(steps.nth(3)).toContainText(/change the past:/i);
   await stop('the past');
   await visitor.writeButton().click();
   await expect(guide.locator('.done')).toHaveCount(4);

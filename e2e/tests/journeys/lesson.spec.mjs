@@ -27,7 +27,7 @@ journey('a lesson with a custom scenario is prepared, presented and reloaded', a
   const lecturer = await Visitor.arrive(page);
   const keep = async (nth, title) => {
     await lecturer.openLessonMenu();
-    await lecturer.button('Keep this moment').click();
+    await lecturer.button('Add this moment').click();
     await expect(lecturer.host.getByLabel(`Title of moment ${nth}`)).toBeFocused();
     await page.keyboard.type(title);
     await stop(`moment ${nth} in the menu`);

@@ -55,7 +55,7 @@ journey('a teacher writes a puzzle, shares it and checks the solutions', async (
   await teacher.closeMenu();
   await teacher.button('Examples').click();
   await teacher.host.getByText('0 of 16 solved').click();
-  await teacher.button('Check the solutions of a class').click();
+  await teacher.button('Check a class’s solutions').click();
   await stop('the empty list');
   await teacher.host.getByRole('dialog').getByRole('textbox').click();
   const otherPuzzle = solution.replace(/s1\.[\w-]+/, 'not-yet');
@@ -63,13 +63,13 @@ journey('a teacher writes a puzzle, shares it and checks the solutions', async (
   const row = (name) => teacher.host.getByRole('row', { name });
   await expect(row('Row 1')).toContainText(/Hand over to S2.*Solved in 2 moves/);
   await expect(row('Row 2')).toContainText(/Hand over to S2.*Not solved/i);
-  await expect(row('Row 3')).toContainText('does not start as the puzzle does');
+  await expect(row('Row 3')).toContainText('starting state does not match');
   await expect(row('Row 4')).toContainText(/no link/i);
   await stop('the checked class');
   expect([...watch.requests, await page.evaluate(() => JSON.stringify(localStorage))].join()).not.toContain('Row');
 
   const [opened] = await Promise.all([page.context().waitForEvent('page'), row('Row 1').getByRole('link').click()]);
-  await expect(new Visitor(opened).guide).toContainText(/Solved in 2 moves.*This link was checked/);
+  await expect(new Visitor(opened).guide).toContainText(/Solved in 2 moves.*Link verified/);
   await opened.close();
   await page.keyboard.press('Escape');
   await expect(teacher.host.getByRole('dialog')).toHaveCount(0);

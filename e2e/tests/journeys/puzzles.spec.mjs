@@ -23,7 +23,7 @@ journey('three puzzles in a row', async ({ page, stop, stranger }) => {
   await expect(student.writeButton()).toHaveAttribute('aria-disabled', 'true');
   await stop('the first puzzle');
   await page.keyboard.press('w');
-  await expect(guide).toContainText('In this puzzle you may not write.');
+  await expect(guide).toContainText('This puzzle does not let you write.');
   await student.button('Hint').click();
   await stop('a hint');
   await student.shape(1).click();
@@ -48,16 +48,16 @@ journey('three puzzles in a row', async ({ page, stop, stranger }) => {
   await next('Puzzle 4 of 16');
 
   const friend = await Visitor.arrive(await stranger(), link);
-  await expect(friend.guide).toContainText(/Solved in 1 move.*This link was checked/);
+  await expect(friend.guide).toContainText(/Solved in 1 move.*Link verified/);
   await expect(friend.page).toHaveURL(link);
   await stop('a solution from a link', friend.page);
   await friend.page.goto(link.replace('next-in-line', 'a-tie'));
-  await expect(friend.guide).toContainText('This link is no solution. The cluster does not start as the puzzle does.');
+  await expect(friend.guide).toContainText('This link is not a valid solution. The cluster’s starting state does not match the puzzle’s.');
 
   await student.button('Examples').click();
   await student.host.getByText('3 of 16 solved').click();
   await stop('the list of puzzles');
-  await student.button('Forget what I have solved').click();
+  await student.button('Reset my progress').click();
   await expect(student.host.getByText('0 of 16 solved')).toBeVisible();
 });
 

@@ -135,11 +135,7 @@ mod tests {
         check(session, Action::Partition(Preset::Halves), &["|"]);
         check(session, Action::Do(Command::HealAll), &["links"]);
         check(session, Action::Undo, &["Undone: heal"]);
-        check(
-            session,
-            Action::Isolate { server: 1 },
-            &["Done: change the links of S1"],
-        );
+        check(session, Action::Isolate { server: 1 }, &["Done: change S1’s links"]);
     }
 
     #[test]

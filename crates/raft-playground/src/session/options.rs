@@ -256,31 +256,31 @@ mod tests {
             (
                 "pre-vote",
                 "yes",
-                "“yes” is not a setting of PreVote: use on or off.",
+                "“yes” is not a valid setting for PreVote: use on or off.",
                 "“yes”不是 PreVote 的有效设置：应为 on 或 off。",
             ),
             (
                 "rules-off",
                 "majority,quorum",
-                "There is no rule “quorum”: use names such as one-vote-per-term, with commas between them.",
+                "There is no rule “quorum”: use names such as one-vote-per-term, separated by commas.",
                 "没有“quorum”这条规则：应为 one-vote-per-term 这样的名称，用逗号隔开。",
             ),
             (
                 "loss",
                 "110",
-                "“110” is not a share of messages that are lost: use a number of percent up to 100.",
+                "“110” is not a valid percentage of messages that are lost: use a number up to 100.",
                 "“110”不是“丢失”的有效比例：应为 0 到 100 之间的百分数。",
             ),
             (
                 "disk-write",
                 "1e3",
-                "“1e3” is not a value for “longest disk write”: use a number of milliseconds up to 1000.",
+                "“1e3” is not a valid value for “longest disk write”: use a number of milliseconds up to 1000.",
                 "“1e3”不是“最长写盘时间”的有效值：应为不超过 1000 的毫秒数。",
             ),
             (
                 "snapshot-every",
                 "+5",
-                "“+5” is not a number of entries between snapshots: use a whole number from 0 to 1000000.",
+                "“+5” is not a valid number of entries between snapshots: use a whole number from 0 to 1000000.",
                 "“+5”不是有效的快照间隔：应为 0 到 1000000 之间的整数。",
             ),
         ] {

@@ -253,7 +253,7 @@ mod tests {
         };
         check(
             CodeError::Torn,
-            "This link cannot be opened: it seems to be cut off.",
+            "This link cannot be opened: it appears to be truncated.",
             "这个链接打不开：似乎没有复制完整。",
         );
         check(

@@ -309,7 +309,7 @@ mod tests {
         session.update(Action::SeekTo { us: 500_000 });
         session.update(Action::Isolate { server: 1 });
         after(&mut session, 1_000_000);
-        assert_eq!(name(&mut session, Lang::En), "change the links of S1");
+        assert_eq!(name(&mut session, Lang::En), "change S1’s links");
         session.update(Action::Undo);
         assert_eq!((session.now_us(), session.end_us()), (500_000, end));
         session.update(Action::SeekTo { us: end });
@@ -354,7 +354,7 @@ mod tests {
             ),
             (Action::ReadNext, "read x"),
             (Action::Do(Command::HealAll), "heal the network"),
-            (Action::SetDisk { server: 2, disk: None }, "set the disk of S2"),
+            (Action::SetDisk { server: 2, disk: None }, "change S2’s disk"),
         ] {
             session.update(action);
             assert_eq!(name(&mut session, Lang::En), en);

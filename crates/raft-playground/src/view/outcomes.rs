@@ -261,7 +261,11 @@ mod tests {
         check("commit-own-term-only", ["C2 was told", "x = 1", "x does not exist"]);
         check(
             "log-up-to-date",
-            ["C1 was told", "x=1 is written, but that was lost", "x=1 is written"],
+            [
+                "C1 was told",
+                "x=1 is written, but the write was lost",
+                "x=1 is written",
+            ],
         );
         check(
             "deduplicate-retries",

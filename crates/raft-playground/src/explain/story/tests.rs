@@ -61,24 +61,24 @@ fn check_all(kinds: &[EventKind], en: &str) {
 fn a_transfer_is_in_the_story() {
     check(
         Reason::TransferBegan { to: OTHER },
-        "S1 started to transfer leadership to S2 / First S2 receives the entries that it lacks. Meanwhile the \
+        "S1 started transferring leadership to S2 / First, S2 receives the entries it is missing. Meanwhile, the \
          leader rejects writes. / dissertation §3.10",
     );
     check(
         Reason::TransferTold { to: OTHER },
-        "S1 told S2 to start an election now / S2 has the whole log, so it can win an election at once. / \
+        "S1 told S2 to start an election now / S2 has the whole log, so it can win an election right away. / \
          dissertation §3.10",
     );
     check(
         Reason::TransferAbandoned { to: OTHER },
-        "S1 gave up the transfer of leadership to S2 / S2 did not take over within an election timeout, so the \
-         leader stays. / dissertation §3.10",
+        "S1 aborted the leadership transfer to S2 / S2 did not take over within an election timeout, so the current \
+         leader stays in charge. / dissertation §3.10",
     );
     let (from, term) = (OTHER, Term(4));
     check(
         Reason::ToldToStand { from, term },
-        "S1 became a candidate in term 4 and voted for itself / S2 transfers leadership to it, so it need not \
-         wait for a timeout. / dissertation §3.10",
+        "S1 became a candidate in term 4 and voted for itself / S2 is transferring leadership to it, so it does not \
+         have to wait for a timeout. / dissertation §3.10",
     );
 }
 
@@ -92,12 +92,12 @@ fn membership_changes_are_in_the_story() {
     };
     check(
         in_force(false),
-        "S1 switched to a configuration of 4 voters / A server uses the latest configuration in its log, \
-         committed or not, here as of entry 19. / §6",
+        "S1 switched to a configuration of 4 voters / A server uses the latest configuration in its log (here, as of \
+         entry 19), whether or not it is committed. / §6",
     );
     check(
         in_force(true),
-        "S1 entered joint consensus, on the way to 4 voters / While the joint configuration in entry 19 is in force, \
+        "S1 entered joint consensus, moving to 4 voters / While the joint configuration in entry 19 is in force, \
          every decision needs a majority of the old voters and a majority of the new ones. / §6",
     );
     let cut_off = Reason::EntriesAccepted {
@@ -108,8 +108,8 @@ fn membership_changes_are_in_the_story() {
     };
     check_all(
         &[EventKind::Because(cut_off), EventKind::Because(in_force(false))],
-        "S1 switched to a configuration of 4 voters / The entry that changed it was deleted: the configuration \
-         before it applies again. / §6",
+        "S1 switched to a configuration of 4 voters / The entry that changed the configuration was deleted, so the \
+         previous configuration applies again. / §6",
     );
     check(
         Reason::Removed {
@@ -128,8 +128,8 @@ fn snapshots_are_in_the_story_but_not_their_pieces() {
     };
     check(
         Reason::SnapshotNeeded { to: OTHER, last },
-        "S1 started to send S2 its snapshot up to entry 19 / The entries that S2 lacks are no longer in the \
-         leader’s log, but in its snapshot. / §7",
+        "S1 started sending S2 its snapshot up to entry 19 / The entries S2 is missing have been compacted into the \
+         leader’s snapshot. / §7",
     );
     check(
         Reason::SnapshotGrew {
@@ -141,24 +141,24 @@ fn snapshots_are_in_the_story_but_not_their_pieces() {
     );
     check(
         Reason::SnapshotInstalled { last, kept: 2 },
-        "S1 installed a snapshot up to entry 19 / The snapshot replaces its state and its log up to there; the \
-         2 entries after it match and stay. / §7",
+        "S1 installed a snapshot up to entry 19 / The snapshot replaces its state and its log up to that point; the 2 \
+         entries after the snapshot match and are kept. / §7",
     );
     check(
         Reason::Compacted {
             last,
             first_index: Index(4),
         },
-        "S1 took a snapshot up to entry 19 / The snapshot has the state that these entries led to, so the log \
-         can begin with entry 4. / §7",
+        "S1 took a snapshot up to entry 19 / The snapshot holds the state these entries produced, so the log can \
+         start at entry 4. / §7",
     );
     check(
         Reason::Compacted {
             last,
             first_index: Index(1),
         },
-        "S1 took a snapshot up to entry 19 / The snapshot has the state that these entries led to. They stay in \
-         the log for followers that lag behind. / §7",
+        "S1 took a snapshot up to entry 19 / The snapshot holds the state these entries produced. The entries stay in \
+         the log for lagging followers. / §7",
     );
 }
 
@@ -167,13 +167,13 @@ fn reads_that_have_to_wait_are_in_the_story() {
     let round = Round(4);
     check(
         Reason::ReadWaitsForCommit { id: READ },
-        "S1 queued a read / It has not committed an entry of its own term yet: until then it does not know \
-         which entries are committed. / §8",
+        "S1 queued a read / It has not committed an entry from its own term yet, so it does not know which entries \
+         are committed. / §8",
     );
     check(
         Reason::ReadAsks { id: READ, round },
-        "S1 asked the others to confirm that it still leads, to answer a read / The others may have elected a \
-         new leader without its knowledge, so a majority has to confirm that it still leads. / §8",
+        "S1 asked the others to confirm its leadership before answering a read / The others may have elected a new \
+         leader without its knowledge, so a majority has to confirm that it is still the leader. / §8",
     );
 }
 
@@ -262,8 +262,8 @@ fn a_redirected_write_is_narrated_until_it_is_answered() {
         lines,
         [
             format!(
-                "Client 1 asked S{follower_says} to write x=1 / A server that does not lead rejects the request, \
-                 and names the leader if it knows one."
+                "Client 1 asked S{follower_says} to write x=1 / A server that is not the leader rejects the request \
+                 and names the leader if it knows of one."
             ),
             format!(
                 "S{follower_says} rejected the write x=1 / It is not the leader; as far as it knows, S{leader} is."
@@ -273,7 +273,7 @@ fn a_redirected_write_is_narrated_until_it_is_answered() {
                 "S{leader} answered client 1: x=1 is written / The entry is committed, and the leader has \
                  applied it to its state machine."
             ),
-            format!("Client 1 received the answer of S{leader}: x=1 is written"),
+            format!("Client 1 received S{leader}’s reply: x=1 is written"),
         ]
     );
 }
@@ -288,17 +288,14 @@ fn a_client_retries_a_lost_request_on_another_server() {
     assert_eq!(
         lines[1],
         format!(
-            "Client 1 sent S{down} a request, but the request was lost / S{down} is down: the client will try \
+            "Client 1 sent S{down} a request, but the request was lost / S{down} is down, so the client will try \
              another server."
         )
     );
-    assert!(
-        lines[2].starts_with("Client 1 sent its request again, to S"),
-        "{lines:?}"
-    );
+    assert!(lines[2].starts_with("Client 1 resent its request to S"), "{lines:?}");
     assert_eq!(
         lines.last().unwrap(),
-        &format!("Client 1 received the answer of S{leads}: x=1 is written")
+        &format!("Client 1 received S{leads}’s reply: x=1 is written")
     );
 }
 
@@ -309,8 +306,8 @@ fn a_client_asks_for_one_thing_at_a_time() {
     assert_eq!(
         test.run(Command::put(OWN_CLIENT, "y", "2")),
         [
-            "Client 1 queued the write y=2 / A client makes one request at a time, and this one still waits for \
-             an answer."
+            "Client 1 queued the write y=2 / A client makes one request at a time, and this client is still waiting \
+             for a reply."
         ]
     );
     let compare_and_set = Command::Ask {
@@ -325,7 +322,7 @@ fn a_client_asks_for_one_thing_at_a_time() {
     let lines = test.clients_after(compare_and_set, 1_000);
     let last = lines.last().unwrap();
     assert!(
-        last.starts_with("Client 1 received the answer of S") && last.ends_with(": x=7→8 is not written"),
+        last.starts_with("Client 1 received S") && last.ends_with("’s reply: x=7→8 is not written"),
         "{last}"
     );
 }
@@ -339,12 +336,14 @@ fn a_read_explains_why_it_was_safe_to_answer() {
     assert_eq!(
         lines,
         [
-            format!("Client 1 asked S{leader} to read x / The leader answers when it is sure that it still leads."),
             format!(
-                "S{leader} answered client 1: x = 1 / After the request arrived, a majority confirmed that it \
-                 still leads."
+                "Client 1 asked S{leader} to read x / The leader replies once it is sure that it is still the leader."
             ),
-            format!("Client 1 received the answer of S{leader}: x = 1"),
+            format!(
+                "S{leader} answered client 1: x = 1 / After the request arrived, a majority confirmed that it is \
+                 still the leader."
+            ),
+            format!("Client 1 received S{leader}’s reply: x = 1"),
         ]
     );
 }
@@ -372,8 +371,8 @@ fn an_answer_that_is_out_of_date_is_marked() {
                  asking the others, so the value may be outdated."
             ),
             format!(
-                "Client 1 read an outdated value: x does not exist / S{follower} had not yet applied what other \
-                 servers had applied when the client asked."
+                "Client 1 read an outdated value: x does not exist / When the client asked, S{follower} had not yet \
+                 applied entries that other servers had."
             ),
         ]
     );
@@ -396,9 +395,7 @@ fn workload_gets_lines_only_for_failures() {
     let leader = test.leader();
     let lines = test.clients_after(Command::Crash { server: leader }, 1_000);
     assert!(
-        lines
-            .iter()
-            .any(|line| line.starts_with("Client 1 sent its request again")),
+        lines.iter().any(|line| line.starts_with("Client 1 resent its request")),
         "{lines:?}"
     );
 }
@@ -415,19 +412,21 @@ fn server_commands_get_lines() {
     let expected: [(Command, &str); 14] = [
         (
             Command::Pause { server },
-            "was paused / It does nothing, but it has not crashed: messages to it wait, and its clock keeps running.",
+            "was paused / It is frozen but has not crashed: incoming messages queue up, and its clock keeps running.",
         ),
         (
             Command::Resume { server },
-            "resumed / It now handles the messages that arrived in the meantime; its timers may have run out.",
+            "resumed / It now handles the messages that arrived in the meantime; its timers may have expired.",
         ),
         (
             Command::SetDrift { server, ppm: -500_000 },
-            "now has a clock that runs 50% slow / No two clocks run at the same speed, and its timers follow its own.",
+            "now has a clock that runs 50% slow / No two clocks run at the same speed, and each server’s timers \
+             follow its own clock.",
         ),
         (
             Command::SetDrift { server, ppm: 0 },
-            "has an accurate clock again / No two clocks run at the same speed, and its timers follow its own.",
+            "has an accurate clock again / No two clocks run at the same speed, and each server’s timers follow its \
+             own clock.",
         ),
         (
             Command::SetDisk {
@@ -438,23 +437,24 @@ fn server_commands_get_lines() {
         ),
         (
             Command::StallDisk { server },
-            "can no longer write to its disk / Only what is on disk counts, so its votes and acknowledgements have to wait.",
+            "can no longer write to its disk / Only what is on disk counts, so its votes and acknowledgments have to \
+             wait.",
         ),
         (Command::UnstallDisk { server }, "can write to its disk again"),
         (
             Command::TimeOut { server },
-            "was made to time out / Its clock was set forward to the moment at which its timer runs out.",
+            "was forced to time out / Its clock was set forward to the moment its timer expires.",
         ),
         (
             Command::SetClock { server, by_us: 20_000 },
-            "had its clock set forward by 20 ms / Timers that would have run out in between run out now.",
+            "had its clock set forward by 20 ms / Timers that would have expired in the skipped time expire now.",
         ),
         (
             Command::SetClock { server, by_us: -1_500 },
-            "had its clock set back by 1.5 ms / Its timers run out late, and so does its lease. Lease reads are safe only \
-             if clocks are never set back.",
+            "had its clock set back by 1.5 ms / Its timers expire late, and so does its lease. Lease reads are safe \
+             only if clocks are never set back.",
         ),
-        (Command::FailWrite { server }, "has a disk whose next write will fail"),
+        (Command::FailWrite { server }, "will fail its next disk write"),
         (Command::Pause { server: NodeId(9) }, ""),
         (
             Command::SetDrift {
@@ -485,8 +485,8 @@ fn a_failed_write_and_the_crash_after_it_are_in_the_story() {
     test.advance_ms(100);
     let lines = test.lines_from(before);
     let failed = format!(
-        "S{server} could not write to its disk / After a failed write nobody knows what is on the disk, so the server has \
-         to stop."
+        "S{server} could not write to its disk / After a failed write, the contents of the disk are unknown, so the \
+         server has to stop."
     );
     let place = lines.iter().position(|line| *line == failed).expect("a story line");
     assert!(
@@ -511,7 +511,10 @@ fn a_refused_request_is_in_the_story() {
         (raft_core::Change::Remove(NodeId(3)), "remove S3"),
         (raft_core::Change::AddVoter(NodeId(4)), "add S4 as a voter"),
         (raft_core::Change::AddLearner(NodeId(4)), "add S4 as a learner"),
-        (raft_core::Change::Replace(replace), "replace the members by {1,2}+{3}"),
+        (
+            raft_core::Change::Replace(replace),
+            "replace the members with {1,2}+{3}",
+        ),
     ] {
         assert_eq!(
             test.run(Command::ChangeMembersAt { server, change }),
@@ -555,13 +558,13 @@ fn network_commands_get_lines() {
         ),
         (
             Command::Cut { from, to },
-            "S1 cannot reach S2 any more / The link was cut in this direction; messages on the way are lost.",
+            "S1 can no longer reach S2 / The link was cut in this direction; messages in flight are lost.",
         ),
         (Command::Heal { from, to }, "S1 can reach S2 again"),
         (
             Command::Partition { groups },
-            "The network was partitioned: S1 | S2 S3 / Only servers of the same group can reach each other; \
-             messages on the way between groups are lost.",
+            "The network was partitioned: S1 | S2 S3 / Only servers in the same group can reach each other; messages \
+             in flight between groups are lost.",
         ),
         (Command::HealAll, "All links were healed"),
     ] {
@@ -587,21 +590,21 @@ fn message_commands_get_lines() {
     assert_eq!(
         test.run(Command::Delay { message, by_us: 5_000 }),
         [format!(
-            "Client 1 to S{leader}: a message was delayed by 5 ms / Networks delay messages: that can slow Raft \
-             down, but never makes it unsafe."
+            "Client 1 to S{leader}: a message was delayed by 5 ms / Networks delay messages. This can slow Raft down \
+             but never makes it unsafe."
         )]
     );
     assert_eq!(
         test.run(Command::Duplicate { message }),
         [format!(
-            "Client 1 to S{leader}: a message was duplicated / Networks duplicate messages: in Raft the second \
-             copy does no harm."
+            "Client 1 to S{leader}: a message was duplicated / Networks duplicate messages. In Raft, the second copy \
+             does no harm."
         )]
     );
     assert_eq!(
         test.run(Command::Drop { message }),
         [format!(
-            "Client 1 to S{leader}: a message was dropped / Networks lose messages: the client will try again."
+            "Client 1 to S{leader}: a message was dropped / Networks lose messages, so the client will retry."
         )]
     );
 }
@@ -617,7 +620,7 @@ fn rules_settings_and_members_are_in_the_story() {
         test.run(set(false)),
         [
             "A rule was switched off: A server votes only for a candidate whose log is at least as up-to-date \
-             as its own. / This bug is deliberate: see which guarantee of Raft it breaks."
+             as its own. / This bug is deliberate: see which of Raft’s guarantees it breaks."
         ]
     );
     assert_eq!(
@@ -647,7 +650,7 @@ fn rules_settings_and_members_are_in_the_story() {
     let lines = test.run(Command::ChangeMembers { change });
     assert_eq!(
         lines[0],
-        "S4 started for the first time / Its disk is empty: it waits for a leader to send it the log."
+        "S4 started for the first time / Its disk is empty, so it waits for a leader to send it the log."
     );
     let server = test.leader();
     test.run(Command::Crash { server });

@@ -43,7 +43,7 @@ impl Past {
                     "no other leader should be elected",
                     after.rules().has(Rule::LeaseMargin),
                 ),
-                ("carried out only once", after.rules().has(Rule::DeduplicateRetries)),
+                ("executed only once", after.rules().has(Rule::DeduplicateRetries)),
                 ("does no harm", after.rules().are_all_on()),
             ]);
         };
@@ -57,12 +57,12 @@ impl Past {
                 let is_second = self.votes.iter().any(|it| (it.0, it.2) == (id, term) && it.1 != to);
                 let waits = matches!(new.role(), raft_core::Role::Follower(it) if it.waits_to_stand);
                 vec![
-                    ("restarts its election timer", !waits),
+                    ("resets its election timer", !waits),
                     ("no other vote", !is_second),
                     ("it has already voted", is_second),
                     ("at least as up-to-date", compare(to)?.is_le()),
                     ("own log is more up-to-date", compare(to)?.is_gt()),
-                    ("stays in its own, lower term", new.current_term() < term),
+                    ("stays in its own lower term", new.current_term() < term),
                 ]
             }
             // A candidate that has since won has a longer log than its request says.
@@ -74,16 +74,16 @@ impl Past {
                 ("is as up-to-date as its own", mine == theirs),
             ],
             Reason::Elected { term, .. } => vec![(
-                ": a majority",
+                "which is a majority",
                 is_majority(&|voter| self.votes.contains(&(voter, id, term))),
             )],
             Reason::MajorityMatched { index, .. } => {
                 let term = new.log().term_at(index);
                 let stores = |id| after.server(id).unwrap().disk().stable().log.term_at(index) == term;
                 vec![
-                    (", a majority", is_majority(&stores)),
-                    ("of its own term", term == Some(new.current_term())),
-                    ("of an earlier term", term < Some(new.current_term())),
+                    ("which is a majority", is_majority(&stores)),
+                    ("from its current term", term == Some(new.current_term())),
+                    ("from an earlier term", term < Some(new.current_term())),
                 ]
             }
             Reason::EntriesAccepted {
@@ -193,7 +193,7 @@ fn last_heartbeats_explain_who_times_out_first() {
     }
     let deadline_us = |line: &&StoryLine| {
         let what = line.story.what.text(Lang::En);
-        let (_, ms) = what.split_once("restarted its election timer: ").expect(&what);
+        let (_, ms) = what.split_once("reset its election timer to ").expect(&what);
         line.story.at_us + 1_000 * ms.trim_end_matches(" ms").parse::<u64>().unwrap()
     };
     let (first, election) = (
