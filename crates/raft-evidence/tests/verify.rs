@@ -67,12 +67,12 @@ fn steps_without(rule: Rule) -> Vec<String> {
 fn counterexamples_use_the_pages_wording() {
     let steps = steps_without(Rule::PersistVote);
     let expected = "\
-A timer of S1 ran out
-A timer of S2 ran out
-S1 asks S3 for its vote in term 1; the log of S1 is empty
+A timer on S1 expired
+A timer on S2 expired
+S1 asks S3 for its vote in term 1; S1’s log is empty
 S3 votes for S1 in term 1
 S3 crashed and restarted; pending writes: 0 saved, 0 lost
-S2 asks S3 for its vote in term 1; the log of S2 is empty
+S2 asks S3 for its vote in term 1; S2’s log is empty
 S3 votes for S2 in term 1
 Election Safety is violated: leaders were S1 in term 1, S2 in term 1";
     let events: Vec<&str> = steps.iter().filter_map(|step| step.lines().next()).collect();
