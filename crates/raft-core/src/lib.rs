@@ -1,69 +1,75 @@
-//! Raft, the consensus algorithm, as a deterministic state machine.
+//! The Raft consensus algorithm as a deterministic state machine.
 //!
-//! A [`Node`] is one server of a cluster. It makes all of Raft's decisions: who is the leader, which entries are
-//! committed, who the members are, when a read is safe. It does no I/O and has no clock, no threads and no source of
-//! randomness. The host passes in the time and what has happened, and carries out the [`Effects`] that the node returns.
-//! The same calls give the same effects on every machine, so a cluster can be simulated, replayed and model-checked with
-//! the code that serves its clients.
+//! A [`Node`] is one server in a cluster. It makes all of Raft's decisions: who the leader is, which entries are
+//! committed, who the members are and when a read is safe. It performs no I/O and has no clock, threads or source of
+//! randomness. Your program, the *host*, passes in the current time and each input, and carries out the [`Effects`]
+//! that the node returns. The same calls produce the same effects on every machine, so you can simulate, replay and
+//! model-check a cluster with the same code that serves its clients.
 //!
-//! Section numbers (§) are those of the extended version of "In Search of an Understandable Consensus Algorithm"
-//! (Ongaro and Ousterhout, 2014); "dissertation" is Ongaro's "Consensus: Bridging Theory and Practice" (2014).
+//! Section numbers (§) refer to the extended version of "In Search of an Understandable Consensus Algorithm" (Ongaro
+//! and Ousterhout, 2014). "Dissertation" refers to Ongaro's "Consensus: Bridging Theory and Practice" (2014).
 //!
 //! # What the host does
 //!
-//! `examples/threads` does all of this and is meant to be copied: servers with threads, channels and files, which are
-//! killed, added and removed while clients write.
+//! `examples/threads` implements all of these steps and is meant to be copied. Its servers use threads, channels and
+//! files, and are killed, added and removed while clients write.
 //!
-//! 1. **Start.** Read the server's disk into a [`Stable`]. For a server that has never run, use [`Stable::new`]: with
-//!    the same configuration on each of the first members, and with [`Configuration::default`] on a server that joins
-//!    later. Store this first `Stable`, because no [`Write`] repeats its configuration. Restore the state machine from
-//!    `stable.snapshot`, whose data is empty at first. Then call [`Node::new`], with [`Settings::production`] or your own
-//!    settings, and with a different seed on each server. A restart works the same way.
-//! 2. **Keep time.** Call [`Node::tick`] when [`Node::next_deadline`] is reached, even while inputs are waiting: a leader
-//!    that is too busy to tick sends no heartbeats. The simplest way is to call it before each input. An [`Instant`] is
-//!    read from the server's own clock, which must never go back; servers do not compare their clocks.
-//! 3. **Pass in inputs** with [`Node::step`]: a message has arrived ([`Input::Message`]), a write has become durable
-//!    ([`Input::Persisted`]), a client has made a request. Messages may be lost, duplicated, delayed and reordered.
-//! 4. **Carry out the effects** after each call, in their order:
-//!    - [`Effect::Persist`]: write this to disk, after all writes before it, completely or not at all. When it is
-//!      durable, pass in [`Input::Persisted`]; for several writes, the number of the last one is enough. Do this on a
-//!      separate thread: the node continues meanwhile, and one sync makes all waiting writes durable. A new or renamed
-//!      file is durable only when its directory has been synced too. If a sync fails, stop the server, because the
-//!      content of the disk is then unknown.
-//!    - [`Effect::Send`]: send this message as soon as the write that it names is durable.
-//!    - [`Effect::Apply`]: apply this committed entry to the state machine. Entries come in the order of the log, each
-//!      once. An entry without a command changes nothing.
-//!    - [`Effect::Restore`]: replace the state machine by this snapshot, which the leader has sent.
-//!    - [`Effect::Proposed`], [`Effect::Refused`], [`Effect::ReadReady`], [`Effect::ReadRefused`]: answer the client.
-//!    - [`Effect::Because`]: why the node did this. Log it or ignore it; [`Effects::without_reasons`] leaves it out.
+//! 1. **Start the node.** Load the server's persistent state into a [`Stable`]. For a server that has never run, use
+//!    [`Stable::new`], passing the same configuration on each initial member, or [`Configuration::default`] on a server
+//!    that joins later. Store this initial `Stable`, because no [`Write`] repeats its configuration. Restore the state
+//!    machine from `stable.snapshot`, whose data is initially empty. Then call [`Node::new`] with
+//!    [`Settings::production`] or your own settings, using a different seed on each server. Restarting works the same
+//!    way.
+//! 2. **Keep time.** Call [`Node::tick`] when [`Node::next_deadline`] is reached, even if inputs are waiting, because a
+//!    leader that is too busy to tick sends no heartbeats. The simplest approach is to tick before each input. Read
+//!    each [`Instant`] from the server's own clock, which must never run backward. Servers do not compare their clocks.
+//! 3. **Pass in inputs** with [`Node::step`] whenever a message arrives ([`Input::Message`]), a write becomes durable
+//!    ([`Input::Persisted`]) or a client makes a request. Messages may be lost, duplicated, delayed and reordered.
+//! 4. **Carry out the effects** in order after each call:
+//!    - [`Effect::Persist`]: write the data to disk atomically, after all earlier writes. Once it is durable, pass in
+//!      [`Input::Persisted`]; if several writes have completed, you only need to report the last one. Write on a
+//!      separate thread, so that the node can keep working and one sync can cover all pending writes. A new or renamed
+//!      file is durable only after its directory has also been synced. If a sync fails, stop the server, because the
+//!      contents of the disk are then unknown.
+//!    - [`Effect::Send`]: send the message as soon as the write it refers to is durable.
+//!    - [`Effect::Apply`]: apply the committed entry to the state machine. Each entry is delivered once, in log order.
+//!      An entry without a command changes nothing.
+//!    - [`Effect::Restore`]: replace the state machine with the snapshot that the leader sent.
+//!    - [`Effect::Proposed`], [`Effect::Refused`], [`Effect::ReadReady`], [`Effect::ReadRefused`]: reply to the client.
+//!    - [`Effect::Because`]: the reason for a decision. Log it or ignore it; [`Effects::without_reasons`] omits these
+//!      effects.
 //!
-//!    A host that needs every nanosecond implements [`Sink`], and takes each effect as it arises.
-//! 5. **Accept writes** with [`Input::Propose`]. The same call returns `Proposed` or `Refused`. A follower refuses writes
-//!    and names the leader; the text of a [`Refusal`] can be shown to the client. `Proposed` gives the index and the term
-//!    of the entry. The write is committed when an entry of that term is applied at that index, and lost if an entry of
-//!    another term is. If a snapshot is restored beyond that index, it may be either. When the node stops
-//!    [leading](Node::leader_state), tell the clients that are still waiting that the outcome is unknown, never that the write
-//!    has failed: the next leader may commit it. They repeat their writes, as after a timeout. The state machine keeps [`session::Sessions`] so that it applies no write twice.
-//! 6. **Accept reads** with [`Input::Read`]. When `ReadReady` comes, carry out all effects before it, then read the state
-//!    machine. [`ReadMode`] says how fresh the result is and what it costs.
-//! 7. **Compact the log** from time to time: write a snapshot of the state machine, with its
+//!    If every nanosecond counts, implement [`Sink`] to handle each effect as it is produced.
+//! 5. **Accept writes** with [`Input::Propose`]. The same call returns either `Proposed` or `Refused`. A follower
+//!    refuses writes and names the leader; you can show the text of a [`Refusal`] to the client. `Proposed` gives the
+//!    new entry's index and term. The write is committed if an entry with that term is applied at that index, and lost
+//!    if an entry with a different term is applied there. If a snapshot beyond that index is restored, the outcome is
+//!    unknown. When the node stops [leading](Node::leader_state), tell any waiting clients that the outcome is unknown.
+//!    Never tell them that the write failed, because the next leader may still commit it. Clients then retry, as they
+//!    would after a timeout, and the state machine uses [`session::Sessions`] to avoid applying a write twice.
+//! 6. **Accept reads** with [`Input::Read`]. When `ReadReady` arrives, carry out all the effects that precede it and
+//!    then read from the state machine. [`ReadMode`] determines how fresh the result is and what it costs.
+//! 7. **Compact the log** from time to time. Take a snapshot of the state machine, including its
 //!    [sessions](session::Sessions::iter), and pass it in with [`Input::Compact`]. The node keeps
-//!    [the last entries of the log](Settings::compaction_keeps) and sends the snapshot to followers that need earlier
-//!    ones. A file of writes stays short if the host rewrites the whole [`Stable`] with each snapshot, as the example does.
-//! 8. **Change the members** with [`Input::ChangeMembers`], one change at a time: either one server ([`Change::AddVoter`],
-//!    [`Change::AddLearner`], [`Change::Remove`]) or any number by joint consensus ([`Change::Replace`]). Add a new server
-//!    as a learner, and make it a voter when it has caught up, which [`Leader::progress`] shows. Shut a removed server
-//!    down when the leader has applied the change.
-//! 9. **Transfer the leadership** with [`Input::TransferLeadership`] before you stop the leader. Otherwise the cluster has
-//!    no leader for an election timeout. A successful transfer has no effect of its own: [`Node::leader`] names the new
-//!    leader.
-//! 10. **After a crash**, start again at 1. Writes that were not durable are lost. A server that has lost its disk must
-//!     return as a new member with a new [`NodeId`], because it has forgotten its votes and what it acknowledged. Under
-//!     its old ID it would get the log again, but it could help to elect a leader that lacks committed entries.
+//!    [the most recent log entries](Settings::compaction_keeps) and sends the snapshot to followers that need earlier
+//!    ones. If you append writes to a file, you can keep the file short by rewriting the whole [`Stable`] at each
+//!    snapshot, as the example does.
+//! 8. **Change the membership** with [`Input::ChangeMembers`], one change at a time. A change affects either a single
+//!    server ([`Change::AddVoter`], [`Change::AddLearner`], [`Change::Remove`]) or any number of servers through joint
+//!    consensus ([`Change::Replace`]). Add a new server as a learner, and promote it to a voter once
+//!    [`Leader::progress`] shows that it has caught up. Shut down a removed server after the leader has applied the
+//!    change.
+//! 9. **Transfer leadership** with [`Input::TransferLeadership`] before you stop the leader. Otherwise, the cluster
+//!    will be without a leader for an election timeout. No effect announces a successful transfer; call
+//!    [`Node::leader`] to find the new leader.
+//! 10. **After a crash**, start again from step 1. Writes that were not yet durable are lost. A server that has lost
+//!     its disk must rejoin as a new member with a new [`NodeId`], because it has forgotten its votes and the entries
+//!     it acknowledged. Under its old ID, it would get the log back, but it could help elect a leader that is missing
+//!     committed entries.
 //!
 //! # Three servers
 //!
-//! Three servers in memory elect a leader and replicate a command:
+//! In this example, three in-memory servers elect a leader and replicate a command:
 //!
 //! ```
 //! use raft_core::*;
@@ -107,95 +113,99 @@
 //!
 //! # Options
 //!
-//! [`Settings`] holds the options, each with its default. The defaults are Raft as in the paper; real servers start from
-//! [`Settings::production`]. All servers of a cluster should have the same settings.
+//! [`Settings`] holds the options and documents their defaults. The defaults match the paper; for real servers, start
+//! from [`Settings::production`]. All servers in a cluster should use the same settings.
 //!
-//! - [`ElectionStyle::Standard`] is the paper's election: a follower waits a random time, then increments its term and
-//!   becomes a candidate (§5.2). [`ElectionStyle::TwoStage`] is the election of many lectures: when heartbeats stop, the
-//!   follower increments its term at once, and waits a random delay in which it may still vote for another server. It is
-//!   equally safe, because a server still votes once per term and its vote is durable first; but a single late heartbeat
-//!   already costs a term.
-//! - **PreVote** (`pre_vote`): a server asks whether it could win before it increments its term. It cannot be combined
-//!   with the two-stage election, which increments the term first.
-//! - **CheckQuorum** (`check_quorum`): a leader that does not hear from a majority steps down, and a server that hears
-//!   from a leader ignores vote requests.
-//! - **Lease reads** (`lease_drift_ppm_max`): a leader answers reads without asking the others while no other leader can
-//!   have been elected. This relies on clocks that keep to the allowed drift, and on CheckQuorum.
-//! - Batches, windows, chunks and limits: each field documents its unit and its purpose.
+//! - [`ElectionStyle::Standard`] is the election described in the paper: a follower waits for a random time, then
+//!   increments its term and becomes a candidate (§5.2). [`ElectionStyle::TwoStage`] is the variant taught in many
+//!   lectures: when heartbeats stop, the follower increments its term immediately and then waits for a random delay,
+//!   during which it can still vote for another server. This variant is equally safe, because a server still votes only
+//!   once per term and makes its vote durable first. However, a single late heartbeat is enough to start a new term.
+//! - **PreVote** (`pre_vote`): a server asks whether it could win before it increments its term. PreVote cannot be
+//!   combined with two-stage elections, which increment the term first.
+//! - **CheckQuorum** (`check_quorum`): a leader that does not hear from a majority steps down, and a server that is
+//!   hearing from a leader ignores vote requests.
+//! - **Lease reads** (`lease_drift_ppm_max`): a leader serves reads without contacting the other servers for as long as
+//!   no other leader can have been elected. This requires CheckQuorum and clocks that stay within the allowed drift.
+//! - Batches, windows, chunks and limits: see each field's documentation for its unit and purpose.
 //!
-//! [`Settings::check`] rejects settings that do not fit together; [`Node::new`] panics if it is given such settings.
+//! [`Settings::check`] rejects inconsistent settings, and [`Node::new`] panics if you pass them in.
 //!
-//! Use PreVote and CheckQuorum together. They matter when messages get through in one direction only, or only between some
-//! of the servers:
+//! Use PreVote and CheckQuorum together. They matter when messages get through in only one direction, or only between
+//! some of the servers:
 //!
-//! - **With neither**, a server whose own messages arrive, but that does not hear from the leader, can depose leaders again
-//!   and again. The others elect a new leader each time, and writes commit. A leader in that position is worse: its heartbeats
-//!   keep the followers from starting an election, and no write commits until somebody restarts it. Only CheckQuorum makes
-//!   it step down.
-//! - **With PreVote alone**, a cluster gets stuck if the only server that connects both sides of it still hears from the
-//!   old leader: it denies every pre-vote. With CheckQuorum the old leader steps down, and another one can be elected.
-//! - **With CheckQuorum alone**, servers that hear from a leader ignore such a candidate. When it hears from the leader again,
-//!   its higher term deposes that leader once.
-//! - **With both**, there is a leader that commits wherever a majority of the voters is up and connected in both
-//!   directions, if its round trips and disk writes take well under an election timeout (§5.6). A slower disk can make
-//!   every election time out. And a leader whose majority includes a stalled disk stays, and commits nothing until the
-//!   host stops that server.
+//! - **With neither**, a server that can send messages but cannot hear the leader can depose one leader after another.
+//!   The other servers elect a new leader each time, so writes still commit. It is worse when the leader can send but
+//!   not receive: its heartbeats keep the followers from starting an election, and no write commits until someone
+//!   restarts it. Only CheckQuorum makes such a leader step down.
+//! - **With PreVote alone**, a cluster gets stuck if the only server that connects its two sides still hears from the
+//!   old leader, because that server denies every pre-vote. With CheckQuorum, the old leader steps down and a new one
+//!   can be elected.
+//! - **With CheckQuorum alone**, servers that hear from the leader ignore a candidate that does not. But when that
+//!   candidate hears from the leader again, its higher term deposes the leader once.
+//! - **With both**, the cluster has a leader and commits writes whenever a majority of the voters are running and
+//!   connected in both directions, provided that their round trips and disk writes take well under an election timeout
+//!   (§5.6). Slower disks can cause every election to time out. If a leader's majority includes a server with a stalled
+//!   disk, it remains leader but commits nothing until the host stops that server.
 //!
-//! A removed server does not disturb the others. The leader tells it of its removal, and it starts no more elections. If
-//! the leader cannot reach it before its election timer expires, every member that knows that the removal is committed
-//! ignores it.
+//! A removed server does not disrupt the cluster. The leader tells it that it has been removed, and it stops starting
+//! elections. If its election timer expires before the leader can reach it, it is ignored by every member that knows
+//! the removal is committed.
 //!
 //! # Features and dependencies
 //!
-//! The crate needs `alloc`, but not `std`. By default it has no dependencies.
+//! The crate requires `alloc` but not `std`. By default, it has no dependencies.
 //!
-//! The feature `serde` implements `Serialize` and `Deserialize` for everything that a server sends or stores
-//! ([`Message`], [`Write`], [`Stable`], [`Configuration`], [`session::Sessions`] and their parts), and for the requests of
-//! clients and the answers to them ([`Change`], [`ReadMode`], [`Refusal`]). It works with any format. Field names and the
-//! order of variants do not change, so later versions read what earlier ones wrote. Deserializing fails for contradictory
-//! values, such as a server that is both voter and learner. The host adds checksums if it needs them.
+//! The `serde` feature implements `Serialize` and `Deserialize` for everything that a server sends or stores
+//! ([`Message`], [`Write`], [`Stable`], [`Configuration`], [`session::Sessions`] and their parts), and for client
+//! requests and replies ([`Change`], [`ReadMode`], [`Refusal`]). It works with any format. Field names and variant
+//! order are stable, so later versions can read what earlier versions wrote. Deserialization fails on contradictory
+//! values, such as a server that is both a voter and a learner. If you need checksums, add them in the host.
 //!
-//! Without `serde`, a host reads and builds the same values through their public fields and methods, as
+//! Without `serde`, a host can read and construct the same values through their public fields and methods, as
 //! `examples/threads/codec.rs` does.
 //!
 //! # Limits
 //!
-//! - Transport and storage are the host's: [`Message`] and [`Write`] are plain data.
-//! - The crate does not protect against malicious servers. A node ignores damaged and impossible messages, and gives the
-//!   reason ([`IgnoreReason`]), but a forged message that looks valid can do harm. Let only members into the network.
-//! - The log since the last snapshot, the snapshot itself, and a snapshot that is being received are kept in memory. So are
-//!   compacted entries, in case the leader changes: for two election timeouts, and longer while there is no leader or a new
-//!   leader's follower needs them.
-//! - The host decides when to compact the log, when a learner has caught up, and which sessions to
-//!   [remove](session::Sessions::forget): they do not expire.
-//! - A follower refuses writes and linearizable reads, and does not forward them to the leader.
-//! - The leader does not delay proposals to batch them. It sends each one at once while a follower's window has room, and
-//!   batches those that had to wait.
+//! - The host provides transport and storage; [`Message`] and [`Write`] are plain data.
+//! - The crate does not protect against malicious servers. A node ignores corrupt or impossible messages and reports
+//!   why ([`IgnoreReason`]), but a forged message that looks valid can do damage. Allow only cluster members on the
+//!   network.
+//! - The latest snapshot, the log since that snapshot and any snapshot being received are kept in memory. Compacted
+//!   entries also stay in memory for two election timeouts, in case the leader changes. They stay longer while there is
+//!   no leader or while one of a new leader's followers needs them.
+//! - The host decides when to compact the log, when a learner has caught up and which sessions to
+//!   [remove](session::Sessions::forget). Sessions do not expire on their own.
+//! - A follower refuses writes and linearizable reads rather than forwarding them to the leader.
+//! - The leader does not delay proposals in order to batch them. It sends each proposal immediately if the follower's
+//!   window has room, and batches only the proposals that had to wait.
 //!
 //! # Rules that can be switched off
 //!
-//! [`Rules`] is for teaching and testing. It is the set of [`Rule`]s that make Raft safe or live, and by default all are
-//! on. With one off, the cluster shows what the rule is for: its documentation names the property that is then violated.
-//! The node does not panic even then.
+//! [`Rules`] exists for teaching and testing. It is the set of [`Rule`]s that keep Raft safe or live, all of which are
+//! on by default. Switching a rule off shows what it is for, and each rule's documentation names the property that is
+//! then violated. The node does not panic even with rules switched off.
 //!
 //! # The source
 //!
-//! | file | content |
+//! | file | contents |
 //! | --- | --- |
-//! | `node.rs` | the state of the paper's figure 2, and the handling of inputs, messages and timeouts |
-//! | `node/election.rs`, `node/voting.rs`, `node/check_quorum.rs` | elections: the candidate's side, the voter's side, and leaders that step down |
-//! | `node/replication.rs`, `node/replicator.rs`, `node/follower.rs` | log replication: the leader's side, with what it sends, and the follower's |
-//! | `node/reads.rs`, `node/membership.rs`, `node/snapshots.rs`, `node/transfer.rs` | one capability each |
-//! | `node/persistence.rs`, `node/timers.rs`, `node/status.rs` | writes and commit, the election timer, and what can be read from outside |
-//! | `role.rs` | [`Role`]: the state that only a follower, a candidate or a leader has |
-//! | `message.rs`, `effects.rs`, `sink.rs` | the messages between servers; the inputs and effects of a node; where the effects go |
-//! | `entry.rs`, `entries.rs` | [`Entry`]: a log entry; [`Entries`]: several in a message or a write |
-//! | `log.rs`, `quorum.rs`, `progress.rs`, `durability.rs` | [`Log`], [`Configuration`], [`Progress`] and pending writes: plain data and arithmetic, with tests of their own |
+//! | `node.rs` | the state from the paper's figure 2, and the dispatch of inputs, messages and timeouts |
+//! | `node/election.rs`, `node/voting.rs`, `node/check_quorum.rs` | elections: the candidate's side, the voter's side and stepping down |
+//! | `node/replication.rs`, `node/replicator.rs`, `node/follower.rs` | log replication: the leader's side, the messages it sends and the follower's side |
+//! | `node/reads.rs`, `node/membership.rs`, `node/snapshots.rs`, `node/transfer.rs` | reads, membership changes, snapshots and leadership transfer |
+//! | `node/backpressure.rs`, `node/window.rs` | flow control: the limits on uncommitted bytes and on messages in flight |
+//! | `node/tracking.rs`, `node/reserve.rs`, `node/lost_entries.rs` | leader state beyond figure 2, recently compacted entries and followers that have lost their disks |
+//! | `node/persistence.rs`, `node/timers.rs`, `node/status.rs` | disk writes and commits, the election timer and the public accessors |
+//! | `role.rs` | [`Role`]: the state that is specific to a follower, candidate or leader |
+//! | `message.rs`, `effects.rs`, `sink.rs` | messages between servers, a node's inputs and effects, and where the effects go |
+//! | `entry.rs`, `entries.rs` | [`Entry`]: a log entry; [`Entries`]: a batch of entries in a message or a write |
+//! | `log.rs`, `quorum.rs`, `progress.rs`, `durability.rs` | [`Log`], [`Configuration`], [`Progress`] and pending writes: plain data and arithmetic, each with its own tests |
 //! | `stable.rs`, `snapshot.rs` | [`Stable`]: the persistent state, and the [`Write`]s that change it |
-//! | `settings.rs`, `rules.rs` | the settings; the rules that can be switched off |
+//! | `settings.rs`, `rules.rs`, `node/missing_rules.rs` | the settings, the rules that can be switched off and how a disabled rule changes a step |
 //! | `reason.rs` | [`Reason`]: why the node did something, as data |
-//! | `session.rs` | [`session`]: client sessions, for the host's state machine |
-//! | `encoding.rs` | the feature `serde`, for types with invariants |
+//! | `session.rs` | [`session`]: client sessions for the host's state machine |
+//! | `encoding.rs` | `serde` support for types with invariants |
 
 #![no_std]
 #![forbid(unsafe_code)]

@@ -1,12 +1,12 @@
-//! A deterministic simulation of a whole Raft cluster: network, disks, clocks, clients and faults.
+//! A deterministic simulation of an entire Raft cluster: network, disks, clocks, clients and faults.
 //!
-//! The simulation is the host of [`raft_core`] nodes: it carries out their effects. It has no user interface. The same
-//! [`Recording`] gives the same history, event by event, on every machine; the [trace hash](World::trace_hash) proves
-//! it.
+//! The simulator acts as the host for [`raft_core`] nodes and carries out their effects. It has no user interface. A
+//! given [`Recording`] produces the same history, event for event, on every machine, which you can verify by comparing
+//! [trace hashes](World::trace_hash).
 //!
-//! - [`World`] is the cluster at one moment. [`Properties`] check it after each event.
-//! - [`Timeline`] is its history: it goes to any moment, and changes something there.
-//! - [`Code`] is a recording as a text for a link.
+//! - [`World`] is the cluster at one moment. [`Properties`] checks it after each event.
+//! - [`Timeline`] is the cluster's history. You can seek to any moment and make a change there.
+//! - [`Code`] is a recording encoded as text for use in a link.
 //!
 //! ```
 //! use raft_sim::{Command, Config, Instant, NodeId, Timeline};

@@ -1,4 +1,10 @@
-//! Reads traces of any Raft implementation, and checks Raft's guarantees.
+//! Reads traces from any Raft implementation and checks them against Raft's guarantees.
+//!
+//! [`read()`] parses a whole trace, while [`Reader`] parses one in pieces. Both return a [`Trace`], which holds a
+//! [`History`] for each run. [`check()`] finds the violations in a history, and [`report()`] checks all runs and
+//! formats the result for a terminal. The format is described in `docs/traces.md`.
+//!
+//! To test a server in virtual time instead, see the `run` module, which is not available on WebAssembly.
 
 mod builder;
 mod cause;
