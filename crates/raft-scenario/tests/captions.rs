@@ -5,8 +5,11 @@ use raft_scenario::included::all;
 
 /// What a caption says after the name of a server, and the condition that this claims. `_` is any word.
 const PHRASES: &[(&[&str], &str)] = &[
-    (&["leads term _"], "leads term _"),
-    (&["leads", "lead"], "leads"),
+    (
+        &["leads term _", "is the leader of term _", "wins term _"],
+        "leads term _",
+    ),
+    (&["leads", "lead", "is the leader", "is now the leader"], "leads"),
     (
         &[
             "asks for",
@@ -32,8 +35,8 @@ const PHRASES: &[(&[&str], &str)] = &[
     (&["is removed", "has been removed"], "is no member"),
     (&["has committed _", "has written _"], "has _"),
     (&["has _", "have _"], "logged _"),
-    (&["lacks _"], "NOT logged _"),
-    (&["takes a write", "leads and takes a write"], "got request"),
+    (&["lacks _", "is missing _"], "NOT logged _"),
+    (&["is the leader and accepts a write"], "got request"),
 ];
 
 fn is_server(word: &str) -> bool {
