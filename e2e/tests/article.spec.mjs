@@ -69,7 +69,7 @@ test('the example is already open when `ready` resolves @chromium', async ({ pag
   await page.goto('example.html');
   const added = await add(page, { example: 'split-vote&step=2' });
   await added.ready();
-  await expect(added.host.locator('.example h2')).toHaveText('A split vote');
+  await expect(added.host.locator('.example h2')).toHaveText('A winner or a split vote?');
   await expect(added.host.locator('.progress .reached')).toHaveCount(2);
 });
 

@@ -17,31 +17,31 @@ test('a question leads to an example, which plays in steps @chromium', async ({ 
   await expect(first).toBeFocused();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
-  await expect(guide(playground)).toContainText('A client writes x=1 there');
+  await expect(guide(playground)).toContainText('A client sends it x=1');
   await expect(playground.button('Play')).toBeVisible();
   await expect(playground.host.locator('.highlights > *')).toHaveCount(2);
   await guide(playground).getByRole('button', { name: 'Next' }).click();
-  await expect(guide(playground)).toContainText('which entry keeps its place');
+  await expect(guide(playground)).toContainText('which entry will stay in the log');
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === 'leader').map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
   await guide(playground).getByRole('button', { name: 'Back' }).click();
-  await expect(guide(playground)).toContainText('A client writes x=1 there');
+  await expect(guide(playground)).toContainText('A client sends it x=1');
   await guide(playground).getByRole('button', { name: '4 of 4' }).click();
-  await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but not in one term/);
+  await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but never in the same term/);
 
   // Any action leaves the example, and the reader can return to it.
   await guide(playground).getByRole('button', { name: '2 of 4' }).click();
   await playground.shape(3).click();
   await expect(page).not.toHaveURL(/#/);
   await guide(playground).getByRole('button', { name: 'Back to the example' }).click();
-  await expect(guide(playground)).toContainText('which entry keeps its place');
+  await expect(guide(playground)).toContainText('which entry will stay in the log');
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 });
 
 isolated('a link leads to a step, in the language of the reader who opens it @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html#example=split-vote&step=2');
-  await expect(guide(playground)).toContainText('Two votes each, and three are needed.');
+  await expect(guide(playground)).toContainText('Two votes each, but it takes three to win.');
   await playground.button('中文').click();
   await expect(guide(playground)).toContainText('各得两票，而过半要三票。');
   await page.evaluate(() => (location.hash = '#example=roles&step=1'));
@@ -60,10 +60,10 @@ isolated('a link to a moment between captions keeps the step and the time @chrom
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
   await page.goto('about:blank');
   const other = await Playground.open(page, link);
-  await expect(guide(other)).toContainText('which entry keeps its place');
+  await expect(guide(other)).toContainText('which entry will stay in the log');
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
   await guide(other).getByRole('button', { name: 'What happens?' }).click();
-  await expect(guide(other)).toContainText('Its client has to try again.');
+  await expect(guide(other)).toContainText('Its client has to retry.');
 });
 
 test('a search without results offers the chapters @chromium', async ({ page }) => {

@@ -336,10 +336,10 @@ fn a_list_of_links_is_checked_row_by_row() {
         list.check_next(&library, Lang::En);
     }
     let expected = [
-        ("A", "The next in line", "Solved { moves: 1 }"),
-        ("B", "The next in line", "Open { moves: 1 }"),
+        ("A", "Next in line", "Solved { moves: 1 }"),
+        ("B", "Next in line", "Open { moves: 1 }"),
         ("C", "A tie", "starting state does not match"),
-        ("D", "The next in line (custom, ", "Solved { moves: 1 }"),
+        ("D", "Next in line (custom, ", "Solved { moves: 1 }"),
         ("D", "", "no such puzzle"),
         ("F", "A tie", "contains no solution"),
         ("G was ill", "", "no link"),

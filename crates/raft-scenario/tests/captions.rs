@@ -69,9 +69,9 @@ fn claims(caption: &str) -> Vec<String> {
         let words: Vec<&str> = words
             .filter(|it| !["", "both", "still", "just", "which"].contains(it))
             .collect();
-        for (place, server) in words.iter().enumerate().filter(|(_, it)| is_server(it)) {
+        for (index, server) in words.iter().enumerate().filter(|(_, it)| is_server(it)) {
             // "S1 and S2 ask" is about both, "from S1, and S2 asks" is not.
-            let rest = match &words[place + 1..] {
+            let rest = match &words[index + 1..] {
                 ["and", other, rest @ ..]
                     if is_server(other) && rest.first().is_some_and(|verb| !verb.ends_with('s')) =>
                 {

@@ -259,14 +259,14 @@ fn goals_must_last_and_follow_in_order() {
 fn puzzle_errors_name_the_mistake() {
     let right = named("next-in-line").unwrap().source;
     for (written, instead, expected) in [
-        ("moves: 1", "moves: 2", "another number of moves; write \"moves: 1\""),
+        ("moves: 1", "moves: 2", "a different number of moves; write \"moves: 1\""),
         (
             "may: crash, restart",
             "may: restart",
             "does not allow move 1 of the solution: crash",
         ),
         ("goal: S3 leads", "goal: S5 leads", "does not reach the goal"),
-        ("goal: S3 leads", "goal: somebody leads", "reached without any move"),
+        ("goal: S3 leads", "goal: somebody leads", "reached without making a move"),
         (
             "goal: S3 leads",
             "goal: then S3 leads",
@@ -291,7 +291,7 @@ fn puzzle_errors_name_the_mistake() {
         (
             "solution:",
             "then: say: More.\nsolution:",
-            "exactly one caption stands before the solution",
+            "exactly one caption, the task, must come before the solution",
         ),
     ] {
         let told = match Scenario::parse(&right.replace(written, instead)) {
@@ -348,5 +348,5 @@ fn exactly_one_choice_must_come_true() {
         [FailureKind::TrueChoices(0)]
     );
     let error = play("choice: S1 leads").unwrap_err().to_string();
-    assert_eq!(error, "line 3, column 1: a question has two to four choices");
+    assert_eq!(error, "line 3, column 1: a question needs two to four choices");
 }

@@ -117,9 +117,9 @@ fn the_course_uses_two_stage_elections_once_it_has_explained_them() {
         .iter()
         .position(|included| included.name == "course-two-stages")
         .expect("the course explains two-stage elections");
-    for (place, included) in class.iter().enumerate() {
+    for (index, included) in class.iter().enumerate() {
         let is_two_stage = included.scenario().config.raft.election_style == ElectionStyle::TWO_STAGE;
-        assert_eq!(is_two_stage, place >= explained, "{}", included.name);
+        assert_eq!(is_two_stage, index >= explained, "{}", included.name);
     }
 }
 
@@ -170,7 +170,7 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "loss: 5",
-            "line 5, column 8: the unit after 5 is missing; write \"5 %\"",
+            "line 5, column 8: the unit after 5 is missing; write \"5%\"",
         ),
         (
             "without: two-votes",
@@ -182,7 +182,7 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "at 9999999 s: crash S1",
-            "line 5, column 4: the time is too long: it can be at most an hour, \"3600 s\"",
+            "line 5, column 4: the time is too long: the maximum is one hour (\"3600 s\")",
         ),
         (
             "at 0 ms: crash S10",
@@ -190,7 +190,7 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "at 0 ms: crash S1 S2",
-            "line 5, column 19: expected the end of the line, found \"S2\"; servers are joined by commas, like \"S1, S2\"",
+            "line 5, column 19: expected the end of the line, found \"S2\"; separate servers with commas, like \"S1, S2\"",
         ),
         (
             "at 0 ms: explode S1",
@@ -202,12 +202,12 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "when S1 dreams: crash S1",
-            "line 5, column 9: expected a condition of a server, like \"leads\" or \"has entry 2\", found \"dreams\"",
+            "line 5, column 9: expected a server condition, like \"leads\" or \"has entry 2\", found \"dreams\"",
         ),
         ("  crash S1", "no error"),
         (
             "seed: 3\n  crash S1",
-            "line 6, column 3: this line is indented, so it belongs to the line above; remove the spaces before it",
+            "line 6, column 3: this line is indented, so it belongs to the line above; remove the leading spaces",
         ),
         (
             "at 0 ms: expect violated gravity",
@@ -219,7 +219,7 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "at 0 ms: set servers: 3",
-            "line 5, column 14: expected a setting of the servers, like \"heartbeat: 50 ms\", found \"servers\"",
+            "line 5, column 14: expected a server setting, like \"heartbeat: 50 ms\", found \"servers\"",
         ),
         (
             "disk: 20 to 10 ms",
@@ -235,20 +235,20 @@ fn errors_name_position_and_expectation() {
         ),
         (
             "loss: 500 %",
-            "line 5, column 7: the number is too large: it can be at most 100",
+            "line 5, column 7: the number is too large: the maximum is 100",
         ),
         (
             "at 0 ms: loss 100.0001 %",
-            "line 5, column 15: the number is too large: it can be at most 100",
+            "line 5, column 15: the number is too large: the maximum is 100",
         ),
         (
             "at 0 ms: the clock of S1 runs 100 % slow",
-            "line 5, column 31: the number is too large: it can be at most 90",
+            "line 5, column 31: the number is too large: the maximum is 90",
         ),
         ("at 0 ms: the clock of S1 runs 90 % slow", "no error"),
         (
             "at 0 ms: the clock of S1 runs 900.1 % fast",
-            "line 5, column 31: the number is too large: it can be at most 900",
+            "line 5, column 31: the number is too large: the maximum is 900",
         ),
     ];
     for (rest, message) in expected {
@@ -349,8 +349,8 @@ fn synonyms_parse_like_the_documented_phrases() {
     assert_eq!(
         error("when a new leader is elected: crash S1"),
         format!(
-            "line 5, column 6: {expected}, found \"a\"; write \"somebody leads\", or \"S2 or S3 leads\" while the old \
-             leader may still be one"
+            "line 5, column 6: {expected}, found \"a\"; write \"somebody leads\", or \"S2 or S3 leads\" if the old \
+             leader may not have stepped down yet"
         )
     );
 }
@@ -445,7 +445,7 @@ fn unknown_server_lists_the_existing_ones() {
         (failure.to_string(), failure.situation),
         (
             "line 6, at 0 ms: there is no S9: options of S9: pre-vote".to_string(),
-            "there are S1, S2, S3".to_string()
+            "the servers are S1, S2, S3".to_string()
         )
     );
 }
@@ -457,7 +457,7 @@ fn invalid_settings_are_not_applied() {
     let text = format!("{HEAD}at 10 ms: set heartbeat: 10 s");
     assert_eq!(
         Scenario::parse(&text).unwrap().play().failures[0].to_string(),
-        "line 5, at 10 ms: this cannot be set, because the heartbeat interval is not below the shortest election \
+        "line 5, at 10 ms: this cannot be set because the heartbeat interval must be less than the minimum election \
          timeout: set heartbeat: 10 s"
     );
     // The settings are valid if they are changed one after the other.
@@ -530,7 +530,7 @@ fn a_failure_describes_the_subject_of_its_condition() {
     let roles = "S1 leads term 1, S2 follows S1 in term 1, S3 is down";
     for (expected, so) in [
         ("S2 leads", roles),
-        ("c1 was told x=1", "c1 has no answer yet, and waits"),
+        ("c1 was told x=1", "c1 has no answer yet and is waiting"),
         ("c2 waits", "c2 was last told no y"),
         ("S1 has x=1", "S1 and S2 have no x; S3 is down"),
         ("S2 logged x=1", "S1 logged x=1; S2 logged no x; S3 is down"),
@@ -620,7 +620,7 @@ fn servers_can_differ_in_their_settings() {
     );
     assert_eq!(
         error("without of S2: majority"),
-        "line 5, column 1: this is the same for all servers; write it without \"of\""
+        "line 5, column 1: this setting applies to all servers; write it without \"of\""
     );
 }
 

@@ -86,7 +86,7 @@ async function takeTour(visitor, stop) {
     await stop(`step ${step} of the tour`);
   };
   await visitor.item('Take the tour').click();
-  await reach(1, 'Which one runs out first?');
+  await reach(1, 'Which will run out first?');
   await play();
   await reach(2, 'is now a candidate');
   await play();
@@ -117,11 +117,11 @@ async function takeTour(visitor, stop) {
   await visitor.writeButton().click();
   await visitor.button('Heal').click();
   await play();
-  await reach(8, 'crash one server after another');
+  await reach(8, 'crash the servers one by one');
 
   const { servers } = await visitor.snapshot();
   for (const { id } of servers.filter(({ role }) => role === 'follower').slice(0, 3)) await visitor.shape(id).click();
   await visitor.writeButton().click();
   await play();
-  await reach('after 8', 'That was Raft');
+  await reach('after 8', 'Raft would rather stop than lose data');
 }
