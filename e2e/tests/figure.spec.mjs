@@ -35,5 +35,5 @@ test('in an article, commands switch rules off and the reader sees what breaks @
   expect((await playground.snapshot()).rulesOff).toEqual(['majority']);
   await expect(playground.host.locator('.guarantees .violated')).toBeVisible();
   await expect(playground.host.locator('.verdict.violated')).toBeVisible();
-  await expect(playground.host.locator('.quote')).toContainText(/broke the rule: A majority.*quorum\.rs/);
+  await expect(playground.host.locator('.quote')).toContainText(/broke the rule: Won a majority.*quorum\.rs/);
 });

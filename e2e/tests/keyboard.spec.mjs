@@ -69,17 +69,16 @@ test('the keyboard alone crashes and restarts a server @chromium', async ({ page
 test('controls covered by the details take no keys, and regain the focus when the details close @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html');
   await playground.call('seek', 1_000_000);
-  await playground.host.getByRole('tab', { name: 'Start here' }).click();
+  await playground.host.getByRole('tab', { name: 'What happened' }).click();
   const leader = await playground.leader();
-  const step = playground.host.locator('.first-steps li button').first();
+  const step = playground.host.locator('.story .ask').first();
   await step.focus();
   await page.keyboard.press('Enter');
-  const details = playground.host.locator('.write-details');
+  const details = playground.host.locator('.event-details');
   await expect(details).toBeFocused();
   await expect(step).toBeHidden();
-  await press(page, 'Tab', 'Enter');
-  await expect(details.getByRole('button', { name: 'Next stage' })).toBeFocused();
-  await expect(playground.label(leader)).toContainText('leader');
+  await press(page, 'Tab');
+  await expect(details.getByRole('button').first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(details).toHaveCount(0);
   await expect(step).toBeFocused();

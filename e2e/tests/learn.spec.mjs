@@ -54,13 +54,40 @@ isolated('a sentence names each server with its own term, at every moment of a s
 
 isolated('figures load when the reader scrolls near them, and pause off screen', async ({ page, watch }) => {
   await openArticle(page, 'learn.html');
-  const { scene } = await figure(page, 'break');
-  await expect(scene.locator('figcaption')).toContainText('S1 leads. 5 of 5 servers are running, and x is 7.');
+  const { scene } = await figure(page, 'timers');
+  await expect(scene.locator('figcaption')).toContainText('S1 is the leader.');
   await scene.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('#deaf .playground')).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
   await figure(page, 'deaf');
-  await expect.poll(() => page.locator('#break').evaluate((element) => element.snapshot().waiting)).toBe(true);
+  await expect.poll(() => page.locator('#timers').evaluate((element) => element.snapshot().waiting)).toBe(true);
+});
+
+isolated('a figure draws only its layers, and a restarted server gets its value back', async ({ page, watch }) => {
+  watch.expects(/vots/);
+  await openArticle(page, 'learn.html');
+  const playground = await figure(page, 'three');
+  const { host } = playground;
+  const marks = host.locator('.link, .timer-track, .remaining, .term, .rim, .given, .client, .transport');
+  await expect(host.locator('.ring .value')).toHaveText(['x=7', 'x=7', 'x=7']);
+  await expect(marks).toHaveCount(0);
+  await expect(playground.shape(2)).toHaveAccessibleName('S2, x=7');
+  await playground.shape(1).click();
+  await expect(host.locator('.ring .value')).toHaveCount(2);
+  await playground.shape(1).click();
+  await expect(host.locator('.ring .value')).toHaveCount(3);
+
+  await playground.call('pause');
+  const { traceHash } = await playground.snapshot();
+  await playground.set('layers', 'terms links');
+  await expect(host.locator('.ring .term')).toHaveCount(3);
+  await expect(host.locator('.link')).toHaveCount(3);
+  await expect(host.locator('.ring .value, .timer-track')).toHaveCount(0);
+  await playground.set('layers', 'vots');
+  await expect(host.getByRole('alert')).toContainText('“vots” is not a layer');
+  await host.evaluate((element) => (element.layers = null));
+  await expect(host.locator('.timer-track')).toHaveCount(3);
+  expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
 isolated('a later command or a click cancels a waiting command, and mistakes are reported @chromium', async ({ page, watch }) => {
@@ -76,7 +103,7 @@ isolated('a later command or a click cancels a waiting command, and mistakes are
   expect(ended).toEqual(['AbortError', false]);
   await playground.set('speed', '1000');
   await playground.scene.locator('[data-run] > button').first().click();
-  await expect(playground.scene.locator('figcaption')).toContainText('Too few servers');
+  await expect(playground.scene.locator('figcaption')).toContainText('x=8 has to wait');
   await playground.shape(4).click();
   await expect(playground.scene.locator('[data-run]')).toHaveAttribute('data-verdict', 'unclear');
   await expect(playground.call('command', '--do=crsh S1')).rejects.toThrow(/crash/);
@@ -107,7 +134,7 @@ isolated.describe('without JavaScript', () => {
     for (const file of ARTICLES) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);
-      expect(await page.locator('figure img:visible').count()).toBeGreaterThanOrEqual(13);
+      expect(await page.locator('figure img:visible').count()).toBeGreaterThanOrEqual(17);
       expect(await page.locator('img').evaluateAll((all) => all.filter(({ naturalWidth }) => !naturalWidth).length)).toBe(0);
       expect(await page.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(320);
     }

@@ -100,19 +100,18 @@ test('an arrow shows its entry count even in heavy traffic @chromium', async ({ 
   }
 });
 
-test('the arc around a server shows the time left on its timer @chromium', async ({ page }) => {
+test('the arc around a server shows the time left on its timer, on one scale for all servers @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const left = () =>
     playground.host.evaluate(({ shadowRoot }) =>
       [...shadowRoot.querySelectorAll('.remaining')].map(({ textContent }) => Number(/\d+/.exec(textContent))),
     );
-  await playground.call('seek', 0);
-  const whole = await left();
-  expect(whole).toHaveLength(5);
+  const LONGEST_TIMEOUT_MS = 300;
   const tracks = await playground.host.locator('.timer-track').all();
   for (const us of [12_000, 111_000]) {
     await playground.call('seek', us);
-    const shares = (await left()).map((ms, server) => ms / whole[server]);
+    const shares = (await left()).map((ms) => ms / LONGEST_TIMEOUT_MS);
+    expect(shares).toHaveLength(5);
     for (const [server, share] of shares.entries()) {
       const { x, y, width, height } = await tracks[server].boundingBox();
       const radius = (await tracks[server].evaluate((track) => track.r.baseVal.value * track.getScreenCTM().a));

@@ -78,7 +78,9 @@ export function unusableControls() {
       const [left, top] = offset(area.getBoundingClientRect()).map((distance) => distance / (area.currentCSSZoom ?? 1));
       area.scrollBy({ left: isScrollable(overflowX) ? left : 0, top: isScrollable(overflowY) ? top : 0, behavior: 'instant' });
     }
-    if (!isFixed) scrollBy({ top: offset(new DOMRect(0, 0, innerWidth, innerHeight))[1], behavior: 'instant' });
+    // A scroll margin reserves the top of the window for something that sticks there.
+    const reserved = Number.parseFloat(getComputedStyle(control).scrollMarginTop);
+    if (!isFixed) scrollBy({ top: offset(new DOMRect(0, reserved, innerWidth, innerHeight - reserved))[1], behavior: 'instant' });
   }
 
   function isInside(box, area) {

@@ -48,12 +48,16 @@ test('a message explains why it was sent and links to its causes @chromium', asy
   await expect(details(playground)).toContainText('What led to it');
 });
 
-test('a followed write shows each stage in turn, and the button stays in place @chromium', async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call('seek', 1_000_000);
+async function writeAndFollow(playground) {
   await playground.button('More').click();
   await playground.host.getByRole('button', { name: /^Follow a write/ }).click();
   await playground.button('Write and follow').click();
+}
+
+test('a followed write shows each stage in turn, and the button stays in place @chromium', async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.call('seek', 1_000_000);
+  await writeAndFollow(playground);
   const next = playground.button('Next stage');
   await expect(next).toBeVisible();
   const { x, y } = await next.boundingBox();
@@ -72,13 +76,12 @@ test('a followed write shows each stage in turn, and the button stays in place @
 });
 
 test('on a phone no stage of a followed write is clipped at the top @chromium', async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.call('seek', 1_000_000);
   for (const [width, height] of [[390, 844], [320, 568]]) {
+    const playground = await Playground.openPaused(page);
+    await playground.call('seek', 1_000_000);
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator('.playground')).toHaveClass(/\btall\b/);
-    await playground.host.getByRole('tab', { name: 'Start here' }).click();
-    await playground.host.locator('.first-steps li button').first().click();
+    await writeAndFollow(playground);
     const next = playground.button('Next stage');
     for (let stage = 0; stage < 4; stage++) {
       const cut = () =>
@@ -102,8 +105,7 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
     await playground.host.evaluate((host, nodes) => host.setAttribute('nodes', nodes), nodes);
     await expect(playground.host.locator('.ring .server')).toHaveCount(nodes);
     await playground.call('seek', 1_000_000);
-    await playground.host.getByRole('tab', { name: 'Start here' }).click();
-    await playground.host.locator('.first-steps li button').first().click();
+    await writeAndFollow(playground);
     const next = playground.button('Next stage');
     while (await next.count()) {
       const before = await details(playground).innerText();

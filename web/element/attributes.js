@@ -5,7 +5,7 @@ import { COMMIT, VERSION } from "./built.js";
 import { followsPage, themeAround } from "./theme.js";
 
 // What the program reads of the element.
-const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "theme", "lang"];
+const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "layers", "theme", "lang"];
 export const OBSERVED = [...LIVE, "example", "puzzle", "scenario", "trace", "at", "readonly", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
 // Each of them says which history is shown.

@@ -12,6 +12,9 @@ export function attachExerciseListeners() {
       choice.addEventListener("click", () => guess(exercise, choices, choice));
     }
   }
+  for (const word of all(document, "section:not(:has(.exercise)) .text [commandfor]")) {
+    word.addEventListener("click", () => noteDone(word.closest("section")?.id ?? ""));
+  }
   for (const name of ["raft-solved", "raft-result"]) {
     document.addEventListener(name, (event) => {
       const [exercise] = all(sceneOf(event.target), `.exercise[data-event="${name}"]`);
@@ -44,7 +47,7 @@ async function guess(exercise, choices, chosen) {
   try {
     await playground.command(exercise.dataset.run ?? "");
     const isTrue = await truths(playground, choices);
-    const [answer, ...others] = choices.filter((_, place) => isTrue[place]);
+    const [answer, ...others] = choices.filter((_, index) => isTrue[index]);
     if (!answer || others.length) {
       say(exercise, "unclear");
       return;
@@ -59,9 +62,6 @@ async function guess(exercise, choices, chosen) {
     if (wasStopped) return;
   }
   exercise.querySelector("details")?.setAttribute("open", "");
-  // In one column, the figure has pushed the exercise out of sight. A reader who has gone on is not called back.
-  const { top, bottom } = playground.getBoundingClientRect();
-  if (top < innerHeight / 2 && bottom > innerHeight / 2) exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
 }
 
 /**

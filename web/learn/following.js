@@ -1,6 +1,6 @@
 // Text that follows its figure: the sentence above it is the first one whose condition is true, and stages light up.
 
-import { all, filled, sceneOf, sentencesOf, truths } from "./parts.js";
+import { all, filled, listed, sceneOf, sentencesOf, truths } from "./parts.js";
 
 /** @typedef {import("./parts.js").Playground} Playground */
 
@@ -16,7 +16,9 @@ export function followFigures() {
 /** @param {Playground} playground */
 async function describe(playground) {
   const scene = sceneOf(playground);
-  const sentences = [scene?.querySelector("figcaption template") ?? null, document.querySelector("#usual")].flatMap(sentencesOf);
+  const sentences = [scene?.querySelector("figcaption template") ?? null, document.querySelector("#usual")]
+    .flatMap(sentencesOf)
+    .filter(({ dataset }) => !dataset.layer || playground.layers?.split(" ").includes(dataset.layer));
   const stages = all(scene, ".stages li");
   // Without an answer there is no sentence, rather than an old one.
   const ask = (/** @type {HTMLElement[]} */ parts) => truths(playground, parts).catch(() => [false]);
@@ -24,9 +26,9 @@ async function describe(playground) {
   const [output] = all(scene, "figcaption output");
   const text = filled(sentences[isTrue.indexOf(true)], values(playground.snapshot()));
   if (output.textContent !== text) output.textContent = text;
-  for (const [place, stage] of stages.entries()) {
-    stage.classList.toggle("passed", Boolean(isPassed[place]));
-    stage.ariaCurrent = place === isPassed.lastIndexOf(true) ? "step" : null;
+  for (const [index, stage] of stages.entries()) {
+    stage.classList.toggle("passed", Boolean(isPassed[index]));
+    stage.ariaCurrent = index === isPassed.lastIndexOf(true) ? "step" : null;
   }
 }
 
@@ -37,8 +39,7 @@ async function describe(playground) {
 function values({ servers, leader: id }) {
   const running = servers.filter(({ role }) => role !== "crashed");
   const leader = servers.find((server) => server.id === id);
-  const comma = document.documentElement.lang.startsWith("zh") ? "、" : ", ";
-  const names = (/** @type {typeof servers} */ some) => some.map(({ name }) => name).join(comma);
+  const names = (/** @type {typeof servers} */ some) => listed(some.map(({ name }) => name));
   // Candidates can be in different terms. A sentence names one term, and so only those of the latest election.
   const candidates = running.filter(({ role }) => role === "candidate");
   const election = Math.max(0, ...candidates.map(({ term }) => term));
@@ -51,6 +52,8 @@ function values({ servers, leader: id }) {
     candidates: names(candidates.filter(({ term }) => term === election)),
     up: running.length,
     x: leader?.state.x,
+    holders: running.filter(({ state }) => state.x !== undefined).length,
+    next: servers[0].nextIndex,
     copies: servers.filter(({ log }) => log.some(({ index, term, durable }) => durable && index === write?.index && term === write.term)).length,
   };
 }

@@ -36,3 +36,6 @@ export const filled = (sentence, values) => sentence?.textContent?.replace(/\{(\
  * @param {HTMLElement[]} parts
  */
 export const truths = (playground, parts) => Promise.all(parts.map(({ dataset }) => playground.holds(dataset.if ?? "")));
+
+/** @param {string[]} names */
+export const listed = (names) => names.join(document.documentElement.lang.startsWith("zh") ? "、" : ", ");

@@ -1,4 +1,5 @@
-// Ticks off, in the table of contents, the sections in which the reader has done an exercise. Both languages share them.
+// Ticks off, in the table of contents, the sections in which the reader has done the exercise, or has run a figure if there is none.
+// Both languages share them.
 
 import { all, sentencesOf } from "./parts.js";
 

@@ -14,6 +14,9 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The parts to show, separated by spaces: any of {@link Part}, or `all`. */
   get show(): string | null;
   set show(parts: Part | "all" | (string & {}) | null | undefined);
+  /** The marks to draw, separated by spaces: any of {@link Layer}, `all`, or `none`. */
+  get layers(): string | null;
+  set layers(layers: Layer | "all" | "none" | (string & {}) | null | undefined);
   /** The ID of an example to open, such as `split-vote`. Setting the same ID again restarts the example. */
   get example(): string | null;
   set example(id: string | null | undefined);
@@ -105,6 +108,12 @@ export interface RaftPlaygroundElement extends HTMLElement {
 }
 
 export type Part = "ring" | "logs" | "guide" | "rules" | "guarantees" | "time" | "controls";
+
+/** A kind of mark in the ring, the logs or the controls. */
+export type Layer =
+  | "values" | "leader" | "roles" | "timers" | "countdowns" | "terms" | "votes" | "clients" | "links"
+  | "messages" | "heartbeats" | "entries" | "replies" | "elections" | "requests"
+  | "commits" | "progress" | "details" | "actions" | "timeline";
 /** The Raft rules that can be turned off. */
 export type Rule =
   | "one-vote-per-term" | "persist-vote" | "record-own-vote" | "match-vote-term" | "distinct-votes" | "majority"
@@ -245,6 +254,7 @@ export interface Client {
 /** The element's JSX props, in addition to the standard HTML ones. Hyphenated names also work with server-side rendering. */
 export interface RaftPlaygroundProps {
   show?: Part | "all" | (string & {}) | undefined;
+  layers?: Layer | "all" | "none" | (string & {}) | undefined;
   example?: string | undefined;
   puzzle?: string | undefined;
   scenario?: string | undefined;

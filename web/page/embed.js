@@ -12,9 +12,10 @@ for (const name of attributes) {
   const value = asked.get(name);
   if (value !== null) element.setAttribute(name, value);
 }
-// A link to a moment or to an example works here, too.
-if (location.hash) element.setAttribute("state", location.href);
+// A link to a moment, an example or a trace works here, too.
+if (location.hash) element.setAttribute(location.hash.startsWith("#trace=") ? "trace" : "state", location.href);
 element.setAttribute("loading", "eager");
+const whenReady = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
 document.body.append(element);
 
 new ResizeObserver(() => {
@@ -61,7 +62,7 @@ addEventListener("message", ({ source, origin, data }) => {
     element.addEventListener(event, (happened) => port1.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }));
   }
   // It may have been ready before the page asked.
-  element.ready.then(() => port1.postMessage({ event: "raft-ready", detail: { lang: element.snapshot().lang } }), () => {});
+  whenReady.then(({ detail }) => port1.postMessage({ event: "raft-ready", detail: { ...detail, lang: element.snapshot().lang } }));
   parent.postMessage({ raftPlayground: { height: element.offsetHeight } }, to, [port2]);
 });
 // Pages take the height from every message.

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::session::{Action, Session, Wait};
-use raft_playground::view::ScenarioRun;
+use raft_playground::view::{Layers, ScenarioRun};
 
 use markup::Figure;
 
@@ -55,7 +55,9 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         session = play(figure, Some(commands), lang)?;
     }
     let now_us = session.now_us();
-    Ok(svg::draw(&session.scene(), now_us, figure.parts.contains("logs"), lang))
+    let layers = Layers::parse(&figure.layers).map_err(|why| why.text(lang))?;
+    let scene = layers.ring_of(&session.scene());
+    Ok(svg::draw(&scene, now_us, layers, figure.parts.contains("logs"), lang))
 }
 
 /// Readers press command buttons in any order, so each one must restart the figure, set its own speed, and run to its
@@ -100,4 +102,72 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
         }
     }
     Ok(session)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Only Chinese courses teach the election in two stages.
+    const CHINESE_ONLY: &str = "stages";
+
+    fn figures(html: &str) -> Vec<Figure> {
+        let without_title = |mut figure: Figure| {
+            let lines = figure.scenario.lines().map(str::trim);
+            figure.scenario = lines
+                .filter(|line| !line.starts_with("title:"))
+                .collect::<Vec<_>>()
+                .join("\n");
+            figure
+        };
+        let shared = markup::figures(html).filter(|figure| figure.id != CHINESE_ONLY);
+        shared.map(without_title).collect()
+    }
+
+    /// The values of an attribute, in the whole page except the Chinese-only scene.
+    fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
+        let scenes = html.split("<div class=\"scene");
+        let shared = scenes.filter(|scene| !scene.contains(&format!("id=\"{CHINESE_ONLY}\"")));
+        let start = format!(" {attribute}=\"");
+        let rests = shared.flat_map(|scene| scene.split(&start).skip(1).collect::<Vec<_>>());
+        rests.filter_map(|rest| rest.split('"').next()).collect()
+    }
+
+    #[test]
+    fn both_tutorials_run_the_same_scenarios_and_commands() {
+        let [english, chinese] = PAGES.map(|(_, _, html)| html);
+        assert!(figures(english).len() > 10);
+        assert_eq!(figures(english), figures(chinese));
+        for attribute in ["id", "command", "data-if", "data-goal", "puzzle", "layers"] {
+            assert_eq!(values(english, attribute), values(chinese, attribute), "{attribute}");
+        }
+    }
+
+    #[test]
+    fn no_section_adds_more_than_two_layers() {
+        for (file, _, html) in PAGES {
+            let mut known: Vec<&str> = Vec::new();
+            for section in html.split("<section").skip(1) {
+                let layers = values(section, "layers");
+                assert_eq!(
+                    layers.len(),
+                    values(section, "show").len(),
+                    "every figure names its layers"
+                );
+                let has_logs = values(section, "show").iter().any(|parts| parts.contains("logs"));
+                let before = known.len();
+                for name in layers
+                    .iter()
+                    .flat_map(|it| it.split(' '))
+                    .chain(has_logs.then_some("logs"))
+                {
+                    if !known.contains(&name) {
+                        known.push(name);
+                    }
+                }
+                assert!(known.len() - before <= 2, "{file}: {:?}", &known[before..]);
+            }
+            assert!(known.len() > 15, "{known:?}");
+        }
+    }
 }

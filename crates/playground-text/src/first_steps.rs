@@ -3,6 +3,7 @@
 crate::macros::texts! {
     first_steps;
 
+    purpose = "Raft keeps servers’ data in sync, even when some fail.", "Raft 让多台机器的数据保持一致，坏几台也不怕。";
     heading = "These servers share a log. One of them must lead.", "这些节点共同维护一份日志，其中一个必须担任 Leader。";
     intro = "Each server waits a random time for a leader. The first to time out asks the others for votes.",
         "每个节点都随机等待一段时间。谁先等到超时，谁就向其他节点请求投票。";
@@ -21,7 +22,7 @@ crate::macros::texts! {
     go_back_where = "drag below", "拖动下方时间轴";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
-    read_the_tutorial = "Read: Raft in 30 minutes", "30 分钟读懂 Raft";
+    read_the_tutorial = "Learn Raft in 30 minutes", "30 分钟读懂 Raft";
     /// The file of that article in this language.
     tutorial_address = "learn.html", "learn.zh.html";
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
@@ -47,6 +48,7 @@ crate::macros::texts! {
     has_asked_again = "The client retried, and the write committed.", "客户端重发了请求，这次提交了。";
     // What comes next in a step. Each fits into one line of a phone, so that no step moves.
     await_leader = "First the servers have to elect a leader", "先等节点选出 Leader";
+    await_write = "The leader is copying it to a majority", "Leader 正在把它复制到过半节点";
     await_election(crashed) = "S{crashed} is down. Another server will time out", "S{crashed} 没有心跳了，很快会有节点请求投票";
     await_second_leader(old) = "S{old} is cut off. The others will elect a leader", "S{old} 被隔离，其他节点会选出新的 Leader";
     write_to_both(new, old) = "S{new} and S{old} both act as leader. Write to each", "S{new} 和 S{old} 都是 Leader，各写入一个值";

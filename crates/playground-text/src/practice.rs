@@ -18,6 +18,9 @@ crate::macros::texts! {
     hint = "Hint", "提示";
     show_solution = "Show a solution", "看一种解法";
     start_again = "Start again", "重新开始";
+    dead_end = "You are out of moves, and waiting won’t reach the goal.", "步数已经用完，再等下去也达不到目标。";
+    undo_move = "Undo", "撤销";
+    skipping = "Fast-forwarding through the wait…", "正在快进，跳过等待……";
     a_solution = "A solution", "一种解法";
     solve_yourself = "Solve it yourself", "自己来解";
     solved_in(moves) = "Solved in {moves} {moves|move|moves}", "解开了，用了 {moves} 步";
@@ -76,7 +79,7 @@ crate::macros::texts! {
     wrong(guess: &str, right: &str) = "You said “{guess}”. The answer: “{right}”", "你选了“{guess}”，答案是“{right}”";
     ask_me = "Ask me what happens next", "让我猜猜接下来会怎样";
     ask_me_hint = "After a crash, a timeout, a write to a broken cluster, or a repair", "在宕机、超时、带故障写入或修复之后提问";
-    not_in_puzzle = "This puzzle disables the grayed-out actions.", "灰色的操作在这道题里不能用。";
+    nothing_allowed(server) = "This puzzle allows no moves on S{server} right now.", "这道题现在不能对 S{server} 做任何操作。";
     stop_asking = "Stop asking", "不再提问";
     go_on = "Continue", "继续";
     what_next = "What happens next?", "接下来会怎样？";

@@ -26,6 +26,8 @@ crate::macros::texts! {
     bad_combination(why: crate::Text) = "These options cannot be combined, so their defaults are used. {why}",
         "这些选项不能同时使用，现已改用默认值。{why}";
     bad_theme(given: &str) = "“{given}” is not a valid theme: use auto, light or dark.", "“{given}”不是有效的主题：应为 auto、light 或 dark。";
+    bad_layer(given: &str, known: &str) = "“{given}” is not a layer. The layers are: {known}.",
+        "没有“{given}”这个图层，可选的有：{known}。";
     bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, guide, rules, guarantees, time, controls or all.",
         "演练场没有“{given}”这个部分：应为 ring、logs、guide、rules、guarantees、time、controls 或 all。";
 

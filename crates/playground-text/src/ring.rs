@@ -55,12 +55,13 @@ crate::macros::texts! {
     // The tooltip of a server.
     shape(server, role: crate::Text, term) = "S{server}, {role}, term {term}. The outer circle is its timer. Click to crash it",
         "S{server}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
+    plain_shape(server) = "Click to crash S{server}", "点击：让 S{server} 宕机";
     crashed_shape(server) = "S{server} has crashed. Click to restart it", "S{server} 已宕机。点击：重启它";
 
     // For screen readers.
-    server_facts(server: crate::Text, role: crate::Text, term, entries, committed) =
-        "{server}, {role}, term {term}, {entries} {entries|entry|entries}, {committed} committed",
-        "{server}，{role}，任期 {term}，{entries} 个条目，{committed} 个已提交";
+    log_facts(entries, committed) = "{entries} {entries|entry|entries}, {committed} committed", "{entries} 个条目，{committed} 个已提交";
+    term(term) = "term {term}", "任期 {term}";
+    ring(servers) = "{servers} {servers|server|servers}", "{servers} 个节点";
     ring_with_leader(servers, leader: crate::Text) = "{servers} {servers|server|servers}, {leader} leads", "{servers} 个节点，Leader 是{leader}";
     ring_with_leaders(servers, leaders: Vec<crate::Text>) = "{servers} servers, {leaders} each think they are the leader",
         "{servers} 个节点，{leaders} 都自认为是 Leader";

@@ -1,7 +1,7 @@
 //! The colours of the page in both themes. `web` generates its style sheet from them.
 //!
 //! The colours of terms are based on the palette of Okabe and Ito, which colour-blind people can distinguish; the page
-//! also shows the number of each term. The tests check the contrast of every text on every background.
+//! also shows the number of each term. Gray and red are left out, because they mean "crashed". The tests check the contrast of every text on every background.
 
 use std::fmt::Write as _;
 
@@ -126,20 +126,20 @@ pub const TERMS: [TermColour; TERM_COLOURS] = [
         shade("term-4-fill", 0xecd6ed, 0x4e3050),
     ),
     term(
-        shade("term-5-line", 0xb83a10, 0xf68b4f),
-        shade("term-5-fill", 0xfad8c6, 0x5a2f17),
+        shade("term-5-line", 0x736800, 0xd2d866),
+        shade("term-5-fill", 0xf2ecb4, 0x474211),
     ),
     term(
         shade("term-6-line", 0x0b7478, 0x4ccfcb),
         shade("term-6-fill", 0xcbeceb, 0x134747),
     ),
     term(
-        shade("term-7-line", 0x736800, 0xd2d866),
-        shade("term-7-fill", 0xf2ecb4, 0x474211),
+        shade("term-7-line", 0x5548c8, 0xaaa2f8),
+        shade("term-7-fill", 0xdedbfa, 0x38346e),
     ),
     term(
-        shade("term-8-line", 0x555c68, 0xb0b8c4),
-        shade("term-8-fill", 0xdfe2e7, 0x3a404a),
+        shade("term-8-line", 0xb02a80, 0xf78ed2),
+        shade("term-8-fill", 0xfad4ec, 0x5c2548),
     ),
 ];
 
@@ -283,6 +283,23 @@ mod tests {
                     let apart = r.abs_diff(r2).max(g.abs_diff(g2)).max(b_.abs_diff(b2));
                     assert!(apart >= 30, "{} and {} in {theme:?}: {apart}", a.line.name, b.line.name);
                 }
+            }
+        }
+    }
+
+    /// A crashed server is gray, with a red cross and a red label.
+    #[test]
+    fn no_term_is_gray_or_red() {
+        let chroma_and_hue = |Rgb(r, g, b): Rgb| {
+            let [r, g, b] = [r, g, b].map(f64::from);
+            let (x, y) = (r - (g + b) / 2.0, (g - b) * 0.75_f64.sqrt());
+            (x.hypot(y), y.atan2(x).to_degrees())
+        };
+        for theme in THEMES {
+            let (_, red) = chroma_and_hue(BAD.of(theme));
+            for TermColour { line, .. } in TERMS {
+                let (chroma, hue) = chroma_and_hue(line.of(theme));
+                assert!(chroma > 50.0 && (hue - red).abs() > 30.0, "{} in {theme:?}", line.name);
             }
         }
     }

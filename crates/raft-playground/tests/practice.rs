@@ -68,7 +68,7 @@ fn act(session: &mut Session, deed: Deed) {
             let item = items
                 .find(|item| item.name.text(Lang::En).starts_with(name))
                 .expect(name);
-            assert_eq!((&item.why_not, &item.forbidden), (&None, &None), "{name}");
+            assert_eq!(item.why_not, None, "{name}");
             session.update(item.action.clone());
         }
         Deed::Until(is_due) => {
@@ -215,14 +215,7 @@ fn forbidden_actions_are_disabled_and_ignored() {
     session.update(Action::Mark { server: 2 });
     let scene = session.scene();
     assert!(scene.practice.as_ref().unwrap().buttons[RowButton::Write as usize].is_some());
-    assert!(
-        scene
-            .menu
-            .iter()
-            .flat_map(|menu| &menu.rows)
-            .flat_map(|row| &row.items)
-            .all(|it| it.forbidden.is_some())
-    );
+    assert_eq!(scene.menu.as_ref().unwrap().rows, []);
 
     session.update(Action::ToggleLink { a: 2, b: 3 });
     assert_eq!(why(&mut session), None);
@@ -447,4 +440,45 @@ fn a_dead_end_hints_to_try_more() {
     session.update(Action::Crash { server: 3 });
     session.update(Action::SeekTo { us: 2_000_000 });
     assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::TryMore));
+}
+
+fn hint(session: &mut Session) -> Option<Hint> {
+    session.scene().example.as_ref().unwrap().hint
+}
+
+/// For every pair of links: the page calls it a dead end exactly if playing does not solve it, and nobody waits long.
+#[test]
+fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
+    let puzzle = example("two-links");
+    let links: Vec<(u64, u64)> = (1..=5).flat_map(|a| (a + 1..=5).map(move |b| (a, b))).collect();
+    for (index, &(a, b)) in links.iter().enumerate() {
+        for &(c, d) in &links[..index] {
+            let mut session = open(puzzle.clone());
+            session.update(Action::ToggleLink { a, b });
+            assert_eq!(hint(&mut session), Some(Hint::Play), "one move is left");
+            session.update(Action::ToggleLink { a: c, b: d });
+            let share_a_server = [c, d].contains(&a) || [c, d].contains(&b);
+            assert_eq!(hint(&mut session) != Some(Hint::DeadEnd), share_a_server);
+            if share_a_server {
+                session.update(Action::Play);
+                (0..8_100_000 / FRAME_US).for_each(|_| session.tick(FRAME_US));
+                assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 2 });
+            } else {
+                session.update(Action::Undo);
+                assert_eq!(hint(&mut session), Some(Hint::Play));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_menu_lists_only_what_the_puzzle_allows() {
+    let mut session = open(example("next-in-line"));
+    session.update(Action::Mark { server: 1 });
+    let menu = session.scene().menu.clone().unwrap();
+    let items = menu.rows.iter().flat_map(|row| &row.items);
+    assert_eq!(
+        items.map(|item| item.name.text(Lang::En)).collect::<Vec<_>>(),
+        ["Crash"]
+    );
 }

@@ -134,6 +134,13 @@ impl Allowed {
         }))
     }
 
+    /// How many moves are allowed in all; `None` if a tool has no limit.
+    pub(crate) fn moves_max(&self) -> Option<u64> {
+        let mut limits = self.permits.iter().map(|permit| permit.times_max);
+        let total = limits.try_fold(0, |total: u64, times| total.checked_add(times?));
+        total.filter(|_| !self.is_everything)
+    }
+
     /// How many moves these commands are. A move is what one click can do: both directions of a link, for example, and
     /// where partitions are allowed, all links that change at one moment.
     ///

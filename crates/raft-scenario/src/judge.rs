@@ -77,6 +77,16 @@ impl Judge {
         }
     }
 
+    /// How many steps the last verdict has looked at.
+    pub fn steps(&self) -> u64 {
+        self.progress.steps()
+    }
+
+    /// Whether so many allowed moves use up every tool of the task.
+    pub fn has_no_moves_after(&self, moves: u64) -> bool {
+        self.allowed.as_ref().and_then(Allowed::moves_max) == Some(moves)
+    }
+
     /// For each goal, how much of it is met at the moment of the last verdict, in percent. Only a goal that has to last
     /// can be between 0 and 100.
     pub fn percents(&self, at: Moment) -> Vec<u8> {

@@ -78,6 +78,10 @@ impl GoalProgress {
         Ok(self.reached)
     }
 
+    pub(crate) fn steps(&self) -> u64 {
+        self.player.world.steps()
+    }
+
     /// For each goal, how much of it is met at a time before the next step, in percent.
     pub(crate) fn percents(&self, now: Instant) -> Vec<u8> {
         let percent = |(position, goal): (usize, &Goal)| match self.true_since[position] {

@@ -259,14 +259,22 @@ fn goals_must_last_and_follow_in_order() {
 fn puzzle_errors_name_the_mistake() {
     let right = named("next-in-line").unwrap().source;
     for (written, instead, expected) in [
-        ("moves: 1", "moves: 2", "a different number of moves; write \"moves: 1\""),
+        (
+            "moves: 1",
+            "moves: 2",
+            "a different number of moves; write \"moves: 1\"",
+        ),
         (
             "may: crash, restart",
             "may: restart",
             "does not allow move 1 of the solution: crash",
         ),
         ("goal: S3 leads", "goal: S5 leads", "does not reach the goal"),
-        ("goal: S3 leads", "goal: somebody leads", "reached without making a move"),
+        (
+            "goal: S3 leads",
+            "goal: somebody leads",
+            "reached without making a move",
+        ),
         (
             "goal: S3 leads",
             "goal: then S3 leads",

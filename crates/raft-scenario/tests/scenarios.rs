@@ -168,10 +168,7 @@ fn errors_name_position_and_expectation() {
             "latency: 10 to 15 m",
             "line 5, column 19: expected \"ms\", \"us\" or \"s\", found \"m\"",
         ),
-        (
-            "loss: 5",
-            "line 5, column 8: the unit after 5 is missing; write \"5%\"",
-        ),
+        ("loss: 5", "line 5, column 8: the unit after 5 is missing; write \"5%\""),
         (
             "without: two-votes",
             "line 5, column 10: there is no rule \"two-votes\"",

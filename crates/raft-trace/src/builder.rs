@@ -446,7 +446,8 @@ impl Builder {
             .filter_map(|flight| Some(at(flight.ended) - at(flight.sent?)))
             .collect();
         let slot = delays.len() * 9 / 10;
-        let typical_us = (!delays.is_empty()).then(|| *delays.select_nth_unstable(slot).1);
+        delays.sort_unstable();
+        let typical_us = delays.get(slot).copied();
         let mut ends = Vec::new();
         for (slot, flight) in history.messages.iter().enumerate() {
             if let Some(sent) = flight.sent

@@ -119,7 +119,8 @@ fn offsets_by_neighbours(records: &[Record], servers: usize) -> Vec<i64> {
 
 fn median(mut values: Vec<i64>) -> Option<i64> {
     let middle = values.len() / 2;
-    (!values.is_empty()).then(|| *values.select_nth_unstable(middle).1)
+    values.sort_unstable();
+    values.get(middle).copied()
 }
 
 /// Zero if the clocks can be right, else the middle of what is possible.

@@ -8,6 +8,8 @@ journey('a first visit, through the first steps and the tour', async ({ page, st
   await expect(page).toHaveTitle('Raft Playground');
   await expect.poll(() => page.workers().length, 'a worker draws').toBe(1);
   expect((await visitor.snapshot()).playing, 'nothing moves until the visitor asks').toBe(false);
+  await expect(visitor.host.locator('.purpose')).toContainText('Raft keeps servers’ data in sync');
+  await expect(visitor.host.locator('.purpose a')).toBeInViewport();
   await stop('the first screen');
   await takeFirstSteps(visitor, stop);
   await lookAround(visitor, stop);
@@ -24,8 +26,9 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.button('Play').click();
   const first = await visitor.leader();
   await expect(guide.locator('.done')).toHaveCount(0);
-  await visitor.writeButton().click();
+  await steps.nth(0).click();
   await expect(steps.nth(0)).toHaveClass('done');
+  await expect(visitor.host.locator('.panel'), 'nothing covers the steps').toHaveCount(0);
   await stop('a committed write');
 
   await visitor.button('Pause').click();

@@ -21,6 +21,7 @@ journey('three puzzles in a row', async ({ page, stop, stranger }) => {
   await student.button('Solve a puzzle').click();
   await expect(page).toHaveURL(/#puzzle=next-in-line$/);
   await expect(student.writeButton()).toHaveAttribute('aria-disabled', 'true');
+  await expect(student.shape(3), 'screen readers can compare the timers').toHaveAccessibleDescription(/timeout in \d+ ms/);
   await stop('the first puzzle');
   await page.keyboard.press('w');
   await expect(guide).toContainText('This puzzle does not let you write.');
@@ -37,13 +38,19 @@ journey('three puzzles in a row', async ({ page, stop, stranger }) => {
 
   await next('A tie');
   await student.shape(1).click({ button: 'right' });
+  await expect(student.host.getByRole('menuitem')).toHaveText([/^Time out/]);
   await stop('the menu of a server');
   await student.closeMenu();
   for (const server of [1, 2, 3]) await student.timeOut(server);
   await solve('3 moves');
 
   await next('Two links are enough');
-  for (const other of [2, 5]) await clickLink(student, 1, other);
+  await clickLink(student, 1, 2);
+  await clickLink(student, 3, 4);
+  await expect(guide).toContainText('You are out of moves');
+  await stop('a dead end');
+  await guide.getByRole('button', { name: 'Undo' }).click();
+  await clickLink(student, 1, 5);
   await solve('2 moves');
   await next('Puzzle 4 of 16');
 

@@ -5,8 +5,8 @@ import { expect, Playground } from '../playground.mjs';
 import { journey } from './journey.mjs';
 
 const LANGUAGES = {
-  en: { file: 'learn.html', play: 'Play', heal: 'Heal', run: 'Run', oneVote: /^Grant only one vote/ },
-  zh: { file: 'learn.zh.html', play: '播放', heal: '恢复网络', run: '运行', oneVote: /^一个任期只投一票/, partition: '网络分区', alone: '隔离 Leader S1' },
+  en: { file: 'learn.html', play: 'Play', run: 'Run', shared: 'they share S2, S3', oneVote: /^Grant only one vote/ },
+  zh: { file: 'learn.zh.html', play: '播放', run: '运行', shared: '都包含 S2、S3', oneVote: /^一个任期只投一票/ },
 };
 
 /**
@@ -14,20 +14,34 @@ const LANGUAGES = {
  * the sentence above the figure then.
  */
 const FIGURES = {
+  one: { words: [{ holds: 'S1 is down', en: 'x is gone', zh: 'x 没了' }] },
+  three: { words: [{ holds: 'S1 is down and S2 has x=7', en: 'survives on 2 of 3', zh: '还有 2 个节点' }] },
+  copy: { words: [{ holds: 'everybody has x=8', en: 'All three servers hold x=8', zh: '都是 x=8' }] },
   break: {
     right: 1,
     words: [
-      { holds: 'S1 is down and the leader is past term 1', en: /leads\. 4 of 5 .* x is 7/, zh: /4 个在运行，x 等于 7/ },
-      { holds: 'S1 is down and c1 was told x=8', en: /leads\. 4 of 5 .* x is 8/, zh: /4 个在运行，x 等于 8/ },
-      { holds: 'S1 is down and S2 is down and S3 restarted and c2 was told x=8', en: /leads\. 3 of 5 .* x is 8/, zh: /3 个在运行，x 等于 8/ },
+      { holds: 'S4 is down and S5 is down and S3 has x=8', en: '3 of 5 servers are up, and x is 8', zh: '3 个在运行，x 等于 8' },
+      { holds: 'S4 is down and S5 is down and S3 restarted and S3 has x=8', en: '3 of 5 servers are up, and x is 8', zh: '3 个在运行，x 等于 8' },
     ],
   },
   timers: {
-    right: 3,
+    right: 0,
     words: [
-      { holds: 'everybody is up and every follower got heartbeat', en: 'S1 leads term 1', zh: 'S1 是任期 1' },
-      { holds: 'S3 leads term 2', en: 'S3 leads term 2', zh: 'S3 是任期 2' },
-      { holds: 'everybody is up and everybody is in term 1', en: 'S1 leads term 1', zh: 'S1 是任期 1' },
+      { holds: 'everybody is up and every follower got heartbeat', en: 'S1 is the leader.', zh: 'S1 是 Leader' },
+      { holds: 'everybody is up and everybody is in term 1', en: 'S1 is the leader.', zh: 'S1 是 Leader' },
+    ],
+  },
+  terms: {
+    words: [
+      { holds: 'S1 is down and S2 is a candidate in term 2', en: 'Asking for votes in term 2: S2', zh: 'S2 正在任期 2 请求投票' },
+      { holds: 'S2 leads term 2', en: 'S2 is the leader of term 2', zh: 'S2 是任期 2' },
+    ],
+  },
+  tie: {
+    right: 2,
+    words: [
+      { holds: 'nobody leads and S1 has 2 votes and S2 has 2 votes', en: 'two votes each', zh: '各得两票' },
+      { holds: 'the leader is in term 2', en: 'leader of term 2', zh: '是任期 2 的 Leader' },
     ],
   },
   // Only the Chinese article has the two-stage election.
@@ -37,60 +51,59 @@ const FIGURES = {
       { holds: 'S1 is down and the leader is in term 2', zh: '是任期 2 的 Leader' },
     ],
   },
-  tie: {
-    right: 2,
-    words: [
-      { holds: 'nobody leads and S1 has 2 votes and S2 has 2 votes', en: 'two votes each', zh: '各得两票' },
-      { holds: 'the leader is in term 2', en: 'leads term 2', zh: '是任期 2 的 Leader' },
-    ],
-  },
-  write: {
-    right: 1,
-    words: [
-      { holds: 'c1 was told x=1 and everybody has x=1', en: 'All five have applied', zh: '五个节点都应用了' },
-      { holds: 'S4 has entry 2 on disk and S5 has entry 2 on disk', en: 'All five have applied', zh: '五个节点都应用了' },
-    ],
-  },
+  write: { right: 1, words: [{ holds: 'c1 was told x=1 and everybody has x=1', en: 'All three servers have applied', zh: '三个节点都应用了' }] },
   safe: {
     right: 2,
     words: [
-      { holds: 'S2 leads and S5 has x=1', en: 'S2 leads, and has x=1', zh: 'S2 是 Leader，它有 x=1' },
-      { holds: 'S5 leads and S2 lacks entry 2 of term 1', en: 'A leader lacks x=1', zh: '缺少已提交的 x=1' },
+      { holds: 'S2 leads and S5 has x=1', en: 'S2 is the leader and has x=1', zh: 'S2 是 Leader，它有 x=1' },
+      { holds: 'S5 leads and S2 lacks entry 2 of term 1', en: 'The leader is missing x=1', zh: '缺少已提交的 x=1' },
+    ],
+  },
+  mend: {
+    words: [
+      { holds: 'S1 rejected the entries of S2 once and S1 has log 1 1 3 3 and S2 has log 1 2 4 5', en: 'entry 3 next', zh: '从索引 3 开始' },
+      { holds: 'S1 rejected the entries of S2 twice and S1 has log 1 1 3 3', en: 'entry 2 next', zh: '从索引 2 开始' },
+      { holds: 'S1 removed 3 entries and S1 has log 1 2 4 5', en: 'now matches', zh: '一致了' },
     ],
   },
   split: {
     right: 1,
     words: [
-      { holds: 'two servers lead and S1 cannot reach S3', en: 'S1 has not heard of it', zh: 'S1 还不知情' },
-      { holds: 'c1 waits and c2 was told x=2', en: 'S1 cannot commit x=1', zh: 'S1 提交不了 x=1' },
-      { holds: 'S1 can reach S3 and S1 removed 1 entries and S1 logged x=2', en: 'S1 has met a higher term', zh: 'S1 遇到更高的任期' },
+      { holds: 'two servers lead and S1 cannot reach S3', en: 'S1 hasn’t heard yet', zh: 'S1 还不知情' },
+      { holds: 'c1 waits and c2 was told x=2', en: 'S1 can’t commit x=1', zh: 'S1 提交不了 x=1' },
       { holds: 'c1 was told x=1 and the leader has x=1', en: 'is now a new entry', zh: '成了新的条目' },
     ],
   },
   read: {
     right: 1,
     words: [
-      { holds: 'S3 sent answer to c2 and c2 was told x=1', en: 'S3 has answered by itself', zh: 'S3 自己回答了' },
-      { holds: 'S1 sent answer to c2 and c2 was told x=1', en: 'The leader, S1, has answered', zh: 'Leader S1 回答了' },
+      { holds: 'S3 sent answer to c2 and c2 was told x=1', en: 'S3 answered on its own', zh: 'S3 自己回答了' },
+      { holds: 'S1 sent answer to c2 and c2 was told x=1', en: 'checked with a majority', zh: '向过半节点确认后' },
       { holds: 'S1 is isolated and c2 waits', en: 'C2 gets no answer', zh: 'C2 得不到回答' },
     ],
   },
   join: {
     right: 1,
     words: [
-      { holds: 'S4 is a voter and S4 has x=1', en: 'Four members', zh: '四个成员' },
+      { holds: 'S4 is a voter and S4 has x=1', en: 'four members', zh: '四个成员' },
       { holds: 'the members are S1, S2, S4', en: 'S1, S2 and S4', zh: 'S1、S2、S4' },
     ],
   },
+  // The logs of the paper's figure 8, with each term one lower.
   old: {
-    right: 1,
-    words: [{ holds: 'a majority has entry 3 of term 3 and S1 has x=1', en: 'Now x=1 is committed', zh: 'x=1 这才提交' }],
+    words: [
+      { holds: 'S1 has log 1 1 and S2 has log 1 1 and S3 has log 1 and S5 has log 1', en: 'Only S1 and S2', zh: '只有 S1、S2' },
+      { holds: 'S1 is down and S5 has log 1 2 and S3 has log 1 and S3 voted for S5 and S4 voted for S5', en: 'a different entry', zh: '别的条目' },
+      { holds: 'S5 is down and S1 has log 1 1 3 and S2 has log 1 1 and S3 has log 1 1 and S4 has log 1', en: 'does not commit it', zh: '却不提交' },
+      { holds: 'S1 is down and S5 leads and S2 lacks entry 2 of term 1 and nothing violated', en: 'has overwritten x=1', zh: '覆盖了 x=1' },
+      { holds: 'S2 has log 1 1 3 and S3 has log 1 1 3 and S3 denied S5 because of its log and nobody leads', en: 'S5 can’t get a majority', zh: '拿不到过半选票' },
+    ],
   },
   deaf: {
     right: 2,
     words: [
-      { holds: 'c1 was told x=1 and nobody logged x=1', en: 'S3 erased', zh: 'S3 的磁盘被清空' },
-      { holds: 'S1 lost its quorum and the leader has x=1', en: 'S1 stepped down by itself', zh: 'S1 主动退位' },
+      { holds: 'c1 was told x=1 and nobody logged x=1', en: 'S3’s disk erased', zh: 'S3 的磁盘被清空' },
+      { holds: 'S1 lost its quorum and the leader has x=1', en: 'S1 stepped down on its own', zh: 'S1 主动退位' },
     ],
   },
 };
@@ -99,7 +112,11 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
   const lang = isPhone ? 'zh' : 'en';
   const labels = LANGUAGES[lang];
   await open(page, labels.file);
+  await new Playground(page.locator('#one')).ready();
+  await expect(page.locator('#one .shape'), 'the first figure is on the first screen').toBeInViewport({ ratio: 1 });
+  await page.locator('nav summary').click();
   await stop('the contents');
+  await pickMajorities(page, labels);
 
   for (const [id, { right, words }] of Object.entries(FIGURES)) {
     if (!words[0][lang]) continue;
@@ -128,7 +145,7 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
       if (index === 0) await figure.crashMajority();
       expect(await press(index, { byKey: index % 2 === 1 }), `${id}: word ${index} shows the same history`).toBe(histories[index]);
     }
-    if (id in PUZZLES) await solve(page, PUZZLES[id], { labels, isPhone, stop });
+    if (id === 'terms') await solvePuzzle(page, labels, stop);
   }
 
   await breakTheRules(page, labels);
@@ -144,59 +161,24 @@ journey('the tutorial, with its marked words in any order', async ({ page, stop,
   await expect(page.locator('#members > h2')).toBeInViewport();
 
   await page.reload();
-  await expect(page.locator('nav .tick')).toHaveCount(12);
+  await expect(page.locator('nav .tick')).toHaveCount(16);
 });
 
-/** The puzzle that follows a figure, and the moves that solve it. */
-const PUZZLES = {
-  timers: {
-    id: 'next',
-    async moves(figure, { labels }) {
-      await figure.shape(1).click();
-      await figure.button(labels.play).click();
-    },
-  },
-  write: {
-    id: 'links',
-    async moves(figure, { labels }) {
-      for (const link of ['1 2', '1 5']) {
-        await figure.host.locator('.ring').scrollIntoViewIfNeeded();
-        const { x, y, width, height } = await figure.host.locator(`[data-link="${link}"] .link-line`).boundingBox();
-        await figure.host.page().mouse.click(x + width / 2, y + height / 2);
-      }
-      await figure.button(labels.play).click();
-    },
-  },
-  split: {
-    id: 'gone',
-    async moves(figure, { labels, isPhone }) {
-      if (isPhone) {
-        await figure.button(labels.partition).click();
-        await figure.host.getByRole('button', { name: labels.alone }).click();
-      } else {
-        const { mouse } = figure.host.page();
-        const [top, next] = [await figure.shape(1).boundingBox(), await figure.shape(2).boundingBox()];
-        // A line below S1 and S2.
-        await mouse.move(top.x - 2 * top.width, top.y + top.height / 3);
-        await mouse.down();
-        await mouse.move(next.x + next.width, next.y + 1.5 * next.height, { steps: 5 });
-        await mouse.up();
-      }
-      await figure.writeButton().click();
-      await figure.button(labels.play).click();
-      await figure.expectSoon('two servers lead');
-      await figure.button(labels.heal).click();
-    },
-  },
-};
+async function pickMajorities(page, labels) {
+  const figure = page.locator('.majorities');
+  await expect(figure.locator('output')).toContainText(/B.* 2 /);
+  for (const server of ['S2', 'S3']) await figure.locator(`[name=B][value=${server}]`).click();
+  await expect(figure.locator('output')).toContainText(labels.shared);
+}
 
-async function solve(page, { id, moves }, context) {
-  const figure = await Figure.reach(page, id);
+async function solvePuzzle(page, labels, stop) {
+  const figure = await Figure.reach(page, 'next');
   await expect(figure.host.locator('.example')).toBeVisible();
   await expect(figure.exercise).not.toHaveAttribute('data-verdict');
-  await moves(figure, context);
-  await expect(figure.exercise, id).toHaveAttribute('data-verdict', 'solved');
-  await context.stop(`the solved puzzle ${id}`);
+  await figure.shape(1).click();
+  await figure.button(labels.play).click();
+  await expect(figure.exercise).toHaveAttribute('data-verdict', 'solved');
+  await stop('the solved puzzle');
 }
 
 /** These words keep the reader's switches, so they repair the cluster instead of starting over. */
@@ -265,6 +247,7 @@ class Figure extends Playground {
   static async reach(page, id) {
     const figure = new Figure(page.locator(`#${id}`));
     figure.scene = page.locator('.scene').filter({ has: figure.host });
+    figure.isWide = (await figure.scene.getAttribute('class')).includes('wide');
     figure.sentence = figure.scene.locator('figcaption output');
     figure.exercise = figure.scene.locator('.exercise');
     figure.choices = figure.exercise.locator('> button');
@@ -274,11 +257,12 @@ class Figure extends Playground {
     return figure;
   }
 
-  /** Presses a marked word, and waits until its commands have run with the figure in sight. */
+  /** Presses a marked word, and waits until its commands have run, with both the word and the figure in sight. */
   async press(word, { byKey = false } = {}) {
     await (byKey ? word.press('Enter') : word.click());
     await this.host.evaluate((element) => element.latestCommand);
-    await expect(this.host).toBeInViewport({ ratio: 0.5 });
+    await expect(this.host).toBeInViewport({ ratio: 0.95 });
+    if (!this.isWide) await expect(word).toBeInViewport({ ratio: 0.5 });
   }
 
   async guess(index, verdict) {

@@ -17,7 +17,7 @@ const ROUNDING_US_MAX: u64 = 100;
 /// The scene on the screen, and what brings the next one there.
 pub(super) struct Drawing {
     pub(super) scene: Rc<Scene>,
-    /// The servers as they are rendered: without what moves in them.
+    /// The servers as they are rendered: without what moves in them, and without the layers that are hidden.
     pub(super) servers: Rc<[ServerView]>,
     pub(super) phase: Phase,
     /// The time of the last frame or report; none if another history has begun since.
@@ -104,14 +104,17 @@ impl App {
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let scene = self.next_scene(pace);
         let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
-        if changed && scene.differs_in_motion_only(&self.drawing.scene) {
-            self.drawing.painter.update_motion(&scene);
-            changed = false;
-        } else if changed && !have_same_structure(&scene.servers, &self.drawing.servers) {
-            if scene.servers.len() != self.drawing.servers.len() {
-                ctx.link().send_message(Msg::Resized);
+        if changed {
+            let ring = self.appearance.layers.ring_of(&scene);
+            if scene.differs_in_motion_only(&self.drawing.scene) {
+                self.drawing.painter.update_motion(&ring);
+                changed = false;
+            } else if !have_same_structure(&ring.servers, &self.drawing.servers) {
+                if ring.servers.len() != self.drawing.servers.len() {
+                    ctx.link().send_message(Msg::Resized);
+                }
+                self.drawing.servers = Rc::clone(&ring.servers);
             }
-            self.drawing.servers = Rc::clone(&scene.servers);
         }
         if scene.diagram.is_some() != self.drawing.scene.diagram.is_some() {
             ctx.link().send_message(Msg::Resized);
@@ -162,7 +165,8 @@ impl App {
         };
         let (now, scene) = (self.now(), Rc::clone(&self.drawing.scene));
         let is_running = pace == Pace::Playing && scene.playing;
-        self.drawing.painter.bind(root, &scene, self.ui.lang, now, is_running);
+        let ring = self.appearance.layers.ring_of(&scene);
+        self.drawing.painter.bind(root, &ring, self.ui.lang, now, is_running);
         self.drawing.settle(pace, ctx);
         if pace == Pace::CatchingUp {
             let root = root.clone();

@@ -32,7 +32,7 @@ use playground_text::{Lang, Text, problems};
 use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
-use raft_playground::view::DrawScheduler;
+use raft_playground::view::{DrawScheduler, Layers};
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
 use yew::platform::spawn_local;
@@ -133,6 +133,7 @@ pub(crate) enum AttributeChange {
     Lang(Lang),
     Theme(Theme),
     Show(PartSet),
+    Layers(Layers),
     Readonly(bool),
     /// The value is invalid.
     Problem(Text),
@@ -192,7 +193,8 @@ impl Component for App {
         let plays = options.autoplay && !reduced_motion && !starts_paused;
         session.update(if plays { Action::Play } else { Action::Pause });
         let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
-        let canvas = RingCanvas::new(Rc::clone(&scene), ctx.props().renderer.clone());
+        let ring = options.layers.ring_of(&scene);
+        let canvas = RingCanvas::new(Rc::clone(&ring), ctx.props().renderer.clone());
         let ui = Ui::new(options.lang, link.callback(Msg::User));
         App {
             address: Address {
@@ -211,11 +213,11 @@ impl Component for App {
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
             drawing: Drawing {
-                servers: Rc::clone(&scene.servers),
+                servers: Rc::clone(&ring.servers),
                 phase: Phase::Rendering(Pace::Whole),
                 ran_to_us,
                 scheduler: (!reduced_motion).then(DrawScheduler::default),
-                painter: Painter::new(Rc::clone(&scene), Rc::clone(&canvas), reduced_motion),
+                painter: Painter::new(ring, Rc::clone(&canvas), reduced_motion),
                 frames: Frames::new(link.callback(Msg::Frame)),
                 scene,
             },
@@ -349,6 +351,10 @@ impl App {
                     }
                     AttributeChange::Theme(theme) => self.appearance.theme = theme,
                     AttributeChange::Show(show) => self.appearance.show = show,
+                    AttributeChange::Layers(layers) => {
+                        self.appearance.layers = layers;
+                        self.drawing.servers = Rc::clone(&layers.ring_of(&self.drawing.scene).servers);
+                    }
                     AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
                     AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
                 }

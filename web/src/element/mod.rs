@@ -4,6 +4,7 @@ use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT};
+use raft_playground::view::Layers;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};
@@ -264,6 +265,7 @@ impl Playground {
             "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
             "at" => options::parse_time(value).map(|us| done(Action::SeekTo { us })),
             "show" => PartSet::parse(value).map(AttributeChange::Show),
+            "layers" => Layers::parse(value).map(AttributeChange::Layers),
             "readonly" => Ok(AttributeChange::Readonly(value == "true")),
             "seed" => options::parse_seed(value).map(|seed| done(Action::Reset { seed })),
             "speed" => options::parse_speed(value).map(|milli| done(Action::SetSlowdown { milli })),

@@ -1,4 +1,4 @@
-//! The first steps for new visitors: one sentence and four things to try. Each step shows what to do next and is ticked
+//! The first steps for new visitors: what Raft is for, and four things to try. Each step shows what to do next and is ticked
 //! off however it was done; clicking a step performs it. The tour and the puzzles follow.
 
 use playground_text::{Text, examples as example_words, first_steps as words, practice};
@@ -22,6 +22,8 @@ pub(crate) struct Props {
     done: [bool; 4],
     /// Whether time is paused and there is no leader.
     needs_play: bool,
+    /// Whether the first election is still to come.
+    is_new: bool,
     /// Whether the crash key would crash the leader.
     is_leader_marked: bool,
     /// The step at which the user left the tour.
@@ -43,9 +45,10 @@ impl Props {
         let shown = [written, words::crashed(), words::split(), words::went_back()];
         Props {
             heading: heading(scene),
-            progress: std::array::from_fn(|index| progress(scene.first_steps[index], shown[index].clone())),
+            progress: std::array::from_fn(|index| progress(index, scene.first_steps[index], shown[index].clone())),
             done: scene.first_steps.map(|step| step.is_done),
             needs_play: scene.leaders.is_empty() && !scene.playing,
+            is_new: scene.servers.iter().all(|server| server.term == 0),
             is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
             tour_step,
             ui,
@@ -62,7 +65,8 @@ pub(crate) fn view(props: &Props) -> Html {
         _ => example_words::take_the_tour(),
     };
     html! {
-        <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
+        <section class={classes!("first-steps", props.is_new.then_some("new"))} role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
+            <div class="purpose">{ words::purpose().text(ui.lang) }{ " " }{ help::tutorial_link(ui.lang) }</div>
             // On a phone there is room for only one line of the paragraph.
             <h2>{ heading.text(ui.lang) }if next.1 { <small>{ next.0.text(ui.lang) }</small> }</h2>
             <p>
@@ -145,7 +149,7 @@ fn heading(scene: &Scene) -> Heading {
 }
 
 /// What to do next in a step that has begun, or what it has `shown` once it is done.
-fn progress(FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
+fn progress(index: usize, FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text> {
     Some(match stage {
         Stage::Heal => words::heal(),
         _ if is_done => shown,
@@ -157,6 +161,7 @@ fn progress(FirstStep { is_done, stage }: FirstStep, shown: Text) -> Option<Text
         Stage::AwaitSecondLeader(cut) => words::await_second_leader(cut.leader),
         Stage::WriteToBoth([new, old]) => words::write_to_both(new, old),
         Stage::WriteTo(other) => words::write_to(other),
+        Stage::AwaitCommit if index == 0 => words::await_write(),
         Stage::AwaitCommit => words::await_commit(),
         Stage::ChangePast(Intervention::Crash(server)) => words::crash_in_past(server),
         Stage::ChangePast(Intervention::Heal) => words::heal_in_past(),

@@ -47,7 +47,8 @@ pub(crate) fn hint_classes(hint: Hint) -> Option<&'static str> {
         Hint::WriteToBoth => "to-write to-write-to-old-leader",
         Hint::CutLeaderOff => "to-partition",
         Hint::Heal => "to-heal",
-        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) | Hint::TryMore => return None,
+        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) => return None,
+        Hint::TryMore | Hint::DeadEnd | Hint::Skipping => return None,
     })
 }
 
@@ -64,5 +65,7 @@ pub(crate) fn instruction(hint: Hint) -> Text {
         Hint::CutLeaderOff => words::to_cut_leader_off(),
         Hint::Heal => words::to_heal(),
         Hint::TryMore => words::to_try_more(),
+        Hint::DeadEnd => practice::dead_end(),
+        Hint::Skipping => practice::skipping(),
     }
 }

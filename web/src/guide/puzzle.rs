@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, examples, practice as words};
 use raft_playground::model::example::{Example, Library, OpenExample};
-use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput};
+use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -23,6 +23,7 @@ pub(crate) struct Props {
     pub(crate) percents: Vec<u8>,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) solved: Solved,
+    pub(crate) can_undo: bool,
     pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
@@ -100,6 +101,7 @@ fn feedback(props: &Props) -> Html {
             (props.library.is_some() && is_complete(props)).then(words::all_solved),
         ),
         _ if attempt.is_from_link => ("refusal", Some(words::link_unsolved())),
+        _ if open.hint == Some(Hint::DeadEnd) => ("refusal", Some(words::dead_end())),
         _ => ("task", open.hint.map(goals::instruction)),
     };
     html! { if let Some(feedback) = feedback { <p {class}>{ feedback.text(ui.lang) }</p> } }
@@ -133,7 +135,13 @@ fn buttons(props: &Props, has_hint: bool) -> Vec<Html> {
                 true => button(None, words::hint(), Action::Reply(ExerciseInput::ShowHint).into()),
                 false => button(None, words::show_solution(), Action::NextStop.into()),
             };
-            vec![help, again(None, words::start_again())]
+            // Moves that came with a link, or from before a reload, cannot be undone.
+            let offers_undo = props.open.hint == Some(Hint::DeadEnd) && props.can_undo;
+            let retry = match offers_undo {
+                true => button(Some("primary"), words::undo_move(), Action::Undo.into()),
+                false => again(None, words::start_again()),
+            };
+            vec![help, retry]
         }
     }
 }

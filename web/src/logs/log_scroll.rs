@@ -42,9 +42,9 @@ impl LogScroll {
         self.viewport.at_end
     }
 
-    /// The columns of these logs to render.
-    pub(crate) fn columns(&self, logs: &[LogRow]) -> Columns {
-        self.viewport.columns(logs, &self.keys)
+    /// The columns of these logs to render. A `spare` column is that of the longest log's next entry.
+    pub(crate) fn columns(&self, logs: &[LogRow], spare: bool) -> Columns {
+        self.viewport.columns(extent(logs, spare), &self.keys)
     }
 
     /// Call this before a render that may recycle cells. The first entry noted is kept until the render ends, because
@@ -116,7 +116,7 @@ impl LogScroll {
             scroll_focus_into_view(root);
         }
         let scroller = self.find(root);
-        let range = columns(logs);
+        let range = extent(logs, true);
         let has_grown = std::mem::replace(&mut self.range, range) != range;
         if has_grown
             && self.viewport.at_end
@@ -191,9 +191,8 @@ impl Viewport {
         })
     }
 
-    /// The columns of these logs to render. Updates their keys.
-    fn columns(self, logs: &[LogRow], keys: &Cell<RecycledKeys>) -> Columns {
-        let (first, last) = columns(logs);
+    /// Which of these columns to render. Updates their keys.
+    fn columns(self, (first, last): (u64, u64), keys: &Cell<RecycledKeys>) -> Columns {
         let most = (last + 1 - first).saturating_sub(self.count);
         let before = if self.at_end { most } else { self.before.min(most) };
         let from = first + before;
@@ -231,12 +230,12 @@ impl Columns {
     }
 }
 
-/// The first and the last index with a column. The last one is that of the next entry of the longest log.
-fn columns(logs: &[LogRow]) -> (u64, u64) {
+/// The first and the last index with a column.
+fn extent(logs: &[LogRow], spare: bool) -> (u64, u64) {
     // A snapshot takes at least the column of its last index.
     let begins = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());
     let first = logs.iter().map(begins).min().unwrap_or(1);
-    let last = logs.iter().map(|row| row.last_index() + 1).max().unwrap_or(1);
+    let last = logs.iter().map(LogRow::last_index).max().unwrap_or(0) + u64::from(spare);
     (first, last.max(first + COLUMNS_MIN - 1))
 }
 

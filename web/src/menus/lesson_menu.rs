@@ -31,12 +31,13 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::OpenMenu));
+    let label = html! { <>{ words::lesson().text(ui.lang) }<small>{ words::for_teachers().text(ui.lang) }</small></> };
     html! {
         <span class="to-lesson" onclick={on_open}>
             <button class="to-pointer" aria-pressed={props.is_pointing.to_string()} aria-keyshortcuts={POINTER.shortcut()}
                 title={(POINTER.about)().text(ui.lang)} onclick={POINTER.on_click(ui)}>{ words::pointer().text(ui.lang) }</button>
             if let Some(mine) = &props.mine {
-                { popover::view("lesson", words::lesson().text(ui.lang), None, None, menu(props, mine)) }
+                { popover::with_class("lesson", None, label, Some(words::about().text(ui.lang)), None, menu(props, mine)) }
             }
         </span>
     }
@@ -52,7 +53,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 <input hidden={is_empty} placeholder={name.clone()} aria-label={name} maxlength={TITLE_MAX.to_string()}
                     value={mine.title.to_string()} oninput={on_input(ui, Edit::Name)} onkeydown={stop_shortcuts} />
             </div>
-            <p class="hint" hidden={!is_empty}>{ words::how_to().text(ui.lang) }</p>
+            <p class="hint" hidden={!is_empty}><b>{ words::about().whole_sentence(ui.lang) }</b>{ " " }{ words::how_to().text(ui.lang) }</p>
             <ol class="scroller">{ for mine.moments.iter().enumerate().map(|(nth, it)| moment(props, nth, it, mine.moments.len())) }</ol>
             <div class="ways" hidden={is_empty}>
                 <button popovertarget="lesson" popovertargetaction="hide" onclick={ui.click(LessonIntent::Teach(LessonSource::Mine))}>{ words::hold().text(ui.lang) }</button>

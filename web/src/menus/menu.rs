@@ -11,7 +11,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::ui::limited::note;
 use crate::ui::numbers::px;
 use crate::ui::{Ui, dom, popover};
 
@@ -23,13 +22,12 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
     let Some(ServerMenu { server: id, rows }) = menu.as_deref() else {
         return Html::default();
     };
-    let mut items = rows.iter().flat_map(|row| &row.items);
-    let is_limited = items.any(|item| item.forbidden.is_some());
     html! {
         <div class="popover menu" popover="manual" role="menu" tabindex="-1" aria-label={server::actions_for(*id).text(ui.lang)}
             onkeydown={|event: KeyboardEvent| on_key(&event)} onfocusout={|event: FocusEvent| on_focus_out(&event)} oncontextmenu={|event: MouseEvent| event.prevent_default()}>
-            // Shown once rather than per item, which would double the menu's length.
-            if is_limited { <div role="none">{ note(&practice::not_in_puzzle(), ui.lang) }</div> }
+            if rows.is_empty() {
+                <button class="nothing" role="menuitem" tabindex="-1" aria-disabled="true">{ practice::nothing_allowed(*id).text(ui.lang) }</button>
+            }
             { for rows.iter().map(|row| self::row(row, ui)) }
         </div>
     }
@@ -37,8 +35,7 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
 
 fn row(row: &MenuRow, ui: &Ui) -> Html {
     // Touch screens have no tooltips.
-    let allowed = row.items.iter().filter(|item| item.forbidden.is_none());
-    let why_not = allowed.filter_map(|item| item.why_not.as_ref());
+    let why_not = row.items.iter().filter_map(|item| item.why_not.as_ref());
     let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(ui.lang) }</small> });
     let items = row.items.iter().map(|item| self::item(item, ui)).chain(why_not);
     let class = classes!("row", row.begins_group.then_some("begins"));
@@ -59,7 +56,7 @@ fn row(row: &MenuRow, ui: &Ui) -> Html {
 fn item(item: &MenuItem, ui: &Ui) -> Html {
     let lang = ui.lang;
     let (action, ui) = (item.action.clone(), ui.clone());
-    let why_not = item.forbidden.as_ref().or(item.why_not.as_ref());
+    let why_not = item.why_not.as_ref();
     let is_off = why_not.is_some();
     let on_click = move |event: MouseEvent| {
         if !is_off {

@@ -16,6 +16,7 @@ use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
 use raft_playground::model::example::{Kind, Library};
 use raft_playground::model::{Scene, ServerView};
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
+use raft_playground::view::Layers;
 use yew::prelude::*;
 
 use crate::guide::{first_steps, goals, tabs, trace};
@@ -64,6 +65,7 @@ impl Page<'_> {
             self.appearance.is_full_page.then_some("full-page"),
             self.appearance.is_lecture.then_some("lecture"),
             hint_classes(self),
+            hidden_layers(self),
             self.scene.trace.as_ref().map(|_| "trace"),
         )
     }
@@ -148,7 +150,9 @@ impl Page<'_> {
             (self.appearance.ring_room == RingRoom::Names).then_some("tiny"),
             self.partitioning.is_drawing_mode.then_some("draws")
         );
+        let layers = self.appearance.layers;
         let ring = ring::Props {
+            layers,
             servers: servers.clone(),
             links: scene.links.clone(),
             selection: scene.selection,
@@ -161,8 +165,8 @@ impl Page<'_> {
                     { Part::new(ring::view, ring).html() }
                     { parts::partition_line(self).html() }
                     { parts::highlights(self).html() }
-                    { Part::new(ring::motion, (servers.clone(), ui.clone())).html() }
-                    { parts::clients(self).html() }
+                    { Part::new(ring::motion, (servers.clone(), layers, ui.clone())).html() }
+                    { parts::clients(self).unwrap_or_default().html() }
                     if self.partitioning.is_drawing_mode { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
                 </div>
                 { actions }
@@ -175,7 +179,9 @@ impl Page<'_> {
         let menus = || [parts::presets(self), parts::more_actions(self)];
         match &self.scene.trace {
             Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
-            None if has_buttons => Part::new(actions::view, (self.row_state(), menus())),
+            None if has_buttons && self.appearance.layers.has(Layers::ACTIONS) => {
+                Part::new(actions::view, (self.row_state(), menus()))
+            }
             None => Part::default(),
         }
     }
@@ -249,4 +255,25 @@ fn hint_classes(page: &Page) -> Option<&'static str> {
         Some(open) => open.hint?,
         None => first_steps::hint(page.scene).filter(|_| page.panels.tab == Tab::Start)?,
     })
+}
+
+/// The CSS classes with which `layers.css` hides marks.
+fn hidden_layers(page: &Page) -> Classes {
+    let layers = page.appearance.layers;
+    let hidden = [
+        (Layers::TERMS, "without-terms"),
+        (Layers::COMMITS, "without-commits"),
+        (Layers::PROGRESS, "without-progress"),
+        (Layers::DETAILS, "without-details"),
+        (Layers::TIMELINE, "without-timeline"),
+    ];
+    let mut classes = Classes::new();
+    for (_, class) in hidden.into_iter().filter(|(layer, _)| !layers.has(*layer)) {
+        classes.push(class);
+    }
+    // The countdowns would give away who times out first.
+    if !layers.has(Layers::COUNTDOWNS) || page.scene.awaits_guess() {
+        classes.push("without-countdowns");
+    }
+    classes
 }

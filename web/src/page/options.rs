@@ -7,6 +7,7 @@ use std::rc::Rc;
 use js_sys::Reflect;
 use playground_text::{Lang, Text, problems};
 use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
+use raft_playground::view::Layers;
 use wasm_bindgen::JsValue;
 
 pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes};
@@ -26,6 +27,7 @@ pub(crate) struct Options {
     pub(crate) lang: Lang,
     pub(crate) autoplay: bool,
     pub(crate) show: PartSet,
+    pub(crate) layers: Layers,
     /// Whether the user can only watch.
     pub(crate) readonly: bool,
     /// Whether the playground is the whole page, not embedded in another one.
@@ -135,6 +137,10 @@ impl Attributes<'_> {
         let show = show
             .map_err(|problem| problems.push(problem))
             .unwrap_or(PartSet::ARTICLE);
+        let layers = Layers::parse(&self.text("layers").unwrap_or_default());
+        let layers = layers
+            .map_err(|problem| problems.push(problem))
+            .unwrap_or(Layers::DEFAULT);
         Options {
             state: self.text("state").map(|code| code.trim().into()),
             seed,
@@ -144,6 +150,7 @@ impl Attributes<'_> {
             lang: self.language(),
             autoplay: self.get("autoplay").is_truthy(),
             show,
+            layers,
             readonly: self.get("readonly").is_truthy(),
             full_page,
             is_plain_address: self.get("plainAddress").is_truthy(),

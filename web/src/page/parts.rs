@@ -7,6 +7,7 @@ use raft_playground::model::details::Details;
 use raft_playground::model::example::Stop;
 use raft_playground::model::practice::{AttemptResult, Hint, Subject};
 use raft_playground::model::{LogRow, Role, Scene, Selection, ServerView};
+use raft_playground::view::Layers;
 
 use super::Page;
 use super::options::PartSet;
@@ -35,13 +36,13 @@ pub(super) fn class(page: &Page) -> Option<Part> {
     Some(Part::new(class::view, props))
 }
 
-pub(super) fn clients(page: &Page) -> Part {
-    let props = clients::Props {
+pub(super) fn clients(page: &Page) -> Option<Part> {
+    let props = page.appearance.layers.has(Layers::CLIENTS).then(|| clients::Props {
         clients: page.scene.clients.clone(),
         selection: page.scene.selection,
         ui: page.ui.clone(),
-    };
-    Part::new(clients::view, props)
+    })?;
+    Some(Part::new(clients::view, props))
 }
 
 pub(super) fn details(page: &Page) -> Part {
@@ -143,7 +144,10 @@ pub(super) fn logs(page: &Page) -> Part {
         pointed: page.panels.pointed,
         highlights: current_stop(page.scene)
             .and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
-        columns: page.panels.log_scroll.columns(&page.scene.logs),
+        columns: page
+            .panels
+            .log_scroll
+            .columns(&page.scene.logs, page.appearance.layers.has(Layers::DETAILS)),
         at_end: page.panels.log_scroll.is_at_end(),
         ui: page.ui.clone(),
     };
@@ -254,6 +258,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
                 percents: practice.goals,
                 library,
                 solved: solved(page),
+                can_undo: page.scene.undo.is_some(),
                 share_status: page.panels.share_status.clone(),
                 ui,
             };

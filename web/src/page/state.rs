@@ -9,6 +9,7 @@ use raft_playground::lesson::LessonProgress;
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::{Scene, Sign};
+use raft_playground::view::Layers;
 use web_sys::Element;
 
 use super::classroom::Classroom;
@@ -29,6 +30,7 @@ pub(crate) struct Appearance {
     /// The language to switch to as soon as its texts are loaded, and whether the user has chosen it.
     pub(crate) next_lang: Option<(Lang, bool)>,
     pub(crate) show: PartSet,
+    pub(crate) layers: Layers,
     pub(crate) is_full_page: bool,
     /// Whether the user can only watch.
     pub(crate) is_readonly: bool,
@@ -43,6 +45,7 @@ impl Appearance {
             theme: options.theme,
             next_lang: None,
             show: options.show,
+            layers: options.layers,
             is_full_page: options.full_page,
             is_readonly: options.readonly,
             is_lecture: false,

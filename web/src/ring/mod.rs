@@ -19,6 +19,7 @@ use std::rc::Rc;
 use playground_text::ring as words;
 use raft_playground::layout::{RING_HEIGHT, RING_WIDTH, tenths};
 use raft_playground::model::{LinkView, Role, Selection, ServerView};
+use raft_playground::view::Layers;
 use yew::prelude::*;
 
 use crate::ui::{Draw, Intent, Part, Ui};
@@ -27,6 +28,7 @@ use crate::ui::{Draw, Intent, Part, Ui};
 pub(crate) struct Props {
     pub(crate) servers: Rc<[ServerView]>,
     pub(crate) links: Rc<[LinkView]>,
+    pub(crate) layers: Layers,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
@@ -45,6 +47,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let leaders: Vec<_> = leaders.map(|leader| leader.name.clone()).collect();
     let count = servers.len() as u64;
     let label = match &*leaders {
+        _ if !props.layers.has(Layers::LEADER) => words::ring(count),
         [] => words::ring_without_leader(count),
         [leader] => words::ring_with_leader(count, leader.clone()),
         _ => words::ring_with_leaders(count, leaders),
@@ -55,7 +58,7 @@ pub(crate) fn view(props: &Props) -> Html {
             onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
             onpointerup={drawing(|_| Some(Draw::End))} onpointercancel={drawing(|_| Some(Draw::Cancel))}>
             { Part::new(links::view, links::Props {
-                links: props.links.clone(),
+                links: if props.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },
                 servers: servers.len(),
                 selected: selected_link,
                 ui: ui.clone(),
@@ -63,6 +66,7 @@ pub(crate) fn view(props: &Props) -> Html {
             { for servers.iter().map(|server| Part::new(server::view, server::Props {
                 server: server.clone(),
                 servers: servers.len(),
+                layers: props.layers,
                 selected: props.marked == Some(server.id),
                 tab_stop: server.id == tab_stop,
                 ui: ui.clone(),
@@ -72,12 +76,12 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// What moves: a canvas, see [`crate::ring::ring_canvas`], and above it the words of the servers with their countdowns.
-pub(crate) fn motion((servers, ui): &(Rc<[ServerView]>, Ui)) -> Html {
+pub(crate) fn motion((servers, layers, ui): &(Rc<[ServerView]>, Layers, Ui)) -> Html {
     html! {
         <>
             <div class="motion" aria-hidden="true" />
             <svg class="words" viewBox={view_box()} aria-hidden="true">
-                { for servers.iter().map(|server| Part::new(server::words, (server.clone(), servers.len(), ui.clone())).keyed(server.id)) }
+                { for servers.iter().map(|server| Part::new(server::words, (server.clone(), servers.len(), *layers, ui.clone())).keyed(server.id)) }
             </svg>
         </>
     }

@@ -1,20 +1,26 @@
 //! One server of the ring: its shape, its votes, its badges, and the text beside it.
 
 use playground_text::{Lang, Text, ring as words, story as names};
-use raft_playground::layout::{NamePlace, Point, Ring, SERVERS_MAX, polygon, tenths};
+use raft_playground::layout::{NamePlace, Point, Ring, SERVERS_MAX, polygon, shortened, tenths};
 use raft_playground::model::{DiskState, Membership, Role, Selection, ServerView, TimerKind, VoteState};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
+use raft_playground::view::Layers;
 use yew::prelude::*;
 
 use crate::ring::glyph;
 use crate::ui::{Intent, Ui, dom};
+
+/// A value inside a server is cut at this width, in em. Its letters are sized in proportion to the radius.
+const VALUE_EMS_MAX: f64 = 3.0;
+const VALUE_SIZE: f64 = 0.58;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) server: ServerView,
     /// How many servers the ring has.
     pub(crate) servers: usize,
+    pub(crate) layers: Layers,
     pub(crate) selected: bool,
     /// Whether this server is the tab stop of the ring. The arrow keys reach the others.
     pub(crate) tab_stop: bool,
@@ -23,7 +29,7 @@ pub(crate) struct Props {
 
 /// A server without its words. Its shape is a button that crashes or restarts it.
 pub(crate) fn view(props: &Props) -> Html {
-    let Props { server, ui, .. } = props;
+    let (Props { server, ui, .. }, layers) = (props, props.layers);
     let ring = Ring::new(props.servers);
     let Point { x, y } = ring.place(server.id);
     let id = server.id;
@@ -45,7 +51,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let class = classes!(
         "server",
         role_class(server.role),
-        term_class(server.term),
+        term_class(layers.color_term(server)),
         server.paused.then_some("paused"),
         server.is_isolated.then_some("cut-off"),
         match server.membership {
@@ -59,7 +65,8 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <g {class} transform={format!("translate({} {})", tenths(x), tenths(y))}>
             <g class="shape" role="button" tabindex={if props.tab_stop { "0" } else { "-1" }} data-server={server.id.to_string()}
-                aria-label={name(server, ui.lang)} onclick={ui.click(Action::Toggle { server: id })} onfocus={on_focus}
+                aria-label={name(server, layers, ui.lang)} aria-describedby={shows_countdown(server).then(|| countdown_id(id))}
+                onclick={ui.click(Action::Toggle { server: id })} onfocus={on_focus}
                 onmousedown={on_press} oncontextmenu={on_menu}>
                 <circle class="halo" r={tenths(ring.radius + 12.0).to_string()} />
                 if server.is_isolated {
@@ -67,8 +74,8 @@ pub(crate) fn view(props: &Props) -> Html {
                 }
                 { timer_track(server, &ring) }
                 { shape(server.role, ring.radius) }
-                { term_and_vote(server, &ring, ui.lang) }
-                <title>{ tooltip(server, ui.lang) }</title>
+                { inside(server, &ring, layers, ui.lang) }
+                <title>{ tooltip(server, layers, ui.lang) }</title>
             </g>
             { votes(server, &ring, ui) }
             { badges(server, &ring, ui.lang) }
@@ -77,22 +84,22 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// A server's labels, drawn above the messages. Clicking them selects the server.
-pub(crate) fn words(&(ref server, servers, ref ui): &(ServerView, usize, Ui)) -> Html {
+pub(crate) fn words(&(ref server, servers, layers, ref ui): &(ServerView, usize, Layers, Ui)) -> Html {
     let ring = Ring::new(servers);
     let Point { x, y } = ring.place(server.id);
     let id = server.id;
     let on_click = ui.click(Action::Select(Selection::Server(id)));
-    let class = classes!(role_class(server.role), term_class(server.term));
+    let class = classes!(role_class(server.role), term_class(layers.color_term(server)));
     html! {
         <g {class} transform={format!("translate({} {})", tenths(x), tenths(y))} onclick={on_click}>
             if servers > SERVERS_MAX {
                 { name_beside(server, &ring, ui.lang) }
             } else {
-                { label(server, &ring, ui.lang) }
+                { label(server, &ring, layers, ui.lang) }
             }
             if shows_countdown(server) {
                 // The painter writes it.
-                <text class="line remaining" x={tenths(ring.label_aside(id)).to_string()} y={label_y(id, &ring)} dy={line_dy(id, &ring)} />
+                <text class="line remaining" id={countdown_id(id)} x={tenths(ring.label_aside(id)).to_string()} y={label_y(id, &ring)} dy={line_dy(id, &ring)} />
             }
         </g>
     }
@@ -101,6 +108,11 @@ pub(crate) fn words(&(ref server, servers, ref ui): &(ServerView, usize, Ui)) ->
 /// Whether the line below a server is the countdown of its timer.
 pub(crate) fn shows_countdown(server: &ServerView) -> bool {
     server.timer.is_some() && server.conditions().is_empty() && matches!(server.role, Role::Follower | Role::Leader)
+}
+
+/// Screen readers read the countdown as the description of its server.
+fn countdown_id(server: u64) -> String {
+    format!("countdown-{server}")
 }
 
 pub(crate) fn role_class(role: Role) -> &'static str {
@@ -166,12 +178,15 @@ fn timer_track(server: &ServerView, ring: &Ring) -> Html {
     }
 }
 
-/// The text inside a server: its term, and the candidate that it voted for.
-fn term_and_vote(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
+/// The text inside a server: its term or its value, and the candidate that it voted for.
+fn inside(server: &ServerView, ring: &Ring, layers: Layers, lang: Lang) -> Html {
     // A trace may not report the server's term.
     if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
         return Html::default();
     }
+    let shows_term = layers.has(Layers::TERMS) && !layers.has(Layers::VALUES);
+    // A candidate's votes leave no room for a value.
+    let value = server.value.as_ref().filter(|_| server.votes.is_empty());
     let voted_for = server.follower_vote();
     let half_width = 6.0 + 6.5 * server.term.to_string().len() as f64;
     let above = voted_for.is_some().then_some("above");
@@ -181,13 +196,19 @@ fn term_and_vote(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     }
     html! {
         <>
-            if server.term_is_volatile {
+            if server.term_is_volatile && shows_term {
                 <g class={classes!("volatile-term", above)}>
                     <title>{ words::term_not_on_disk().text(lang) }</title>
                     { volatile(-half_width, half_width, 11.0) }
                 </g>
             }
-            <text class={classes!("term", above)}>{ server.term }</text>
+            if let Some(value) = value {
+                <text class={classes!("value", above)} font-size={tenths(ring.radius * VALUE_SIZE).to_string()}>
+                    { shortened(value, VALUE_EMS_MAX).into_owned() }
+                </text>
+            } else if shows_term {
+                <text class={classes!("term", above)}>{ server.term }</text>
+            }
             if let Some(candidate) = voted_for {
                 <g class="given" transform={format!("translate(0 {})", tenths(ring.radius * 0.5))}>
                     <title>{ vote }</title>
@@ -327,15 +348,17 @@ fn name_beside(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     }
 }
 
-fn label(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
-    let role = server.title().text(lang);
+fn label(server: &ServerView, ring: &Ring, layers: Layers, lang: Lang) -> Html {
+    let role = layers.names(server.role).then(|| server.title().text(lang));
     let (above, dense) = (ring.label_above(server.id), ring.is_dense());
     let line = match (server.role, server.kept) {
         _ if let Some(status) = &server.status => status.text(lang),
         (Role::Crashed, Some((_, 0))) => words::empty_log().text(lang),
         (Role::Crashed, Some((kept, had))) if dense => words::kept_in_short(kept, had).text(lang),
         (Role::Crashed, Some((kept, had))) => words::kept(kept, had).text(lang),
-        (Role::PreCandidate | Role::Candidate, _) if !server.paused => tally(server, dense).text(lang),
+        (Role::PreCandidate | Role::Candidate, _) if !server.paused && layers.has(Layers::VOTES) => {
+            tally(server, dense).text(lang)
+        }
         _ => server
             .conditions()
             .first()
@@ -352,6 +375,13 @@ fn label(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
         (false, _) => "1em",
         (true, false) => "-1.25em",
         (true, true) => "-2.4em",
+    };
+    // Without a second line, a name above its server moves down to it.
+    let has_line = !line.is_empty() || layers.has(Layers::COUNTDOWNS) || layers.has(Layers::VOTES);
+    let first_dy = if above && !dense && !has_line {
+        "-0.25em"
+    } else {
+        first_dy
     };
     let (role_x, role_dx, role_dy) = if dense {
         (Some(aside.clone()), None, Some("1.15em"))
@@ -407,31 +437,29 @@ fn tally(server: &ServerView, in_short: bool) -> Text {
 }
 
 /// What its shape means, and what a click does.
-fn tooltip(server: &ServerView, lang: Lang) -> String {
+fn tooltip(server: &ServerView, layers: Layers, lang: Lang) -> String {
     match server.role {
         // It cannot be crashed or restarted.
-        _ if server.status.is_some() => return name(server, lang),
+        _ if server.status.is_some() => return name(server, layers, lang),
         Role::Crashed => words::crashed_shape(server.id),
+        _ if layers != Layers::DEFAULT => words::plain_shape(server.id),
         role => words::shape(server.id, role.word(), server.term),
     }
     .text(lang)
 }
 
-/// Everything about a server, for screen readers.
-fn name(server: &ServerView, lang: Lang) -> String {
-    let role = server.role.word();
-    let facts = words::server_facts(
-        server.name.clone(),
-        role,
-        server.term,
-        server.log_len,
-        server.commit_index,
-    );
+/// Everything that the layers show of a server, for screen readers.
+fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
     let is_candidate = matches!(server.role, Role::PreCandidate | Role::Candidate);
     let voted_for = server.follower_vote();
-    let facts = [facts]
+    let log = || words::log_facts(server.log_len, server.commit_index);
+    let facts = [server.name.clone()]
         .into_iter()
-        .chain(is_candidate.then(|| tally(server, false)))
+        .chain(layers.names(server.role).then(|| server.role.word()))
+        .chain(server.value.as_deref().map(playground_text::trace::name))
+        .chain(layers.has(Layers::TERMS).then(|| words::term(server.term)))
+        .chain(layers.has(Layers::COMMITS).then(log))
+        .chain((is_candidate && layers.has(Layers::VOTES)).then(|| tally(server, false)))
         .chain(server.membership_title())
         .chain(server.conditions())
         .chain(voted_for.map(words::voted_for))

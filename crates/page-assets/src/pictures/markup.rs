@@ -1,12 +1,14 @@
 //! Finds the figures in the tutorial. It reads our own markup, not all of HTML.
 
 /// A `<raft-playground>`, and the exercise that follows it in its scene.
+#[derive(Debug, PartialEq)]
 pub(crate) struct Figure {
     pub(crate) id: String,
     pub(crate) scenario: String,
     pub(crate) at_us: Option<u64>,
     /// As in the attribute `show`.
     pub(crate) parts: String,
+    pub(crate) layers: String,
     /// The commands that lead to the moment of the picture.
     pub(crate) picture: Option<String>,
     /// The commands that answer the question.
@@ -39,6 +41,7 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
                 .to_owned(),
             at_us: attribute(tag, "at").and_then(|at| Some(at.strip_suffix(" ms")?.parse::<u64>().ok()? * 1_000)),
             parts: attribute(tag, "show").unwrap_or_default(),
+            layers: attribute(tag, "layers").unwrap_or_default(),
             picture: attribute(tag, "data-picture"),
             exercise: attribute(exercise, "data-run"),
             choices: choices.collect(),

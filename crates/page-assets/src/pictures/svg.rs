@@ -3,10 +3,11 @@
 use std::fmt::Write;
 
 use playground_text::{Lang, controls, ring as words};
-use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon};
+use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon, timer_left};
 use raft_playground::model::figure::FIGURE;
 use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, ServerView, VoteState};
 use raft_playground::palette::{Theme, custom_properties, term_class, term_rules};
+use raft_playground::view::Layers;
 
 /// The ring has room for clients and messages above and below, which are not drawn.
 const TOP: f64 = 12.0;
@@ -21,21 +22,21 @@ const STYLE: &str = "text{font:20px system-ui,sans-serif;text-anchor:middle;fill
     .open{fill:var(--stage);stroke-dasharray:5 4}.down{opacity:.55}\
     .cross{stroke:var(--bad);stroke-width:3.4}.timer{fill:none;stroke:var(--muted);stroke-width:4}";
 
-pub(crate) fn draw(scene: &Scene, now_us: u64, has_logs: bool, lang: Lang) -> String {
+pub(crate) fn draw(scene: &Scene, now_us: u64, layers: Layers, has_logs: bool, lang: Lang) -> String {
     let ring = Ring::new(scene.servers.len());
     let rows = if has_logs { scene.logs.len() + 1 } else { 0 };
     let mut svg = begin(RING_WIDTH, RING_HEIGHT - TOP + ROW * rows as f64);
-    for link in scene.links.iter() {
+    for link in scene.links.iter().filter(|_| layers.has(Layers::LINKS)) {
         let (a, b) = (ring.place(link.a), ring.place(link.b));
         let class = if link.is_cut() { "cut" } else { "" };
         let ends = format!("x1='{:.0}' y1='{:.0}' x2='{:.0}' y2='{:.0}'", a.x, a.y, b.x, b.y);
         let _ = write!(svg, "<line class='{class}' {ends}/>");
     }
     for server in scene.servers.iter() {
-        svg += &draw_server(server, &ring, now_us, lang);
+        svg += &draw_server(server, &ring, now_us, layers, lang);
     }
     if has_logs {
-        svg += &draw_logs(scene, lang);
+        svg += &draw_logs(scene, layers, lang);
     }
     svg + "</svg>\n"
 }
@@ -77,9 +78,14 @@ fn begin(width: f64, height: f64) -> String {
     )
 }
 
-fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, lang: Lang) -> String {
+fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, layers: Layers, lang: Lang) -> String {
     let (Point { x, y }, radius) = (ring.place(server.id), ring.radius);
-    let number = format!("<text class='number' y='9'>{}</text>", server.term);
+    let inside = match &server.value {
+        Some(value) => value.to_string(),
+        None if layers.has(Layers::TERMS) => server.term.to_string(),
+        None => String::new(),
+    };
+    let number = format!("<text class='number' y='9'>{inside}</text>");
     let shape = match server.role {
         Role::Follower => format!("<circle class='shape' r='{}'/>{number}", radius - 3.0),
         Role::PreCandidate | Role::Candidate => {
@@ -92,9 +98,8 @@ fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, lang: Lang) -> Str
         ),
     };
     let timer = server.timer.filter(|_| server.role == Role::Follower);
-    let left_ms = timer.map(|timer| timer.deadline_us.saturating_sub(now_us) / 1_000);
     let arc = timer.map_or_else(String::new, |timer| {
-        let left = timer.deadline_us.saturating_sub(now_us) * 100 / (timer.deadline_us - timer.started_us).max(1);
+        let left = (timer_left(&timer, now_us) * 100.0).round();
         let radius = radius + 5.0;
         format!("<circle class='timer' r='{radius}' pathLength='100' stroke-dasharray='{left} 100' transform='rotate(-90)'/>")
     });
@@ -103,38 +108,35 @@ fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, lang: Lang) -> Str
         .iter()
         .filter(|vote| vote.state == VoteState::Granted)
         .count() as u64;
-    let detail = match (server.role, left_ms) {
-        (Role::Candidate, _) => words::votes(votes, server.majority).text(lang),
-        (_, Some(ms)) => words::timeout_in(ms).text(lang),
-        _ => String::new(),
-    };
+    let detail = (!server.votes.is_empty()).then(|| words::votes(votes, server.majority).text(lang));
+    let title = layers.names(server.role).then(|| server.role.word().text(lang));
+    let (detail, title) = (detail.unwrap_or_default(), title.unwrap_or_default());
     let below = if ring.label_above(server.id) {
         -radius - 38.0
     } else {
         radius + 30.0
     };
     format!(
-        "<g class='{}' transform='translate({x:.0} {y:.0})'>{shape}{arc}<text y='{below}'>S{} {}</text>\
+        "<g class='{}' transform='translate({x:.0} {y:.0})'>{shape}{arc}<text y='{below}'>S{} {title}</text>\
          <text class='small' y='{}'>{detail}</text></g>",
-        term_class(server.term),
+        term_class(layers.color_term(server)),
         server.id,
-        server.role.word().text(lang),
         below + 21.0
     )
 }
 
 /// An entry that is not committed is dashed, and its term is shown in small type beside it.
-fn draw_logs(scene: &Scene, lang: Lang) -> String {
+fn draw_logs(scene: &Scene, layers: Layers, lang: Lang) -> String {
     let mut svg = String::new();
     let left = |index: u64| NAMES + COLUMN * (index - 1) as f64;
     for index in 1..=scene.logs.iter().map(LogRow::last_index).max().unwrap_or_default() {
         let (x, y) = (left(index) + COLUMN / 2.0, RING_HEIGHT + 10.0);
         let _ = write!(svg, "<text class='small' x='{x}' y='{y}'>{index}</text>");
     }
-    for (place, row) in scene.logs.iter().enumerate() {
+    for (position, row) in scene.logs.iter().enumerate() {
         let (class, top) = (
             if row.crashed { "down" } else { "" },
-            RING_HEIGHT + 18.0 + ROW * place as f64,
+            RING_HEIGHT + 18.0 + ROW * position as f64,
         );
         let _ = write!(
             svg,
@@ -153,7 +155,11 @@ fn draw_logs(scene: &Scene, lang: Lang) -> String {
                  <text x='42' y='20'>{label}</text><text class='small' x='96' y='19'>T{}</text></g>",
                 term_class(entry.term),
                 left(index),
-                if entry.committed { "" } else { "open" },
+                if entry.committed || !layers.has(Layers::COMMITS) {
+                    ""
+                } else {
+                    "open"
+                },
                 COLUMN - 5.0,
                 entry.term
             );

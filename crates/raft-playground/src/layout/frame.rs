@@ -86,7 +86,9 @@ impl RingText {
             _ => RingRoom::All,
         };
         let is_small = room < RingRoom::All;
-        let size = |least_px: f64, usual: f64, most: f64| (least_px / scale).clamp(usual, most);
+        // A single server has no neighbors whose labels could be in the way.
+        let room_factor = if servers == 1 { 2.0 } else { 1.0 };
+        let size = |least_px: f64, usual: f64, most: f64| (least_px / scale).clamp(usual, most * room_factor);
         RingText {
             // Roles are a little smaller. In a dense ring they are below the names, where there is little room.
             name: match room {
@@ -95,7 +97,7 @@ impl RingText {
                 _ => size(14.0, 17.0, 27.0),
             },
             line: size(if is_small { 13.0 } else { 14.2 }, 14.2, 23.0),
-            term: size(16.0, 22.0, 30.0),
+            term: size(16.0, 22.0, 30.0) * room_factor,
             small: size(if is_small { 13.0 } else { 14.0 }, 14.0, 20.0),
             message: (0.95 / scale).clamp(1.0, 1.7),
             room,

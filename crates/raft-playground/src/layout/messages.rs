@@ -6,6 +6,10 @@ use crate::model::{Actor, MessageView};
 /// Distance of messages from the line between two servers, so that the two directions do not collide.
 const LANE_OFFSET: f64 = 8.0;
 
+/// The share of the gap between two servers that a message skips. Time often stops just as a server broadcasts, and the
+/// messages would otherwise pile up on it.
+const HEAD_START: f64 = 0.35;
+
 /// How close to a message the pointer must be to hit it.
 pub const MESSAGE_REACH: f64 = 24.0;
 /// How far a message may have moved since the user aimed at it.
@@ -32,7 +36,7 @@ pub struct Placed {
 }
 
 impl Ring {
-    /// Where a message is at a time. It moves from edge to edge, on the right-hand side of the line between the
+    /// Where a message is at a time. It moves to the edge of its receiver, on the right-hand side of the line between the
     /// servers.
     pub fn message(&self, message: &MessageView, now_us: u64) -> Placed {
         self.message_along(message, share(now_us, message.sent_us, message.arrives_us))
@@ -71,7 +75,10 @@ impl Ring {
                     self.clear_of_labels((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
                 (ends.1, ends.0)
             }
-            _ => (from_edge, to_edge),
+            _ => (
+                from_edge + HEAD_START * (length - from_edge - to_edge).max(0.0),
+                to_edge,
+            ),
         };
         let beside = |from: Point, along: f64| Point {
             x: from.x + dx * along - dy * LANE_OFFSET,
@@ -213,13 +220,13 @@ mod tests {
     }
 
     #[test]
-    fn a_message_goes_from_edge_to_edge() {
+    fn a_message_starts_clear_of_its_sender_and_ends_at_its_receiver() {
         let ring = Ring::new(5);
         let (from, to) = (ring.place(1), ring.place(3));
         let distance = |a: Point, b: Point| (a.x - b.x).hypot(a.y - b.y);
         let start = ring.message(&message(1, 3), 1_000).at;
         let end = ring.message(&message(1, 3), 2_000).at;
-        assert!(distance(start, from) > ring.radius && distance(start, from) < ring.radius + 20.0);
+        assert!(distance(start, from) > 2.0 * ring.radius && distance(start, from) < distance(start, to));
         assert!(distance(end, to) > ring.radius && distance(end, to) < ring.radius + 20.0);
         // Before it is sent and after it arrives, it stays at the ends of its path.
         assert_eq!(ring.message(&message(1, 3), 0).at, start);

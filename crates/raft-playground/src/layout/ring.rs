@@ -44,6 +44,8 @@ impl Ring {
         let lowest = -direction(servers / 2, servers).1;
         let (top, orbit) = if servers > SERVERS_MAX {
             (RING_HEIGHT / 2.0 - 142.0, 142.0)
+        } else if servers == 1 {
+            (RING_HEIGHT / 2.0, 0.0)
         } else {
             (112.0, f64::min(190.0, 346.0 / (1.0 + lowest)))
         };
@@ -57,6 +59,7 @@ impl Ring {
         Ring {
             places: (0..servers).map(place).collect(),
             radius: match servers {
+                1 => 110.0,
                 0..7 => 38.0,
                 7..=SERVERS_MAX => 31.0,
                 // A third of the circle is left free.

@@ -2,9 +2,9 @@
 
 use crate::model::{Mark, Timer};
 
-/// The share of a timer's duration that is left.
+/// The share of a full circle that is left of a timer.
 pub fn timer_left(timer: &Timer, now_us: u64) -> f64 {
-    1.0 - share(now_us, timer.started_us, timer.deadline_us)
+    share(timer.deadline_us.saturating_sub(now_us), 0, timer.scale_us)
 }
 
 /// Where `at` lies between `from` and `to`, from 0 to 1.
@@ -50,25 +50,15 @@ mod tests {
     }
 
     #[test]
-    fn timer_runs_down_to_zero() {
-        let timer = Timer {
+    fn timers_share_one_scale_and_run_down_to_zero() {
+        let timer = |deadline_us| Timer {
             kind: TimerKind::Election,
-            started_us: 100,
-            deadline_us: 300,
+            deadline_us,
+            scale_us: 400,
         };
-        assert_eq!(timer_left(&timer, 0), 1.0);
-        assert_eq!(timer_left(&timer, 150), 0.75);
-        assert_eq!(timer_left(&timer, 900), 0.0);
-        assert_eq!(
-            timer_left(
-                &Timer {
-                    deadline_us: 100,
-                    ..timer
-                },
-                100
-            ),
-            0.0
-        );
+        let left = [200, 400, 900].map(|deadline_us| timer_left(&timer(deadline_us), 100));
+        assert_eq!(left, [0.25, 0.75, 1.0]);
+        assert_eq!(timer_left(&timer(200), 900), 0.0);
     }
 
     #[test]

@@ -40,7 +40,7 @@ pub enum Stage {
     WriteToBoth([u64; 2]),
     /// Write to the leader that has no write yet.
     WriteTo(u64),
-    /// Both leaders have a write.
+    /// The first write is on its way, or both leaders have a write.
     AwaitCommit,
     Heal,
     /// The network is healed, and the entry that this leader could not commit is in no log any more.

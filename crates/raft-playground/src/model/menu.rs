@@ -30,6 +30,4 @@ pub struct MenuItem {
     pub action: Action,
     /// Why the action is impossible now.
     pub why_not: Option<Text>,
-    /// Why the open puzzle does not allow it.
-    pub forbidden: Option<Text>,
 }

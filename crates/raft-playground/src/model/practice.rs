@@ -143,6 +143,10 @@ pub enum Hint {
     Heal,
     /// Enough time has passed since the last move, and the puzzle is still unsolved.
     TryMore,
+    /// The puzzle allows no more moves, and waiting will not solve it.
+    DeadEnd,
+    /// The moves will solve the puzzle, and playback is skipping the wait.
+    Skipping,
 }
 
 /// What the page points out in a step of the tour.

@@ -174,6 +174,15 @@ impl Scene {
         self.practice.as_ref()?.prediction.as_ref()
     }
 
+    /// Whether the reader is asked to predict something, by an example or about the running cluster.
+    pub fn awaits_guess(&self) -> bool {
+        let open = self.example.as_ref().filter(|open| !open.has_left && !open.is_running);
+        open.is_some_and(|open| open.stop().is_some_and(|stop| stop.choices().is_some()))
+            || self
+                .prediction()
+                .is_some_and(|it| it.guess.is_none() && it.answer.is_none())
+    }
+
     /// The selected server.
     pub fn selected(&self) -> Option<u64> {
         match self.selection {

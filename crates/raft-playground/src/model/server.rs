@@ -44,6 +44,8 @@ pub struct ServerView {
     pub transferring_to: Option<u64>,
     /// Whether it violated a property, or sent an answer that violates one.
     pub violates_property: bool,
+    /// Only with the layer `values`: what is written inside the server instead of its term, as in `x=7`.
+    pub value: Option<Rc<str>>,
     /// Only in a trace: the text below the server.
     pub status: Option<Text>,
 }
@@ -100,8 +102,9 @@ impl Role {
 pub struct Timer {
     pub kind: TimerKind,
     /// Cluster time, whatever the server's own clock shows.
-    pub started_us: u64,
     pub deadline_us: u64,
+    /// The time that a full circle stands for. It is the same for all servers, so the shortest arc runs out first.
+    pub scale_us: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -159,14 +159,13 @@ impl Session {
     /// Does what comes next in a step.
     pub(super) fn take_first_step(&mut self, step_index: usize) {
         let stage = self.stage(step_index);
-        let was_playing = self.playback.is_playing() || self.playback.is_paused_for_write();
         self.play();
         match stage {
             Stage::Begin
             | Stage::AwaitLeader
             | Stage::Overwritten(_)
             | Stage::WrittenAgain(_)
-            | Stage::NoMajority(_) => self.begin_first_step(step_index, was_playing),
+            | Stage::NoMajority(_) => self.begin_first_step(step_index),
             Stage::AwaitElection(_) | Stage::AwaitSecondLeader(_) | Stage::AwaitCommit => {}
             Stage::WriteToBoth(leaders) => leaders.into_iter().for_each(|leader| self.write_next_to(leader)),
             Stage::WriteTo(leader) => self.write_next_to(leader),
@@ -196,7 +195,7 @@ impl Session {
         }
     }
 
-    fn begin_first_step(&mut self, step_index: usize, was_playing: bool) {
+    fn begin_first_step(&mut self, step_index: usize) {
         if step_index == GO_BACK && self.elections().next().is_some() {
             self.playback.pause();
             return self.seek_to(self.end_us() / 2);
@@ -207,13 +206,7 @@ impl Session {
             return;
         };
         match step_index {
-            WRITE => {
-                match was_playing {
-                    true => self.playback.play(),
-                    false => self.playback.pause(),
-                }
-                self.write_and_follow();
-            }
+            WRITE => self.write_next(),
             CRASH_LEADER => self.command(Command::Crash { server: leader }),
             _ => {
                 // Otherwise the other side might have no majority.
@@ -252,6 +245,7 @@ impl Session {
             return Stage::AwaitLeader;
         }
         match (step_index, world.leader(), self.first_steps.crashed) {
+            (WRITE, Some(_), _) if self.is_write_pending() => Stage::AwaitCommit,
             (CRASH_LEADER, None, Some((crashed, _))) if is_down(world, crashed) => Stage::AwaitElection(crashed.0),
             (CUT_LEADER_OFF, newest, _) => match (majority_repair(world), leader_in_minority(world)) {
                 (Some(change), _) => Stage::NoMajority(change),
@@ -263,6 +257,11 @@ impl Session {
             }
             _ => Stage::Begin,
         }
+    }
+
+    fn is_write_pending(&self) -> bool {
+        let is_pending = |leader: &Node<_>| has_pending_request(self.world(), leader.id());
+        !self.first_steps.done[WRITE] && leader_of_majority(self.world()).is_some_and(is_pending)
     }
 
     /// What comes next while a leader is cut off from the majority.
@@ -536,7 +535,7 @@ mod tests {
                 let stage = play_on(&mut session, step_index);
                 let leader = session.scene().first_steps;
                 match step_index {
-                    0 => assert!(!session.is_playing(), "the write is followed"),
+                    0 => assert_eq!((stage, session.scene().details.is_some()), (Stage::AwaitCommit, false)),
                     1 => assert!(matches!(stage, Stage::AwaitElection(_)), "{leader:?}"),
                     2 => assert!(matches!(stage, Stage::AwaitSecondLeader(_)), "{leader:?}"),
                     _ => assert!(matches!(stage, Stage::ChangePast(_)), "{leader:?}"),

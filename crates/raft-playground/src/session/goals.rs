@@ -10,6 +10,7 @@ use raft_scenario::{Judge, Task, Verdict};
 use raft_sim::{Moment, Recording};
 
 use super::Session;
+use super::forecast::Forecast;
 use super::phrases::{StopCondition, Wait};
 use crate::model::Selection;
 use crate::model::practice::{Exercise, ExerciseInput, Hint, Practice};
@@ -24,6 +25,8 @@ pub(super) struct GoalAttempt {
     pub(super) begin: Moment,
     /// The verdict at the cursor.
     pub(super) verdict: Verdict,
+    /// Only in a puzzle, once the reader has moved.
+    pub(super) forecast: Option<Forecast>,
     /// See [`Attempt`](crate::model::practice::Attempt).
     pub(super) shows_hint: bool,
     pub(super) refusal: Option<Text>,
@@ -43,6 +46,7 @@ impl GoalAttempt {
             judge: Judge::new(&Task::parse(task).ok()?, recording, begin),
             begin,
             verdict: Verdict::Open { moves: 0 },
+            forecast: None,
             shows_hint: false,
             link: None,
             refusal: None,
@@ -102,7 +106,7 @@ impl Session {
         let was_solved = attempt.is_solved();
         attempt.verdict = attempt.judge.verdict(recording, now);
         if was_solved || !attempt.is_solved() {
-            return;
+            return self.update_forecast();
         }
         self.playback.pause();
         if self.tour_step().is_some() {
@@ -133,19 +137,25 @@ impl Session {
     pub(super) fn hint(&self) -> Option<Hint> {
         match self.attempt() {
             Some(attempt) if !matches!(attempt.verdict, Verdict::Open { moves: 1.. }) => None,
-            Some(attempt) if self.has_waited_enough(attempt) => Some(Hint::TryMore),
-            Some(_) => (!self.playback.is_playing()).then_some(Hint::Play),
+            Some(_) if self.is_at_dead_end() => Some(Hint::DeadEnd),
+            Some(attempt) if self.has_waited_enough(attempt) && !self.will_be_solved() => Some(Hint::TryMore),
+            Some(_) if !self.playback.is_playing() => Some(Hint::Play),
+            Some(_) => self.skipping_slowdown().map(|_| Hint::Skipping),
             None => self.tour_hint(),
         }
     }
 
+    /// How long the puzzle's known solution takes.
+    pub(super) fn solution_us(&self, attempt: &GoalAttempt) -> u64 {
+        let end = self.example.open().and_then(|open| open.example.stops.last());
+        end.map_or(0, |end| end.us.saturating_sub(attempt.begin.at.0))
+    }
+
     /// Whether more time has passed since the last move than the whole solution takes.
     fn has_waited_enough(&self, attempt: &GoalAttempt) -> bool {
-        let end = self.example.open().and_then(|open| open.example.stops.last());
-        let solution_us = end.map_or(0, |end| end.us.saturating_sub(attempt.begin.at.0));
         let mut moves = self.timeline.recording().commands.iter().map(|(moment, _)| moment.at.0);
         let last_us = moves.rfind(|&us| us <= self.now_us()).unwrap_or_default();
-        self.now_us() - last_us > solution_us + PATIENCE_US
+        self.now_us() - last_us > self.solution_us(attempt) + PATIENCE_US
     }
 
     /// `None` if nothing is asked of the reader.

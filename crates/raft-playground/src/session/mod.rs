@@ -10,6 +10,7 @@ mod cluster;
 mod commands;
 mod examples;
 mod first_steps;
+mod forecast;
 mod goals;
 mod links;
 mod notices;

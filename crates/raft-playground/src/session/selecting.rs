@@ -236,31 +236,25 @@ mod tests {
 
     #[test]
     fn closing_a_followed_write_resumes_playback() {
-        let goes_on = |was_playing, open: Action, meanwhile: &[Action]| {
+        let goes_on = |was_playing, meanwhile: &[Action]| {
             let mut session = with_leader();
             if was_playing {
                 session.update(Action::Play);
             }
-            session.update(open);
+            session.update(Action::WriteAndFollow);
             assert!(!session.is_playing());
             assert_eq!(session.scene().selection, Selection::LatestWrite);
             meanwhile.iter().for_each(|action| session.update(action.clone()));
             session.update(Action::Select(Selection::Nothing));
             session.is_playing()
         };
-        for open in [Action::WriteAndFollow, Action::TakeFirstStep(0)] {
-            assert!(goes_on(true, open.clone(), &[]));
-            assert!(goes_on(
-                true,
-                open.clone(),
-                &[Action::NextStage, Action::Crash { server: 1 }]
-            ));
-            assert!(goes_on(true, open.clone(), std::slice::from_ref(&open)));
-            assert!(!goes_on(false, open.clone(), &[]), "it was already paused");
-            assert!(!goes_on(true, open.clone(), &[Action::Play, Action::Pause]));
-            assert!(!goes_on(true, open.clone(), &[Action::SeekTo { us: 500_000 }]));
-            assert!(!goes_on(true, open, &[Action::StepForward]));
-        }
+        assert!(goes_on(true, &[]));
+        assert!(goes_on(true, &[Action::NextStage, Action::Crash { server: 1 }]));
+        assert!(goes_on(true, &[Action::WriteAndFollow]));
+        assert!(!goes_on(false, &[]), "it was already paused");
+        assert!(!goes_on(true, &[Action::Play, Action::Pause]));
+        assert!(!goes_on(true, &[Action::SeekTo { us: 500_000 }]));
+        assert!(!goes_on(true, &[Action::StepForward]));
     }
 
     #[test]

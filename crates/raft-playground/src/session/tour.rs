@@ -277,7 +277,7 @@ mod tests {
                 }
                 Hint::CutLeaderOff => Action::Partition(Preset::LeaderInMinority),
                 Hint::Heal => Action::Do(Command::HealAll),
-                Hint::TryMore => panic!("only a puzzle can fail"),
+                Hint::TryMore | Hint::DeadEnd | Hint::Skipping => panic!("only a puzzle can fail"),
             };
             session.update(action);
         }

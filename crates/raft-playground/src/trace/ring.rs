@@ -82,6 +82,7 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             term: server.term.unwrap_or(0),
             leader: None,
             timer: None,
+            value: None,
             status: Some(status(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
             votes: votes.into(),
             majority,

@@ -27,7 +27,6 @@ impl MenuItem {
             chosen: None,
             action,
             why_not: None,
-            forbidden: None,
         }
     }
 
@@ -49,10 +48,18 @@ impl ServerMenu {
         Some(ServerMenu { server, rows })
     }
 
-    /// Adds what a puzzle forbids.
+    /// Removes what a puzzle forbids.
     pub(super) fn limit(&mut self, practice: &Practice) {
-        for item in self.rows.iter_mut().flat_map(|row| &mut row.items) {
-            item.forbidden = practice.why_not(&item.action).cloned();
+        // A removed row passes its separator on to the next one.
+        let mut begins_group = false;
+        self.rows.retain_mut(|row| {
+            row.items.retain(|item| practice.why_not(&item.action).is_none());
+            row.begins_group |= begins_group;
+            begins_group = row.begins_group && row.items.is_empty();
+            !row.items.is_empty()
+        });
+        if let Some(first) = self.rows.first_mut() {
+            first.begins_group = false;
         }
     }
 }

@@ -12,6 +12,7 @@ mod draw_scheduler;
 mod file;
 mod in_flight;
 pub(crate) mod lanes;
+mod layers;
 mod library;
 mod lights;
 pub(crate) mod link_list;
@@ -39,6 +40,7 @@ pub(crate) use diagram::DiagramView;
 pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use file::OpenedFile;
 pub(crate) use in_flight::{in_flight, latest_kinds};
+pub use layers::Layers;
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;

@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use playground_text::story;
-use raft_core::{Instant, Node, NodeId, Role as CoreRole};
-use raft_sim::{Clock, World, kv};
+use raft_core::{Node, NodeId, Role as CoreRole};
+use raft_sim::{World, kv};
 
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
 use crate::model::{DiskState, Membership, Role, ServerView, Timer, TimerKind};
-use crate::view::queries::{is_isolated, leader_node};
+use crate::view::queries::{is_isolated, leader_node, running_nodes};
 
 pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
     let last = last.iter().map(Some).chain(std::iter::repeat(None));
@@ -63,7 +63,12 @@ fn running(
         role: role(server),
         term: node.current_term().0,
         leader: node.leader().map(|leader| leader.0),
-        timer: timer.map(|(kind, timer)| in_world_time(kind, timer, server.clock(), world.now())),
+        timer: timer.map(|(kind, timer)| Timer {
+            kind,
+            // A node's timers use its server's clock; the scene uses cluster time.
+            deadline_us: server.clock().time_of(timer.deadline).0,
+            scale_us: longest_timeout_us(world),
+        }),
         votes: shared_or_new(last.map(|last| &last.votes), votes),
         majority: node.configuration().majority() as u64,
         voted_for: node.voted_for().map(|id| id.0),
@@ -120,17 +125,17 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         writing: server.disk().pending() > 0,
         transferring_to: None,
         violates_property: violates_property(world, server.id()),
+        value: None,
         status: None,
     }
 }
 
-/// A node's timers use its server's clock; the scene uses cluster time.
-fn in_world_time(kind: TimerKind, timer: raft_core::Timer, clock: &Clock, now: Instant) -> Timer {
-    Timer {
-        kind,
-        started_us: clock.past_time_of(timer.started, now).0,
-        deadline_us: clock.time_of(timer.deadline).0,
-    }
+fn longest_timeout_us(world: &World) -> u64 {
+    let longest = |node: &Node<_>| {
+        let settings = node.settings();
+        settings.election_timeout_us_max.max(settings.leader_stickiness_us())
+    };
+    running_nodes(world).map(longest).max().unwrap_or_default()
 }
 
 /// A crashed server: only its disk is left.

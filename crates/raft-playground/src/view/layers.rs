@@ -1,0 +1,243 @@
+//! Layers: which marks the ring and the logs draw, so that an author can introduce them one at a time.
+//!
+//! They are a choice of the view. The session's scene stays whole, and so do snapshots and events.
+
+use std::rc::Rc;
+
+use playground_text::{Text, problems};
+
+use crate::model::{DiskState, MessageKind, MessageView, Role, Scene, ServerView};
+
+/// A set of layers, one bit each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Layers(u32);
+
+impl Layers {
+    /// A server shows a value from its state machine instead of its term.
+    pub const VALUES: Layers = Layers(1);
+    /// The leader's shape and title.
+    pub const LEADER: Layers = Layers(1 << 1);
+    /// The shapes and titles of all roles.
+    pub const ROLES: Layers = Layers(1 << 2 | Layers::LEADER.0);
+    pub const TIMERS: Layers = Layers(1 << 3);
+    pub const COUNTDOWNS: Layers = Layers(1 << 4 | Layers::TIMERS.0);
+    pub const TERMS: Layers = Layers(1 << 5);
+    pub const VOTES: Layers = Layers(1 << 6);
+    pub const HEARTBEATS: Layers = Layers(1 << 7);
+    pub const ENTRIES: Layers = Layers(1 << 8);
+    pub const REPLIES: Layers = Layers(1 << 9);
+    pub const ELECTIONS: Layers = Layers(1 << 10);
+    /// Requests travel between a client and a server, so they include the clients.
+    pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
+    pub const CLIENTS: Layers = Layers(1 << 12);
+    pub const LINKS: Layers = Layers(1 << 13);
+    /// Dashes around the entries that are not known to be committed.
+    pub const COMMITS: Layers = Layers(1 << 14);
+    /// The leader's nextIndex and matchIndex.
+    pub const PROGRESS: Layers = Layers(1 << 15);
+    /// Disks, clocks, and the logs' other marks.
+    pub const DETAILS: Layers = Layers(1 << 16);
+    pub const ACTIONS: Layers = Layers(1 << 17);
+    pub const TIMELINE: Layers = Layers(1 << 18);
+    /// Everything but the values, which would replace the terms.
+    pub const DEFAULT: Layers = Layers(((1 << 19) - 1) & !Layers::VALUES.0);
+
+    const MESSAGES: Layers =
+        Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
+
+    const NAMES: [(&str, Layers); 22] = [
+        ("values", Layers::VALUES),
+        ("leader", Layers::LEADER),
+        ("roles", Layers::ROLES),
+        ("timers", Layers::TIMERS),
+        ("countdowns", Layers::COUNTDOWNS),
+        ("terms", Layers::TERMS),
+        ("votes", Layers::VOTES),
+        ("messages", Layers::MESSAGES),
+        ("heartbeats", Layers::HEARTBEATS),
+        ("entries", Layers::ENTRIES),
+        ("replies", Layers::REPLIES),
+        ("elections", Layers::ELECTIONS),
+        ("requests", Layers::REQUESTS),
+        ("clients", Layers::CLIENTS),
+        ("links", Layers::LINKS),
+        ("commits", Layers::COMMITS),
+        ("progress", Layers::PROGRESS),
+        ("details", Layers::DETAILS),
+        ("actions", Layers::ACTIONS),
+        ("timeline", Layers::TIMELINE),
+        ("all", Layers::DEFAULT),
+        ("none", Layers(0)),
+    ];
+
+    /// Parses names that are separated by spaces or commas. An empty text gives the default; `none` only the servers.
+    pub fn parse(text: &str) -> Result<Layers, Text> {
+        if text.trim().is_empty() {
+            return Ok(Layers::DEFAULT);
+        }
+        let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
+        let mut layers = Layers(0);
+        for word in words.filter(|word| !word.is_empty()) {
+            let known = Layers::NAMES.iter().find(|(name, _)| *name == word);
+            let unknown = || problems::bad_layer(word, &Layers::NAMES.map(|(name, _)| name).join(", "));
+            layers.0 |= known.ok_or_else(unknown)?.1.0;
+        }
+        Ok(layers)
+    }
+
+    pub fn has(self, layer: Layers) -> bool {
+        self.0 & layer.0 == layer.0
+    }
+
+    /// Whether the title of a role is written beside a server. A crash is always shown.
+    pub fn names(self, role: Role) -> bool {
+        match role {
+            Role::Crashed => true,
+            Role::Leader => self.has(Layers::LEADER),
+            Role::Follower | Role::PreCandidate | Role::Candidate => self.has(Layers::ROLES),
+        }
+    }
+
+    /// The term whose color a server has. Without terms, all servers have the first color.
+    pub fn color_term(self, server: &ServerView) -> u64 {
+        if self.has(Layers::TERMS) { server.term } else { 1 }
+    }
+
+    /// The scene for the ring to draw: without the servers' marks and the messages that are hidden.
+    pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
+        if self == Layers::DEFAULT {
+            return Rc::clone(scene);
+        }
+        let shown = |messages: &[MessageView]| {
+            let messages = messages.iter().filter(|message| self.has(layer_of(message.kind)));
+            messages.cloned().collect()
+        };
+        Rc::new(Scene {
+            servers: scene.servers.iter().map(|server| self.server(server, scene)).collect(),
+            messages: shown(&scene.messages),
+            requests: shown(&scene.requests),
+            ..(**scene).clone()
+        })
+    }
+
+    fn server(self, whole: &ServerView, scene: &Scene) -> ServerView {
+        let mut server = whole.clone();
+        if self.has(Layers::VALUES) {
+            server.value = value(whole, scene);
+        }
+        if !self.names(server.role) {
+            server.role = Role::Follower;
+        }
+        if !self.has(Layers::TIMERS) {
+            server.timer = None;
+        }
+        // The marks of votes are inside a candidate's shape.
+        if !self.has(Layers::VOTES) || server.role != whole.role {
+            (server.votes, server.voted_for) = (Rc::default(), None);
+        }
+        server.is_isolated &= self.has(Layers::LINKS);
+        if !self.has(Layers::DETAILS) {
+            (server.disk, server.writing, server.kept) = (DiskState::Normal, false, None);
+            (server.term_is_volatile, server.vote_is_volatile) = (false, false);
+            (server.drift_ppm, server.transferring_to, server.violates_property) = (0, None, false);
+        }
+        server
+    }
+}
+
+fn layer_of(kind: MessageKind) -> Layers {
+    use MessageKind as M;
+    match kind {
+        M::Heartbeat => Layers::HEARTBEATS,
+        M::Entries(_) | M::Snapshot => Layers::ENTRIES,
+        M::Accepted | M::Rejected | M::SnapshotReceived => Layers::REPLIES,
+        M::VoteRequest | M::VoteGranted | M::VoteDenied | M::TimeoutNow => Layers::ELECTIONS,
+        M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Layers::ELECTIONS,
+        M::Request | M::Answer | M::RequestRejected => Layers::REQUESTS,
+    }
+}
+
+/// The first key of a server's state machine, as in `x=7`.
+fn value(server: &ServerView, scene: &Scene) -> Option<Rc<str>> {
+    let row = scene.logs.iter().find(|row| row.server == server.id && !row.crashed)?;
+    let (key, value) = row.state.first()?;
+    Some(format!("{key}={value}").into())
+}
+
+#[cfg(test)]
+mod tests {
+    use playground_text::Lang;
+
+    use super::*;
+    use crate::session::{Action, Session};
+
+    /// Every scene of a run with a write, a crash and two elections.
+    fn scenes() -> Vec<Rc<Scene>> {
+        let mut session = Session::new(7);
+        session.update(Action::WriteNext);
+        let mut scenes = Vec::new();
+        for step in 0..400 {
+            if step == 200 {
+                let server = session.scene().leader.expect("a leader");
+                session.update(Action::Crash { server });
+            }
+            session.update(Action::StepForward);
+            scenes.push(session.scene());
+        }
+        scenes
+    }
+
+    fn ring(layers: &str, scene: &Rc<Scene>) -> Rc<Scene> {
+        Layers::parse(layers).expect("valid layers").ring_of(scene)
+    }
+
+    #[test]
+    fn all_layers_are_the_default_and_hide_nothing() {
+        let every = "roles countdowns terms votes messages links commits progress details actions timeline";
+        for layers in ["", " all ", every] {
+            assert_eq!(Layers::parse(layers), Ok(Layers::DEFAULT), "{layers}");
+        }
+        assert!(scenes().iter().all(|scene| Rc::ptr_eq(&ring("", scene), scene)));
+    }
+
+    #[test]
+    fn without_layers_only_crashes_remain() {
+        for scene in scenes() {
+            let bare = ring("none", &scene);
+            assert_eq!(bare.in_flight().count(), 0);
+            for (server, whole) in bare.servers.iter().zip(scene.servers.iter()) {
+                assert_eq!(server.role == Role::Crashed, whole.role == Role::Crashed);
+                assert!(matches!(server.role, Role::Follower | Role::Crashed));
+                assert!(server.timer.is_none() && server.votes.is_empty() && server.voted_for.is_none());
+                assert!(server.value.is_none() && !server.writing);
+            }
+        }
+    }
+
+    #[test]
+    fn each_message_is_in_exactly_one_layer() {
+        let scenes = scenes();
+        let count = |layers| -> usize { scenes.iter().map(|scene| ring(layers, scene).in_flight().count()).sum() };
+        let kinds = ["heartbeats", "entries", "replies", "elections", "requests"].map(count);
+        assert!(kinds.iter().all(|&messages| messages > 0), "{kinds:?}");
+        assert_eq!([kinds.iter().sum(), count("messages")], [count("all"); 2]);
+    }
+
+    #[test]
+    fn a_running_server_shows_the_value_that_it_has_applied() {
+        let scenes = scenes();
+        assert!(ring("values", &scenes[0]).servers.iter().all(|it| it.value.is_none()));
+        for server in ring("values", &scenes[399]).servers.iter() {
+            assert_eq!(server.value.as_deref(), (server.role != Role::Crashed).then_some("x=1"));
+        }
+    }
+
+    #[test]
+    fn an_unknown_layer_is_named_with_the_valid_ones() {
+        let problem = Layers::parse("values, vots").expect_err("a typo").text(Lang::En);
+        assert!(
+            problem.contains("“vots”") && problem.contains("votes, messages"),
+            "{problem}"
+        );
+    }
+}

@@ -1,0 +1,15 @@
+// Figures without a Play button: the first ones, which are as plain as possible, and on a phone those with logs, which need the room.
+
+import { all } from "./parts.js";
+
+export function playOnClick() {
+  if (matchMedia("(max-width: 519px)").matches) {
+    for (const figure of all(document, "raft-playground[show='ring logs controls']")) figure.setAttribute("show", "ring logs");
+  }
+  // The reader has crashed or restarted a server, and wants to see what follows.
+  document.addEventListener("click", ({ target }) => {
+    if (!(target instanceof Element && target.matches("raft-playground:defined:not([show~=controls])"))) return;
+    const playground = /** @type {import("./parts.js").Playground} */ (target);
+    playground.ready.then(() => playground.play(), () => {});
+  });
+}
