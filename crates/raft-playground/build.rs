@@ -94,10 +94,10 @@ fn main() {
 
 /// The number of the first quoted line, and the lines without their common indentation.
 fn quote(lines: &[&str], anchor: &str, around: &RangeInclusive<isize>) -> Option<(usize, String)> {
-    let mut places = (0..lines.len()).filter(|&place| lines[place].contains(anchor));
-    let place = places.next().filter(|_| places.next().is_none())?;
-    let first = place.checked_add_signed(*around.start())?;
-    let quoted = lines.get(first..=place.checked_add_signed(*around.end())?)?;
+    let mut matches = (0..lines.len()).filter(|&index| lines[index].contains(anchor));
+    let index = matches.next().filter(|_| matches.next().is_none())?;
+    let first = index.checked_add_signed(*around.start())?;
+    let quoted = lines.get(first..=index.checked_add_signed(*around.end())?)?;
     let indentation = quoted.iter().map(|line| line.len() - line.trim_start().len()).min()?;
     let quoted: Vec<&str> = quoted.iter().map(|line| &line[indentation..]).collect();
     Some((first + 1, quoted.join("\n")))

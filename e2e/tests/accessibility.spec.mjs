@@ -191,17 +191,17 @@ async function faults(element) {
   const letters = ({ left, right, top, bottom }) => ({ left, right, top: top + 8, bottom: bottom - 5 });
   const picture = root.querySelector('.picture').getBoundingClientRect();
   const labels = all('.words .label');
-  const parts = all('.ring .server').flatMap((server, place) =>
-    [labels[place], server.querySelector('.rim') ?? server.querySelector('.outline')].map((part) => ({
-      name: `${part.getAttribute('class')} of ${labels[place].textContent}`,
+  const parts = all('.ring .server').flatMap((server, index) =>
+    [labels[index], server.querySelector('.rim') ?? server.querySelector('.outline')].map((part) => ({
+      name: `${part.getAttribute('class')} of ${labels[index].textContent}`,
       box: part.localName === 'text' ? letters(part.getBoundingClientRect()) : part.getBoundingClientRect(),
     })),
   );
   const meet = (a, b) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
-  for (const [place, one] of parts.entries()) {
+  for (const [index, one] of parts.entries()) {
     if (!isInside(one.box, picture)) found.push(`${one.name} is outside of the ring`);
-    for (const other of parts.slice(place + 1)) if (meet(one.box, other.box)) found.push(`${one.name} lies on ${other.name}`);
+    for (const other of parts.slice(index + 1)) if (meet(one.box, other.box)) found.push(`${one.name} lies on ${other.name}`);
   }
   return found;
 }

@@ -30,11 +30,11 @@ async function add(page, attributes, above = 0) {
 test('the element is at most 500 px high and shows Play, the ring and the story', async ({ page }) => {
   await page.setViewportSize({ width: 760, height: 900 });
   await page.goto('example.html');
-  const place = page.locator('#first');
-  const reserved = await place.boundingBox();
-  const first = new Playground(place);
+  const element = page.locator('#first');
+  const reserved = await element.boundingBox();
+  const first = new Playground(element);
   await first.ready();
-  const area = await place.boundingBox();
+  const area = await element.boundingBox();
   expect(area).toEqual(reserved);
   expect(area.height).toBeLessThanOrEqual(500);
   for (const part of [first.button('Play'), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.story')]) {
@@ -49,7 +49,7 @@ test('`show` selects the visible parts, even at run time @chromium', async ({ pa
   const shown = async () => {
     const parts = ['.picture', '.logs', '.story', '.verdict', '.lane-names', '.play', 'header'];
     const seen = await Promise.all(parts.map((part) => first.host.locator(part).isVisible()));
-    return parts.filter((_, place) => seen[place]);
+    return parts.filter((_, index) => seen[index]);
   };
   expect(await shown()).toEqual(['.picture', '.story', '.play']);
   for (const [show, parts] of [

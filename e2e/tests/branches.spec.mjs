@@ -132,13 +132,13 @@ test('server lines in the diagram grow up to the latest simulated time @chromium
   await playground.button('Zoom out').click();
   await expect(diagramOf(playground)).toContainText('500 ms');
   /** Where the covered future begins, and where the cursor is. */
-  const places = () =>
+  const positions = () =>
     playground.host.evaluate(({ shadowRoot }) =>
       ['.ahead rect', '.moment line'].map(
         (part) => shadowRoot.querySelector(`.space-time ${part}`).getBoundingClientRect().left,
       ),
     );
-  const [before] = await places();
+  const [before] = await positions();
   await playground.call('play');
   const apart = await playground.host.evaluate(async ({ shadowRoot }, before) => {
     const left = (part) => shadowRoot.querySelector(`.space-time ${part}`).getBoundingClientRect().left;
@@ -151,11 +151,11 @@ test('server lines in the diagram grow up to the latest simulated time @chromium
   }, before);
   expect(apart).toBeLessThan(3);
   await playground.call('pause');
-  const [end] = await places();
+  const [end] = await positions();
   // After a rewind, everything already simulated stays uncovered.
   await playground.call('seek', 1_000_000);
-  await expect.poll(async () => (await places())[1]).toBeLessThan(end - 5);
-  expect(Math.abs((await places())[0] - end)).toBeLessThan(2);
+  await expect.poll(async () => (await positions())[1]).toBeLessThan(end - 5);
+  expect(Math.abs((await positions())[0] - end)).toBeLessThan(2);
 });
 
 test('the diagram opens beside the ring without hiding the ring, a lane or Play @chromium', async ({ page }) => {

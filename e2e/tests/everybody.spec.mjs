@@ -63,13 +63,13 @@ test('the focus stays nearby when the focused button disappears @chromium', asyn
 test('toggling a rule or the diagram does not move any button @chromium', async ({ page }) => {
   const playground = await openWithLeader(page);
   const buttons = playground.host.locator('header .opens, .actions > button, .play');
-  const places = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
-  const before = await places();
+  const positions = () => buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
+  const before = await positions();
   await playground.button('Messages over time').click();
   await playground.button('Rules').click();
   await playground.host.getByRole('switch').first().click();
   await expect(playground.host.locator('.warning')).not.toBeEmpty();
-  expect(await places()).toEqual(before);
+  expect(await positions()).toEqual(before);
 });
 
 test('on the smallest phone the tour keeps the ring in place and its instruction visible @chromium', async ({ page }) => {

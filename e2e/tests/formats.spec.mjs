@@ -23,7 +23,7 @@ test('the page unpacks scenarios from any writer, and the program reads what thi
 });
 
 test('link targets and solutions are parsed as in the Rust code @chromium', () => {
-  for (const { written, code, example, puzzle } of table.places) {
+  for (const { written, code, example, puzzle } of table.targets) {
     expect(parseLink(`https://example.org/#${written}`), written).toEqual(code ? { code } : { example: example ?? { ...puzzle, step: 1 } });
     if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf('=') + 1));
   }

@@ -354,12 +354,12 @@ test('arrow keys move through tabs and through menus opened by a shortcut @chrom
   const playground = await Playground.openPaused(page);
   const tab = (name) => playground.host.getByRole('tab', { name });
   await tabTo(page, playground, tab('What happened'));
-  const place = await tab('What happened').boundingBox();
+  const bounds = await tab('What happened').boundingBox();
   await page.keyboard.press('ArrowLeft');
   await expect(tab('Start here')).toBeFocused();
   await page.keyboard.press(' ');
   await expect(tab('Start here')).toHaveAttribute('aria-selected', 'true');
-  expect(await tab('What happened').boundingBox(), 'stays in place').toEqual(place);
+  expect(await tab('What happened').boundingBox(), 'stays in place').toEqual(bounds);
   await page.keyboard.press('p');
   const presets = playground.host.locator('#partition button');
   await expect(presets.first()).toBeFocused();

@@ -37,8 +37,8 @@ test('the canvas draws every message in flight and none that has arrived @chromi
   const after = await playground.messages();
   for (const message of after) await expectInk(playground, message);
   const left = before.filter((one) => after.every((other) => Math.hypot(one.x - other.x, one.y - other.y) > 24));
-  for (const place of left) {
-    await expect.poll(() => playground.inkAt(place), `${place.text}, which has arrived`).toBeLessThan(0.1);
+  for (const message of left) {
+    await expect.poll(() => playground.inkAt(message), `${message.text}, which has arrived`).toBeLessThan(0.1);
   }
 });
 
@@ -155,14 +155,14 @@ test('messages follow the new layout after the cluster size changes @chromium', 
 test('a message moves steadily along its path @chromium', async ({ page }) => {
   const playground = await open(page);
   const { id, sentUs, arrivesUs, x, y } = await playground.entries();
-  const places = [{ x, y }];
+  const points = [{ x, y }];
   for (const step of [2, 4, 6]) {
     await playground.call('seek', sentUs + Math.round(((arrivesUs - sentUs) / 8) * step));
     const message = (await playground.messages()).find((message) => message.id === id);
     await expectInk(playground, message);
-    places.push(message);
+    points.push(message);
   }
-  expect(Math.hypot(places[3].x - places[1].x, places[3].y - places[1].y)).toBeGreaterThan(30);
+  expect(Math.hypot(points[3].x - points[1].x, points[3].y - points[1].y)).toBeGreaterThan(30);
 });
 
 test('clicking a message opens it and pauses, with no other effect', async ({ page }) => {
@@ -201,12 +201,12 @@ test('a click that just misses a moving message does nothing @chromium', async (
   });
   // To the side of a message's path, outside the hit area of every message.
   const messages = await playground.messages();
-  const places = messages.flatMap(({ x, y, start }) => {
+  const points = messages.flatMap(({ x, y, start }) => {
     const length = Math.hypot(x - start.x, y - start.y);
     const across = [(y - start.y) / length, (start.x - x) / length].map((share) => share * (reach + 4));
     return [[x + across[0], y + across[1]], [x - across[0], y - across[1]]];
   });
-  const beside = places.find(([x, y]) => messages.every((message) => Math.hypot(message.x - x, message.y - y) > reach + 3));
+  const beside = points.find(([x, y]) => messages.every((message) => Math.hypot(message.x - x, message.y - y) > reach + 3));
   await playground.call('play');
   await page.mouse.click(...beside);
   await expect(playground.button('Pause')).toBeVisible();

@@ -248,7 +248,7 @@ export class Playground {
       const [columns, rows] = [54, 56];
       const copy = new OffscreenCanvas(columns, rows).getContext('2d', { willReadFrequently: true });
       copy.drawImage(shadowRoot.querySelector('canvas'), 0, 0, columns, rows);
-      return [...copy.getImageData(0, 0, columns, rows).data].filter((_, place) => place % 4 === 3);
+      return [...copy.getImageData(0, 0, columns, rows).data].filter((_, index) => index % 4 === 3);
     });
   }
 
@@ -272,8 +272,8 @@ export class Playground {
   }
 
   /** How much of a square around a screen position is painted, from 0 to 1. */
-  async inkAt(place, side = 8) {
-    const pixels = await this.pixelsAt(place, side);
+  async inkAt(point, side = 8) {
+    const pixels = await this.pixelsAt(point, side);
     return pixels.reduce((sum, [, , , opacity]) => sum + opacity, 0) / (255 * pixels.length);
   }
 
@@ -328,8 +328,8 @@ export class Playground {
   async #leaderships() {
     const servers = await this.host.locator('.picture').evaluate((picture) => {
       const labels = picture.querySelectorAll('.words .label');
-      return [...picture.querySelectorAll('.ring .server')].map((server, place) => ({
-        label: labels[place].textContent,
+      return [...picture.querySelectorAll('.ring .server')].map((server, index) => ({
+        label: labels[index].textContent,
         term: Number(server.querySelector('.term')?.textContent),
       }));
     });
@@ -342,12 +342,12 @@ export class Playground {
   movesDuring(frames) {
     return this.host.evaluate(async (element, frames) => {
       const cursor = element.shadowRoot.querySelector('.cursor');
-      const places = [];
+      const transforms = [];
       for (let frame = 0; frame < frames; frame++) {
         await new Promise(requestAnimationFrame);
-        places.push(getComputedStyle(cursor).transform);
+        transforms.push(getComputedStyle(cursor).transform);
       }
-      return places.filter((place, frame) => frame > 0 && place !== places[frame - 1]).length;
+      return transforms.filter((transform, frame) => frame > 0 && transform !== transforms[frame - 1]).length;
     }, frames);
   }
 

@@ -215,13 +215,13 @@ test('the legend names the last messages, and adds new signs without moving the 
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText('client request')).toHaveCount(0);
   // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
-  const place = () =>
+  const bounds = () =>
     signs.evaluate((legend) => [...legend.querySelectorAll('li')].find((sign) => sign.textContent === 'heartbeat').getBoundingClientRect().toJSON());
-  const before = await place();
+  const before = await bounds();
   await playground.call('write', 'x', '1');
   await expect(signs.getByText('client request')).toBeVisible();
   await expect(signs.getByText('reply to a client')).toBeVisible();
-  expect(await place()).toEqual(before);
+  expect(await bounds()).toEqual(before);
   await page.keyboard.press('Escape');
 });
 
@@ -340,10 +340,10 @@ function overlaps(element) {
   const root = element.shadowRoot;
   const ring = root.querySelector('.ring').getBoundingClientRect();
   const all = root.querySelectorAll('.words > g');
-  const parts = [...root.querySelectorAll('.ring .server')].flatMap((server, place) => {
+  const parts = [...root.querySelectorAll('.ring .server')].flatMap((server, index) => {
     const outline = server.querySelector('.rim') ?? server.querySelector('.outline');
-    const words = [...all[place].querySelectorAll('tspan, .remaining')].map((word) => word.getBoundingClientRect());
-    const name = all[place].querySelector('.label').textContent;
+    const words = [...all[index].querySelectorAll('tspan, .remaining')].map((word) => word.getBoundingClientRect());
+    const name = all[index].querySelector('.label').textContent;
     return [
       ...words.filter(({ width }) => width > 0).map((box) => ({ name, server, box })),
       { name: `shape of ${name}`, server, box: outline.getBoundingClientRect(), isShape: true },
@@ -355,9 +355,9 @@ function overlaps(element) {
     return { left: box.left + by, right: box.right - by, top: box.top + by, bottom: box.bottom - by };
   };
   const meet = (a, b) => Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
-  const found = parts.flatMap((one, place) =>
+  const found = parts.flatMap((one, index) =>
     parts
-      .slice(place + 1)
+      .slice(index + 1)
       .filter((other) => other.server !== one.server && meet(inset(one), inset(other)))
       .map((other) => `${one.name} on ${other.name}`),
   );

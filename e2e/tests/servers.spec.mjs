@@ -114,7 +114,7 @@ for (const [width, height] of [[1280, 720], [375, 667]]) {
 }
 
 /** The positions of the parts that must not move. */
-const places = (playground) =>
+const positions = (playground) =>
   playground.host.evaluate(({ shadowRoot }) =>
     ['.play', '.write', '[data-server="3"] .outline'].map((part) => {
       const { x, y, width } = shadowRoot.querySelector(part).getBoundingClientRect();
@@ -136,9 +136,9 @@ test('panels over the guide do not move or cover Play or the ring @chromium', as
   for (const [width, height] of [[1024, 640], [1280, 900], [375, 812], [375, 667]]) {
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator(width > height ? '.wide' : '.tall')).toBeVisible();
-    const before = await places(playground);
-    const expectInPlace = async (what) => {
-      expect(await places(playground), `${what} at ${width} x ${height}`).toEqual(before);
+    const before = await positions(playground);
+    const expectUnmoved = async (what) => {
+      expect(await positions(playground), `${what} at ${width} x ${height}`).toEqual(before);
       const [sheet, ring, time] = await Promise.all([panel, playground.host.locator('.stage'), playground.host.locator('.transport')].map((part) => part.boundingBox()));
       expect(sheet.y + sheet.height, what).toBeLessThanOrEqual(time.y + 1);
       expect(sheet.x >= ring.x + ring.width - 1 || sheet.y >= ring.y + ring.height - 1, what).toBe(true);
@@ -146,21 +146,21 @@ test('panels over the guide do not move or cover Play or the ring @chromium', as
     };
     await playground.label(leader).click();
     await expect(panel).toContainText(`S${leader}`);
-    await expectInPlace('details');
+    await expectUnmoved('details');
     await playground.button('Close').click();
     await playground.host.locator('.verdict').click();
     await expect(panel).toContainText('Election Safety');
-    await expectInPlace('guarantees');
+    await expectUnmoved('guarantees');
     await playground.button('Close').click();
     await branches.click();
     await expect(panel).toContainText('branches off at');
-    await expectInPlace('branches');
+    await expectUnmoved('branches');
     await branches.click();
     await expect(panel).toHaveCount(0);
     await playground.shape(leader).focus();
     await page.keyboard.press('m');
     await expect(menu(playground)).toBeVisible();
-    expect(await places(playground), `menu at ${width} x ${height}`).toEqual(before);
+    expect(await positions(playground), `menu at ${width} x ${height}`).toEqual(before);
     await page.keyboard.press('Escape');
   }
 });

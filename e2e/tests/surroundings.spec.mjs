@@ -79,12 +79,12 @@ isolated('loading the script causes no layout shift or horizontal scrolling @chr
     await route.continue();
   });
   await page.goto('example.html', { waitUntil: 'commit' });
-  const places = () => page.locator('main > *').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
+  const tops = () => page.locator('main > *').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   await expect(page.locator('raft-playground')).toHaveCount(2);
-  const before = await places();
+  const before = await tops();
   letGo();
   for (const element of await page.locator('raft-playground').all()) await new Playground(element).ready();
-  expect(await places()).toEqual(before);
+  expect(await tops()).toEqual(before);
   await page.addStyleTag({ content: 'body, main { max-width: none; margin: 0; padding: 0 }' });
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 });

@@ -112,13 +112,13 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
       await next.click();
       await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     }
-    const place = `${nodes} servers at ${width} x ${height}`;
-    await expect(details(playground).getByRole('status'), place).toContainText('the client has its reply');
-    await expect(details(playground).getByRole('status'), place).toBeInViewport({ ratio: 0.99 });
+    const context = `${nodes} servers at ${width} x ${height}`;
+    await expect(details(playground).getByRole('status'), context).toContainText('the client has its reply');
+    await expect(details(playground).getByRole('status'), context).toBeInViewport({ ratio: 0.99 });
     const hasLogs = await playground.host.locator('.logs').count();
     const entries = details(playground).locator('.few-entries .committed');
-    await expect(entries, place).toHaveCount(hasLogs ? 0 : nodes);
-    for (const entry of await entries.all()) await expect(entry, place).toBeInViewport({ ratio: 0.99 });
+    await expect(entries, context).toHaveCount(hasLogs ? 0 : nodes);
+    for (const entry of await entries.all()) await expect(entry, context).toBeInViewport({ ratio: 0.99 });
   }
 });
 

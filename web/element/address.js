@@ -39,7 +39,7 @@ export function linked() {
 // Or a puzzle, perhaps with the code of a solution: `#puzzle=a-tie&v1.…`.
 export function linkedExample() {
   const id = /(?:^|&)(?:example|puzzle)=([^&?]+)/.exec(fragment())?.[1];
-  return id ? placeIn(id, fragment()) : null;
+  return id ? targetIn(id, fragment()) : null;
 }
 
 /**
@@ -74,16 +74,16 @@ export function namedFolder() {
  * @param {string} id
  * @param {string} link
  */
-function placeIn(id, link) {
+function targetIn(id, link) {
   const [step, at] = [/\bstep=(\d+)/i, /\bat=(\d+)/i].map((field) => Number(field.exec(link)?.[1]));
   return { id, step: step || 1, at: at || undefined, proof: /&(v\d[\w.-]*[\w-])/.exec(link)?.[1] };
 }
 
 /**
- * What a link calls the place that the program names: only an example has steps.
- * @param {string} place
+ * What a link calls the target that the program names: only an example has steps.
+ * @param {string} target
  */
-export const kindOf = (place) => (place.includes("&step=") ? "example" : "puzzle");
+export const kindOf = (target) => (target.includes("&step=") ? "example" : "puzzle");
 
 /** @param {import("./web.js").Choice} choice */
 export function keep([name, value]) {
@@ -123,5 +123,5 @@ export function remembered(name) {
 export function parseLink(text) {
   const plain = restored(text);
   const [link, id] = /#(?:example|puzzle)=((?:s\d+\.)?[\w-]+)\S*/.exec(plain) ?? [];
-  return link ? { example: placeIn(id, link) } : { code: /\bv\d+\.[\w-]{8,}/.exec(plain)?.[0] };
+  return link ? { example: targetIn(id, link) } : { code: /\bv\d+\.[\w-]{8,}/.exec(plain)?.[0] };
 }

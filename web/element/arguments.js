@@ -44,6 +44,6 @@ export function checkGroups(groups, snapshot) {
   }
   const servers = groups.flat();
   for (const server of servers) checkServer("partition(groups)", server, snapshot);
-  const twice = servers.find((server, place) => servers.indexOf(server) !== place);
+  const twice = servers.find((server, index) => servers.indexOf(server) !== index);
   if (twice) throw new RangeError(`partition(groups): server ${twice} is in two groups.`);
 }

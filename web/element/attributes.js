@@ -98,13 +98,13 @@ export function takeOver(element) {
  * @param {string} other
  */
 function distance(one, other) {
-  const rows = [Array.from({ length: other.length + 1 }, (_, place) => place)];
+  const rows = [Array.from({ length: other.length + 1 }, (_, column) => column)];
   for (const [line, letter] of [...one].entries()) {
     const [row, before] = [rows[line], rows[line - 1]];
     const next = [line + 1];
-    for (const [place, against] of [...other].entries()) {
-      const swapped = letter === other[place - 1] && one[line - 1] === against ? before[place - 1] + 1 : Infinity;
-      next.push(Math.min(row[place] + Number(letter !== against), row[place + 1] + 1, next[place] + 1, swapped));
+    for (const [column, against] of [...other].entries()) {
+      const swapped = letter === other[column - 1] && one[line - 1] === against ? before[column - 1] + 1 : Infinity;
+      next.push(Math.min(row[column] + Number(letter !== against), row[column + 1] + 1, next[column] + 1, swapped));
     }
     rows.push(next);
   }

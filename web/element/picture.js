@@ -89,8 +89,8 @@ function logs(playground, servers) {
   for (let index = first; index <= last; index++) {
     picture.append(words(middle(index), head - 7, String(index), { fill: muted }));
   }
-  for (const [place, { name, role, log }] of servers.entries()) {
-    const top = head + place * row;
+  for (const [nth, { name, role, log }] of servers.entries()) {
+    const top = head + nth * row;
     const look = { "text-anchor": "start", "font-weight": role === "leader" ? 700 : 400 };
     picture.append(words(LOGS.margin + 6, top + 17, name, look));
     for (const { index, term, label, committed } of log.filter(({ index }) => index >= first)) {

@@ -26,7 +26,7 @@ function addSheet({ isReady, playground, mount }) {
   root.dataset.theme = "light";
   sheet.append(picture(root, playground.snapshot().servers, playground.stillMotion()));
   root.dataset.theme = theme;
-  root.closest(".place")?.before(sheet);
+  root.closest(".sized-box")?.before(sheet);
   sheets.push(sheet);
 }
 

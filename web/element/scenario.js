@@ -5,7 +5,7 @@ const VERSION = "s1.";
 // More than anybody writes by hand. A short link could unpack to much more.
 const BYTES_MAX = 256 * 1024;
 // The first line of a saved example.
-const PLACE = /^# Opens at step (\d+)\.\r?\n/;
+const OPENING_STEP = /^# Opens at step (\d+)\.\r?\n/;
 
 /**
  * @param {BlobPart} content
@@ -55,7 +55,7 @@ export async function unpack(name) {
  * @param {string} file
  */
 export function opened(file) {
-  return { text: file.replace(PLACE, ""), step: Number(PLACE.exec(file)?.[1] ?? 1) };
+  return { text: file.replace(OPENING_STEP, ""), step: Number(OPENING_STEP.exec(file)?.[1] ?? 1) };
 }
 
 /**

@@ -27,13 +27,13 @@ export class Shadow {
   #root;
   #slot = document.createElement("slot");
   #width = box("width");
-  #place = box("place");
+  #sizedBox = box("sized-box");
 
   /** @param {HTMLElement} element */
   constructor(element) {
     this.#root = element.attachShadow({ mode: "open" });
     this.adoptStyles();
-    this.#width.append(this.#place);
+    this.#width.append(this.#sizedBox);
     this.showFallback();
   }
 
@@ -42,7 +42,7 @@ export class Shadow {
   }
 
   showFallback() {
-    this.#place.replaceChildren(this.#slot);
+    this.#sizedBox.replaceChildren(this.#slot);
     this.#root.replaceChildren(this.#width);
   }
 
@@ -51,7 +51,7 @@ export class Shadow {
    * @param {HTMLElement} mount
    */
   prepare(mount) {
-    this.#place.append(mount);
+    this.#sizedBox.append(mount);
   }
 
   reveal() {

@@ -15,36 +15,36 @@ export const FRAME = `
   :host([show~="guarantees"]) { --tabs: 1 }
   ${[6, 7, 8, 9].map((rows) => `:host([nodes="${rows}"]) { --rows: ${rows} }`).join("")}
   .width { container-type: inline-size; height: 100% }
-  .place {
+  .sized-box {
     display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); min-height: 100%; max-height: 100%;
     --rest: var(--logs) * (50px + clamp(5, var(--rows, 5), 9) * 30px) + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
     height: calc(var(--ring) * min(104cqw, 420px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest));
   }
   @container (min-width: 520px) {
-    .place { height: calc(var(--top) * clamp(340px, 52cqw, 420px) + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
+    .sized-box { height: calc(var(--top) * clamp(340px, 52cqw, 420px) + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
   }
-  :host([show~="rules"]) .place { height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
+  :host([show~="rules"]) .sized-box { height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
   @container (min-width: 680px) {
-    :host([show~="rules"]) .place { height: calc(654px + var(--controls) * 50px + var(--rest)) }
+    :host([show~="rules"]) .sized-box { height: calc(654px + var(--controls) * 50px + var(--rest)) }
   }
-  :host([show~="all"]) .place { height: 620px }
+  :host([show~="all"]) .sized-box { height: 620px }
   @container (min-width: 600px) {
-    :host([show~="all"]) .place { height: clamp(500px, 62cqw, 760px) }
+    :host([show~="all"]) .sized-box { height: clamp(500px, 62cqw, 760px) }
   }
   :host([full-page]) { margin: 0 }
   /* Out of sight it costs nothing. What is cut then leaves room for the ring around what has the focus. */
-  :host(:not([full-page])) .place { content-visibility: auto; overflow-clip-margin: 4px }
-  :host([full-page]) .place { height: 100vh; height: 100dvh }
-  .place > * { grid-area: 1 / 1; min-width: 0; min-height: 0 }
-  .place > slot { display: block }
-  .place > slot ~ .mount { visibility: hidden }
+  :host(:not([full-page])) .sized-box { content-visibility: auto; overflow-clip-margin: 4px }
+  :host([full-page]) .sized-box { height: 100vh; height: 100dvh }
+  .sized-box > * { grid-area: 1 / 1; min-width: 0; min-height: 0 }
+  .sized-box > slot { display: block }
+  .sized-box > slot ~ .mount { visibility: hidden }
   .sheet { display: none }
   @media print {
     .sheet { display: block; break-inside: avoid; print-color-adjust: exact }
     .sheet svg { display: block; width: min(100%, 12cm); height: auto; margin: auto; overflow: visible }
     .sheet > svg > rect { fill: none }
-    .sheet + .place { display: none }
-    .place:not(:has(.mount)) { height: auto }
+    .sheet + .sized-box { display: none }
+    .sized-box:not(:has(.mount)) { height: auto }
   }
   .failure {
     position: relative; z-index: 1; margin: 0 0 12px; padding: 12px 16px; border: 1px solid #b0201a; border-radius: 10px;

@@ -15,10 +15,10 @@ export function stoppedWords(lang: string): string[];
 export function onPanic(stopped: (reason: string) => void): void;
 
 export class Playground {
-  /** A place in which playgrounds run, one after the other. */
+  /** A mount point in which playgrounds run, one after the other. */
   constructor(root: Element);
   start(attributes: Attributes, renderer: import("./canvas-renderer.js").CanvasRenderer, notify: (...notice: Notice) => void): void;
-  /** Frees everything but the place. */
+  /** Frees everything but the mount point. */
   stop(): void;
   play(): void;
   pause(): void;

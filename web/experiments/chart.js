@@ -1,6 +1,6 @@
 // Draws a plot as SVG shapes, in pixels. It knows no browser, so the build draws the same charts.
 
-import { FONT_PX, LINE_PX, placeLabels } from "./labels.js";
+import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
 /** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
 
@@ -38,10 +38,10 @@ export class Chart {
   }
 
   /**
-   * @param {Map<string, number>} places where the labels stood the last time; it is updated
+   * @param {Map<string, number>} labelChoices where the labels stood the last time; it is updated
    * @returns {Shape[]}
    */
-  shapes(places = new Map()) {
+  shapes(labelChoices = new Map()) {
     const { series } = this.#plot;
     const curves = series.map((one) => ({
       ...one,
@@ -49,7 +49,7 @@ export class Chart {
       dots: one.dots?.map((dot) => this.pixel(dot)),
       marked: one.marked && this.pixel(one.marked),
     }));
-    const labels = placeLabels(curves, this.#area, places);
+    const labels = layOutLabels(curves, this.#area, labelChoices);
     // A chart has no background that could hide the grid behind a label.
     const holes = labels.flatMap((box) => (box ? [`M${round(box.left)} ${round(box.top)}H${round(box.right)}V${round(box.bottom)}H${round(box.left)}Z`] : []));
     const d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z${holes.join("")}`;
@@ -118,10 +118,10 @@ export class Chart {
 
 /**
  * @param {Series} curve in pixels
- * @param {import("./labels.js").Place | undefined} place
+ * @param {import("./labels.js").LabelBox | undefined} labelBox
  * @returns {Shape}
  */
-function drawSeries({ line, dots = [], colour, isDashed }, place) {
+function drawSeries({ line, dots = [], colour, isDashed }, labelBox) {
   /** @type {Shape[1]} */
   const style = isDashed ? { "stroke-width": 1.4, "stroke-dasharray": "4 3" } : { "stroke-width": 2.4 };
   /** @type {Shape[]} */
@@ -129,11 +129,11 @@ function drawSeries({ line, dots = [], colour, isDashed }, place) {
     ...dots.map(([cx, cy]) => /** @type {Shape} */ (["circle", { cx, cy, r: 2.6, opacity: 0.45 }])),
     ["path", { d: `M${line.join(" ")}`, fill: "none", stroke: "currentColor", "stroke-linejoin": "round", ...style }],
   ];
-  if (place?.pointer) shapes.push(["path", { d: `M${place.pointer.map((end) => end.map(round)).join(" ")}`, stroke: "currentColor", "stroke-width": 0.8 }]);
-  if (place) {
-    for (const [nth, words] of place.lines.entries()) {
-      const [x, y] = [round(place.x), round(place.top + nth * LINE_PX + FONT_PX - 1)];
-      shapes.push(["text", { x, y, "text-anchor": place.anchor, "font-weight": nth === 0 && !isDashed ? 600 : 400 }, words]);
+  if (labelBox?.pointer) shapes.push(["path", { d: `M${labelBox.pointer.map((end) => end.map(round)).join(" ")}`, stroke: "currentColor", "stroke-width": 0.8 }]);
+  if (labelBox) {
+    for (const [nth, words] of labelBox.lines.entries()) {
+      const [x, y] = [round(labelBox.x), round(labelBox.top + nth * LINE_PX + FONT_PX - 1)];
+      shapes.push(["text", { x, y, "text-anchor": labelBox.anchor, "font-weight": nth === 0 && !isDashed ? 600 : 400 }, words]);
     }
   }
   return ["g", { fill: "currentColor", "font-size": FONT_PX, ...(colour === undefined ? { opacity: 0.7 } : { class: `run-${colour}` }) }, ...shapes];

@@ -47,11 +47,11 @@ export class Figure {
 
   /**
    * @param {HTMLElement} host
-   * @param {HTMLElement} place in its shadow root, with a fixed height
+   * @param {HTMLElement} container in its shadow root, with a fixed height
    * @param {"en" | "zh"} lang
    * @param {Published[]} published
    */
-  constructor(host, place, lang, published) {
+  constructor(host, container, lang, published) {
     const name = host.getAttribute("name");
     const experiment = [downtime, throughput].find((one) => one.name === name);
     if (!experiment) throw new RangeError(`name="${name ?? ""}": expected "downtime" or "throughput".`);
@@ -93,8 +93,8 @@ export class Figure {
       this.#announcement,
     );
     /** @type {ShadowRoot} */ (host.shadowRoot).adoptedStyleSheets.push(sheet);
-    place.append(this.#figure);
-    place.after(html("div", { class: "below", lang: texts.lang }, this.#table, this.#viewer.element));
+    container.append(this.#figure);
+    container.after(html("div", { class: "below", lang: texts.lang }, this.#table, this.#viewer.element));
     for (const attribute of experiment.controls.map(attributeOf)) if (host.hasAttribute(attribute)) this.readAttribute(attribute);
     this.#showTable(false);
     this.#show();

@@ -9,13 +9,13 @@ const FRAME = `
   :host { display: block; margin-block: 1em }
   :host([hidden]) { display: none }
   .width { container-type: inline-size }
-  .place { height: 740px }
-  @container (min-width: 560px) { .place { height: 600px } }
-  .place > slot { display: grid; align-content: center; height: 100%; overflow: hidden }
-  @media screen { .place:has(.figure) > slot { display: none } }
+  .sized-box { height: 740px }
+  @container (min-width: 560px) { .sized-box { height: 600px } }
+  .sized-box > slot { display: grid; align-content: center; height: 100%; overflow: hidden }
+  @media screen { .sized-box:has(.figure) > slot { display: none } }
   @media print {
-    .place { height: auto; break-inside: avoid }
-    .place:has(.figure.has-runs) > slot, .figure:not(.has-runs), .failure { display: none !important }
+    .sized-box { height: auto; break-inside: avoid }
+    .sized-box:has(.figure.has-runs) > slot, .figure:not(.has-runs), .failure { display: none !important }
   }
   .failure { margin: 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }`;
 
@@ -31,7 +31,7 @@ class RaftExperiment extends HTMLElement {
   static observedAttributes = ["timeout-min", "timeout-max", "latency", "servers", "crashes", "clients", "clients-lose"];
 
   #root = this.attachShadow({ mode: "open" });
-  #place = box("place");
+  #sizedBox = box("sized-box");
   #failure = Object.assign(document.createElement("p"), { className: "failure", role: "alert" });
   #near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.#start().catch(() => {}), {
     rootMargin: "100% 0px",
@@ -46,8 +46,8 @@ class RaftExperiment extends HTMLElement {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(FRAME);
     this.#root.adoptedStyleSheets = [sheet];
-    this.#place.append(document.createElement("slot"));
-    this.#root.appendChild(box("width")).append(this.#place);
+    this.#sizedBox.append(document.createElement("slot"));
+    this.#root.appendChild(box("width")).append(this.#sizedBox);
   }
 
   connectedCallback() {
@@ -87,7 +87,7 @@ class RaftExperiment extends HTMLElement {
         loadScript("experiments-figure.js"),
         this.getAttribute("name") === "downtime" && loadScript("experiments-published.js"),
       ]);
-      return (this.#figure = new Figure(this, this.#place, lang, published ? published.default : []));
+      return (this.#figure = new Figure(this, this.#sizedBox, lang, published ? published.default : []));
     } catch (reason) {
       this.#starting = undefined;
       const [headline, again, reload] = NOT_LOADED[lang];

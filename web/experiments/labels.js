@@ -2,7 +2,7 @@
 
 /** @import { Pair, Series } from "./types.js" */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
-/** @typedef {Box & { lines: string[], x: number, anchor: string, pointer?: [Pair, Pair] }} Place */
+/** @typedef {Box & { lines: string[], x: number, anchor: string, pointer?: [Pair, Pair] }} LabelBox */
 
 export const FONT_PX = 13;
 export const LINE_PX = 15;
@@ -25,9 +25,9 @@ const MOVE_COST = 20;
  * @param {Series[]} curves in pixels
  * @param {Box} area
  * @param {Map<string, number>} chosen the last choice for each curve: it is kept while it is nearly as good as the best
- * @returns {(Place | undefined)[]}
+ * @returns {(LabelBox | undefined)[]}
  */
-export function placeLabels(curves, area, chosen) {
+export function layOutLabels(curves, area, chosen) {
   const samples = curves.map((curve) => sample(curve.line));
   /**
    * The curves in each cell, as bits.
@@ -41,35 +41,35 @@ export function placeLabels(curves, area, chosen) {
     const ring = marked ? DIRECTIONS.map(([dx, dy]) => [marked[0] + 8 * dx, marked[1] + 8 * dy]) : [];
     occupy([...samples[nth], ...dots, ...ring], nth);
   }
-  /** @type {(Place | undefined)[]} */
-  const places = [];
+  /** @type {(LabelBox | undefined)[]} */
+  const labelBoxes = [];
   // The reader's own runs come last in the plot, and choose first.
   const order = [...curves.entries()].sort(([, one], [, other]) => Number(one.isDashed ?? false) - Number(other.isDashed ?? false));
   for (const [nth, { id, label, note, colour }] of order.filter(([, curve]) => curve.label.length)) {
     const others = curves.reduce((bits, curve, at) => (at === nth || (colour !== undefined && curve.colour === colour) ? bits : bits | (1 << at)), 0);
     const all = [...(note ? candidates(samples[nth], [...label, note], 0) : []), ...candidates(samples[nth], label, note ? COSTS.noNote : 0)];
-    /** @type {{ place?: Place, choice: number, cost: number }} */
+    /** @type {{ labelBox?: LabelBox, choice: number, cost: number }} */
     let best = { choice: 0, cost: Infinity };
-    for (const [choice, { place, start, cost: ownCost }] of all.entries()) {
+    for (const [choice, { labelBox, start, cost: ownCost }] of all.entries()) {
       let cost = ownCost - (chosen.get(id) === choice ? MOVE_COST : 0);
-      cost += COSTS.outside * (overlap(place, place) - overlap(place, area));
-      cost += COSTS.labelBelow * places.reduce((sum, other) => sum + (other ? overlap(grown(place, 4), other) : 0), 0);
+      cost += COSTS.outside * (overlap(labelBox, labelBox) - overlap(labelBox, area));
+      cost += COSTS.labelBelow * labelBoxes.reduce((sum, other) => sum + (other ? overlap(grown(labelBox, 4), other) : 0), 0);
       if (cost >= best.cost) continue;
-      cost += COSTS.curveBelow * occupied(cells, grown(place, 1), ~0);
+      cost += COSTS.curveBelow * occupied(cells, grown(labelBox, 1), ~0);
       if (cost >= best.cost) continue;
       // A label beside two curves could belong to either.
       cost += COSTS.curveAtStart * occupied(cells, grown({ left: start[0], right: start[0], top: start[1], bottom: start[1] }, 6), others);
-      cost += COSTS.curveNearby * occupied(cells, grown(place, 14), others);
-      const pointer = place.pointer ? sample(place.pointer) : [];
+      cost += COSTS.curveNearby * occupied(cells, grown(labelBox, 14), others);
+      const pointer = labelBox.pointer ? sample(labelBox.pointer) : [];
       cost += COSTS.pointerCrosses * pointer.filter(([x, y]) => (cells.get(cell(x, y)) ?? 0) & others).length;
-      cost += COSTS.curveBelow * pointer.filter(([x, y]) => places.some((box) => box && x > box.left && x < box.right && y > box.top && y < box.bottom)).length;
-      if (cost < best.cost) best = { place, choice, cost };
+      cost += COSTS.curveBelow * pointer.filter(([x, y]) => labelBoxes.some((box) => box && x > box.left && x < box.right && y > box.top && y < box.bottom)).length;
+      if (cost < best.cost) best = { labelBox, choice, cost };
     }
     chosen.set(id, best.choice);
-    places[nth] = best.place;
-    if (best.place?.pointer) occupy(sample(best.place.pointer), nth);
+    labelBoxes[nth] = best.labelBox;
+    if (best.labelBox?.pointer) occupy(sample(best.labelBox.pointer), nth);
   }
-  return places;
+  return labelBoxes;
 }
 
 /**
@@ -85,10 +85,10 @@ function candidates(points, label, cost) {
       GAPS_PX.map((gap) => {
         const [x, y] = [start[0] + dx * gap, start[1] + dy * Math.min(gap, 16)];
         const [left, top] = [dx > 0 ? x : x - width, y + ((dy - 1) * height) / 2];
-        /** @type {Place} */
-        const place = { lines: label, x, anchor: dx > 0 ? "start" : "end", left, right: left + width, top, bottom: top + height };
-        if (gap > GAPS_PX[0]) place.pointer = [start, [x - 3 * dx, y + 4 * dy]];
-        return { place, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - 0.45) };
+        /** @type {LabelBox} */
+        const labelBox = { lines: label, x, anchor: dx > 0 ? "start" : "end", left, right: left + width, top, bottom: top + height };
+        if (gap > GAPS_PX[0]) labelBox.pointer = [start, [x - 3 * dx, y + 4 * dy]];
+        return { labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - 0.45) };
       }),
     );
   });

@@ -21,7 +21,7 @@ export class Picker {
   /** @type {Curve[]} */
   #curves = [];
   /** @type {Map<string, number>} */
-  #labelPlaces = new Map();
+  #labelChoices = new Map();
   #owner;
 
   /**
@@ -67,7 +67,7 @@ export class Picker {
     if (width && height) {
       this.#chart = new Chart(this.#owner.plot(width < NARROW_PX), width, height);
       this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);
-      this.#drawing.replaceChildren(...this.#chart.shapes(this.#labelPlaces).map(svg), this.#marker);
+      this.#drawing.replaceChildren(...this.#chart.shapes(this.#labelChoices).map(svg), this.#marker);
     }
     this.#mark();
   }
@@ -76,7 +76,7 @@ export class Picker {
     const { element, choice } = this;
     this.#marker.replaceChildren(...(choice && this.#chart ? [svg(this.#chart.marker(choice.point.at, choice.run.colour))] : []));
     const { points } = this.#chosenCurve() ?? {};
-    const slider = { tabindex: 0, "aria-valuemin": 1, "aria-valuemax": points?.length, "aria-valuenow": this.#chosenPlace() + 1 || 1 };
+    const slider = { tabindex: 0, "aria-valuemin": 1, "aria-valuemax": points?.length, "aria-valuenow": this.#chosenIndex() + 1 || 1 };
     element.setAttribute("role", points ? "slider" : "img");
     for (const [name, value] of Object.entries(slider)) {
       if (points) element.setAttribute(name, String(value));
@@ -89,7 +89,7 @@ export class Picker {
     return this.#curves.find(({ run }) => run === this.choice?.run) ?? this.#curves.at(-1);
   }
 
-  #chosenPlace() {
+  #chosenIndex() {
     return this.#chosenCurve()?.points.findIndex((point) => point === this.choice?.point) ?? -1;
   }
 
@@ -116,17 +116,17 @@ export class Picker {
   #onKey(event) {
     const curve = this.#chosenCurve();
     if (!curve || event.altKey || event.ctrlKey || event.metaKey) return;
-    const [place, last] = [this.#chosenPlace(), curve.points.length - 1];
+    const [index, last] = [this.#chosenIndex(), curve.points.length - 1];
     const [step, page] = [event.shiftKey ? 1 : Math.ceil(last / 100), Math.ceil(last / 10)];
     /** @type {Record<string, number | undefined>} */
-    const places = { ArrowLeft: place - step, ArrowRight: place + step, PageDown: place - page, PageUp: place + page, Home: 0, End: last };
-    /** @type {(curve: Curve, place: number) => void} */
+    const indexByKey = { ArrowLeft: index - step, ArrowRight: index + step, PageDown: index - page, PageUp: index + page, Home: 0, End: last };
+    /** @type {(curve: Curve, index: number) => void} */
     const go = ({ run, points }, to) => this.choose({ run, point: points[Math.min(Math.max(Math.round(to), 0), points.length - 1)] });
-    const to = places[event.key];
+    const to = indexByKey[event.key];
     if (to !== undefined) go(curve, to);
     else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
       const next = this.#curves.at((this.#curves.indexOf(curve) + (event.key === "ArrowUp" ? -1 : 1)) % this.#curves.length) ?? curve;
-      go(next, (place / Math.max(last, 1)) * (next.points.length - 1));
+      go(next, (index / Math.max(last, 1)) * (next.points.length - 1));
     } else if (event.key === "Enter" || event.key === " ") this.#owner.onOpen();
     else return;
     event.preventDefault();

@@ -30,10 +30,10 @@ impl Lang {
     pub const ALL: [Lang; 2 + ADDED.len()] = {
         let mut all = [Lang::En; 2 + ADDED.len()];
         all[1] = Lang::Zh;
-        let mut place = 2;
-        while place < all.len() {
-            all[place] = Lang::Added(place as u8 - 2);
-            place += 1;
+        let mut index = 2;
+        while index < all.len() {
+            all[index] = Lang::Added(index as u8 - 2);
+            index += 1;
         }
         all
     };
@@ -71,7 +71,7 @@ impl Lang {
         match self {
             Lang::En => 0,
             Lang::Zh => 1,
-            Lang::Added(place) => 2 + usize::from(place),
+            Lang::Added(index) => 2 + usize::from(index),
         }
     }
 
@@ -89,7 +89,7 @@ impl Lang {
                 comma: "，",
                 list: ["、", "和"],
             },
-            Lang::Added(place) => &ADDED[usize::from(place)],
+            Lang::Added(index) => &ADDED[usize::from(index)],
         }
     }
 
@@ -120,10 +120,10 @@ impl Lang {
     /// If a line of them cannot be read.
     #[cfg(not(target_family = "wasm"))]
     pub fn translations(self) -> [Translation<'static>; 2] {
-        let Lang::Added(place) = self else {
+        let Lang::Added(index) = self else {
             return Default::default();
         };
-        let [texts, examples] = FILES[usize::from(place)];
+        let [texts, examples] = FILES[usize::from(index)];
         [("texts", texts), ("examples", examples)].map(|(name, text)| {
             Translation::parse(format!("{}/{name}.txt", self.tag()), text).unwrap_or_else(|error| panic!("{error}"))
         })

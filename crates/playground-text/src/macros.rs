@@ -42,14 +42,14 @@ macro_rules! texts {
             $name:ident $( ( $( $arg:ident $( : $type:ty )? ),+ $(,)? ) )? = $en:literal $( , $zh:literal )?;
         )*
     ) => {
-        #[allow(non_camel_case_types, dead_code, reason = "a place is called like its text, and a topic can be empty")]
+        #[allow(non_camel_case_types, dead_code, reason = "a variant is named after its text, and a topic can be empty")]
         enum TextIndex { $( $name, )* }
 
         const _: $crate::Topic = $crate::Topic::$topic;
 
         pub(crate) const COUNT: u16 = {
-            const PLACES: &[u16] = &[ $( TextIndex::$name as u16, )* ];
-            PLACES.len() as u16
+            const INDEXES: &[u16] = &[ $( TextIndex::$name as u16, )* ];
+            INDEXES.len() as u16
         };
 
         $(

@@ -71,7 +71,7 @@ crate::macros::texts! {
     link_bad_character(nth, found: &str) = "character {nth} is “{found}”; only letters, digits, “-” and “_” are allowed there",
         "第 {nth} 个字符是“{found}”，那里只能有字母、数字、“-”和“_”";
     link_unpacks_too_large(max) = "it contains more than {max} bytes", "解压后超过 {max} 字节";
-    link_wrong(place: crate::Text, problem: crate::Text) = "{problem} {place}", "{place}{problem}";
+    link_wrong(section: crate::Text, problem: crate::Text) = "{problem} {section}", "{section}{problem}";
     in_head = "at the start of the link", "链接开头";
     in_config = "in the cluster configuration", "集群配置中";
     in_commands = "before the commands", "命令之前";

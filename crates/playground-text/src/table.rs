@@ -50,7 +50,7 @@ pub fn all(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str, Stri
                 next => next.about().name,
             },
             Some(text) => {
-                crate::template::check_text(&[&translation.place(&key), "", "", ""], text, args);
+                crate::template::check_text(&[&translation.location(&key), "", "", ""], text, args);
                 text
             }
             None => texts[usize::from(lang == Lang::Zh)],

@@ -13,12 +13,12 @@ pub(crate) struct Template {
 
 /// Fails at compile time unless the templates of a topic use each of their arguments, and no others.
 pub(crate) const fn check(topic: &str, templates: &[Template]) {
-    let mut place = 0;
-    while place < templates.len() {
-        let Template { name, args, texts } = &templates[place];
+    let mut index = 0;
+    while index < templates.len() {
+        let Template { name, args, texts } = &templates[index];
         check_text(&["the English text ", topic, "::", name], texts[0], args);
         check_text(&["the Chinese text ", topic, "::", name], texts[1], args);
-        place += 1;
+        index += 1;
     }
 }
 
@@ -39,11 +39,11 @@ pub(crate) const fn check_text(which: &[&str; 4], template: &str, args: &[&str])
             while at < text.len() && !matches!(text[at], b'}' | b':' | b'|') {
                 at += 1;
             }
-            let place = place_of(text, from, at, args);
-            if place == args.len() {
+            let index = arg_index(text, from, at, args);
+            if index == args.len() {
                 fail(which, " names an argument that does not exist");
             }
-            named[place] = true;
+            named[index] = true;
             while at < text.len() && text[at] != b'}' {
                 at += 1;
             }
@@ -53,12 +53,12 @@ pub(crate) const fn check_text(which: &[&str; 4], template: &str, args: &[&str])
         }
         at += 1;
     }
-    let mut place = 0;
-    while place < args.len() {
-        if !named[place] {
+    let mut index = 0;
+    while index < args.len() {
+        if !named[index] {
             fail(which, " leaves out an argument");
         }
-        place += 1;
+        index += 1;
     }
 }
 
@@ -83,20 +83,20 @@ const fn fail(which: &[&str; 4], problem: &str) -> ! {
 }
 
 /// The index of the argument that is named in `text[from..to]`; `args.len()` if there is none.
-const fn place_of(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize {
-    let mut place = 0;
-    while place < args.len() {
-        let name = args[place].as_bytes();
+const fn arg_index(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize {
+    let mut index = 0;
+    while index < args.len() {
+        let name = args[index].as_bytes();
         let mut same = 0;
         while same < name.len() && from + same < to && name[same] == text[from + same] {
             same += 1;
         }
         if same == name.len() && from + same == to {
-            return place;
+            return index;
         }
-        place += 1;
+        index += 1;
     }
-    place
+    index
 }
 
 /// Replaces the names of the arguments by their indexes, as in `{0}`.
@@ -106,8 +106,8 @@ pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
         let end = after.find(['}', ':', '|']).unwrap_or(after.len());
-        let place = args.iter().position(|arg| *arg == &after[..end]);
-        text = text + before + "{" + &place.unwrap_or_default().to_string();
+        let index = args.iter().position(|arg| *arg == &after[..end]);
+        text = text + before + "{" + &index.unwrap_or_default().to_string();
         rest = &after[end..];
     }
     text + rest
@@ -116,14 +116,14 @@ pub(crate) fn numbered(template: &str, args: &[&str]) -> String {
 /// Formats a template with its arguments.
 pub(crate) fn fill(template: &str, args: &[Arg], lang: Lang, out: &mut String) {
     let mut rest = template;
-    while let Some((before, (place, after))) = rest
+    while let Some((before, (placeholder, after))) = rest
         .split_once('{')
         .and_then(|(before, after)| Some((before, after.split_once('}')?)))
     {
         append(before, lang, out);
         rest = after;
-        let (place, form) = place.split_at(place.find([':', '|']).unwrap_or(place.len()));
-        if let Some(arg) = place.parse().ok().and_then(|place: usize| args.get(place)) {
+        let (digits, form) = placeholder.split_at(placeholder.find([':', '|']).unwrap_or(placeholder.len()));
+        if let Some(arg) = digits.parse().ok().and_then(|index: usize| args.get(index)) {
             write(arg, form, lang, out);
         }
     }
@@ -151,9 +151,9 @@ fn write(arg: &Arg, form: &str, lang: Lang, out: &mut String) {
         Arg::Text(text) => text.write(lang, out),
         Arg::List(texts) => {
             let [comma, and] = lang.about().list;
-            for (place, text) in texts.iter().enumerate() {
-                if place > 0 {
-                    append(if place + 1 == texts.len() { and } else { comma }, lang, out);
+            for (index, text) in texts.iter().enumerate() {
+                if index > 0 {
+                    append(if index + 1 == texts.len() { and } else { comma }, lang, out);
                 }
                 text.write(lang, out);
             }

@@ -36,7 +36,7 @@ impl<'a> Translation<'a> {
     }
 
     /// The file, the line and the name of a translated text, for an error.
-    pub(crate) fn place(&self, name: &str) -> String {
+    pub(crate) fn location(&self, name: &str) -> String {
         format!("{}:{}: {name}", self.file, self.lines[name].0)
     }
 
@@ -45,7 +45,7 @@ impl<'a> Translation<'a> {
     /// If the file has a name that nobody has asked for. That stops the build of the page.
     pub fn assert_all_used(&self) {
         if let Some(name) = self.unused.first() {
-            panic!("{} is not the name of a text", self.place(name));
+            panic!("{} is not the name of a text", self.location(name));
         }
     }
 }

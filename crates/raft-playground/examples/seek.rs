@@ -21,18 +21,18 @@ fn main() {
             session.update(Action::SeekTo { us: minute * MINUTE_US });
         }
         let mut random = Random::new(2);
-        let mut places: Vec<_> = (0..200)
+        let mut seeks: Vec<_> = (0..200)
             .map(|_| (random.between(0, 10 * MINUTE_US), Duration::MAX))
             .collect();
         for _ in 0..3 {
-            for (us, best) in &mut places {
+            for (us, best) in &mut seeks {
                 let start = Clock::now();
                 session.update(Action::SeekTo { us: *us });
                 session.scene();
                 *best = start.elapsed().min(*best);
             }
         }
-        let mut times: Vec<f64> = places.iter().map(|(_, best)| best.as_secs_f64() * 1e3).collect();
+        let mut times: Vec<f64> = seeks.iter().map(|(_, best)| best.as_secs_f64() * 1e3).collect();
         times.sort_by(f64::total_cmp);
         println!(
             "{name:<48} {:>12.1} ms slowest, {:.1} ms in the median",

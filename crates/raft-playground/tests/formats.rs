@@ -53,9 +53,9 @@ fn scenarios_unpack_from_any_writer() {
 
 #[test]
 fn link_targets_are_written_as_the_page_parses_them() {
-    for case in rows(&table("places")) {
+    for case in rows(&table("targets")) {
         let (example, puzzle) = (&case["example"], &case["puzzle"]);
-        let place = if let Some(code) = case["code"].as_str() {
+        let target = if let Some(code) = case["code"].as_str() {
             LinkTarget::Recording(code.into())
         } else if let Some(step) = example["step"].as_u64() {
             LinkTarget::Example {
@@ -69,7 +69,7 @@ fn link_targets_are_written_as_the_page_parses_them() {
                 proof: puzzle["proof"].as_str().map(Rc::from),
             }
         };
-        assert_eq!(place.to_string(), text(&case["written"]));
+        assert_eq!(target.to_string(), text(&case["written"]));
     }
 }
 
@@ -130,8 +130,8 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
     assert_eq!(*lesson.title, *text(&expected["title"]));
     assert_eq!(lesson.moments.len(), rows(&expected["moments"]).len());
     for (moment, expected) in lesson.moments.iter().zip(rows(&expected["moments"])) {
-        let found = [&*moment.place.to_string(), &*moment.title, &*moment.note].map(str::to_owned);
-        assert_eq!(found, ["place", "title", "note"].map(|field| text(&expected[field])));
+        let found = [&*moment.target.to_string(), &*moment.title, &*moment.note].map(str::to_owned);
+        assert_eq!(found, ["target", "title", "note"].map(|field| text(&expected[field])));
     }
     assert_eq!(lesson.link().as_deref(), Some(link));
 }

@@ -119,7 +119,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
         logs::stored_on_majority(5, 5),
         "an entry in a snapshot counts as stored"
     );
-    assert!(details.places.contains(&(leader, logs::compacted())));
+    assert!(details.replicas.contains(&(leader, logs::compacted())));
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn entry_details_list_the_replicas() {
         (&*details.label, details.verdict.clone()),
         ("x=1", logs::stored_on_majority(5, 5))
     );
-    assert!(details.places.iter().all(|(_, place)| *place == logs::durable()));
+    assert!(details.replicas.iter().all(|(_, status)| *status == logs::durable()));
     assert_eq!(details.neighbours.map(|entry| entry.is_some()), [true, false]);
 }
 

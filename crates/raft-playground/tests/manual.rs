@@ -48,6 +48,6 @@ fn the_manual_lists_each_example_with_its_steps() {
 /// The first sentences of a caption, enough to recognise it.
 fn beginning(caption: &str) -> String {
     let caption = caption.replace('\n', " ");
-    let mut ends = caption.match_indices(". ").map(|(place, _)| place + 1);
+    let mut ends = caption.match_indices(". ").map(|(offset, _)| offset + 1);
     caption[..ends.find(|&end| end > 30).unwrap_or(caption.len())].to_owned()
 }

@@ -217,8 +217,8 @@ fn rewinding_restores_the_scene() {
         ..picture(scene)
     };
     // Back and forth, in an order that has nothing to do with time.
-    for place in (0..seen.len()).map(|i| i * 149 % seen.len()) {
-        let (us, hash, scene) = &seen[place];
+    for index in (0..seen.len()).map(|i| i * 149 % seen.len()) {
+        let (us, hash, scene) = &seen[index];
         session.update(Action::SeekTo { us: *us });
         assert_eq!(session.now_us(), *us);
         assert_eq!(session.trace_hash(), *hash, "at {us}");
@@ -693,10 +693,10 @@ fn scenes_share_unchanged_parts() {
     // One more entry in one log leaves the other rows alone.
     let written = write_next(&mut session);
     let leader = written.leader.unwrap() as usize - 1;
-    for place in 0..5 {
-        let same = later.logs[place].entries == written.logs[place].entries;
-        assert_eq!(same, place != leader);
-        assert!(Rc::ptr_eq(&later.logs[place].state, &written.logs[place].state));
+    for index in 0..5 {
+        let same = later.logs[index].entries == written.logs[index].entries;
+        assert_eq!(same, index != leader);
+        assert!(Rc::ptr_eq(&later.logs[index].state, &written.logs[index].state));
     }
 }
 

@@ -126,15 +126,15 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
     session.update(Action::SeekTo { us: 1_200_000 });
     session.update(Action::WriteNext);
     assert_eq!(list(&mut session), (3, vec![1, 2]));
-    let place = branches(&mut session)
+    let index = branches(&mut session)
         .others
         .iter()
         .find(|it| it.number == 2)
         .unwrap()
-        .place;
-    session.update(Action::Compare(Some(place)));
+        .index;
+    session.update(Action::Compare(Some(index)));
     assert_eq!(branches(&mut session).comparison.as_ref().unwrap().numbers, [3, 2]);
-    session.update(Action::SwitchBranch(place));
+    session.update(Action::SwitchBranch(index));
     assert_eq!(list(&mut session), (2, vec![3, 1]));
 }
 
@@ -237,12 +237,12 @@ fn the_nearest_arrow_is_hit() {
     let mut session = with_diagram();
     let diagram = diagram(&mut session);
     let (width, row) = (900.0, 34.0);
-    let place = |server: u64| diagram.rows.iter().position(|line| line.server == server).unwrap() as f64;
+    let row_of = |server: u64| diagram.rows.iter().position(|line| line.server == server).unwrap() as f64;
     for arrow in diagram.arrows.iter().filter(|arrow| arrow.fate == Fate::Arrived) {
         // Nothing else is near the arrow's head: no two messages reach a server at the same moment.
         let at = |us: u64| (us as f64 - diagram.from_us as f64) / diagram.window_us() as f64 * width;
         let (x1, x2) = (at(arrow.sent_us), at(arrow.end_us));
-        let (y1, y2) = ((place(arrow.from) + 0.5) * row, (place(arrow.to) + 0.5) * row);
+        let (y1, y2) = ((row_of(arrow.from) + 0.5) * row, (row_of(arrow.to) + 0.5) * row);
         let on_it = |share: f64| (x1 + (x2 - x1) * share, y1 + (y2 - y1) * share);
         let found = diagram.arrow_near(on_it(0.97), width, row, 12.0);
         assert_eq!(found, Some(arrow.event), "{arrow:?}");

@@ -531,7 +531,7 @@ fn violation_causes_include_the_disabled_rule() {
             let of = words
                 .windows(4)
                 .find(|words| words[1] == "of" && words[3].starts_with("servers"));
-            let [count, servers] = [0, 2].map(|place| of.unwrap()[place].parse::<u64>().unwrap());
+            let [count, servers] = [0, 2].map(|index| of.unwrap()[index].parse::<u64>().unwrap());
             assert!(2 * count > servers, "{why}");
         }
     }

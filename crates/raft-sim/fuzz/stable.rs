@@ -30,8 +30,8 @@ fn a_code_with_a_few_changes_is_a_recording_or_an_error() {
             .as_bytes()
             .to_vec();
         for _ in 0..random.between(1, 3) {
-            let place = random.between(3, code.len() as u64 - 1) as usize;
-            code[place] = any_code::base64url(&[random.between(0, 255) as u8]).as_bytes()[0];
+            let offset = random.between(3, code.len() as u64 - 1) as usize;
+            code[offset] = any_code::base64url(&[random.between(0, 255) as u8]).as_bytes()[0];
         }
         any_code::read(&code);
     }

@@ -199,8 +199,11 @@ fn first_bits(hash: TraceHash) -> u16 {
     (hash.0 >> 48) as u16
 }
 
-fn at(place: CodeSection) -> impl Fn(CodeProblem) -> CodeError {
-    move |problem| CodeError::Wrong { place, problem }
+fn at(section: CodeSection) -> impl Fn(CodeProblem) -> CodeError {
+    move |problem| CodeError::Wrong {
+        place: section,
+        problem,
+    }
 }
 
 fn take_head(r: &mut Reader<'_>) -> (u32, u16, u64) {

@@ -163,12 +163,12 @@ mod tests {
         let returned = |call: &RecordedCall| call.returned.clone().filter(|returned| returned.by <= until);
         let mut tried = BTreeSet::new();
         let mut ahead = vec![(0_u64, Map::new())];
-        while let Some((placed, map)) = ahead.pop() {
-            let rest = || (0..called.len()).filter(|place| placed & (1 << place) == 0);
-            if rest().all(|place| returned(called[place]).is_none()) {
+        while let Some((linearized, map)) = ahead.pop() {
+            let rest = || (0..called.len()).filter(|index| linearized & (1 << index) == 0);
+            if rest().all(|index| returned(called[index]).is_none()) {
                 return true;
             }
-            if !tried.insert((placed, map.clone())) {
+            if !tried.insert((linearized, map.clone())) {
                 continue;
             }
             for next in rest() {
@@ -179,7 +179,7 @@ mod tests {
                 let mut map = map.clone();
                 let answer = carry_out(&mut map, &called[next].operation);
                 if returned(called[next]).is_none_or(|returned| returned.answer == answer) {
-                    ahead.push((placed | (1 << next), map));
+                    ahead.push((linearized | (1 << next), map));
                 }
             }
         }

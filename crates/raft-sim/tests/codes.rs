@@ -425,8 +425,8 @@ proptest! {
     #[test]
     fn corrupted_codes_fail_or_round_trip(code in code(), nth: prop::sample::Index, letter in "[A-Za-z0-9_-]") {
         let mut text = code.encode();
-        let place = 3 + nth.index(text.len() - 3);
-        text.replace_range(place..=place, &letter);
+        let offset = 3 + nth.index(text.len() - 3);
+        text.replace_range(offset..=offset, &letter);
         if let Ok(other) = Code::decode(&text) {
             prop_assert_eq!(Code::decode(&other.encode()), Ok(other));
         }
@@ -548,8 +548,11 @@ fn repetitive_recordings_are_deflated() {
     assert_eq!(Code::decode(&text), Ok(code));
 }
 
-fn wrong(place: CodeSection, problem: CodeProblem) -> Result<Code, CodeError> {
-    Err(CodeError::Wrong { place, problem })
+fn wrong(section: CodeSection, problem: CodeProblem) -> Result<Code, CodeError> {
+    Err(CodeError::Wrong {
+        place: section,
+        problem,
+    })
 }
 
 fn a_code() -> Code {

@@ -180,12 +180,12 @@ fn branch_switch_works_across_an_earlier_fork() {
         histories.push((timeline.recording().clone(), state(&timeline)));
     }
     for (recording, expected) in histories {
-        let place = timeline
+        let index = timeline
             .branches()
             .iter()
             .position(|branch| branch.recording == recording);
-        if let Some(place) = place {
-            assert!(timeline.switch_branch(place));
+        if let Some(index) = index {
+            assert!(timeline.switch_branch(index));
         }
         assert_eq!(*timeline.recording(), recording);
         assert_eq!(state(&timeline), expected);

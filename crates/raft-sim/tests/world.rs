@@ -185,7 +185,7 @@ fn causes_precede_effects_and_end_outside() {
     let first = events[0].id.0;
     let event = |id: EventId| {
         id.0.checked_sub(first)
-            .map(|place| &events[usize::try_from(place).unwrap()])
+            .map(|index| &events[usize::try_from(index).unwrap()])
     };
     for event in &events {
         assert!(event.cause.is_none_or(|cause| cause < event.id), "{event:?}");

@@ -31,7 +31,7 @@ impl App {
         self.panels.classroom = Some(Rc::new(classroom));
         match step {
             Some(Navigation::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
-            Some(Navigation::Open(place)) => self.open_place(ctx, place),
+            Some(Navigation::Open(target)) => self.open_target(ctx, target),
             None => {}
         }
     }
@@ -63,22 +63,22 @@ impl App {
             }
             LessonIntent::AddMoment if scene.trace.is_some() => classroom.problem = Some(words::no_trace()),
             LessonIntent::AddMoment => {
-                let place = LinkTarget::of(self.session.get_mut(), open);
-                classroom.edit(Edit::Add(vec![Moment::at(place)]), lang);
+                let target = LinkTarget::of(self.session.get_mut(), open);
+                classroom.edit(Edit::Add(vec![Moment::at(target)]), lang);
             }
             LessonIntent::Edit(edit) => classroom.edit(edit, lang),
             LessonIntent::Undo => classroom.undo(),
             LessonIntent::ShowMoment(nth) => {
-                return Some(Navigation::to(classroom.mine.moments.get(nth)?.place.clone(), open));
+                return Some(Navigation::to(classroom.mine.moments.get(nth)?.target.clone(), open));
             }
             LessonIntent::CopyLink => share("lesson", &classroom.mine),
             LessonIntent::CopyHomework(nth) => share("lesson", &classroom.mine.homework(nth)?),
             LessonIntent::Save => share("lesson-file", &classroom.mine),
             LessonIntent::Teach(source) => {
                 let mut held = self.lesson_of(classroom, source)?;
-                let place = held.go_to(held.nth())?;
+                let target = held.go_to(held.nth())?;
                 self.hold(ctx, classroom, held);
-                return Some(Navigation::to(place, open));
+                return Some(Navigation::to(target, open));
             }
             LessonIntent::AddToMine(source) => {
                 let moments = self.lesson_of(classroom, source)?.lesson().moments.clone();
@@ -116,7 +116,7 @@ impl App {
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
     pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, held: LessonProgress) {
-        let has_examples = held.lesson().moments.iter().any(|it| it.place.example().is_some());
+        let has_examples = held.lesson().moments.iter().any(|it| it.target.example().is_some());
         classroom.held = Some(held);
         if self.appearance.is_full_page {
             classroom.store_progress();
@@ -162,8 +162,8 @@ impl App {
         }
     }
 
-    fn open_place(&mut self, ctx: &Context<App>, place: LinkTarget) {
-        let (id, step, us, proof) = match place {
+    fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
+        let (id, step, us, proof) = match target {
             LinkTarget::Recording(code) => return self.open_recording(ctx, &code),
             LinkTarget::Example { id, step, us } => (id, step, us, None),
             LinkTarget::Puzzle { id, proof } => (id, 1, None, proof),

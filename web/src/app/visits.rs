@@ -61,18 +61,18 @@ impl App {
         if let Some(held) = visit.held {
             self.hold(ctx, classroom, held);
         }
-        let example = visit.place.as_ref().and_then(LinkTarget::example);
+        let example = visit.target.as_ref().and_then(LinkTarget::example);
         classroom.experiment =
             (example.zip(visit.experiment)).map(|((id, _), code)| (id.clone(), code, visit.is_playing));
         let scene = self.player().scene();
-        let step = match visit.place {
+        let step = match visit.target {
             Some(LinkTarget::Recording(code)) => {
                 self.open_recording(ctx, &code);
                 visit.is_playing.then_some(Navigation::Act(Action::Play))
             }
             // The address may already have opened the example.
             Some(_) if classroom.experiment.is_some() && scene.example.is_some() => None,
-            place => place.map(|place| Navigation::to(place, scene.example.as_ref())),
+            target => target.map(|target| Navigation::to(target, scene.example.as_ref())),
         };
         if visit.shows_first_steps {
             self.panels.tab = Tab::Start;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
-use raft_playground::layout::{Ring, client_place, tenths};
+use raft_playground::layout::{Ring, client_center, tenths};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, Kind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
@@ -262,11 +262,11 @@ pub(crate) fn highlights(props: &HighlightsProps) -> Html {
         return Html::default();
     };
     let ring = Ring::new(props.servers);
-    let centres = servers.iter().filter_map(|&id| ring.places.get(id as usize - 1));
-    let clients = clients.iter().map(|&client| client_place(client));
+    let centers = servers.iter().filter_map(|&id| ring.centers.get(id as usize - 1));
+    let clients = clients.iter().map(|&client| client_center(client));
     html! {
         <svg class="highlights" viewBox={view_box()} aria-hidden="true">
-            { for centres.map(|at| html! {
+            { for centers.map(|at| html! {
                 <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 17.0).to_string()} pathLength="360" />
             }) }
             // A circle would cross the line below a client.

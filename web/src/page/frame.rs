@@ -31,7 +31,7 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     set(root, "--zoom", zoom);
     set(root, "--lanes", servers as f64);
     // The element makes room for the logs, see `styles.js`.
-    if let Ok(Some(container)) = root.closest(".place") {
+    if let Ok(Some(container)) = root.closest(".sized-box") {
         set(&container, "--rows", servers as f64);
     }
     if is_lecture {

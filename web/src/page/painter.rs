@@ -152,7 +152,7 @@ impl Painter {
             &mut before,
             root,
             ".remaining",
-            servers(shows_countdown).map(|(place, _)| MovingKind::Countdown(place)),
+            servers(shows_countdown).map(|(index, _)| MovingKind::Countdown(index)),
         );
         self.find(&mut before, root, ".to-come", std::iter::once(MovingKind::LanesFuture));
         self.find(&mut before, root, ".cursor", std::iter::once(MovingKind::LanesCursor));
@@ -256,8 +256,8 @@ impl Painter {
         let Ok(found) = root.query_selector_all(selector) else {
             return;
         };
-        for (place, kind) in (0..found.length()).zip(kinds) {
-            if let Some(element) = found.item(place).and_then(|node| node.dyn_into::<Element>().ok()) {
+        for (index, kind) in (0..found.length()).zip(kinds) {
+            if let Some(element) = found.item(index).and_then(|node| node.dyn_into::<Element>().ok()) {
                 let keyframes = keyframes(kind);
                 let old = before.iter_mut().find(|part| part.element == element);
                 let (value, old) = old.map_or((None, None), |part| (part.value, part.animation.take()));
@@ -309,8 +309,8 @@ fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
 impl Moving {
     fn write(&mut self, scene: &Scene, lang: Lang, now: Now, countdowns_due: bool, buffer: &mut String) {
         match self.kind {
-            MovingKind::Countdown(place) => {
-                let Some(timer) = &scene.servers[place].timer else {
+            MovingKind::Countdown(index) => {
+                let Some(timer) = &scene.servers[index].timer else {
                     return;
                 };
                 let ms = timer.deadline_us.saturating_sub(now.us) / 1_000;

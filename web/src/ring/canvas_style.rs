@@ -95,7 +95,7 @@ impl CanvasStyle {
     }
 
     /// Where a point of the ring is on the canvas, to a fraction of a pixel.
-    pub(crate) fn place(&self, at: Point, steps_per_pixel: f64) -> Point {
+    pub(crate) fn to_pixels(&self, at: Point, steps_per_pixel: f64) -> Point {
         let round = |at: f64| (at * steps_per_pixel).round() / steps_per_pixel;
         Point {
             x: round(self.width / 2.0 + (at.x - RING_WIDTH / 2.0) * self.unit),

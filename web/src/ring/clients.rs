@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, ring, story};
-use raft_playground::layout::{Point, RING_WIDTH, client_place, shortened, tenths};
+use raft_playground::layout::{Point, RING_WIDTH, client_center, shortened, tenths};
 use raft_playground::model::{AnswerView, ClientView, Selection};
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub(crate) fn view(props: &Props) -> Html {
 fn item(client: &ClientView, props: &Props) -> Html {
     let (id, lang) = (client.id, props.ui.lang);
     let selection = Selection::Client(id);
-    let Point { x, y } = client_place(id);
+    let Point { x, y } = client_center(id);
     let on_right = x > RING_WIDTH / 2.0;
     let is_selected = props.selection == selection;
     let class = classes!(

@@ -124,7 +124,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <svg class="partition-line" viewBox={super::view_box()} aria-hidden="true">
             if is_partition {
-                { for ring.places.iter().zip(&sides).map(|(Point { x, y }, side)| html! {
+                { for ring.centers.iter().zip(&sides).map(|(Point { x, y }, side)| html! {
                     <circle class={if *side { "one-side" } else { "other-side" }} cx={tenths(*x).to_string()}
                         cy={tenths(*y).to_string()} r={tenths(ring.radius + 14.0).to_string()} />
                 }) }

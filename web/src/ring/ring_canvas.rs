@@ -151,7 +151,7 @@ impl RingCanvas {
 
     /// Shows a moment. `timers` is whether the timers move as well.
     pub(crate) fn show(&mut self, scene: &Rc<Scene>, now_us: u64, timers: bool) {
-        if self.shown.ring.places.len() != scene.servers.len() {
+        if self.shown.ring.centers.len() != scene.servers.len() {
             self.shown.ring = Ring::new(scene.servers.len());
             self.style = None;
         }
@@ -302,18 +302,18 @@ impl CanvasMoment {
         let selected = scene.selected_message();
         if let Some(message) = selected {
             let (from, to) = ring.path(message);
-            let [from, to] = [from, to].map(|end| style.place(end, 1.0));
+            let [from, to] = [from, to].map(|end| style.to_pixels(end, 1.0));
             draft.marks.line(from, to, 2.0 * style.unit, Colour::Link);
         }
         for message in scene.in_flight() {
-            let placed = ring.message(message, self.now_us);
+            let pose = ring.message(message, self.now_us);
             let takes_us = message
                 .arrives_us
                 .saturating_sub(message.sent_us)
                 .saturating_mul(scene.slowdown_milli)
                 / 1_000;
             let is_slow = scene.playing && takes_us > SLOW_US;
-            let at = style.place(placed.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
+            let at = style.to_pixels(pose.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
             let is_selected = selected.is_some_and(|selected| selected.id == message.id);
             if is_selected || pointed == Some(message.id) {
                 let (colour, width) = if is_selected {
@@ -324,9 +324,9 @@ impl CanvasMoment {
                 let radius = style.reach(REACH_PX_MIN) * style.unit;
                 draft.marks.arc(at, [radius, 1.0, width * style.density], colour);
             }
-            if placed.opacity > 0.0 {
+            if pose.opacity > 0.0 {
                 for shape in Shape::of(message, ring).into_iter().flatten() {
-                    draft.shape(shape, at, placed.opacity);
+                    draft.shape(shape, at, pose.opacity);
                 }
             }
         }
@@ -335,7 +335,7 @@ impl CanvasMoment {
         }
         let writing = scene.servers.iter().filter(|server| server.writing);
         for server in writing.filter(|it| server::shows_disk_writes(it)) {
-            let at = style.place(server::disk_badge(server.id, ring), 1.0);
+            let at = style.to_pixels(server::disk_badge(server.id, ring), 1.0);
             draft.shape(Shape::DiskWrite, at, 1.0);
         }
     }
@@ -348,7 +348,7 @@ impl CanvasMoment {
         let length = std::f64::consts::TAU * radius;
         let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
         let (width, colour) = timer_stroke(server, timer.kind);
-        let at = style.place(self.ring.place(server.id), STEPS_PER_PIXEL);
+        let at = style.to_pixels(self.ring.center(server.id), STEPS_PER_PIXEL);
         draft.marks.arc(at, [radius, left, width * style.unit], colour);
     }
 }

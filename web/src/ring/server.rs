@@ -1,7 +1,7 @@
 //! One server of the ring: its shape, its votes, its badges, and the text beside it.
 
 use playground_text::{Lang, Text, ring as words, story as names};
-use raft_playground::layout::{NamePlace, Point, Ring, SERVERS_MAX, polygon, shortened, tenths};
+use raft_playground::layout::{NameAnchor, Point, Ring, SERVERS_MAX, polygon, shortened, tenths};
 use raft_playground::model::{DiskState, Membership, Role, Selection, ServerView, TimerKind, VoteState};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
@@ -31,7 +31,7 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let (Props { server, ui, .. }, layers) = (props, props.layers);
     let ring = Ring::new(props.servers);
-    let Point { x, y } = ring.place(server.id);
+    let Point { x, y } = ring.center(server.id);
     let id = server.id;
     let on_focus = ui.on(move |_: FocusEvent| Action::Mark { server: id });
     // A click marks the server without focusing it, so that Space still toggles playback.
@@ -86,7 +86,7 @@ pub(crate) fn view(props: &Props) -> Html {
 /// A server's labels, drawn above the messages. Clicking them selects the server.
 pub(crate) fn words(&(ref server, servers, layers, ref ui): &(ServerView, usize, Layers, Ui)) -> Html {
     let ring = Ring::new(servers);
-    let Point { x, y } = ring.place(server.id);
+    let Point { x, y } = ring.center(server.id);
     let id = server.id;
     let on_click = ui.click(Action::Select(Selection::Server(id)));
     let class = classes!(role_class(server.role), term_class(layers.color_term(server)));
@@ -315,10 +315,10 @@ pub(crate) fn shows_disk_writes(server: &ServerView) -> bool {
 
 /// Where the ring shows that a server writes to its disk.
 pub(crate) fn disk_badge(server: u64, ring: &Ring) -> Point {
-    let (centre, disk) = (ring.place(server), at_edge(DISK_BADGE, ring));
+    let (center, disk) = (ring.center(server), at_edge(DISK_BADGE, ring));
     Point {
-        x: centre.x + disk.x,
-        y: centre.y + disk.y,
+        x: center.x + disk.x,
+        y: center.y + disk.y,
     }
 }
 
@@ -333,7 +333,7 @@ fn disk(server: &ServerView) -> Option<(&'static str, Text, &'static str)> {
 
 /// Among many servers, only the name has room.
 fn name_beside(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
-    let Some(NamePlace { at, side }) = ring.name_place(server.id) else {
+    let Some(NameAnchor { at, side }) = ring.name_anchor(server.id) else {
         return Html::default();
     };
     let side = match side {

@@ -43,7 +43,7 @@ impl Shape {
             }
             kind => (kind, None),
         };
-        [Some(Shape::Message(kind, bearing, ring.places.len())), entries]
+        [Some(Shape::Message(kind, bearing, ring.centers.len())), entries]
     }
 }
 

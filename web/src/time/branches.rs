@@ -56,8 +56,8 @@ fn end_of(end_us: u64, leader: Option<(u64, u64)>, lang: Lang) -> String {
 }
 
 fn item(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
-    let (lang, index) = (ui.lang, branch.place);
-    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.place == index);
+    let (lang, index) = (ui.lang, branch.index);
+    let is_compared = branches.comparison.as_ref().is_some_and(|it| it.index == index);
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
         html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(lang) }</button> }
     };

@@ -27,7 +27,7 @@ pub(crate) fn draw(scene: &Scene, now_us: u64, layers: Layers, has_logs: bool, l
     let rows = if has_logs { scene.logs.len() + 1 } else { 0 };
     let mut svg = begin(RING_WIDTH, RING_HEIGHT - TOP + ROW * rows as f64);
     for link in scene.links.iter().filter(|_| layers.has(Layers::LINKS)) {
-        let (a, b) = (ring.place(link.a), ring.place(link.b));
+        let (a, b) = (ring.center(link.a), ring.center(link.b));
         let class = if link.is_cut() { "cut" } else { "" };
         let ends = format!("x1='{:.0}' y1='{:.0}' x2='{:.0}' y2='{:.0}'", a.x, a.y, b.x, b.y);
         let _ = write!(svg, "<line class='{class}' {ends}/>");
@@ -79,7 +79,7 @@ fn begin(width: f64, height: f64) -> String {
 }
 
 fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, layers: Layers, lang: Lang) -> String {
-    let (Point { x, y }, radius) = (ring.place(server.id), ring.radius);
+    let (Point { x, y }, radius) = (ring.center(server.id), ring.radius);
     let inside = match &server.value {
         Some(value) => value.to_string(),
         None if layers.has(Layers::TERMS) => server.term.to_string(),

@@ -348,9 +348,9 @@ fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
     let nth = usize::from(script.byte()).checked_rem(members.len());
     let from = nth.map_or(NodeId(1), |nth| members[nth]);
     let term = Term(node.current_term().0.clamp(1, Term::VALID_MAX.0 - 3) + script.below(16).saturating_sub(13));
-    let in_log = |place: Position| {
+    let in_log = |position: Position| {
         let (base, last) = (node.log().base().index.0, node.log().last_index().0);
-        let index = Index(base + place.index.0 % (last - base + 1));
+        let index = Index(base + position.index.0 % (last - base + 1));
         node.log().position_at(index).unwrap_or_default()
     };
     let mut body = script.body();

@@ -196,7 +196,7 @@ fn last_index(world: &World, id: NodeId) -> Index {
 fn shuffle<T>(items: &mut [T], random: &mut Random) {
     for last in (1..items.len()).rev() {
         let other = random.between(0, last as u64);
-        items.swap(last, usize::try_from(other).expect("a place in a slice"));
+        items.swap(last, usize::try_from(other).expect("an index in a slice"));
     }
 }
 

@@ -7,7 +7,7 @@ const CLIENT_MARGIN: f64 = 24.0;
 
 /// The position of a client, by its number from 1. Clients fill the corners, where no server and no label is: odd numbers
 /// on the right, even numbers on the left.
-pub fn client_place(client: u64) -> Point {
+pub fn client_center(client: u64) -> Point {
     let pair = client.saturating_sub(1) / 2;
     let (inwards, y) = match pair {
         0..=4 => (pair as f64 * 38.0, CLIENT_MARGIN),
@@ -36,15 +36,15 @@ mod tests {
         for servers in 1..=SERVERS_MAX {
             let ring = Ring::new(servers);
             for client in clients.clone() {
-                let at = client_place(client);
+                let at = client_center(client);
                 assert!(at.x >= half && at.x <= RING_WIDTH - half, "{client}");
                 assert!(at.y >= half && at.y <= RING_HEIGHT - half, "{client}");
                 for other in 1..client {
-                    let other = client_place(other);
+                    let other = client_center(other);
                     assert!((at.x - other.x).hypot(at.y - other.y) > 30.0, "{client}");
                 }
-                for (server, place) in (1..).zip(&ring.places) {
-                    let (dx, dy) = ((at.x - place.x).abs(), at.y - place.y);
+                for (server, center) in (1..).zip(&ring.centers) {
+                    let (dx, dy) = ((at.x - center.x).abs(), at.y - center.y);
                     assert!(
                         dx.hypot(dy) > ring.radius + 30.0,
                         "C{client} and S{server} of {servers}"

@@ -5,7 +5,7 @@ use super::{Point, Ring};
 impl Ring {
     /// The ends of the link between two servers, just outside their timers.
     pub fn link(&self, a: u64, b: u64) -> (Point, Point) {
-        let (a, b) = (self.place(a), self.place(b));
+        let (a, b) = (self.center(a), self.center(b));
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let share = (self.radius + 15.0) / dx.hypot(dy).max(1.0);
         let along = |from: Point, share: f64| Point {
@@ -17,10 +17,10 @@ impl Ring {
 
     /// The links between all pairs of servers.
     pub fn links(&self) -> impl Iterator<Item = (Point, Point)> + '_ {
-        self.places
+        self.centers
             .iter()
             .enumerate()
-            .flat_map(|(i, &a)| self.places[..i].iter().map(move |&b| (b, a)))
+            .flat_map(|(i, &a)| self.centers[..i].iter().map(move |&b| (b, a)))
     }
 
     pub fn distance_to_link(&self, a: u64, b: u64, point: Point) -> f64 {
@@ -33,7 +33,7 @@ impl Ring {
 
     /// The link nearest to a point; `None` if there is only one server.
     pub fn link_at(&self, point: Point) -> Option<(u64, u64)> {
-        let servers = self.places.len() as u64;
+        let servers = self.centers.len() as u64;
         let links = (1..=servers).flat_map(|b| (1..b).map(move |a| (a, b)));
         let distance = |(a, b): (u64, u64)| self.distance_to_link(a, b, point);
         links.min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
@@ -42,7 +42,7 @@ impl Ring {
     /// Where crosses mark a cut link: in the middle if both directions are cut, or near `b` or near `a` if only that
     /// server receives nothing. In this order.
     pub fn crosses(&self, a: u64, b: u64) -> [Point; 3] {
-        let (a, b) = (self.place(a), self.place(b));
+        let (a, b) = (self.center(a), self.center(b));
         // Far enough from the server's shape and its timer.
         let share = (self.radius + 28.0) / (b.x - a.x).hypot(b.y - a.y).max(1.0);
         [0.5, 1.0 - share, share].map(|along| Point {
@@ -54,29 +54,29 @@ impl Ring {
     /// Where a cross marks a link that is cut in both directions: in the middle, or beside it if the words of a server are
     /// there.
     pub fn cross(&self, a: u64, b: u64) -> Point {
-        let (from, to) = (self.place(a), self.place(b));
+        let (from, to) = (self.center(a), self.center(b));
         let at = |along: f64| Point {
             x: from.x + (to.x - from.x) * along,
             y: from.y + (to.y - from.y) * along,
         };
         let is_free = |point: &Point| {
-            (1..).zip(&self.places).all(|(server, place)| {
+            (1..).zip(&self.centers).all(|(server, center)| {
                 let aside = if self.label_above(server) { -1.0 } else { 1.0 };
-                let words_y = place.y + aside * (self.radius + 42.0);
-                (point.x - place.x).abs() > 104.0 || (point.y - words_y).abs() > 44.0
+                let words_y = center.y + aside * (self.radius + 42.0);
+                (point.x - center.x).abs() > 104.0 || (point.y - words_y).abs() > 44.0
             })
         };
-        let places = [0.5, 0.4, 0.6, 0.35, 0.65].map(at);
-        let free = places.into_iter().find(is_free).filter(|_| !self.is_dense());
-        free.unwrap_or(places[0])
+        let points = [0.5, 0.4, 0.6, 0.35, 0.65].map(at);
+        let free = points.into_iter().find(is_free).filter(|_| !self.is_dense());
+        free.unwrap_or(points[0])
     }
 
     /// Where a link says what a click does: on its inner side, because names are on the outer one. The last number is how
     /// much lower it is, in em.
     pub fn hint(&self, a: u64, b: u64) -> (Point, f64) {
         let [Point { x, y }, ..] = self.crosses(a, b);
-        let count = self.places.len() as f64;
-        let sum = |axis: fn(&Point) -> f64| self.places.iter().map(axis).sum::<f64>();
+        let count = self.centers.len() as f64;
+        let sum = |axis: fn(&Point) -> f64| self.centers.iter().map(axis).sum::<f64>();
         let (dx, dy) = (sum(|at| at.x) / count - x, sum(|at| at.y) / count - y);
         let distance = dx.hypot(dy);
         // Above a link through the centre.
@@ -90,8 +90,8 @@ impl Ring {
     /// For each server, on which side of the line through two points it is.
     pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
-        let side = |place: &Point| dx * (place.y - from.y) - dy * (place.x - from.x) > 0.0;
-        self.places.iter().map(side).collect()
+        let side = |center: &Point| dx * (center.y - from.y) - dy * (center.x - from.x) > 0.0;
+        self.centers.iter().map(side).collect()
     }
 }
 
@@ -128,8 +128,8 @@ mod tests {
             for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {
                 let cross = ring.cross(a, b);
                 assert!(ring.distance_to_link(a, b, cross) < 1e-6, "S{a} – S{b} of {servers}");
-                for (server, place) in (1..).zip(&ring.places) {
-                    let (dx, dy) = ((cross.x - place.x).abs(), cross.y - place.y);
+                for (server, center) in (1..).zip(&ring.centers) {
+                    let (dx, dy) = ((cross.x - center.x).abs(), cross.y - center.y);
                     assert!(dx.hypot(dy) > ring.radius + 25.0, "S{a} – S{b} of {servers}: S{server}");
                     // Up to 18 letters of the largest size, in two lines.
                     let beyond = if ring.label_above(server) { -dy } else { dy } - ring.radius;
@@ -143,16 +143,16 @@ mod tests {
     }
 
     #[test]
-    fn link_hints_are_offset_towards_the_centre() {
+    fn link_hints_are_offset_towards_the_center() {
         for servers in 3..=9 {
             let ring = Ring::new(servers);
-            let centre = ring.places[0].y
-                + (ring.places[1].x - ring.places[0].x).hypot(ring.places[1].y - ring.places[0].y)
+            let center_y = ring.centers[0].y
+                + (ring.centers[1].x - ring.centers[0].x).hypot(ring.centers[1].y - ring.centers[0].y)
                     / (2.0 * (std::f64::consts::PI / servers as f64).sin());
             for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {
                 let [middle, ..] = ring.crosses(a, b);
                 let (at, lower_em) = ring.hint(a, b);
-                let distance = |x: f64, y: f64| (x - RING_WIDTH / 2.0).hypot(y - centre);
+                let distance = |x: f64, y: f64| (x - RING_WIDTH / 2.0).hypot(y - center_y);
                 let before = distance(middle.x, middle.y);
                 let after = distance(at.x, at.y + (lower_em - 0.35) * 20.0);
                 assert!(after < before || before < 45.0, "S{a} – S{b} of {servers}");

@@ -1,6 +1,6 @@
 //! Messages in flight: where each one is, and which one the pointer is on.
 
-use super::{Point, Ring, SERVERS_MAX, client_place, share};
+use super::{Point, Ring, SERVERS_MAX, client_center, share};
 use crate::model::{Actor, MessageView};
 
 /// Distance of messages from the line between two servers, so that the two directions do not collide.
@@ -30,7 +30,7 @@ struct LabelBox {
 
 /// The position and opacity of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Placed {
+pub struct MessagePose {
     pub at: Point,
     pub opacity: f64,
 }
@@ -38,12 +38,12 @@ pub struct Placed {
 impl Ring {
     /// Where a message is at a time. It moves to the edge of its receiver, on the right-hand side of the line between the
     /// servers.
-    pub fn message(&self, message: &MessageView, now_us: u64) -> Placed {
+    pub fn message(&self, message: &MessageView, now_us: u64) -> MessagePose {
         self.message_along(message, share(now_us, message.sent_us, message.arrives_us))
     }
 
     /// Where a message is after this share of its path.
-    fn message_along(&self, message: &MessageView, way: f64) -> Placed {
+    fn message_along(&self, message: &MessageView, way: f64) -> MessagePose {
         let (from, to) = self.path(message);
         // A lost message fades and falls off its path.
         let fallen = if message.lost {
@@ -56,7 +56,7 @@ impl Ring {
             y: from.y + (to.y - from.y) * way + 22.0 * fallen * fallen,
         };
         let opacity = 1.0 - fallen;
-        Placed { at, opacity }
+        MessagePose { at, opacity }
     }
 
     /// The start and the end of a message's path.
@@ -111,8 +111,8 @@ impl Ring {
     /// The centre of a server or client, and the distance from it at which messages begin and end.
     fn endpoint(&self, who: Actor) -> (Point, f64) {
         match who {
-            Actor::Client(client) => (client_place(client), CLIENT_EDGE),
-            Actor::Server(server) => (self.place(server), self.radius + 14.0),
+            Actor::Client(client) => (client_center(client), CLIENT_EDGE),
+            Actor::Server(server) => (self.center(server), self.radius + 14.0),
             Actor::Cluster => unreachable!("messages are from and to somebody"),
         }
     }
@@ -154,12 +154,12 @@ impl Ring {
 
     /// The direction from one server to another in degrees, clockwise from the right.
     pub fn heading(&self, from: u64, to: u64) -> f64 {
-        180.0 * self.bearing(from, to) as f64 / self.places.len() as f64
+        180.0 * self.bearing(from, to) as f64 / self.centers.len() as f64
     }
 
     /// The direction as a number below twice the number of servers. Equal numbers are equal directions.
     pub fn bearing(&self, from: u64, to: u64) -> u64 {
-        let servers = self.places.len() as u64;
+        let servers = self.centers.len() as u64;
         // A chord is perpendicular to the bisector of the directions of its ends.
         let across = from + to - 2;
         let back = if from < to { 0 } else { servers };
@@ -179,7 +179,7 @@ impl LabelBox {
     }
 
     fn above_server(server: u64, ring: &Ring) -> Option<LabelBox> {
-        let has_words = ring.places.len() <= SERVERS_MAX && ring.label_above(server);
+        let has_words = ring.centers.len() <= SERVERS_MAX && ring.label_above(server);
         let (aside, height) = (ring.label_aside(server), if ring.is_dense() { 75.0 } else { 66.0 });
         has_words.then_some(LabelBox {
             x: (aside - 75.0, aside + 75.0),
@@ -222,7 +222,7 @@ mod tests {
     #[test]
     fn a_message_starts_clear_of_its_sender_and_ends_at_its_receiver() {
         let ring = Ring::new(5);
-        let (from, to) = (ring.place(1), ring.place(3));
+        let (from, to) = (ring.center(1), ring.center(3));
         let distance = |a: Point, b: Point| (a.x - b.x).hypot(a.y - b.y);
         let start = ring.message(&message(1, 3), 1_000).at;
         let end = ring.message(&message(1, 3), 2_000).at;
@@ -246,7 +246,7 @@ mod tests {
                     kind: MessageKind::Answer,
                     ..message(server, 1)
                 };
-                let client = client_place(1);
+                let client = client_center(1);
                 for at in [ring.message(&request, 1_000).at, ring.message(&answer, 2_000).at] {
                     // "x=1 …" below the client, and half a message.
                     let (x, y) = (at.x - client.x, at.y - client.y);
@@ -272,7 +272,7 @@ mod tests {
     fn labels_avoid_the_links_in_a_ring_of_five() {
         let ring = Ring::new(5);
         for server in 1..=5 {
-            let Point { x, y } = ring.place(server);
+            let Point { x, y } = ring.center(server);
             let exit_distance = if ring.label_above(server) { -1.0 } else { 1.0 };
             // Two lines of text, as wide as on a phone, and space for a message.
             let (half_width, near, far) = (60.0 + LANE_OFFSET, 52.0, 92.0);
@@ -368,7 +368,7 @@ mod tests {
         let at = ring.message(&late, 1_500).at;
         assert!((at.x - quarter.x).hypot(at.y - quarter.y) < 0.5);
         // Dragging forward has no effect, and the delay is bounded.
-        assert_eq!(ring.held_back_us(&dragged, 1_500, ring.place(3)), 0);
-        assert_eq!(ring.held_back_us(&dragged, 1_500, ring.place(1)), 19_000);
+        assert_eq!(ring.held_back_us(&dragged, 1_500, ring.center(3)), 0);
+        assert_eq!(ring.held_back_us(&dragged, 1_500, ring.center(1)), 19_000);
     }
 }

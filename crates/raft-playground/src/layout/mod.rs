@@ -12,10 +12,10 @@ mod ring;
 mod time;
 mod words;
 
-pub use clients::client_place;
+pub use clients::client_center;
 pub use frame::{Frame, RingRoom, RingText};
-pub use messages::{MESSAGE_REACH, Placed};
+pub use messages::{MESSAGE_REACH, MessagePose};
 pub use numbers::{Tenths, percent, tenths};
-pub use ring::{NamePlace, Point, RING_HEIGHT, RING_WIDTH, Ring, SERVERS_MAX, is_dense, point_in_ring, polygon};
+pub use ring::{NameAnchor, Point, RING_HEIGHT, RING_WIDTH, Ring, SERVERS_MAX, is_dense, point_in_ring, polygon};
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};

@@ -21,7 +21,7 @@ pub struct Point {
 
 /// Where a server's name goes if there are more than [`SERVERS_MAX`]: outside the ring, beside its circle.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct NamePlace {
+pub struct NameAnchor {
     /// The middle of the edge that is next to the circle, relative to the centre of the server.
     pub at: Point,
     /// The side of the circle: -1 left, 1 right, 0 above or below it.
@@ -32,7 +32,7 @@ pub struct NamePlace {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
     /// The centre of each server.
-    pub places: Vec<Point>,
+    pub centers: Vec<Point>,
     /// The radius of a follower's circle.
     pub radius: f64,
 }
@@ -49,7 +49,7 @@ impl Ring {
         } else {
             (112.0, f64::min(190.0, 346.0 / (1.0 + lowest)))
         };
-        let place = |server: usize| {
+        let center = |server: usize| {
             let (sin, cos) = direction(server, servers);
             Point {
                 x: middle + orbit * sin,
@@ -57,7 +57,7 @@ impl Ring {
             }
         };
         Ring {
-            places: (0..servers).map(place).collect(),
+            centers: (0..servers).map(center).collect(),
             radius: match servers {
                 1 => 110.0,
                 0..7 => 38.0,
@@ -72,16 +72,16 @@ impl Ring {
     ///
     /// # Panics
     /// If there is no such server.
-    pub fn place(&self, server: u64) -> Point {
+    pub fn center(&self, server: u64) -> Point {
         let index = server.checked_sub(1).and_then(|index| usize::try_from(index).ok());
         index
-            .and_then(|index| self.places.get(index).copied())
+            .and_then(|index| self.centers.get(index).copied())
             .expect("servers count from 1 to the size of the ring")
     }
 
     /// How far from the centre of the picture anything reaches that is `around` a server: to the sides, and up or down.
     pub fn extent(&self, around: f64) -> Point {
-        let farthest = |offset: fn(&Point) -> f64| self.places.iter().map(offset).fold(0.0, f64::max);
+        let farthest = |offset: fn(&Point) -> f64| self.centers.iter().map(offset).fold(0.0, f64::max);
         Point {
             x: f64::min(
                 farthest(|at| (at.x - RING_WIDTH / 2.0).abs()) + around,
@@ -96,7 +96,7 @@ impl Ring {
 
     /// See [`is_dense`].
     pub fn is_dense(&self) -> bool {
-        is_dense(self.places.len())
+        is_dense(self.centers.len())
     }
 
     /// Whether the label of a server is above it, as in the upper part of the ring, where links would run through a
@@ -104,14 +104,14 @@ impl Ring {
     pub fn label_above(&self, server: u64) -> bool {
         let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
         // In a dense ring labels are higher: below a server at the side they would reach the next server.
-        direction(server, self.places.len()).1 > if self.is_dense() { -0.1 } else { 0.25 }
+        direction(server, self.centers.len()).1 > if self.is_dense() { -0.1 } else { 0.25 }
     }
 
     /// The horizontal offset of a server's label. Of four servers, those at the sides have their names beside the paths of
     /// messages. In a dense ring the labels at the sides and below move outward, past the next server and its label.
     pub fn label_aside(&self, server: u64) -> f64 {
         let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
-        let (right, up) = direction(server, self.places.len());
+        let (right, up) = direction(server, self.centers.len());
         let outward = match up {
             _ if right.abs() < if self.is_dense() { 0.1 } else { 0.99 } => 0.0,
             -0.3..0.3 => 26.0,
@@ -123,42 +123,42 @@ impl Ring {
 
     /// The position of a server's name in a ring of more than [`SERVERS_MAX`]. `None` if it would overlap another
     /// server's name.
-    pub fn name_place(&self, server: u64) -> Option<NamePlace> {
+    pub fn name_anchor(&self, server: u64) -> Option<NameAnchor> {
         /// The room that a name needs.
         const HEIGHT: f64 = 21.0;
         const WIDTH: f64 = 120.0;
-        let place = |server: usize| {
-            let (right, up) = direction(server, self.places.len());
+        let anchor_of = |server: usize| {
+            let (right, up) = direction(server, self.centers.len());
             let at = Point {
                 x: right * (self.radius + 11.0),
                 y: -up * (self.radius + 22.0),
             };
             let side = if right.abs() < 0.1 { 0 } else { right.signum() as i8 };
-            NamePlace { at, side }
+            NameAnchor { at, side }
         };
         let left_and_middle = |server: usize| {
-            let (NamePlace { at, side }, centre) = (place(server), self.places[server]);
-            let left = centre.x + at.x - WIDTH / 2.0 * f64::from(1 - side);
-            (left, centre.y + at.y)
+            let (NameAnchor { at, side }, center) = (anchor_of(server), self.centers[server]);
+            let left = center.x + at.x - WIDTH / 2.0 * f64::from(1 - side);
+            (left, center.y + at.y)
         };
         let wanted = usize::try_from(server.checked_sub(1)?).ok()?;
-        let mut placed: Vec<(f64, f64)> = Vec::new();
+        let mut taken: Vec<(f64, f64)> = Vec::new();
         for server in 0..=wanted {
             let (left, middle) = left_and_middle(server);
             let touches = |other: &(f64, f64)| (other.0 - left).abs() < WIDTH && (other.1 - middle).abs() < HEIGHT;
-            if !placed.iter().any(touches) {
-                placed.push((left, middle));
+            if !taken.iter().any(touches) {
+                taken.push((left, middle));
             } else if server == wanted {
                 return None;
             }
         }
-        Some(place(wanted))
+        Some(anchor_of(wanted))
     }
 
     /// Where a candidate shows a vote, relative to its own centre: in the direction in which the voter is on the ring.
     pub fn vote_mark(&self, voter: u64) -> Point {
         let voter = usize::try_from(voter.saturating_sub(1)).unwrap_or(0);
-        let (sin, cos) = direction(voter, self.places.len());
+        let (sin, cos) = direction(voter, self.centers.len());
         let orbit = self.radius * 0.56;
         Point {
             x: orbit * sin,
@@ -220,13 +220,13 @@ mod tests {
     fn every_ring_stays_inside_its_picture_and_no_two_servers_touch() {
         for servers in 1..=SERVERS_MAX {
             let ring = Ring::new(servers);
-            for place in &ring.places {
+            for center in &ring.centers {
                 assert!(
-                    place.x - ring.radius > 40.0 && place.x + ring.radius < RING_WIDTH - 40.0,
+                    center.x - ring.radius > 40.0 && center.x + ring.radius < RING_WIDTH - 40.0,
                     "{servers}"
                 );
                 assert!(
-                    place.y - ring.radius > 50.0 && place.y + ring.radius < RING_HEIGHT - 60.0,
+                    center.y - ring.radius > 50.0 && center.y + ring.radius < RING_HEIGHT - 60.0,
                     "{servers}"
                 );
             }
@@ -241,19 +241,19 @@ mod tests {
     fn names_stay_next_to_their_servers() {
         for servers in SERVERS_MAX + 1..=60 {
             let ring = Ring::new(servers);
-            let mut placed = 0;
+            let mut shown = 0;
             for server in 1..=servers as u64 {
-                let Some(NamePlace { at, .. }) = ring.name_place(server) else {
+                let Some(NameAnchor { at, .. }) = ring.name_anchor(server) else {
                     continue;
                 };
-                placed += 1;
-                let own = ring.place(server);
+                shown += 1;
+                let own = ring.center(server);
                 let distance = |to: &Point| (own.x + at.x - to.x).hypot(own.y + at.y - to.y);
-                let nearest = ring.places.iter().map(distance).fold(f64::MAX, f64::min);
+                let nearest = ring.centers.iter().map(distance).fold(f64::MAX, f64::min);
                 assert!(distance(&own) <= nearest + 1e-9, "S{server} of {servers}");
             }
-            assert!(placed >= 9, "{placed} of {servers}");
-            assert!(servers > 12 || placed == servers, "{placed} of {servers}");
+            assert!(shown >= 9, "{shown} of {servers}");
+            assert!(servers > 12 || shown == servers, "{shown} of {servers}");
         }
     }
 
@@ -312,7 +312,7 @@ mod tests {
             }
             for (from, to) in (1..=servers as u64).flat_map(|from| (1..from).map(move |to| (from, to))) {
                 for (from, to) in [(from, to), (to, from)] {
-                    let (a, b) = (ring.place(from), ring.place(to));
+                    let (a, b) = (ring.center(from), ring.center(to));
                     let (sin, cos) = ring.heading(from, to).to_radians().sin_cos();
                     let length = (b.x - a.x).hypot(b.y - a.y);
                     assert!((b.x - a.x - length * cos).abs() < 1e-9, "{from} to {to} of {servers}");

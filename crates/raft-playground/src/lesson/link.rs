@@ -40,7 +40,7 @@ impl LinkError {
 impl Lesson {
     /// The fragment of a link that opens the lesson at its first moment, if it has one.
     pub fn link(&self) -> Option<String> {
-        Some(format!("{}{FIELD}{}", self.moments.first()?.place, self.encode()))
+        Some(format!("{}{FIELD}{}", self.moments.first()?.target, self.encode()))
     }
 
     /// The lesson in a link, or in a text that has such a link.
@@ -55,8 +55,8 @@ impl Lesson {
     pub fn encode(&self) -> String {
         let mut text = String::new();
         records::write(&mut text, &[&self.title, &self.lang]);
-        for Moment { place, title, note } in &self.moments {
-            records::write(&mut text, &[&place.to_string(), title, note]);
+        for Moment { target, title, note } in &self.moments {
+            records::write(&mut text, &[&target.to_string(), title, note]);
         }
         [VERSION, &pack(&format!("{}\n{text}", hash(&text)))].concat()
     }
@@ -88,9 +88,9 @@ fn read(text: &str) -> Option<Lesson> {
     let mut records = records::read(text);
     let head = records.next()?;
     let moment = |record: Vec<String>| {
-        let [place, title, note] = record.first_chunk()?;
+        let [target, title, note] = record.first_chunk()?;
         Some(Moment {
-            place: LinkTarget::read(place)?,
+            target: LinkTarget::read(target)?,
             title: truncated(title, TITLE_MAX),
             note: truncated(note, NOTE_MAX),
         })

@@ -78,7 +78,7 @@ impl LinkTarget {
         };
         let mut parts = text.split('&');
         let first = parts.next()?;
-        let place = match first.split_once('=') {
+        let target = match first.split_once('=') {
             None => LinkTarget::Recording(word(first).filter(|code| Code::decode(code).is_ok())?),
             Some(("example", id)) => LinkTarget::Example {
                 id: word(id)?,
@@ -97,11 +97,11 @@ impl LinkTarget {
             },
             Some(_) => return None,
         };
-        parts.next().is_none().then_some(place)
+        parts.next().is_none().then_some(target)
     }
 }
 
-/// Formats the place as a link's fragment.
+/// Formats the target as a link's fragment.
 impl fmt::Display for LinkTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -39,7 +39,7 @@ pub struct Lesson {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    pub place: LinkTarget,
+    pub target: LinkTarget,
     /// If empty, the example's title is shown, in the reader's language.
     pub title: Rc<str>,
     /// What the class reads beside the cluster; in homework, the task.
@@ -60,9 +60,9 @@ pub enum Edit {
 }
 
 impl Moment {
-    pub fn at(place: LinkTarget) -> Moment {
+    pub fn at(target: LinkTarget) -> Moment {
         Moment {
-            place,
+            target,
             title: Rc::default(),
             note: Rc::default(),
         }
@@ -70,7 +70,7 @@ impl Moment {
 
     /// What it is called if its author has given it no title. `nth` is its index.
     pub fn default_title(&self, nth: usize, library: Option<&Library>, lang: Lang) -> String {
-        let example = self.place.example().and_then(|(id, _)| library?.find(id));
+        let example = self.target.example().and_then(|(id, _)| library?.find(id));
         example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
     }
 }
@@ -78,9 +78,9 @@ impl Moment {
 impl Lesson {
     /// A built-in lesson. It has no text of its own, so it follows the reader's language.
     pub fn of_course(course: &Chapter) -> Lesson {
-        let places = course.examples.iter().map(|example| LinkTarget::step(&example.id, 1));
+        let targets = course.examples.iter().map(|example| LinkTarget::step(&example.id, 1));
         Lesson {
-            moments: places.map(Moment::at).collect(),
+            moments: targets.map(Moment::at).collect(),
             ..Lesson::default()
         }
     }

@@ -33,7 +33,7 @@ impl LessonProgress {
     /// Starts at the first moment; `None` if the lesson is empty.
     pub fn new(lesson: Lesson) -> Option<LessonProgress> {
         let mut held = LessonProgress {
-            back_to: lesson.moments.first()?.place.clone(),
+            back_to: lesson.moments.first()?.target.clone(),
             ticked: vec![false; lesson.moments.len()],
             lesson: Rc::new(lesson),
             nth: 0,
@@ -79,13 +79,13 @@ impl LessonProgress {
 
     /// Makes a moment the current one, and returns what the page has to open.
     pub fn go_to(&mut self, nth: usize) -> Option<LinkTarget> {
-        let place = self.lesson.moments.get(nth)?.place.clone();
-        self.code = match &place {
+        let target = self.lesson.moments.get(nth)?.target.clone();
+        self.code = match &target {
             LinkTarget::Recording(code) => Code::decode(code).ok().map(Rc::new),
             _ => None,
         };
-        (self.nth, self.state, self.back_to) = (nth, MomentState::Opening, place.clone());
-        Some(place)
+        (self.nth, self.state, self.back_to) = (nth, MomentState::Opening, target.clone());
+        Some(target)
     }
 
     /// Returns where the lesson was left, for the page to open.
@@ -124,7 +124,7 @@ impl LessonProgress {
 
     /// Whether an open example is the current moment's, with its rule off or on.
     pub(super) fn includes(&self, open: &OpenExample) -> bool {
-        let Some((id, _)) = self.moment().place.example() else {
+        let Some((id, _)) = self.moment().target.example() else {
             return false;
         };
         // A custom example's id is its source text, but the id of its variant with the rule on is not.

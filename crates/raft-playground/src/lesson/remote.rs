@@ -28,10 +28,10 @@ pub enum Navigation {
 }
 
 impl Navigation {
-    /// Navigates to a place. An example that is already open keeps its branches.
-    pub fn to(place: LinkTarget, open: Option<&OpenExample>) -> Navigation {
-        let stop = open.and_then(|open| place.stop_in(open));
-        stop.map_or(Navigation::Open(place), |stop| Navigation::Act(Action::GoToStop(stop)))
+    /// Navigates to a target. An example that is already open keeps its branches.
+    pub fn to(target: LinkTarget, open: Option<&OpenExample>) -> Navigation {
+        let stop = open.and_then(|open| target.stop_in(open));
+        stop.map_or(Navigation::Open(target), |stop| Navigation::Act(Action::GoToStop(stop)))
     }
 
     fn open(example: Rc<Example>, stop: usize) -> Navigation {
@@ -58,7 +58,7 @@ impl Remote<'_> {
             let step = self.next_caption().map(|(_, step)| step);
             return step.or_else(|| Some(self.to(held.go_back())));
         }
-        let next = held.lesson().moments.get(held.nth() + 1).map(|it| it.place.clone());
+        let next = held.lesson().moments.get(held.nth() + 1).map(|it| it.target.clone());
         let open = self.open.filter(|open| held.includes(open));
         let is_next_here = |open: &OpenExample| {
             !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))
@@ -68,12 +68,12 @@ impl Remote<'_> {
             .filter(|_| open.is_some_and(|open| !is_next_here(open)))
         {
             Some((caption, step)) => {
-                if next.as_ref() == Some(&caption) && held.moment().place != caption {
+                if next.as_ref() == Some(&caption) && held.moment().target != caption {
                     held.go_on();
                 }
                 Some(step)
             }
-            None => held.go_on().map(|place| self.to(place)),
+            None => held.go_on().map(|target| self.to(target)),
         }
     }
 
@@ -88,7 +88,7 @@ impl Remote<'_> {
             let step = self.previous_caption(None).filter(|_| held.has_left());
             return step.or_else(|| Some(self.to(held.go_back())));
         }
-        let begin = held.moment().place.clone();
+        let begin = held.moment().target.clone();
         let is_in_example = self.open.is_some_and(|open| held.includes(open));
         if let Some(step) = self.previous_caption(begin.example()).filter(|_| is_in_example) {
             return Some(step);
@@ -97,8 +97,8 @@ impl Remote<'_> {
         Some(self.to(self.last_caption(&previous, &begin).unwrap_or(previous)))
     }
 
-    fn to(&self, place: LinkTarget) -> Navigation {
-        Navigation::to(place, self.open)
+    fn to(&self, target: LinkTarget) -> Navigation {
+        Navigation::to(target, self.open)
     }
 
     /// The open example, if the keys lead through it.
@@ -152,8 +152,8 @@ impl Remote<'_> {
     }
 
     /// The last caption that a moment shows before the next one; none if that is where it begins.
-    fn last_caption(&self, place: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
-        let (id, first) = place.example()?;
+    fn last_caption(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
+        let (id, first) = target.example()?;
         let example = self.library?.find(id)?;
         let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
         let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|step| (&part.id, step)));

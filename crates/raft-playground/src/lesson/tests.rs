@@ -21,14 +21,14 @@ struct Class {
 }
 
 impl Class {
-    fn new(places: &[LinkTarget]) -> Class {
+    fn new(targets: &[LinkTarget]) -> Class {
         let mut class = Class {
             session: Session::new(1),
             library: LIBRARY.with(Rc::clone),
-            held: LessonProgress::new(lesson(places)),
+            held: LessonProgress::new(lesson(targets)),
             has_audience: true,
         };
-        class.take(places.first().cloned().map(Navigation::Open));
+        class.take(targets.first().cloned().map(Navigation::Open));
         class
     }
 
@@ -49,8 +49,8 @@ impl Class {
                 self.session.open_code(&code).unwrap();
                 self.session.keep_for_undo(before);
             }
-            Some(Navigation::Open(place)) => {
-                let (id, step) = place.example().unwrap();
+            Some(Navigation::Open(target)) => {
+                let (id, step) = target.example().unwrap();
                 if let Some(example) = self.library.find(id) {
                     let stop = step - 1;
                     self.session.update(Action::OpenExample { example, stop });
@@ -104,9 +104,9 @@ impl Class {
     }
 }
 
-fn lesson(places: &[LinkTarget]) -> Lesson {
+fn lesson(targets: &[LinkTarget]) -> Lesson {
     Lesson {
-        moments: places.iter().cloned().map(Moment::at).collect(),
+        moments: targets.iter().cloned().map(Moment::at).collect(),
         ..Lesson::default()
     }
 }
@@ -159,13 +159,13 @@ fn a_link_of_version_1_opens_for_ever() {
 #[test]
 fn a_damaged_link_never_opens_another_lesson() {
     let code = sample_lesson().encode();
-    for place in 3..code.len() {
-        assert_eq!(Lesson::decode(&code[..place]), Err(LinkError::Damaged));
+    for offset in 3..code.len() {
+        assert_eq!(Lesson::decode(&code[..offset]), Err(LinkError::Damaged));
         for letter in ["A", "z", "-"] {
-            let changed = Lesson::decode(&[&code[..place], letter, &code[place + 1..]].concat());
+            let changed = Lesson::decode(&[&code[..offset], letter, &code[offset + 1..]].concat());
             assert!(
                 changed == Err(LinkError::Damaged) || changed == Ok(sample_lesson()),
-                "{place}"
+                "{offset}"
             );
         }
     }
@@ -203,8 +203,8 @@ fn remote_visits_every_caption_both_ways() {
     let course = library.courses().next().unwrap();
     let ready = Lesson::of_course(course);
     assert_eq!(ready.name(Some(&library), Lang::En), *course.title);
-    let places: Vec<LinkTarget> = ready.moments.iter().map(|moment| moment.place.clone()).collect();
-    let mut class = Class::new(&places);
+    let targets: Vec<LinkTarget> = ready.moments.iter().map(|moment| moment.target.clone()).collect();
+    let mut class = Class::new(&targets);
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
         for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
@@ -220,7 +220,7 @@ fn remote_visits_every_caption_both_ways() {
 #[test]
 fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let (rule, last) = (rule(), rule().stops.len());
-    let places = [
+    let targets = [
         recording(1),
         step("partition", 1),
         step("partition", 3),
@@ -228,14 +228,14 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
         step(&rule.id, last),
         recording(2),
     ];
-    let mut class = Class::new(&places);
+    let mut class = Class::new(&targets);
     let shown = class.walk(true);
     let numbers: Vec<usize> = shown.iter().filter_map(|(nth, _)| *nth).collect();
     assert_eq!(numbers[..5], [0, 1, 1, 2, 3]);
-    for (nth, place) in places.iter().enumerate() {
+    for (nth, target) in targets.iter().enumerate() {
         assert_eq!(
             shown.iter().find(|(at, _)| *at == Some(nth)).map(|(_, it)| it),
-            Some(place)
+            Some(target)
         );
     }
     assert!(shown.contains(&(Some(4), step(&rule.id_with_rule(), 1))));
@@ -247,8 +247,8 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
 fn one_key_leads_back_from_a_question() {
     let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
     for nth in [0, 1] {
-        let place = class.held.as_mut().unwrap().go_to(nth);
-        class.take(place.map(Navigation::Open));
+        let target = class.held.as_mut().unwrap().go_to(nth);
+        class.take(target.map(Navigation::Open));
         for is_forward in [true, false] {
             let before = class.shown();
             for action in [Action::StepBack, Action::Toggle { server: 3 }, Action::Play] {
@@ -335,7 +335,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     assert!(read.first_steps[0] && read.first_steps[2]);
 
     let mut again = Class::new(&[]);
-    again.take(read.place.map(Navigation::Open));
+    again.take(read.target.map(Navigation::Open));
     again.session.leave_example_for(&read.experiment.unwrap());
     again.held = read.held;
     assert_eq!(again.session.code(), class.session.code());

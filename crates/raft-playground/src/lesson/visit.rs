@@ -12,8 +12,8 @@ const HEAD: &str = "visit 1";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visit {
     /// What to open; none for a trace, and for a cluster in which nothing has happened.
-    pub place: Option<LinkTarget>,
-    /// The code of the cluster, if that is no longer at the caption of `place`. See [`Session::leave_example_for`].
+    pub target: Option<LinkTarget>,
+    /// The code of the cluster, if that is no longer at the caption of `target`. See [`Session::leave_example_for`].
     pub experiment: Option<Rc<str>>,
     pub is_playing: bool,
     pub slowdown_milli: u64,
@@ -22,7 +22,7 @@ pub struct Visit {
     pub shows_first_steps: bool,
     pub is_lecture: bool,
     pub is_pointing: bool,
-    /// Whether `place` has the reader's own moves in a puzzle, and not those of a link.
+    /// Whether `target` has the reader's own moves in a puzzle, and not those of a link.
     pub is_own_attempt: bool,
     pub asks_questions: bool,
     pub held: Option<LessonProgress>,
@@ -32,7 +32,7 @@ impl Visit {
     /// What a session shows. The page adds the rest.
     pub fn of(session: &Session, scene: &Scene) -> Visit {
         let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
-        let (place, experiment) = match open {
+        let (target, experiment) = match open {
             _ if scene.trace.is_some() => (None, None),
             Some(open) if !open.is_attempt() => (
                 Some(LinkTarget::step(&open.example.id, open.reached.max(1))),
@@ -44,7 +44,7 @@ impl Visit {
         let practice = scene.practice.as_deref();
         let attempt = practice.and_then(|practice| practice.attempt.as_ref());
         Visit {
-            place,
+            target,
             experiment,
             is_own_attempt: attempt.is_some_and(|attempt| !attempt.is_from_link) && session.proof().is_some(),
             asks_questions: practice.is_some_and(|practice| practice.asks_questions),
@@ -59,7 +59,7 @@ impl Visit {
         let mut text = String::new();
         let fields: [&str; 7] = [
             HEAD,
-            &self.place.as_ref().map(LinkTarget::to_string).unwrap_or_default(),
+            &self.target.as_ref().map(LinkTarget::to_string).unwrap_or_default(),
             self.experiment.as_deref().unwrap_or_default(),
             &self.slowdown_milli.to_string(),
             &records::write_flags(&self.first_steps),
@@ -79,7 +79,7 @@ impl Visit {
 
     pub fn read(text: &str) -> Option<Visit> {
         let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
-        let [_, place, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;
+        let [_, target, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;
         let [
             is_playing,
             shows_first_steps,
@@ -89,7 +89,7 @@ impl Visit {
             asks_questions,
         ] = *records::read_flags(flags).first_chunk()?;
         Some(Visit {
-            place: LinkTarget::read(place),
+            target: LinkTarget::read(target),
             experiment: (!experiment.is_empty()).then(|| experiment.as_str().into()),
             is_playing,
             slowdown_milli: slowdown.parse().ok()?,

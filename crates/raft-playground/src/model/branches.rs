@@ -22,7 +22,7 @@ pub struct Branches {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
     /// The index that [`Action::SwitchBranch`](crate::model::Action::SwitchBranch) takes.
-    pub place: usize,
+    pub index: usize,
     /// The number that users see; it never changes.
     pub number: u64,
     /// When it diverges from the current branch, in cluster time.
@@ -40,8 +40,8 @@ pub struct Branch {
 /// Two branches side by side. In each pair the current branch comes first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
-    /// The index of the other branch, as in [`Branch::place`].
-    pub place: usize,
+    /// The index of the other branch, as in [`Branch::index`].
+    pub index: usize,
     pub numbers: [u64; 2],
     /// The time at which they are compared.
     pub at_us: u64,

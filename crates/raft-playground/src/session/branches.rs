@@ -88,7 +88,7 @@ impl Session {
             .filter(|_| self.time_view.panel == TimePanel::Branches);
         let now = self.now_us();
         let is_current =
-            |it: &Rc<Comparison>| Some(it.place) == index && (self.playback.is_playing() || it.at_us == now);
+            |it: &Rc<Comparison>| Some(it.index) == index && (self.playback.is_playing() || it.at_us == now);
         if !self.time_view.comparison.as_ref().is_some_and(is_current) {
             let comparison = index.and_then(|index| Comparison::of(&self.timeline, index));
             self.time_view.comparison = comparison.map(Rc::new);

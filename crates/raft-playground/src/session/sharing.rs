@@ -151,12 +151,15 @@ pub fn link_problem(error: &CodeError) -> Text {
         } => problems::link_cut_off(),
         CodeError::Damaged => problems::link_damaged(),
         CodeError::TooMuch => problems::link_unpacks_too_large(Code::BYTES_MAX as u64),
-        CodeError::Wrong { place, problem } => problems::link_wrong(place_in_link(place), wrong_in_link(problem)),
+        CodeError::Wrong {
+            place: section,
+            problem,
+        } => problems::link_wrong(section_in_link(section), wrong_in_link(problem)),
     })
 }
 
-fn place_in_link(place: CodeSection) -> Text {
-    match place {
+fn section_in_link(section: CodeSection) -> Text {
+    match section {
         CodeSection::Head => problems::in_head(),
         CodeSection::Config => problems::in_config(),
         CodeSection::Commands => problems::in_commands(),

@@ -45,7 +45,7 @@ fn branch(timeline: &Timeline, index: usize) -> Branch {
         next.map(|(moment, command)| (moment.at.0, describe_command(command)))
     };
     Branch {
-        place: index,
+        index,
         number: branch.number,
         diverges_us: divergence.at.0,
         done: next(&branch.recording.commands),
@@ -104,7 +104,7 @@ impl Comparison {
             (it.client.0, waits_for)
         };
         Some(Comparison {
-            place: index,
+            index,
             numbers: [timeline.branch_number(), other.number],
             at_us: at.0,
             left_us: Some(left.0).filter(|&left| left < at.0),

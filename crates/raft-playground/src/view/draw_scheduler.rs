@@ -70,8 +70,8 @@ impl DrawScheduler {
             return latest.clone();
         };
         let is_due = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
-        let places = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
-        let due: Vec<usize> = places.filter(is_due).collect();
+        let indexes = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
+        let due: Vec<usize> = indexes.filter(is_due).collect();
         let [first, _, ..] = due[..] else {
             return latest.clone();
         };

@@ -76,14 +76,14 @@ fn memory_behind(command: &Command) -> usize {
 /// Encodes bytes like a code.
 pub fn base64url(bytes: &[u8]) -> String {
     let letters = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    let bit = |place: usize| {
+    let bit = |offset: usize| {
         bytes
-            .get(place / 8)
-            .map_or(0, |byte| usize::from(byte >> (7 - place % 8) & 1))
+            .get(offset / 8)
+            .map_or(0, |byte| usize::from(byte >> (7 - offset % 8) & 1))
     };
-    let letter = |place: usize| letters[(0..6).fold(0, |six, nth| six << 1 | bit(place + nth))];
+    let letter = |offset: usize| letters[(0..6).fold(0, |six, nth| six << 1 | bit(offset + nth))];
     (0..bytes.len() * 8)
         .step_by(6)
-        .map(|place| char::from(letter(place)))
+        .map(|offset| char::from(letter(offset)))
         .collect()
 }

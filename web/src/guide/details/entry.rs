@@ -45,7 +45,7 @@ pub(super) fn view(details: &EntryDetails, props: &Props) -> Html {
             }
             <h3>{ logs::copies().text(lang) }</h3>
             <dl>
-                { for details.places.iter().map(|(id, status)| html! {
+                { for details.replicas.iter().map(|(id, status)| html! {
                     <div key={*id}><dt>{ story::server(*id).text(lang) }</dt><dd>{ status.text(lang) }</dd></div>
                 }) }
             </dl>

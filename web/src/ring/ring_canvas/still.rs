@@ -44,7 +44,7 @@ fn timer(to: &Element, server: &ServerView, shown: &CanvasMoment, style: &Canvas
     let radius = server::timer_radius(server, &shown.ring);
     let dashes = format!("{} 1000", tenths(timer_left(timer, shown.now_us) * TAU * radius));
     // A circle begins at the right, a timer at the top.
-    let transform = transform_to(shown.ring.place(server.id), 1.0) + " rotate(-90)";
+    let transform = transform_to(shown.ring.center(server.id), 1.0) + " rotate(-90)";
     add(
         to,
         "circle",
@@ -60,12 +60,12 @@ fn timer(to: &Element, server: &ServerView, shown: &CanvasMoment, style: &Canvas
 }
 
 fn message(to: &Element, message: &MessageView, ring: &Ring, now_us: u64, style: &CanvasStyle) -> Option<()> {
-    let (placed, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
-    let (transform, opacity) = (transform_to(placed.at, style.shapes), digits(placed.opacity));
+    let (pose, glyph) = (ring.message(message, now_us), glyph::glyph(message.kind));
+    let (transform, opacity) = (transform_to(pose.at, style.shapes), digits(pose.opacity));
     let attributes = [("class", glyph.class), ("transform", &transform), ("opacity", &opacity)];
     let shape = add(to, "g", &attributes)?;
     if let Some(corners) = glyph.pointer {
-        let heading = 180.0 * ring.bearing(message.from, message.to) as f64 / ring.places.len() as f64;
+        let heading = 180.0 * ring.bearing(message.from, message.to) as f64 / ring.centers.len() as f64;
         let outline = glyph::rotated(corners, heading);
         add(&shape, "path", &[("class", POINTER), ("d", &outline)]);
     }

@@ -488,9 +488,9 @@ fn a_failed_write_and_the_crash_after_it_are_in_the_story() {
         "S{server} could not write to its disk / After a failed write, the contents of the disk are unknown, so the \
          server has to stop."
     );
-    let place = lines.iter().position(|line| *line == failed).expect("a story line");
+    let index = lines.iter().position(|line| *line == failed).expect("a story line");
     assert!(
-        lines[place + 1].starts_with(&format!("S{server} crashed / ")),
+        lines[index + 1].starts_with(&format!("S{server} crashed / ")),
         "{lines:?}"
     );
     let server = test.leader();

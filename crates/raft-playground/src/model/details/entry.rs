@@ -18,7 +18,7 @@ pub struct EntryDetails {
     /// What the entry is for, if no client wrote it.
     pub purpose: Option<Text>,
     /// What each server has at this index.
-    pub places: Rc<[(u64, Text)]>,
+    pub replicas: Rc<[(u64, Text)]>,
     /// Whether it is committed, and why; if it is not in the log, what happened to it.
     pub verdict: Text,
     /// Whether it is in the log of the server.

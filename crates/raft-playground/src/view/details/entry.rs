@@ -32,7 +32,7 @@ impl EntryDetails {
             purpose: entry
                 .is_some_and(|entry| entry.payload == Payload::NoOp)
                 .then(logs::no_op),
-            places: replicas.collect(),
+            replicas: replicas.collect(),
             verdict: match is_there {
                 true => {
                     let verdict = verdict(world, at, term);

@@ -18,7 +18,7 @@ const sources = paths.filter(isView).map((path) => ({ path, code: read(path) }))
 
 // The element's own boxes are in the same shadow root.
 const element = { path: 'FRAME in web/element/styles.js', css: FRAME };
-const ofElement = leaksOf(element, { roots: ['sheet', 'failure'], boxes: [':host', 'width', 'place'] });
+const ofElement = leaksOf(element, { roots: ['sheet', 'failure'], boxes: [':host', 'width', 'sized-box'] });
 
 const ofParts = [...leaks(sheets), ...unlistedUsers(sheets, sources)];
 
