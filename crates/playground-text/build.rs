@@ -36,11 +36,11 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let name = words.get("language.name").unwrap_or(&tag);
         let comma = words.get("language.comma").unwrap_or(", ");
         let and = words.get("language.and").unwrap_or(" and ");
-        added += &format!("About {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
+        added += &format!("LangInfo {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
         files.push([texts, examples]);
     }
     let code = format!(
-        "const ADDED: &[About] = &[{added}];\n\
+        "const ADDED: &[LangInfo] = &[{added}];\n\
          #[cfg(not(target_family = \"wasm\"))]\nconst FILES: &[[&str; 2]] = &{files:?};\n"
     );
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("added.rs"), code)?)

@@ -4,7 +4,7 @@
 use crate::Translation;
 
 /// What a language has besides its texts.
-pub(crate) struct About {
+pub(crate) struct LangInfo {
     tag: &'static str,
     /// In the language itself.
     #[allow(dead_code, reason = "the page finds it among its texts")]
@@ -75,15 +75,15 @@ impl Lang {
         }
     }
 
-    pub(crate) fn about(self) -> &'static About {
+    pub(crate) fn about(self) -> &'static LangInfo {
         match self {
-            Lang::En => &About {
+            Lang::En => &LangInfo {
                 tag: "en",
                 name: "English",
                 comma: ", ",
                 list: [", ", " and "],
             },
-            Lang::Zh => &About {
+            Lang::Zh => &LangInfo {
                 tag: "zh-CN",
                 name: "中文",
                 comma: "，",

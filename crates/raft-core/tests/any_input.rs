@@ -360,7 +360,7 @@ impl State {
 struct World {
     servers: Vec<Server>,
     network: Vec<Message<String>>,
-    seen: Vec<Seen>,
+    seen: Vec<ObservedServer>,
     /// Whether all rules are on, so that the guarantees of Raft must hold.
     is_raft: bool,
     /// Whether no message has been forged.
@@ -371,7 +371,7 @@ struct World {
 
 /// What one server has done, as observed from outside.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Seen {
+struct ObservedServer {
     /// The highest term since the last start.
     term: Term,
     /// The server's term if it is the leader.
@@ -393,7 +393,7 @@ impl World {
         World {
             is_raft: settings.rules.are_all_on(),
             is_honest: true,
-            seen: servers.iter().map(Seen::of).collect(),
+            seen: servers.iter().map(ObservedServer::of).collect(),
             network: Vec::new(),
             reads: (0, BTreeMap::new()),
             servers,
@@ -485,9 +485,9 @@ impl World {
                 let server = &mut self.servers[at];
                 server.crash(server.writes().min(*written));
                 server.start();
-                self.seen[at] = Seen {
+                self.seen[at] = ObservedServer {
                     votes: std::mem::take(&mut self.seen[at].votes),
-                    ..Seen::of(server)
+                    ..ObservedServer::of(server)
                 };
                 (at, Vec::new())
             }
@@ -698,14 +698,14 @@ fn is_promise(message: &Message<String>) -> bool {
     )
 }
 
-impl Seen {
+impl ObservedServer {
     /// The observed state of a server that has just started, from its disk.
-    fn of(server: &Server) -> Seen {
+    fn of(server: &Server) -> ObservedServer {
         let state = State::restore(&server.disk().snapshot);
-        Seen {
+        ObservedServer {
             state,
             states: BTreeMap::from([(state.applied, state)]),
-            ..Seen::default()
+            ..ObservedServer::default()
         }
     }
 

@@ -11,9 +11,9 @@ use crate::limit::Limit;
 
 /// A command with this size in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Sized(u64);
+struct SizedCommand(u64);
 
-impl Command for Sized {
+impl Command for SizedCommand {
     fn size_bytes(&self) -> u64 {
         self.0
     }
@@ -21,9 +21,9 @@ impl Command for Sized {
 
 /// A server whose writes are durable at once.
 struct Server {
-    node: Node<Sized>,
+    node: Node<SizedCommand>,
     now: Instant,
-    effects: Effects<Sized>,
+    effects: Effects<SizedCommand>,
 }
 
 impl Server {
@@ -36,29 +36,29 @@ impl Server {
     }
 
     /// Moves the server's clock, and returns the messages it sends.
-    fn wait(&mut self, us: u64) -> Vec<Message<Sized>> {
+    fn wait(&mut self, us: u64) -> Vec<Message<SizedCommand>> {
         self.now = self.now.after_us(us);
         self.node.tick(self.now, &mut self.effects);
         self.carry_out()
     }
 
     /// Moves the server's clock to its next deadline.
-    fn next(&mut self) -> Vec<Message<Sized>> {
+    fn next(&mut self) -> Vec<Message<SizedCommand>> {
         let deadline = self.node.next_deadline().unwrap();
         self.wait(deadline.since_us(self.now))
     }
 
-    fn step(&mut self, input: Input<Sized>) -> Vec<Message<Sized>> {
+    fn step(&mut self, input: Input<SizedCommand>) -> Vec<Message<SizedCommand>> {
         self.node.step(self.now, input, &mut self.effects);
         self.carry_out()
     }
 
-    fn receive(&mut self, from: u64, term: u64, body: Body<Sized>) -> Vec<Message<Sized>> {
+    fn receive(&mut self, from: u64, term: u64, body: Body<SizedCommand>) -> Vec<Message<SizedCommand>> {
         let (from, to, term) = (NodeId(from), self.node.id(), Term(term));
         self.step(Input::Message(Message { from, to, term, body }))
     }
 
-    fn carry_out(&mut self) -> Vec<Message<Sized>> {
+    fn carry_out(&mut self) -> Vec<Message<SizedCommand>> {
         let mut sent = Vec::new();
         let mut limit = Limit::default();
         loop {
@@ -91,7 +91,7 @@ fn cluster(count: u64) -> Vec<Server> {
 }
 
 /// Delivers all messages until there are none.
-fn deliver(servers: &mut [Server], sent: Vec<Message<Sized>>) {
+fn deliver(servers: &mut [Server], sent: Vec<Message<SizedCommand>>) {
     let mut in_flight = VecDeque::from(sent);
     let mut limit = Limit::default();
     while let Some(message) = in_flight.pop_front() {
@@ -102,7 +102,7 @@ fn deliver(servers: &mut [Server], sent: Vec<Message<Sized>>) {
     }
 }
 
-fn append(entries: Vec<Entry<Sized>>, commit: u64) -> Body<Sized> {
+fn append(entries: Vec<Entry<SizedCommand>>, commit: u64) -> Body<SizedCommand> {
     Body::AppendEntries(AppendEntries {
         previous: Position::default(),
         entries: entries.into(),
@@ -111,7 +111,7 @@ fn append(entries: Vec<Entry<Sized>>, commit: u64) -> Body<Sized> {
     })
 }
 
-fn entry(term: u64, payload: Payload<Sized>) -> Entry<Sized> {
+fn entry(term: u64, payload: Payload<SizedCommand>) -> Entry<SizedCommand> {
     Entry {
         term: Term(term),
         payload,
@@ -180,7 +180,7 @@ fn commands_may_have_any_size() {
     let sent = servers[0].next();
     deliver(&mut servers, sent);
     assert!(servers[0].is_leader());
-    let mut sent = servers[0].step(Input::Propose(Sized(u64::MAX)));
+    let mut sent = servers[0].step(Input::Propose(SizedCommand(u64::MAX)));
     sent.extend(servers[0].step(Input::ChangeMembers(Change::AddLearner(NodeId(4)))));
     let to_one = sent.into_iter().filter(|message| message.to == NodeId(2));
     let answers: Vec<_> = to_one
@@ -191,7 +191,7 @@ fn commands_may_have_any_size() {
     assert_eq!(servers[0].node.leader_state().unwrap().uncommitted_bytes, 0);
     // A follower's commands, when it becomes the leader.
     let mut successor = Server::new(1, Settings::default(), voters(3));
-    let large = || entry(1, Payload::Command(Sized(u64::MAX)));
+    let large = || entry(1, Payload::Command(SizedCommand(u64::MAX)));
     successor.receive(2, 1, append(vec![large(), large()], 0));
     successor.next();
     successor.receive(3, 2, Body::RequestVoteReply { granted: true });
@@ -271,10 +271,10 @@ fn only_unsound_rules_let_a_follower_remove_committed_entries() {
 #[test]
 fn a_sink_may_drop_a_message_without_building_it() {
     struct FullQueue(u32);
-    impl Sink<Sized> for FullQueue {
-        fn push(&mut self, _: Effect<Sized>) {}
+    impl Sink<SizedCommand> for FullQueue {
+        fn push(&mut self, _: Effect<SizedCommand>) {}
 
-        fn send(&mut self, _: Seq, _: impl FnOnce() -> Message<Sized>) {
+        fn send(&mut self, _: Seq, _: impl FnOnce() -> Message<SizedCommand>) {
             self.0 += 1;
             assert_eq!(self.0, 1, "the leader sends the entry again at once");
         }
@@ -285,8 +285,10 @@ fn a_sink_may_drop_a_message_without_building_it() {
     let (match_index, round) = (Index(1), Round(1));
     leader.receive(2, 1, Body::AppendEntriesReply { match_index, round });
     let mut listed = leader.node.clone();
-    listed.step(leader.now, Input::Propose(Sized(1)), &mut Effects::new());
+    listed.step(leader.now, Input::Propose(SizedCommand(1)), &mut Effects::new());
     let mut queue = FullQueue(0);
-    leader.node.step_into(leader.now, Input::Propose(Sized(1)), &mut queue);
+    leader
+        .node
+        .step_into(leader.now, Input::Propose(SizedCommand(1)), &mut queue);
     assert_eq!((queue.0, leader.node), (1, listed));
 }

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use crate::script::{DECISION, Player, REASONS, REFUSALS};
+use crate::script::{DECISION, REASONS, REFUSALS, TranscriptRunner};
 use raft_core::Rule;
 
 fn folder() -> PathBuf {
@@ -27,7 +27,7 @@ fn read(name: &str) -> String {
 
 fn check(name: &str) {
     let script = read(name);
-    let played = goldenscript::generate(&mut Player::default(), &script).unwrap();
+    let played = goldenscript::generate(&mut TranscriptRunner::default(), &script).unwrap();
     for (number, (played, expected)) in (1..).zip(played.lines().zip(script.lines())) {
         assert_eq!(played, expected, "{name}, line {number}");
     }
@@ -298,7 +298,7 @@ fn every_script_starts_with_a_description() {
 
 #[test]
 fn transcripts_cover_every_reason_and_refusal() {
-    let mut player = Player::default();
+    let mut player = TranscriptRunner::default();
     for name in TRANSCRIPTS {
         goldenscript::generate(&mut player, &read(name)).unwrap();
     }
@@ -324,7 +324,7 @@ fn disabling_any_rule_changes_its_transcript() {
             .map(|(position, _)| position + 1)
             .chain([on.len()]);
         let mut beginnings = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
-        let differs = |text: &str| match goldenscript::generate(&mut Player::default(), text) {
+        let differs = |text: &str| match goldenscript::generate(&mut TranscriptRunner::default(), text) {
             Ok(played) => played != text,
             Err(error) => panic!("{name} fails with its rule on, before it shows a difference: {error}"),
         };

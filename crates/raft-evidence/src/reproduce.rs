@@ -74,7 +74,7 @@ pub fn play_observed(
     if script.config.check().is_err() {
         return None;
     }
-    let mut player = Player {
+    let mut player = Reproducer {
         world: World::new(script.config.clone(), script.seed),
         recording: Recording::new(script.config.clone(), script.seed),
         goal,
@@ -94,7 +94,7 @@ pub fn play_observed(
     })
 }
 
-struct Player {
+struct Reproducer {
     world: World,
     recording: Recording,
     goal: Goal,
@@ -123,7 +123,7 @@ impl<O: Observer> Observer for Observers<'_, O> {
     }
 }
 
-impl Player {
+impl Reproducer {
     fn play(&mut self, script: &TimedHistory, until: Instant, observer: &mut impl Observer) -> bool {
         for (at, command) in &script.commands {
             if self.reaches_before(*at, observer) {

@@ -48,7 +48,7 @@ fn prediction(session: &mut Session) -> Option<Prediction> {
 }
 
 /// What a reader does.
-enum Deed {
+enum UserStep {
     Click(Action),
     /// Chooses the item with this name in the menu of a server.
     Menu(u64, &'static str),
@@ -58,10 +58,10 @@ enum Deed {
     Wait(u64),
 }
 
-fn act(session: &mut Session, deed: Deed) {
+fn act(session: &mut Session, deed: UserStep) {
     match deed {
-        Deed::Click(action) => session.update(action),
-        Deed::Menu(server, name) => {
+        UserStep::Click(action) => session.update(action),
+        UserStep::Menu(server, name) => {
             session.update(Action::Mark { server });
             let menu = session.scene().menu.clone().unwrap();
             let mut items = menu.rows.iter().flat_map(|row| &row.items);
@@ -71,12 +71,12 @@ fn act(session: &mut Session, deed: Deed) {
             assert_eq!(item.why_not, None, "{name}");
             session.update(item.action.clone());
         }
-        Deed::Until(is_due) => {
+        UserStep::Until(is_due) => {
             session.update(Action::Play);
             run_until(session, is_due);
             session.update(Action::Pause);
         }
-        Deed::Wait(ms) => {
+        UserStep::Wait(ms) => {
             let until = session.now_us() + ms * 1_000;
             session.update(Action::Play);
             run_until(session, |session| session.now_us() >= until);
@@ -86,8 +86,8 @@ fn act(session: &mut Session, deed: Deed) {
     assert_eq!(attempt(session).refusal, None);
 }
 
-fn solutions() -> [(&'static str, Vec<Deed>); 16] {
-    use Deed::{Click, Menu, Until, Wait};
+fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
+    use UserStep::{Click, Menu, Until, Wait};
     let toggle = |server| Click(Action::Toggle { server });
     let link = |a, b| Click(Action::ToggleLink { a, b });
     let write = || Click(Action::WriteNext);

@@ -8,7 +8,7 @@ use crate::script;
 
 #[test]
 fn transcripts_have_the_words_of_the_page() {
-    let mut player = script::Player::default();
+    let mut player = script::TranscriptRunner::default();
     player.describe = Some(|server, reason, rule| Decision::of(server, reason).without(rule).to_string());
     let mut played = 0;
     for file in fs::read_dir("../raft-core/tests/transcripts").unwrap() {

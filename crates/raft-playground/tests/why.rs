@@ -252,71 +252,71 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
 fn a_retry_explains_the_timeout() {
     // What is done to the leader S2 before the request, 5 ms after it and 490 ms after it, and the expected
     // explanation.
-    type Deeds = fn(&mut Session);
-    type Way = (Deeds, Deeds, Deeds, Option<&'static str>);
-    let isolate: Deeds = |s| s.update(Action::Isolate { server: 2 });
-    let pause: Deeds = |s| s.update(Action::Do(Command::Pause { server: NodeId(2) }));
-    let resume: Deeds = |s| s.update(Action::Do(Command::Resume { server: NodeId(2) }));
-    let crash: Deeds = |s| s.update(Action::Crash { server: 2 });
-    let restart: Deeds = |s| s.update(Action::Restart { server: 2 });
-    let crash_4: Deeds = |s| s.update(Action::Crash { server: 4 });
-    let crash_345: Deeds = |s| (3..=5).for_each(|server| s.update(Action::Crash { server }));
-    let crash_1: Deeds = |s| s.update(Action::Crash { server: 1 });
-    let cut_one: Deeds = |s| {
+    type Disturbance = fn(&mut Session);
+    type Way = (Disturbance, Disturbance, Disturbance, Option<&'static str>);
+    let isolate: Disturbance = |s| s.update(Action::Isolate { server: 2 });
+    let pause: Disturbance = |s| s.update(Action::Do(Command::Pause { server: NodeId(2) }));
+    let resume: Disturbance = |s| s.update(Action::Do(Command::Resume { server: NodeId(2) }));
+    let crash: Disturbance = |s| s.update(Action::Crash { server: 2 });
+    let restart: Disturbance = |s| s.update(Action::Restart { server: 2 });
+    let crash_4: Disturbance = |s| s.update(Action::Crash { server: 4 });
+    let crash_345: Disturbance = |s| (3..=5).for_each(|server| s.update(Action::Crash { server }));
+    let crash_1: Disturbance = |s| s.update(Action::Crash { server: 1 });
+    let cut_one: Disturbance = |s| {
         let (from, to) = (NodeId(2), NodeId(3));
         s.update(Action::Do(Command::Cut { from, to }));
     };
-    let deaf: Deeds = |s| {
+    let deaf: Disturbance = |s| {
         for from in [1, 3, 4].map(NodeId) {
             s.update(Action::Do(Command::Cut { from, to: NodeId(2) }));
         }
     };
-    let part: Deeds = |s| s.update(Action::Partition(Preset::LeaderInMinority));
-    let part_others: Deeds = |s| {
+    let part: Disturbance = |s| s.update(Action::Partition(Preset::LeaderInMinority));
+    let part_others: Disturbance = |s| {
         let groups = vec![[1, 2, 3].map(NodeId).to_vec(), [4, 5].map(NodeId).to_vec()];
         s.update(Action::Do(Command::Partition { groups }));
     };
-    let heal: Deeds = |s| s.update(Action::Do(Command::HealAll));
-    let lose: Deeds = |s| s.update(Action::Do(lossy_for_all()));
-    let drop: Deeds = |s| {
+    let heal: Disturbance = |s| s.update(Action::Do(Command::HealAll));
+    let lose: Disturbance = |s| s.update(Action::Do(lossy_for_all()));
+    let drop: Disturbance = |s| {
         let is_it = |it: &&InFlight| matches!(it.packet, Packet::Request(_));
         let question = s.world().in_flight().find(is_it).unwrap().id;
         s.update(Action::Do(Command::Drop { message: question }));
     };
-    let stall: Deeds = |s| {
+    let stall: Disturbance = |s| {
         for server in (3..=5).map(NodeId) {
             s.update(Action::Do(Command::StallDisk { server }));
         }
     };
-    let part_23: Deeds = |s| {
+    let part_23: Disturbance = |s| {
         let groups = vec![[2, 3].map(NodeId).to_vec(), [1, 4, 5].map(NodeId).to_vec()];
         s.update(Action::Do(Command::Partition { groups }));
     };
-    let slow: Deeds = |s| {
+    let slow: Disturbance = |s| {
         s.update(Action::Do(Command::SetLatency {
             on: Links::All,
             us_min: 2_000_000,
             us_max: 2_000_000,
         }));
     };
-    let lose_here: Deeds = |s| {
+    let lose_here: Disturbance = |s| {
         for to in [1, 3, 4].map(NodeId) {
             s.update(Action::Do(lossy(to, NodeId(2))));
         }
     };
-    let heal_and_lose: Deeds = |s| {
+    let heal_and_lose: Disturbance = |s| {
         s.update(Action::Isolate { server: 2 });
         s.update(Action::Do(Command::HealAll));
         s.update(Action::Do(lossy_for_all()));
     };
-    let stop_and_go: Deeds = |s| {
+    let stop_and_go: Disturbance = |s| {
         for server in (3..=5).map(NodeId) {
             s.update(Action::Do(Command::StallDisk { server }));
             s.update(Action::Do(Command::UnstallDisk { server }));
         }
         s.update(Action::Do(lossy_for_all()));
     };
-    let nothing: Deeds = |_| {};
+    let nothing: Disturbance = |_| {};
     let lost = Some("All links: 100% of messages are lost · manual");
     let split = Some("The network was partitioned: S2 S3 | S1 S4 S5 · manual");
     let ways: [Way; 23] = [
@@ -844,18 +844,18 @@ fn election_causes_skip_writes() {
 #[test]
 fn election_causes_name_what_silenced_the_leader() {
     // What is done after one second, given the leader and the eventual candidate, and whether that is the cause.
-    type Deeds = fn(NodeId, NodeId, NodeId) -> Vec<Command>;
-    let cut: Deeds = |leader, next, _| vec![Command::Cut { from: leader, to: next }];
-    let cut_and_healed: Deeds = |leader, next, _| {
+    type Disturbance = fn(NodeId, NodeId, NodeId) -> Vec<Command>;
+    let cut: Disturbance = |leader, next, _| vec![Command::Cut { from: leader, to: next }];
+    let cut_and_healed: Disturbance = |leader, next, _| {
         let (from, to) = (leader, next);
         vec![Command::Cut { from, to }, Command::Heal { from, to }, lossy(from, to)]
     };
-    let partition: Deeds = |leader, next, _| {
+    let partition: Disturbance = |leader, next, _| {
         let others = (1..=5).map(NodeId).filter(|id| ![leader, next].contains(id));
         let groups = vec![others.chain([leader]).collect(), vec![next]];
         vec![Command::Partition { groups }]
     };
-    let of_another: Deeds = |leader, next, other| {
+    let of_another: Disturbance = |leader, next, other| {
         let others = (1..=5).map(NodeId).filter(|id| *id != other);
         let groups = vec![others.collect(), vec![other]];
         vec![Command::Partition { groups }, lossy(leader, next)]

@@ -10,7 +10,7 @@ use raft_sim::{World, kv};
 use raft_trace::{Guarantee, History, Reader, Role, ServerId, State, Violation, Vote};
 
 /// A server of the simulation, as far as a trace shows it.
-struct Seen {
+struct ExpectedServer {
     role: Role,
     term: Option<u64>,
     vote: Vote,
@@ -18,10 +18,10 @@ struct Seen {
     log: Log<kv::Command>,
 }
 
-fn seen(world: &World) -> Vec<Seen> {
+fn seen(world: &World) -> Vec<ExpectedServer> {
     let servers = world.servers().iter().map(|server| {
         let node = server.node();
-        Seen {
+        ExpectedServer {
             role: node.map_or(Role::Down, |node| match node.role() {
                 raft_core::Role::Follower(_) => Role::Follower,
                 raft_core::Role::PreCandidate(_) => Role::PreCandidate,
@@ -41,7 +41,7 @@ fn seen(world: &World) -> Vec<Seen> {
 }
 
 /// Each moment is the number of lines so far, and the cluster after them.
-fn write(play: &Play) -> (String, Vec<(usize, Vec<Seen>)>) {
+fn write(play: &Play) -> (String, Vec<(usize, Vec<ExpectedServer>)>) {
     let (mut text, mut moments, mut lines) = (String::new(), Vec::new(), 0);
     play.recording.write_trace(play.end, |world, new| {
         if !new.is_empty() {
@@ -62,7 +62,7 @@ fn read(text: &str) -> History {
     run.history
 }
 
-fn compare(history: &History, state: &State, servers: &[Seen]) -> Result<(), String> {
+fn compare(history: &History, state: &State, servers: &[ExpectedServer]) -> Result<(), String> {
     for (slot, seen) in servers.iter().enumerate() {
         let name = format!("S{}", slot + 1);
         let id = history.servers().iter().position(|server| *server == name);

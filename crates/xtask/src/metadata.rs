@@ -13,7 +13,7 @@ use crate::process;
 pub(crate) struct Metadata {
     pub(crate) packages: Vec<Package>,
     /// The resolved dependencies.
-    pub(crate) uses: Vec<Use>,
+    pub(crate) uses: Vec<DependencyEdge>,
 }
 
 #[derive(Clone, Default)]
@@ -34,7 +34,7 @@ pub(crate) struct Package {
 }
 
 /// A dependency: package id `by` uses package id `of`.
-pub(crate) struct Use {
+pub(crate) struct DependencyEdge {
     pub(crate) by: String,
     pub(crate) of: String,
     /// Whether it is used for more than tests and the build script.
@@ -112,8 +112,8 @@ fn package(value: &Value) -> Package {
     }
 }
 
-fn uses(node: &Value) -> Vec<Use> {
-    let edge = |dependency: &Value| Use {
+fn uses(node: &Value) -> Vec<DependencyEdge> {
+    let edge = |dependency: &Value| DependencyEdge {
         by: text(&node["id"]),
         of: text(&dependency["pkg"]),
         is_normal: items(&dependency["dep_kinds"]).any(|kind| kind["kind"].is_null()),
@@ -145,7 +145,7 @@ mod tests {
         let json = metadata.packages.iter().find(|package| package.name == "serde_json");
         let json = json.expect("a dependency");
         assert!(!json.is_ours);
-        let edge = |edge: &&Use| edge.by == xtask.id && edge.of == json.id;
+        let edge = |edge: &&DependencyEdge| edge.by == xtask.id && edge.of == json.id;
         assert!(metadata.uses.iter().find(edge).expect("a resolved edge").is_normal);
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::model::example::{Example, Library};
-use raft_playground::view::Played;
+use raft_playground::view::PlayedExample;
 
 use super::practice;
 
@@ -42,7 +42,7 @@ pub(crate) enum Msg {
     /// Plays and opens a scenario from a file or a link. `None` means that the link is damaged.
     Play(Option<UserScenario>, Position),
     /// The scenario has been played. There is no position if it was only replayed in another language.
-    Played(Box<Played>, Option<Position>),
+    Played(Box<PlayedExample>, Option<Position>),
     Open(String, Position),
 }
 

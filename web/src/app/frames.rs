@@ -53,9 +53,9 @@ pub(crate) struct Elapsed {
 }
 
 /// A loop with `requestAnimationFrame`.
-pub(crate) struct Frames(Rc<Shared>);
+pub(crate) struct Frames(Rc<FrameLoop>);
 
-struct Shared {
+struct FrameLoop {
     on_frame: Closure<dyn FnMut(f64)>,
     state: Cell<LoopState>,
     /// The time of the last frame, in milliseconds; `None` after a start.
@@ -80,7 +80,7 @@ enum LoopState {
 impl Frames {
     /// Creates a stopped loop. `on_frame` must lead to a call of [`Frames::request_next`].
     pub(crate) fn new(on_frame: Callback<Elapsed>) -> Frames {
-        Frames(Rc::new_cyclic(|shared: &Weak<Shared>| {
+        Frames(Rc::new_cyclic(|shared: &Weak<FrameLoop>| {
             let shared = shared.clone();
             let on_frame = Closure::new(move |now_ms: f64| {
                 let Some(shared) = shared.upgrade() else { return };
@@ -92,7 +92,7 @@ impl Frames {
                 let (us, frames) = ((elapsed_ms * 1_000.0) as u64, shared.frames.replace(1));
                 on_frame.emit(Elapsed { us, frames });
             });
-            Shared {
+            FrameLoop {
                 on_frame,
                 state: Cell::default(),
                 last_ms: Cell::new(None),
@@ -150,7 +150,7 @@ impl Drop for Frames {
     }
 }
 
-impl Shared {
+impl FrameLoop {
     fn request(&self) {
         let window = web_sys::window().expect("a page has a window");
         let id = window.request_animation_frame(self.on_frame.as_ref().unchecked_ref());

@@ -1,7 +1,7 @@
 //! Opens the code of a link: a short history at once, a long one as a job.
 
 use playground_text::Text;
-use raft_playground::session::{Replay, Replaying, Session, link_problem};
+use raft_playground::session::{LinkReplay, Replay, Session, link_problem};
 use yew::platform::spawn_local;
 
 use super::Msg;
@@ -10,7 +10,7 @@ use super::job::JobRunner;
 /// A replay of this many steps is too short to notice.
 const STEPS_AT_ONCE: u64 = 30_000;
 
-pub(crate) struct Opened {
+pub(crate) struct OpenedLink {
     /// An invalid code leaves the session unchanged.
     pub(crate) is_valid: bool,
     /// Whether the replay exactly matches the session that produced the code.
@@ -19,18 +19,18 @@ pub(crate) struct Opened {
 }
 
 /// Without a runner, the whole history is replayed synchronously.
-pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>) -> Opened {
-    let mut link = match Replaying::new(code) {
+pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>) -> OpenedLink {
+    let mut link = match LinkReplay::new(code) {
         Ok(link) => link,
         Err(error) => {
-            return Opened {
+            return OpenedLink {
                 is_valid: false,
                 is_exact: false,
                 problem: Some(link_problem(&error)),
             };
         }
     };
-    let pieces = runner.as_ref().map_or(u64::MAX, |_| STEPS_AT_ONCE / Replaying::STEPS);
+    let pieces = runner.as_ref().map_or(u64::MAX, |_| STEPS_AT_ONCE / LinkReplay::STEPS);
     let replay = (0..pieces).find_map(|_| link.advance()).map(|(opened, replay)| {
         session.replace_with(opened);
         replay
@@ -39,14 +39,14 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner>)
         runner.show(link.progress());
         spawn_local(finish(link, runner));
     }
-    Opened {
+    OpenedLink {
         is_valid: true,
         is_exact: replay == Some(Replay::Exact),
         problem: replay.and_then(Replay::problem),
     }
 }
 
-async fn finish(mut link: Replaying, mut runner: JobRunner) {
+async fn finish(mut link: LinkReplay, mut runner: JobRunner) {
     while runner.checkpoint(|| link.progress()).await {
         if let Some((session, replay)) = link.advance() {
             return runner.finish(Msg::Replayed(Box::new(session), replay.problem()));

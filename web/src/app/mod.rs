@@ -49,7 +49,7 @@ use crate::app::root::Root;
 use crate::app::viewport_observer::ViewportObserver;
 use crate::menus::share::ShareStatus;
 use crate::page::options::{Options, PartSet, Theme};
-use crate::page::painter::{Now, Painter};
+use crate::page::painter::{PaintTime, Painter};
 use crate::page::state::{Appearance, Panels};
 use crate::page::{Page, frame};
 use crate::ring::canvas_renderer::CanvasRenderer;
@@ -423,7 +423,7 @@ impl App {
     }
 
     /// Opens the history that a code describes. Given a `scope`, a long history is replayed as a job.
-    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::Opened {
+    pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::OpenedLink {
         self.reset_playback();
         let runner = scope.map(|scope| self.job.begin(scope));
         links::open(&mut self.session.borrow_mut(), code, runner)
@@ -448,9 +448,9 @@ impl App {
         self.drawing.painter.still()
     }
 
-    pub(crate) fn now(&self) -> Now {
+    pub(crate) fn now(&self) -> PaintTime {
         let [us, end_us] = self.player().time_us();
-        Now { us, end_us }
+        PaintTime { us, end_us }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use js_sys::{Function, Reflect, Uint8Array};
 use playground_text::{Lang, Text};
-use raft_playground::view::{OpenedFile, Played, ScenarioRun};
+use raft_playground::view::{OpenedFile, PlayedExample, ScenarioRun};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::Msg;
@@ -20,7 +20,7 @@ pub(super) async fn play(scenario: UserScenario, lang: Lang, position: Option<Po
 }
 
 /// Returns `Ok(None)` if the job is cancelled.
-async fn run(scenario: UserScenario, lang: Lang, runner: &mut JobRunner) -> Result<Option<Box<Played>>, Text> {
+async fn run(scenario: UserScenario, lang: Lang, runner: &mut JobRunner) -> Result<Option<Box<PlayedExample>>, Text> {
     let mut script = ScenarioRun::new(&scenario.text, lang)?;
     while script.advance() {
         if !runner.checkpoint(|| script.progress()).await {

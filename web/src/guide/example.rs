@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
 use raft_playground::layout::{Ring, client_center, tenths};
 use raft_playground::model::LogRow;
-use raft_playground::model::example::{Example, Kind, Library, OpenExample, Stop, TOUR};
+use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     let class = (index < open.reached).then_some("reached");
                     html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(index))} /> }
                 }) }
-                if open.kind == Kind::Puzzle {
+                if open.kind == ExampleKind::Puzzle {
                     <button class="plain" onclick={ui.click(Action::GoToStop(0))}>{ practice::solve_yourself().text(ui.lang) }</button>
                 } else if !open.is_tour() && !open.has_left {
                     <button class="plain" onclick={ui.click(Action::LeaveExample)}>{ words::try_yourself().text(ui.lang) }</button>
@@ -59,7 +59,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 { ui.icon_button(&words::close(), "icon close", "✕", Action::CloseExample.into()) }
             </div>
             <div class={classes!("said", open.stop().map(|_| "told"), is_compared(open).then_some("compared"))}>
-                <h2>{ example.title.to_string() }if open.kind == Kind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>
+                <h2>{ example.title.to_string() }if open.kind == ExampleKind::Puzzle { <small>{ " · " }{ practice::a_solution().text(ui.lang) }</small> }</h2>
                 if open.has_left {
                     <p>{ words::has_left().text(ui.lang) }</p>
                 } else {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use playground_text::{controls, properties as words};
 use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{Property, Seen, Selection, ViolationView};
+use raft_playground::model::{Property, Selection, SometimesProperty, ViolationView};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::ui::Ui;
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) properties: Rc<[Property]>,
-    pub(crate) seen: Rc<[Seen]>,
+    pub(crate) seen: Rc<[SometimesProperty]>,
     pub(crate) seed: u64,
     pub(crate) can_go_back: bool,
     pub(crate) ui: Ui,
@@ -88,7 +88,7 @@ fn cause(violation: &ViolationView, props: &Props) -> Html {
     }
 }
 
-fn seen_item(seen: &Seen, props: &Props) -> Html {
+fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
     let lang = props.ui.lang;
     let (name, meaning) = (seen.name.text(lang), seen.meaning.text(lang));
     match seen.event {

@@ -1,7 +1,7 @@
 //! A trace's summary below the ring, and the panel with the guarantees that it violates.
 
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{Broken, TraceCause, TraceHandle};
+use raft_playground::model::trace::{TraceCause, TraceHandle, TraceViolation};
 use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -65,8 +65,8 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
 }
 
 /// The other broken guarantees that follow from the first one, or those that do not.
-fn other_violations(others: &[Broken], are_consequences: bool, ui: &Ui) -> Html {
-    let others: Vec<&Broken> = others
+fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) -> Html {
+    let others: Vec<&TraceViolation> = others
         .iter()
         .filter(|it| it.is_consequence == are_consequences)
         .collect();
@@ -85,7 +85,7 @@ fn other_violations(others: &[Broken], are_consequences: bool, ui: &Ui) -> Html 
     }
 }
 
-fn broken(broken: &Broken, ui: &Ui) -> Html {
+fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
     let lang = ui.lang;
     html! {
         <>

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{controls, examples as words, practice, problems};
 use raft_playground::model::example::{Chapter, Example, Library};
-use raft_playground::model::example_search::Found;
+use raft_playground::model::example_search::SearchHit;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -105,7 +105,7 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
     }
 }
 
-fn results(props: &Props, found: &[Found]) -> Html {
+fn results(props: &Props, found: &[SearchHit]) -> Html {
     html! {
         <div role="group">
             if found.is_empty() { <p>{ words::nothing_found().text(props.ui.lang) }</p> }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
-use raft_playground::model::example::{Kind, Library};
+use raft_playground::model::example::{ExampleKind, Library};
 use raft_playground::model::{Scene, ServerView};
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use raft_playground::view::Layers;
@@ -118,7 +118,7 @@ impl Page<'_> {
             example: match &scene.trace {
                 Some(_) => Some(trace_words::guarantees()),
                 None => scene.example.as_ref().map(|open| match open.kind {
-                    Kind::Puzzle => practice::puzzle(),
+                    ExampleKind::Puzzle => practice::puzzle(),
                     _ => words::example(),
                 }),
             },

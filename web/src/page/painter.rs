@@ -42,7 +42,7 @@ pub(crate) struct Painter {
     scene: Rc<Scene>,
     lang: Lang,
     canvas: Rc<RefCell<RingCanvas>>,
-    parts: Vec<Moving>,
+    parts: Vec<MovingElement>,
     timers: Interval,
     /// The time since the timers moved.
     since_timers_us: u64,
@@ -54,7 +54,7 @@ pub(crate) struct Painter {
     /// Set if the user prefers reduced motion.
     slides: Option<Interval>,
     /// The time that was shown when everything was painted last.
-    painted_at: Option<Now>,
+    painted_at: Option<PaintTime>,
     /// The real time since the last frame was painted.
     elapsed_us: u64,
     /// Reused to format attributes.
@@ -63,14 +63,14 @@ pub(crate) struct Painter {
 
 /// The time to show, in microseconds of the cluster.
 #[derive(Clone, Copy)]
-pub(crate) struct Now {
+pub(crate) struct PaintTime {
     /// The position of the cursor.
     pub(crate) us: u64,
     /// The latest time that has been simulated.
     pub(crate) end_us: u64,
 }
 
-struct Moving {
+struct MovingElement {
     element: Element,
     kind: MovingKind,
     /// The value that was written last, so that it is not written again. `None` if a value is due in any frame.
@@ -136,7 +136,7 @@ impl Painter {
     /// Finds the elements after a render, and paints them. While the cluster `is_running`, there are several renders
     /// between two changes of most elements, so only new elements are painted at once. If motion is reduced, they show the
     /// time of the last slide.
-    pub(crate) fn bind(&mut self, root: &Element, scene: &Rc<Scene>, lang: Lang, now: Now, is_running: bool) {
+    pub(crate) fn bind(&mut self, root: &Element, scene: &Rc<Scene>, lang: Lang, now: PaintTime, is_running: bool) {
         // An element keeps its animation: creating one costs the browser more than all the writing.
         let mut before = std::mem::take(&mut self.parts);
         let has_same_scale = scene.span_us == self.scene.span_us && scene.diagram == self.scene.diagram;
@@ -199,7 +199,7 @@ impl Painter {
         self.scene = Rc::clone(scene);
     }
 
-    pub(crate) fn paint_all(&mut self, now: Now) {
+    pub(crate) fn paint_all(&mut self, now: PaintTime) {
         self.canvas.borrow_mut().show(&self.scene, now.us, true);
         self.countdowns_due = true;
         self.painted_at = Some(now);
@@ -217,7 +217,7 @@ impl Painter {
     }
 
     /// Paints the parts that are due in this frame.
-    pub(crate) fn paint(&mut self, now: Now) {
+    pub(crate) fn paint(&mut self, now: PaintTime) {
         let elapsed_us = std::mem::take(&mut self.elapsed_us);
         if let Some(slides) = &mut self.slides {
             if slides.is_due(elapsed_us) {
@@ -252,7 +252,13 @@ impl Painter {
     }
 
     /// Adds the elements that match a selector, one for each of `kinds`, and reuses their animations from `before`.
-    fn find(&mut self, before: &mut [Moving], root: &Element, selector: &str, kinds: impl Iterator<Item = MovingKind>) {
+    fn find(
+        &mut self,
+        before: &mut [MovingElement],
+        root: &Element,
+        selector: &str,
+        kinds: impl Iterator<Item = MovingKind>,
+    ) {
         let Ok(found) = root.query_selector_all(selector) else {
             return;
         };
@@ -263,7 +269,7 @@ impl Painter {
                 let (value, old) = old.map_or((None, None), |part| (part.value, part.animation.take()));
                 let old = old.filter(|_| keyframes.is_some());
                 let animation = old.or_else(|| ScrubbedAnimation::new(&element, &keyframes?));
-                self.parts.push(Moving {
+                self.parts.push(MovingElement {
                     animation,
                     element,
                     kind,
@@ -273,7 +279,7 @@ impl Painter {
         }
     }
 
-    fn write(&mut self, now: Now, is_due: impl Fn(MovingKind) -> bool) {
+    fn write(&mut self, now: PaintTime, is_due: impl Fn(MovingKind) -> bool) {
         let Painter {
             scene,
             lang,
@@ -306,8 +312,8 @@ fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
     }
 }
 
-impl Moving {
-    fn write(&mut self, scene: &Scene, lang: Lang, now: Now, countdowns_due: bool, buffer: &mut String) {
+impl MovingElement {
+    fn write(&mut self, scene: &Scene, lang: Lang, now: PaintTime, countdowns_due: bool, buffer: &mut String) {
         match self.kind {
             MovingKind::Countdown(index) => {
                 let Some(timer) = &scene.servers[index].timer else {

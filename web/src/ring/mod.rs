@@ -22,7 +22,7 @@ use raft_playground::model::{LinkView, Role, Selection, ServerView};
 use raft_playground::view::Layers;
 use yew::prelude::*;
 
-use crate::ui::{Draw, Intent, Part, Ui};
+use crate::ui::{Intent, Part, PartitionGesture, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -52,11 +52,12 @@ pub(crate) fn view(props: &Props) -> Html {
         [leader] => words::ring_with_leader(count, leader.clone()),
         _ => words::ring_with_leaders(count, leaders),
     };
-    let drawing = |draw: fn(&PointerEvent) -> Option<Draw>| ui.on_some(move |event| draw(&event).map(Intent::Draw));
+    let drawing =
+        |draw: fn(&PointerEvent) -> Option<PartitionGesture>| ui.on_some(move |event| draw(&event).map(Intent::Draw));
     html! {
         <svg class="ring" viewBox={view_box()} role="group" aria-label={label.text(ui.lang)}
             onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
-            onpointerup={drawing(|_| Some(Draw::End))} onpointercancel={drawing(|_| Some(Draw::Cancel))}>
+            onpointerup={drawing(|_| Some(PartitionGesture::End))} onpointercancel={drawing(|_| Some(PartitionGesture::Cancel))}>
             { Part::new(links::view, links::Props {
                 links: if props.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },
                 servers: servers.len(),

@@ -9,7 +9,7 @@ use raft_playground::model::network;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use crate::ui::Draw;
+use crate::ui::PartitionGesture;
 use crate::ui::dom::{self, closest};
 
 /// A shorter movement is a click. In the units of the ring.
@@ -36,19 +36,19 @@ pub(crate) struct Partitioning {
 
 impl Partitioning {
     /// Updates the line. At its end, returns the action that partitions the cluster.
-    pub(crate) fn update(&mut self, gesture: Draw, servers: usize) -> Option<Action> {
+    pub(crate) fn update(&mut self, gesture: PartitionGesture, servers: usize) -> Option<Action> {
         let current = &mut self.line;
-        self.is_drawing_mode &=
-            !(matches!(gesture, Draw::End | Draw::Cancel) && current.is_some_and(|line| line.is_line));
+        self.is_drawing_mode &= !(matches!(gesture, PartitionGesture::End | PartitionGesture::Cancel)
+            && current.is_some_and(|line| line.is_line));
         match gesture {
-            Draw::Begin(at) => {
+            PartitionGesture::Begin(at) => {
                 *current = Some(PartitionLine {
                     from: at,
                     to: at,
                     is_line: false,
                 });
             }
-            Draw::To(at, ring, pointer_id) => {
+            PartitionGesture::To(at, ring, pointer_id) => {
                 let line = current.as_mut()?;
                 let is_line = (at.x - line.from.x).hypot(at.y - line.from.y) > LENGTH_MIN;
                 if is_line && !line.is_line {
@@ -57,8 +57,8 @@ impl Partitioning {
                 }
                 line.to = at;
             }
-            Draw::Cancel => *current = None,
-            Draw::End => {
+            PartitionGesture::Cancel => *current = None,
+            PartitionGesture::End => {
                 let sides = current.take()?.sides(servers)?.into();
                 return Some(Action::PartitionAlongLine { sides });
             }
@@ -75,15 +75,20 @@ impl PartitionLine {
 }
 
 /// Begins a line unless the press is on a server. Touch needs drawing mode, so that brushing the ring draws nothing.
-pub(crate) fn on_pointer_down(event: &PointerEvent) -> Option<Draw> {
+pub(crate) fn on_pointer_down(event: &PointerEvent) -> Option<PartitionGesture> {
     let is_intended = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
     let is_on_server = closest(event, ".server").is_some();
-    (event.is_primary() && event.button() == 0 && is_intended && !is_on_server).then_some(Draw::Begin(point_of(event)?))
+    (event.is_primary() && event.button() == 0 && is_intended && !is_on_server)
+        .then_some(PartitionGesture::Begin(point_of(event)?))
 }
 
-pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<Draw> {
+pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<PartitionGesture> {
     let ring = closest(event, ".ring")?;
-    (event.is_primary() && event.buttons() & 1 != 0).then_some(Draw::To(point_of(event)?, ring, event.pointer_id()))
+    (event.is_primary() && event.buttons() & 1 != 0).then_some(PartitionGesture::To(
+        point_of(event)?,
+        ring,
+        event.pointer_id(),
+    ))
 }
 
 /// The position of the pointer in the units of the ring.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, ring, time};
 use raft_playground::layout::is_dense;
-use raft_playground::model::diagram::{Arrow, Diagram, Fate, Piece, Point, PointKind};
+use raft_playground::model::diagram::{Arrow, Diagram, Fate, Point, PointKind, VisibleStretch};
 use raft_playground::model::{MessageKind, Role, Selection};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
@@ -273,7 +273,7 @@ fn axis() -> Html {
     html! { <line class="axis" x2="100%" /> }
 }
 
-fn stretch(piece: &Piece, diagram: &Diagram) -> Html {
+fn stretch(piece: &VisibleStretch, diagram: &Diagram) -> Html {
     let height = if piece.role == Role::Leader { 6 } else { 3 };
     let class = classes!("stretch", role_class(piece.role), term_class(piece.term));
     html! {

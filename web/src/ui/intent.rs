@@ -25,7 +25,7 @@ pub(crate) enum Intent {
     OpenMenu(Element, Option<(f64, f64)>),
     /// Starts or cancels drawing a partition line.
     DrawLine,
-    Draw(Draw),
+    Draw(PartitionGesture),
     /// Puts a server on one side of the next partition, or takes it back.
     ChooseSide(u64),
     /// The log table was scrolled or resized.
@@ -61,7 +61,7 @@ impl From<Action> for Intent {
 
 /// A step of drawing a partition line.
 #[derive(Clone)]
-pub(crate) enum Draw {
+pub(crate) enum PartitionGesture {
     Begin(Point),
     /// With the ring's element and the pointer's id, because the element captures the pointer once the line is long
     /// enough.

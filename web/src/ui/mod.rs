@@ -15,7 +15,7 @@ pub(crate) mod storage;
 use playground_text::{Lang, Text};
 use yew::{Callback, Html, MouseEvent, html};
 
-pub(crate) use intent::{Draw, Intent, Tab};
+pub(crate) use intent::{Intent, PartitionGesture, Tab};
 pub(crate) use part::Part;
 
 /// The context that every part gets: the language and the callback for intents.

@@ -39,7 +39,7 @@ pub(crate) struct Cluster {
 
 /// Selects some of the messages in flight.
 #[derive(Default)]
-pub(crate) struct Which {
+pub(crate) struct MessageSelector {
     pub(crate) from: Option<NodeId>,
     pub(crate) to: Option<NodeId>,
     /// The n-th of the messages that match, from 1; all of them if `None`.
@@ -148,14 +148,14 @@ impl Cluster {
     }
 
     /// Delivers messages, in the order in which they were sent.
-    pub(crate) fn deliver(&mut self, which: &Which) -> Result<()> {
+    pub(crate) fn deliver(&mut self, which: &MessageSelector) -> Result<()> {
         for message in self.pick(which)? {
             self.arrive(message)?;
         }
         Ok(())
     }
 
-    pub(crate) fn lose(&mut self, which: &Which) -> Result<()> {
+    pub(crate) fn lose(&mut self, which: &MessageSelector) -> Result<()> {
         for message in self.pick(which)? {
             self.show(format_args!("lost: {}", self.message(&message)));
         }
@@ -163,7 +163,7 @@ impl Cluster {
     }
 
     /// Duplicates messages. The copies arrive after all others.
-    pub(crate) fn duplicate(&mut self, which: &Which) -> Result<()> {
+    pub(crate) fn duplicate(&mut self, which: &MessageSelector) -> Result<()> {
         let before = self.network.clone();
         let picked = self.pick(which)?;
         self.network = before;
@@ -379,7 +379,7 @@ impl Cluster {
     }
 
     /// Removes the selected messages from the network.
-    fn pick(&mut self, which: &Which) -> Result<Vec<Message<String>>> {
+    fn pick(&mut self, which: &MessageSelector) -> Result<Vec<Message<String>>> {
         let mut nth = 0;
         let picked = self.network.extract_if(.., |message| {
             let fits = which.from.is_none_or(|from| from == message.from) && which.to.is_none_or(|to| to == message.to);

@@ -16,7 +16,7 @@ use raft_core::{
 };
 
 pub(crate) use cluster::DECISION;
-use cluster::{Cluster, Result, Which, parse_entries, parse_members, parse_position};
+use cluster::{Cluster, MessageSelector, Result, parse_entries, parse_members, parse_position};
 pub(crate) use words::{REASONS, REFUSALS};
 
 /// The commands. A server is named by its number.
@@ -226,7 +226,7 @@ pub(crate) enum Command {
 
 /// Runs a script.
 #[derive(Default)]
-pub(crate) struct Player {
+pub(crate) struct TranscriptRunner {
     cluster: Cluster,
     /// If `None`, decision lines have no text.
     pub(crate) describe: Option<cluster::Describe>,
@@ -234,7 +234,7 @@ pub(crate) struct Player {
     pub(crate) shown: BTreeSet<&'static str>,
 }
 
-impl Runner for Player {
+impl Runner for TranscriptRunner {
     type Command = Command;
 
     fn run(&mut self, command: &Command, context: &Context) -> Result<String> {
@@ -247,7 +247,7 @@ impl Runner for Player {
     }
 }
 
-impl Player {
+impl TranscriptRunner {
     fn carry_out(&mut self, command: &Command) -> Result<()> {
         let cluster = &mut self.cluster;
         match command {
@@ -395,8 +395,8 @@ fn change(cluster: &mut Cluster, server: u64, change: Change) -> Result<()> {
     cluster.ask(NodeId(server), Input::ChangeMembers(change))
 }
 
-fn which(from: Option<u64>, to: Option<u64>, only: Option<usize>) -> Which {
-    Which {
+fn which(from: Option<u64>, to: Option<u64>, only: Option<usize>) -> MessageSelector {
+    MessageSelector {
         from: from.map(NodeId),
         to: to.map(NodeId),
         only,

@@ -14,7 +14,7 @@ use super::fingerprint::Fingerprinted;
 use super::network::{Envelope, Messages, SentMessages};
 use super::properties::{self, Discoveries};
 use super::server::{CallContext, ModelServer, SharedServer};
-use super::state::{ClusterState, Committed, ObservedPast, Used, server_slot};
+use super::state::{BoundUsage, ClusterState, Committed, ObservedPast, server_slot};
 
 /// A cluster within a bound.
 #[derive(Debug)]
@@ -235,7 +235,7 @@ impl ClusterModel {
 }
 
 /// The used part of the bound after an action.
-fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> Used {
+fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> BoundUsage {
     let mut used = state.used;
     match (action, before.role()) {
         (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
@@ -309,7 +309,7 @@ impl Model for ClusterModel {
         vec![ClusterState {
             servers: self.bound.ids().map(start).collect(),
             network: Arc::default(),
-            used: Used::default(),
+            used: BoundUsage::default(),
             history: Fingerprinted::new(ObservedPast::default()),
         }]
     }

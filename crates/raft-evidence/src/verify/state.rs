@@ -14,13 +14,13 @@ pub struct ClusterState {
     /// Sorted by ID.
     pub(super) servers: Vec<SharedServer>,
     pub(super) network: Arc<SentMessages>,
-    pub(super) used: Used,
+    pub(super) used: BoundUsage,
     pub(super) history: Fingerprinted<ObservedPast>,
 }
 
 /// The used part of the bound.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Used {
+pub(super) struct BoundUsage {
     pub(super) timeouts: u8,
     pub(super) heartbeats: u8,
     pub(super) crashes: u8,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use raft_sim::Code;
 
-use crate::model::example::{Kind, OpenExample};
+use crate::model::example::{ExampleKind, OpenExample};
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl LinkTarget {
     /// Whether this caption of an open example can be reached without opening it again.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
         match self {
-            LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != Kind::Tour => {
+            LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != ExampleKind::Tour => {
                 Some((*step).min(open.example.stops.len()).saturating_sub(1))
             }
             _ => None,

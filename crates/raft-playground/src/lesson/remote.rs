@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::{LessonProgress, LinkTarget};
 use crate::model::Action;
-use crate::model::example::{Example, Kind, Library, OpenExample, TOUR};
+use crate::model::example::{Example, ExampleKind, Library, OpenExample, TOUR};
 use crate::session::Session;
 
 /// The context of a key press.
@@ -104,7 +104,7 @@ impl Remote<'_> {
     /// The open example, if the keys lead through it.
     fn guided(&self) -> Option<&OpenExample> {
         let open = self.open.filter(|open| !open.has_left);
-        open.filter(|open| self.has_audience || open.kind == Kind::Plain)
+        open.filter(|open| self.has_audience || open.kind == ExampleKind::Plain)
     }
 
     /// The next caption of the open example, or the first with its rule on, and the way there.

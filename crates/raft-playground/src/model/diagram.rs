@@ -29,12 +29,12 @@ pub struct DiagramRow {
     pub server: u64,
     pub name: Text,
     /// Its roles and terms within the window.
-    pub stretches: Rc<[Piece]>,
+    pub stretches: Rc<[VisibleStretch]>,
 }
 
 /// The part of a [`Stretch`](super::Stretch) that is inside the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Piece {
+pub struct VisibleStretch {
     pub from_us: u64,
     /// The last one ends with the window even if the cursor is before that: the page covers what is after the cursor.
     pub until_us: u64,

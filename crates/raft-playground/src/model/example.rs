@@ -186,7 +186,7 @@ impl Library {
 
 /// What the user does in an example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ExampleKind {
     /// Watches it.
     Plain,
     /// Has to do something at each stop.
@@ -209,7 +209,7 @@ pub struct OpenExample {
     pub has_left: bool,
     /// Whether what is shown is exactly the moment of the last stop.
     pub is_at_stop: bool,
-    pub kind: Kind,
+    pub kind: ExampleKind,
     /// What the user should do next.
     pub hint: Option<Hint>,
     pub subject: Option<Subject>,
@@ -218,12 +218,12 @@ pub struct OpenExample {
 impl OpenExample {
     /// Whether the user has to do something at each stop.
     pub fn is_tour(&self) -> bool {
-        self.kind == Kind::Tour
+        self.kind == ExampleKind::Tour
     }
 
     /// Whether the user works on a puzzle, and does not watch its solution.
     pub fn is_attempt(&self) -> bool {
-        self.kind == Kind::Puzzle && !self.address.contains("&step=")
+        self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
     }
 
     /// How many steps there are. The last caption of the tour only looks back.

@@ -12,7 +12,7 @@ use super::example::{Example, Library};
 /// A search result, with the example's best-matching question and its answer. There is no question if the title
 /// contains every word of the query: then the title describes the result best.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub struct SearchHit {
     pub example: Rc<Example>,
     pub question: Option<(Rc<str>, Rc<str>)>,
 }
@@ -30,7 +30,7 @@ const RESULTS_MAX: usize = 12;
 
 impl Library {
     /// The examples that fit a query, the best first. None if the query is about something else.
-    pub fn search(&self, query: &str) -> Vec<Found> {
+    pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Contents::new(self));
         // A single Chinese character that no example has says nothing.
         let is_informative = |term: &Rc<str>| term.chars().count() > 1 || index.frequency.contains_key(term);
@@ -71,14 +71,14 @@ impl Library {
         let (mut named, others): (Vec<_>, Vec<_>) = found.into_iter().partition(|(_, entry, _)| is_named(entry));
         // The shorter a title, the more of it was typed.
         named.sort_by_cached_key(|(_, entry, _)| entry.title.len());
-        let named = named.into_iter().map(|(_, entry, _)| Found {
+        let named = named.into_iter().map(|(_, entry, _)| SearchHit {
             example: entry.example.clone(),
             question: None,
         });
         let fitting = others.into_iter().take_while(|(score, ..)| *score >= least);
         let fitting = fitting.map(|(_, entry, question)| {
             let questions = &entry.example.questions;
-            Found {
+            SearchHit {
                 example: entry.example.clone(),
                 question: questions.get(question.unwrap_or(0)).cloned(),
             }
@@ -214,7 +214,7 @@ mod tests {
             let (question, examples) = line.rsplit_once(" | ").expect("a question and its examples");
             let is_chinese = question.contains(|letter| letter >= '\u{3400}');
             let found = if is_chinese { &zh } else { &en }.search(question);
-            let fits = |found: &Found| examples.split(' ').any(|id| id == &*found.example.id);
+            let fits = |found: &SearchHit| examples.split(' ').any(|id| id == &*found.example.id);
             let matching = match examples {
                 "-" => found.is_empty().then_some(0),
                 _ => found.iter().position(fits),

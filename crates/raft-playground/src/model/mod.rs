@@ -40,7 +40,7 @@ pub use lane::{Lane, Mark, MarkKind, Stretch};
 pub use link::LinkView;
 pub use log::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, ProgressView, RecordedLog, SimulatedLog};
 pub use message::{MessageKind, MessageView};
-pub use property::{Property, Seen, ViolationView};
+pub use property::{Property, SometimesProperty, ViolationView};
 pub(crate) use scene::are_equal;
 pub use scene::{Scene, Selection, TimePanel};
 pub use server::{Role, ServerView, Timer, TimerKind, VoteMark, VoteState};

@@ -14,7 +14,7 @@ use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{Practice, Prediction};
 use super::trace::TraceHandle;
-use super::{ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, Seen, ServerView, Story};
+use super::{ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty, Story};
 
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
@@ -39,7 +39,7 @@ pub struct Scene {
     pub story_before: u64,
     /// The safety properties in the order of the paper, then liveness.
     pub properties: Rc<[Property]>,
-    pub seen: Rc<[Seen]>,
+    pub seen: Rc<[SometimesProperty]>,
     /// One lane per server, in the order of `servers`.
     pub lanes: Rc<[Lane]>,
     /// Oldest first.

@@ -49,12 +49,12 @@ pub struct OpenTrace {
     /// What was checked.
     pub checked: Text,
     /// The broken guarantees, the first one first.
-    pub broken: Rc<[Broken]>,
+    pub broken: Rc<[TraceViolation]>,
 }
 
 /// A broken guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct TraceViolation {
     /// What happened, in a few words.
     pub headline: Text,
     /// Whether the mistake that broke the first guarantee explains this one too.

@@ -11,7 +11,7 @@ use raft_sim::{Code, Config, Moment, Recording, Timeline};
 use super::cluster::ClosedExample;
 use super::goals::GoalAttempt;
 use super::{SLOWDOWN_MILLI_DEFAULT, Session, tour};
-use crate::model::example::{Example, Kind, OpenExample, Stop};
+use crate::model::example::{Example, ExampleKind, OpenExample, Stop};
 
 /// How much cluster time is shown before the first stop.
 const LEAD_IN_US: u64 = 150_000;
@@ -81,7 +81,7 @@ pub(super) struct ActiveExample {
     config_before: Config,
     /// How many stops have been reached.
     reached: usize,
-    kind: Kind,
+    kind: ExampleKind,
     /// While the user works on the goals of a caption.
     pub(super) goal_attempt: Option<GoalAttempt>,
     /// The last question that the user has answered: how many stops were reached there, and the choice.
@@ -130,7 +130,7 @@ impl ActiveExample {
     /// Ends the run, with `reached` stops passed.
     fn reach(&mut self, reached: usize) {
         (self.reached, self.run, self.goal_attempt) = (reached, RunToStop::Stopped, None);
-        if self.kind == Kind::Tour {
+        if self.kind == ExampleKind::Tour {
             self.suggest_slowdown(tour::slowdown_milli(&self.example, reached));
         }
     }
@@ -167,9 +167,9 @@ impl Session {
         let first = example.stops.first().map_or(0, |stop| stop.us);
         self.example = ExampleState::Open(ActiveExample {
             kind: match example.puzzle() {
-                Some(_) => Kind::Puzzle,
-                None if example.has_goals() => Kind::Tour,
-                None => Kind::Plain,
+                Some(_) => ExampleKind::Puzzle,
+                None if example.has_goals() => ExampleKind::Tour,
+                None => ExampleKind::Plain,
             },
             goal_attempt: None,
             guess: None,
@@ -217,7 +217,7 @@ impl Session {
         let us = next.at.0.saturating_sub(now).max(1);
         let real_us = (us * self.playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
         open.goal_attempt = None;
-        let tour_slowdown = open.suggested_slowdown().filter(|_| open.kind == Kind::Tour);
+        let tour_slowdown = open.suggested_slowdown().filter(|_| open.kind == ExampleKind::Tour);
         let slowdown_milli = tour_slowdown.unwrap_or((real_us * 1_000 / us).max(1));
         open.run = RunToStop::At { slowdown_milli };
         self.playback.drop_remainder();
@@ -232,7 +232,7 @@ impl Session {
             self.timeline.forget_commands_to_come();
         }
         let has_left = self.has_left_example();
-        let stops = |open: &&mut ActiveExample| !has_left && open.kind != Kind::Tour && open.next().is_some();
+        let stops = |open: &&mut ActiveExample| !has_left && open.kind != ExampleKind::Tour && open.next().is_some();
         if let Some(open) = self.example.open_mut().filter(stops) {
             open.run = RunToStop::AtUsersSpeed;
         }
@@ -254,7 +254,7 @@ impl Session {
     }
 
     fn is_puzzle(&self) -> bool {
-        self.example.open().is_some_and(|open| open.kind == Kind::Puzzle)
+        self.example.open().is_some_and(|open| open.kind == ExampleKind::Puzzle)
     }
 
     /// Records the user's answer to the current caption's question, and runs to the next stop.
@@ -299,7 +299,9 @@ impl Session {
     /// Whether the cluster is an example's rather than the user's own.
     pub fn shows_example(&self) -> bool {
         let open = self.example.open();
-        open.is_some_and(|open| open.kind != Kind::Tour && (open.goal_attempt.is_some() || !self.has_left_example()))
+        open.is_some_and(|open| {
+            open.kind != ExampleKind::Tour && (open.goal_attempt.is_some() || !self.has_left_example())
+        })
     }
 
     fn return_to_example(&mut self) {
@@ -365,7 +367,7 @@ impl Session {
     fn has_left_example(&self) -> bool {
         self.example
             .open()
-            .is_some_and(|open| open.is_unguided || open.kind == Kind::Puzzle && open.goal_attempt.is_some())
+            .is_some_and(|open| open.is_unguided || open.kind == ExampleKind::Puzzle && open.goal_attempt.is_some())
             || self.has_diverged()
     }
 
@@ -446,7 +448,7 @@ impl Session {
         let open = self
             .example
             .open()
-            .filter(|open| open.kind == Kind::Tour && !open.is_running())?;
+            .filter(|open| open.kind == ExampleKind::Tour && !open.is_running())?;
         Some(open.reached)
     }
 
@@ -487,7 +489,7 @@ impl Session {
             },
             reached: open.reached,
             is_running: open.is_running(),
-            has_left: open.kind != Kind::Tour && open.goal_attempt.is_none() && self.has_left_example(),
+            has_left: open.kind != ExampleKind::Tour && open.goal_attempt.is_none() && self.has_left_example(),
             kind: open.kind,
             is_at_stop: open.stop().map(Stop::moment) == Some(self.timeline.moment()) && !self.has_diverged()
                 || self.attempt().is_some(),

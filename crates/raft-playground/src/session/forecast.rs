@@ -23,11 +23,11 @@ pub(super) struct Forecast {
     /// The commands of the history that it is about.
     commands: Vec<(Moment, Command)>,
     last_move: Moment,
-    outcome: Outcome,
+    outcome: ForecastOutcome,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
+enum ForecastOutcome {
     SolvedAt(Moment),
     /// The goals are not met by waiting, and the puzzle allows no more moves.
     DeadEnd,
@@ -44,11 +44,11 @@ impl Forecast {
         };
         let mut judge = judge.clone();
         let outcome = match judge.verdict(recording, until) {
-            Verdict::Solved { at, .. } => Outcome::SolvedAt(at),
+            Verdict::Solved { at, .. } => ForecastOutcome::SolvedAt(at),
             Verdict::Open { moves } if judge.has_no_moves_after(moves) && judge.steps() < until.step => {
-                Outcome::DeadEnd
+                ForecastOutcome::DeadEnd
             }
-            _ => Outcome::Undecided,
+            _ => ForecastOutcome::Undecided,
         };
         Some(Forecast {
             commands: recording.commands.clone(),
@@ -81,19 +81,19 @@ impl Session {
     }
 
     pub(super) fn is_at_dead_end(&self) -> bool {
-        self.forecast().is_some_and(|it| it.outcome == Outcome::DeadEnd)
+        self.forecast().is_some_and(|it| it.outcome == ForecastOutcome::DeadEnd)
     }
 
     /// Whether the puzzle will be solved without another move.
     pub(super) fn will_be_solved(&self) -> bool {
         self.forecast()
-            .is_some_and(|it| matches!(it.outcome, Outcome::SolvedAt(_)))
+            .is_some_and(|it| matches!(it.outcome, ForecastOutcome::SolvedAt(_)))
     }
 
     /// The speed while a long wait for the goals is skipped.
     pub(super) fn skipping_slowdown(&self) -> Option<u64> {
         let forecast = self.forecast()?;
-        let Outcome::SolvedAt(solved) = forecast.outcome else {
+        let ForecastOutcome::SolvedAt(solved) = forecast.outcome else {
             return None;
         };
         let cluster_us = |real_us: u64| real_us * 1_000 / self.current_slowdown();

@@ -43,13 +43,13 @@ pub use options::{OPTIONS, parse_nodes, parse_seed, parse_writes, read_options};
 pub use phrases::Wait;
 pub use player::Player;
 pub use puzzles::{Solution, check_solution};
-pub use sharing::{Replay, Replaying, link_problem};
+pub use sharing::{LinkReplay, Replay, link_problem};
 pub use speed::{
     SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
     speed_in_short, speed_step, speed_text,
 };
 pub use tour::TOUR_STEPS;
-pub use undo::SetAside;
+pub use undo::ReplacedCluster;
 
 pub use crate::model::Action;
 

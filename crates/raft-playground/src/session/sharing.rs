@@ -34,22 +34,22 @@ impl Replay {
 
 /// A link that is being opened incrementally: replaying a long history takes many seconds.
 #[derive(Debug)]
-pub struct Replaying {
+pub struct LinkReplay {
     conversion: Conversion,
     /// Set once the code is converted.
     replay: Option<(Code, Session)>,
     until_us: u64,
 }
 
-impl Replaying {
-    /// The number of steps per call of [`Replaying::advance`].
+impl LinkReplay {
+    /// The number of steps per call of [`LinkReplay::advance`].
     pub const STEPS: u64 = 200;
 
     /// Fails if the text is not a valid code.
-    pub fn new(code: &str) -> Result<Replaying, CodeError> {
+    pub fn new(code: &str) -> Result<LinkReplay, CodeError> {
         let code = Code::decode(code)?;
         let (step, at) = (STEPS_MAX, Instant(MOMENT_US_MAX));
-        Ok(Replaying {
+        Ok(LinkReplay {
             until_us: code.moment.at.min(at).0,
             conversion: Conversion::new(code, Moment { step, at }),
             replay: None,
@@ -59,7 +59,7 @@ impl Replaying {
     /// Replays the next piece. After the last one, returns the session at the moment of the link, or at the limits.
     pub fn advance(&mut self) -> Option<(Session, Replay)> {
         let Some((code, session)) = &mut self.replay else {
-            let code = self.conversion.advance(Replaying::STEPS)?;
+            let code = self.conversion.advance(LinkReplay::STEPS)?;
             let mut session = Session::with_config(code.recording.config.clone(), code.recording.seed);
             session.replace_timeline(Timeline::replay(code.recording.clone()));
             self.replay = Some((code, session));
@@ -73,7 +73,7 @@ impl Replaying {
         let is_due = |timeline: &Timeline| timeline.next_step_at().is_some_and(|next| next <= at);
         while session.world().steps() < step.min(STEPS_MAX) && is_due(&session.timeline) {
             session.step();
-            if session.world().steps().is_multiple_of(Replaying::STEPS) {
+            if session.world().steps().is_multiple_of(LinkReplay::STEPS) {
                 return None;
             }
         }
@@ -102,7 +102,7 @@ impl Session {
     /// Opens the history of a code at its moment, paused.
     /// Fails if the text is not a valid code.
     pub fn with_code(code: &str) -> Result<(Session, Replay), CodeError> {
-        let mut link = Replaying::new(code)?;
+        let mut link = LinkReplay::new(code)?;
         loop {
             if let Some(opened) = link.advance() {
                 return Ok(opened);

@@ -93,16 +93,16 @@ impl UndoStack {
 
 /// A cluster that is about to be replaced, with what was done to it.
 #[derive(Debug)]
-pub struct SetAside(Timeline, UndoStack);
+pub struct ReplacedCluster(Timeline, UndoStack);
 
 impl Session {
     /// Call this before opening a code, and [`Session::keep_for_undo`] afterwards.
-    pub fn set_aside(&mut self) -> SetAside {
-        SetAside(self.timeline.clone(), std::mem::take(&mut self.undo_stack))
+    pub fn set_aside(&mut self) -> ReplacedCluster {
+        ReplacedCluster(self.timeline.clone(), std::mem::take(&mut self.undo_stack))
     }
 
     /// Lets undo bring a cluster back, if anything has happened in it.
-    pub fn keep_for_undo(&mut self, SetAside(timeline, undo_stack): SetAside) {
+    pub fn keep_for_undo(&mut self, ReplacedCluster(timeline, undo_stack): ReplacedCluster) {
         self.undo_stack = undo_stack;
         if timeline.end().step > 0 {
             self.undo_stack.replace_cluster(timeline);

@@ -8,9 +8,9 @@ use raft_trace::{History, Violation};
 
 use super::event_id;
 use crate::model::rules::rule_texts;
-use crate::model::trace::{Broken, TraceCause};
+use crate::model::trace::{TraceCause, TraceViolation};
 
-pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, first: &Violation) -> Broken {
+pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation, first: &Violation) -> TraceViolation {
     let [name, meaning] = guarantee(violation.guarantee);
     let step = |step: &raft_trace::Step| {
         let event = &history.events()[step.event as usize];
@@ -21,7 +21,7 @@ pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation
             line: words::line(&grouped(event.line.into())),
         }
     };
-    Broken {
+    TraceViolation {
         headline: headline(names, violation),
         is_consequence: violation.follows_from == Some(first.guarantee),
         name,

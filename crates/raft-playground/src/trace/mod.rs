@@ -16,7 +16,7 @@ use playground_text::{Text, trace as words};
 use raft_trace::{History, Skipped, State, Violation, describe};
 
 use crate::model::diagram::Diagram;
-use crate::model::trace::{Broken, OpenTrace, TraceHandle};
+use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
 use crate::model::{Action, Actor, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
 use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Recording, SLOWDOWN_MILLI_MAX, speed};
@@ -66,7 +66,7 @@ struct PreparedRun {
     guessed: Option<Text>,
     doubts: Rc<[Text]>,
     violations: Vec<Violation>,
-    broken: Rc<[Broken]>,
+    broken: Rc<[TraceViolation]>,
     properties: Rc<[Property]>,
     marks: Rc<[Mark]>,
     overview: Overview,

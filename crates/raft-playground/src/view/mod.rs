@@ -45,4 +45,4 @@ pub use layers::Layers;
 pub use library::library;
 pub use lights::lights;
 pub(crate) use script::in_language;
-pub use script::{Played, ScenarioRun};
+pub use script::{PlayedExample, ScenarioRun};

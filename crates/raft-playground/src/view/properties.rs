@@ -9,7 +9,7 @@ use raft_sim::{Command, Event, EventId, EventKind, Property as SimProperty, Prop
 use super::details;
 use crate::model::details::EventLine;
 use crate::model::property::{contradiction, name, says};
-use crate::model::{Property, Seen, ViolationView};
+use crate::model::{Property, SometimesProperty, ViolationView};
 use crate::view::queries::disabled_rules;
 
 pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<Property> {
@@ -73,12 +73,12 @@ fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLin
     lines.collect()
 }
 
-pub(super) fn seen(world: &World) -> Vec<Seen> {
+pub(super) fn seen(world: &World) -> Vec<SometimesProperty> {
     let event = |property| world.properties().and_then(|properties| properties.seen(property));
     let sometimes = SimProperty::ALL
         .iter()
         .filter(|it| it.kind() == PropertyKind::Sometimes);
-    let seen = sometimes.map(|&property| Seen {
+    let seen = sometimes.map(|&property| SometimesProperty {
         name: name(property),
         meaning: says(property),
         event: event(property).map(|event| event.0),

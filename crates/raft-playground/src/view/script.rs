@@ -39,7 +39,7 @@ struct ScriptReplay {
 }
 
 /// The result of playing a script.
-pub struct Played {
+pub struct PlayedExample {
     pub example: Example,
     /// The first failed expectation, if any. The example is still shown: its author wants to see what happens instead.
     pub failure: Option<Text>,
@@ -106,7 +106,7 @@ impl ScenarioRun {
     }
 
     /// Fails if the page cannot show the resulting history.
-    pub fn finish(mut self, lang: Lang) -> Result<Played, Text> {
+    pub fn finish(mut self, lang: Lang) -> Result<PlayedExample, Text> {
         while self.advance() {}
         let ScriptPhase::Replaying(replay) = self.phase else {
             unreachable!("the last stage has been reached");
@@ -135,7 +135,7 @@ impl ScenarioRun {
             };
             end.text = [&*end.text, &result.text(lang)].join("\n").trim_start().into();
         }
-        Ok(Played {
+        Ok(PlayedExample {
             example,
             failure: failure.map(|failure| describe(failure, lang)),
             timeline: is_long(last).then(|| Box::new(timeline)),
@@ -217,7 +217,7 @@ impl ScriptReplay {
 mod tests {
     use super::*;
 
-    fn play(text: &str, lang: Lang) -> Played {
+    fn play(text: &str, lang: Lang) -> PlayedExample {
         let script = ScenarioRun::new(text, Lang::En).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
         script
             .finish(lang)

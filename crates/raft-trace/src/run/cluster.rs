@@ -11,10 +11,10 @@ const WAKE_US_MAX: u64 = 3_600_000_000;
 pub(super) const USE_VIRTUAL_TIME: &str =
     "Use each input's `us` field as the only clock; `wake` is a time on that clock, in microseconds.";
 
-pub(super) type Make<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
+pub(super) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 
 pub(super) struct RunningCluster<'a> {
-    make: Make<'a>,
+    make: ServerFactory<'a>,
     servers: Vec<Option<Box<dyn Server>>>,
     /// Records every call while it is `Some`.
     pub(super) calls: Option<Vec<ServerCall>>,
@@ -28,7 +28,7 @@ pub(super) struct ServerCall {
 }
 
 impl<'a> RunningCluster<'a> {
-    pub(super) fn new(make: Make<'a>) -> RunningCluster<'a> {
+    pub(super) fn new(make: ServerFactory<'a>) -> RunningCluster<'a> {
         RunningCluster {
             make,
             servers: Vec::new(),

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::recovery::TIMEOUTS_MAX;
 use super::server::{Error, name};
-use super::world::{Halt, Played};
+use super::world::{Halt, PlayedRun};
 use crate::history::{Change, History, Role};
 use crate::{Guarantee, Reader, Trace, check, report};
 
@@ -58,7 +58,7 @@ fn needless_truncation(history: &History) -> Option<String> {
 }
 
 /// A broken guarantee comes first: everything else can be its consequence.
-pub(super) fn judge(played: &Played) -> Result<Option<Judgement>, Error> {
+pub(super) fn judge(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let trace = read(&played.trace);
     if let Some(history) = trace.runs.first().map(|run| &run.history)
         && let Some(first) = check(history).first()
@@ -125,7 +125,7 @@ pub(super) fn judge(played: &Played) -> Result<Option<Judgement>, Error> {
 
 impl Judgement {
     /// The trace of the run, with this verdict in it.
-    pub(super) fn trace(&self, played: &Played) -> String {
+    pub(super) fn trace(&self, played: &PlayedRun) -> String {
         let note = |server| {
             let headline = json!(self.text.lines().next());
             format!(

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use super::cluster::{Make, RunningCluster, ServerCall, USE_VIRTUAL_TIME, error};
+use super::cluster::{RunningCluster, ServerCall, ServerFactory, USE_VIRTUAL_TIME, error};
 use super::protocol::difference;
 use super::script::FaultScript;
 use super::server::{Answer, Error, Failure, Input, name};
@@ -84,7 +84,7 @@ fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<
 pub(super) fn check_determinism(
     script: &FaultScript,
     used: &mut RunningCluster<'_>,
-    make: Make<'_>,
+    make: ServerFactory<'_>,
 ) -> Result<(), Error> {
     let calls = |cluster: &mut RunningCluster<'_>| {
         cluster.calls = Some(Vec::new());

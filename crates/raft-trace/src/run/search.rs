@@ -12,7 +12,7 @@ use super::script::FaultScript;
 use super::server::{Error, Server};
 use super::shrink::{Case, shrink};
 use super::swarm::{Fault, Swarm};
-use super::world::{Played, play};
+use super::world::{PlayedRun, play};
 use crate::describe::grouped;
 
 /// What to try.
@@ -227,7 +227,7 @@ fn describe_conditions(script: &FaultScript) -> String {
 }
 
 impl Totals {
-    fn add(&mut self, played: &Played) {
+    fn add(&mut self, played: &PlayedRun) {
         self.seeds += 1;
         self.us = self.us.saturating_add(played.end_us);
         self.crashes += played.counts.crashes;

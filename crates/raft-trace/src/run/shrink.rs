@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use super::cluster::RunningCluster;
 use super::judge::{Finding, Judgement, judge};
 use super::script::FaultScript;
-use super::world::{Played, play};
+use super::world::{PlayedRun, play};
 
 const PLAYS_MAX: u32 = 600;
 /// For slow programs. Only this makes the result depend on the machine; the finding itself never does.
@@ -14,7 +14,7 @@ const TIME_MAX: Duration = Duration::from_secs(30);
 /// A script with a finding.
 pub(super) struct Case {
     pub(super) script: FaultScript,
-    pub(super) played: Played,
+    pub(super) played: PlayedRun,
     pub(super) verdict: Judgement,
 }
 

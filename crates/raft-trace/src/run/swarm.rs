@@ -60,10 +60,10 @@ pub(super) struct Swarm<'a> {
     pub(super) without: &'a [Fault],
 }
 
-type Draw = fn(&mut Sampler) -> (StepTarget, StepAction);
+type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
 
 /// The kinds of steps.
-const KINDS: &[(Fault, Draw)] = &[
+const KINDS: &[(Fault, StepSampler)] = &[
     (Fault::Crashes, |rng| (StepTarget::Servers(rng.one()), rng.crash())),
     (Fault::Crashes, |rng| (StepTarget::Leaders(0), rng.crash())),
     (Fault::Crashes, |rng| (StepTarget::Servers(rng.some()), rng.restart())),
@@ -140,7 +140,7 @@ impl Swarm<'_> {
     fn faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
         // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
         let one_in = rng.pick([2, 5]);
-        let mut weighted: Vec<Draw> = Vec::new();
+        let mut weighted: Vec<StepSampler> = Vec::new();
         for &(fault, draw) in KINDS {
             let (is_in, weight) = (rng.random.between(1, one_in) == 1, rng.random.between(1, 8));
             if is_in && self.has(fault) {

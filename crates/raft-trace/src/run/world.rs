@@ -18,7 +18,7 @@ use hosts::ServerHost;
 use network::Packet;
 
 /// The result of playing a script.
-pub(super) struct Played {
+pub(super) struct PlayedRun {
     pub(super) trace: String,
     pub(super) end_us: u64,
     /// Why it ended early or badly.
@@ -80,7 +80,7 @@ struct VirtualWorld<'a, 'b> {
     counts: Counts,
 }
 
-pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Played {
+pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> PlayedRun {
     let mut world = VirtualWorld {
         script,
         cluster,
@@ -98,7 +98,7 @@ pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         counts: Counts::default(),
     };
     let halt = world.run().err();
-    Played {
+    PlayedRun {
         trace: world.recorder.text,
         end_us: world.now_us,
         halt,

@@ -117,7 +117,7 @@ fn compiled_into(name: &str, metadata: &Metadata) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::metadata::Use;
+    use crate::metadata::DependencyEdge;
 
     /// Each line is "package: dependency, dev-dependency*".
     fn workspace(lines: &[&str]) -> Metadata {
@@ -137,7 +137,7 @@ mod tests {
                 dependencies: dependencies.collect(),
                 ..Package::default()
             });
-            metadata.uses.extend(used.iter().map(|name| Use {
+            metadata.uses.extend(used.iter().map(|name| DependencyEdge {
                 by: user.to_owned(),
                 of: name.trim_end_matches('*').to_owned(),
                 is_normal: !name.ends_with('*'),

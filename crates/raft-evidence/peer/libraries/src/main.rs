@@ -41,7 +41,7 @@ fn main() -> ExitCode {
 const SEEDS_OF_BUGS: Range<u64> = 0..30;
 
 fn correct_runs(seeds: Range<u64>, file: &Path) -> bool {
-    let (mut failures, mut seen, mut compared) = (0, Seen::default(), 0);
+    let (mut failures, mut seen, mut compared) = (0, RunTotals::default(), 0);
     for seed in seeds {
         let lines = tikv::run(seed, None);
         let truth = history(&Detail::FULL.write(&lines));
@@ -121,7 +121,7 @@ fn in_our_world(seeds: &Range<u64>, file: &Path) -> bool {
 }
 
 fn openraft(seeds: Range<u64>, file: &Path) -> bool {
-    let (mut failures, mut seen) = (0, Seen::default());
+    let (mut failures, mut seen) = (0, RunTotals::default());
     for seed in seeds {
         fs::write(file, "").expect("the trace can be written");
         open::run(seed);
@@ -186,7 +186,7 @@ fn save(beside: &Path, name: &str, text: &str, problem: &str) {
 
 /// How much has happened in the runs.
 #[derive(Default)]
-struct Seen {
+struct RunTotals {
     runs: usize,
     crashes: usize,
     commits: usize,
@@ -194,7 +194,7 @@ struct Seen {
     configurations: usize,
 }
 
-impl Seen {
+impl RunTotals {
     fn add(&mut self, history: &History) {
         self.runs += 1;
         self.configurations += history.members().len();
@@ -209,7 +209,7 @@ impl Seen {
     }
 }
 
-impl std::fmt::Display for Seen {
+impl std::fmt::Display for RunTotals {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(
             f,

@@ -14,13 +14,13 @@ fn node(world: &World, id: NodeId) -> Option<&Node<kv::Command>> {
 
 /// What has really happened, whatever the servers remember.
 #[derive(Default)]
-struct Past {
+struct GroundTruth {
     /// Voter, candidate and term.
     votes: Vec<(NodeId, NodeId, Term)>,
     applied: Vec<Position>,
 }
 
-impl Past {
+impl GroundTruth {
     fn note(&mut self, event: &Event) {
         let server = event.server.unwrap_or_default();
         match event.kind {
@@ -122,7 +122,7 @@ impl Past {
 /// The story lines of a history, each checked against the cluster's state at that moment.
 fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
     let mut timeline = Timeline::replay(recording);
-    let (mut narrator, mut past, mut lines) = (Narrator::new(&timeline), Past::default(), Vec::new());
+    let (mut narrator, mut past, mut lines) = (Narrator::new(&timeline), GroundTruth::default(), Vec::new());
     for _ in 0..steps {
         let before = timeline.world().clone();
         timeline.step_forward();

@@ -16,7 +16,7 @@ use self::events::record_event;
 pub(crate) use self::thinning::{thin_out, thin_out_points};
 pub(crate) use self::window::{Window, ZOOM_LEVELS};
 use crate::model::Lane;
-use crate::model::diagram::{Arrow, Diagram, DiagramRow, Piece, Point};
+use crate::model::diagram::{Arrow, Diagram, DiagramRow, Point, VisibleStretch};
 
 /// Messages sent this long before the window may arrive in it.
 const BEFORE_US: u64 = 200_000;
@@ -129,7 +129,7 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> DiagramRow {
     let seen = lane.stretches[first..].iter().enumerate();
     let pieces = seen.map(|(index, stretch)| {
         let next = lane.stretches.get(first + index + 1);
-        Piece {
+        VisibleStretch {
             from_us: stretch.from_us.max(from_us),
             until_us: next.map_or(to_us, |next| next.from_us).min(to_us),
             role: stretch.role,
