@@ -48,6 +48,7 @@ impl App {
                     help::open(&root);
                 }
             }
+            Intent::OpenPopover => return !std::mem::replace(&mut self.panels.has_menus, true),
             Intent::OpenMenu(shape, at) => menu::open(&shape, at),
             Intent::ToggleLecture => {
                 self.appearance.is_lecture = !self.appearance.is_lecture;

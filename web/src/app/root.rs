@@ -12,6 +12,7 @@ use super::keyboard::{FocusOrigin, on_key};
 use crate::page::Page;
 use crate::ring::message_drag::MessageDrag;
 use crate::ui::long_press::LongPress;
+use crate::ui::{Intent, dom};
 
 pub(super) struct Root {
     node: NodeRef,
@@ -43,6 +44,9 @@ impl Root {
             origin.on_key(event);
             on_key(event, by_tab, &link);
         });
+        let on_click = page
+            .ui
+            .on_some(|event: MouseEvent| dom::closest(&event, "[popovertarget]").map(|_| Intent::OpenPopover));
         // An embedded playground is a single tab stop; see `tab-stop.js`.
         let enter = is_embedded.then(|| controls::enter().text(lang));
         html! {
@@ -50,7 +54,7 @@ impl Root {
                 data-theme={page.appearance.theme.name()} tabindex={if is_embedded { "0" } else { "-1" }}
                 role={is_embedded.then_some("group")} aria-label={is_embedded.then(|| controls::title().text(lang))}
                 aria-description={enter.clone()} data-enter={enter} data-no-op={controls::no_op().text(lang)}
-                onkeydown={on_key}
+                onkeydown={on_key} onclick={on_click}
                 onmousedown={listener(origin, |origin, _| origin.on_press())} onfocusin={listener(origin, FocusOrigin::on_focus)}
                 onpointerdown={listener(long_press, LongPress::begin)} onpointermove={listener(long_press, LongPress::moved)}
                 onpointercancel={listener(long_press, |press, _| press.cancel())} ontouchend={listener(long_press, LongPress::end)}>

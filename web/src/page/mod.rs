@@ -97,14 +97,22 @@ impl Page<'_> {
             full_page: self.appearance.is_full_page,
             menus: [
                 parts::lesson_menu(self),
-                parts::examples_menu(self),
-                parts::share_menu(self),
-                parts::settings_menu(self),
-                parts::rules_menu(self),
+                self.menu(parts::examples_menu),
+                self.menu(parts::share_menu),
+                self.menu(parts::settings_menu),
+                self.menu(parts::rules_menu),
             ],
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
+    }
+
+    fn menu(&self, content: fn(&Page) -> Part) -> Part {
+        if self.panels.has_menus {
+            content(self)
+        } else {
+            Part::default()
+        }
     }
 
     /// All parts of the page below its menus.
@@ -176,7 +184,7 @@ impl Page<'_> {
 
     /// The row below the ring. A trace always has one, for choosing a run.
     fn actions(&self, has_buttons: bool) -> Part {
-        let menus = || [parts::presets(self), parts::more_actions(self)];
+        let menus = || [self.menu(parts::presets), self.menu(parts::more_actions)];
         match &self.scene.trace {
             Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
             None if has_buttons && self.appearance.layers.has(Layers::ACTIONS) => {

@@ -93,6 +93,8 @@ pub(crate) struct Panels {
     pub(crate) signs: Rc<[Sign]>,
     /// What is typed into the search for examples.
     pub(crate) query: Rc<str>,
+    /// Until a menu is opened, none of their contents are rendered, so that the page starts sooner.
+    pub(crate) has_menus: bool,
     pub(crate) share_status: ShareStatus,
     /// Whether the page that checks the solutions of a class is open.
     pub(crate) shows_class: bool,

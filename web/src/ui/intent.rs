@@ -12,6 +12,8 @@ use super::lesson_intent::LessonIntent;
 /// An action for the session, or something that concerns only the page.
 #[derive(Clone)]
 pub(crate) enum Intent {
+    /// The button of a popover has been pressed.
+    OpenPopover,
     Act(Action),
     NewCluster,
     ToggleLanguage,

@@ -5,6 +5,7 @@
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::ui::dom;
@@ -43,7 +44,10 @@ pub(crate) fn open(target: &Element, id: &str) {
         button.click();
         let content = button.next_element_sibling();
         if let Some(content) = content.filter(|it| it.matches(":popover-open").unwrap_or(false)) {
-            move_focus(&content, "Home");
+            // After Yew has rendered the content, which may not exist yet.
+            spawn_local(async move {
+                move_focus(&content, "Home");
+            });
         }
     }
 }
