@@ -56,7 +56,8 @@ jobs:
               cargo run -p playground-text --example missing de
     runs-on: ubuntu-latest
     container: rust:1.95-bookworm
-    timeout-minutes: 120
+    # `verify` takes hours.
+    timeout-minutes: 360
     env:
       # Firefox starts only in a home of its own user.
       HOME: /root

@@ -83,7 +83,7 @@ for (const [name, launch] of Object.entries({
 test('the tutorial runs from a local folder', async () => {
   const page = await browser.newPage();
   await page.goto(pathToFileURL(`${target}site/learn.html`).href);
-  await page.getByRole('button', { name: 'It has to wait for a third server' }).click();
+  await page.getByRole('button', { name: 'It waits for a third server' }).click();
   await page.locator('#break').evaluate((element) => (element.speed = 1));
   await page.locator('[data-verdict=right]').waitFor();
   const { trials } = await page.locator('raft-experiment').first().evaluate((element) => element.run());

@@ -5,9 +5,9 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { expect, isolated, Playground } from './playground.mjs';
 
-const ARTICLES = ['learn.html', 'learn.zh.html'];
+const TUTORIALS = ['learn.html', 'learn.zh.html'];
 
-async function openArticle(page, file) {
+async function openTutorial(page, file) {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(file);
   await page.evaluate(() => document.addEventListener('raft-error', ({ detail }) => console.error(detail.message)));
@@ -28,7 +28,7 @@ async function figure(page, id) {
 }
 
 isolated('a sentence names each server with its own term, at every moment of a split vote @chromium', async ({ page }) => {
-  await openArticle(page, 'learn.html');
+  await openTutorial(page, 'learn.html');
   const { host, scene } = await figure(page, 'tie');
   const moments = await host.evaluate(async (element, output) => {
     const { nowUs: startUs } = element.snapshot();
@@ -41,9 +41,9 @@ isolated('a sentence names each server with its own term, at every moment of a s
     }
     return moments;
   }, await scene.locator('figcaption output').elementHandle());
-  const elections = moments.filter(({ sentence }) => sentence.includes('Asking for votes'));
+  const elections = moments.filter(({ sentence }) => sentence.includes('Running:'));
   for (const { sentence, servers } of elections) {
-    const [, term, names] = /Asking for votes in term (\d+): (.*)\./.exec(sentence);
+    const [, term, names] = /election for term (\d+) is open\. Running: (.*)\./.exec(sentence);
     for (const name of names.split(', ')) {
       expect(servers.find((server) => server.name === name), sentence).toMatchObject({ role: 'candidate', term: Number(term) });
     }
@@ -53,7 +53,7 @@ isolated('a sentence names each server with its own term, at every moment of a s
 });
 
 isolated('figures load when the reader scrolls near them, and pause off screen', async ({ page, watch }) => {
-  await openArticle(page, 'learn.html');
+  await openTutorial(page, 'learn.html');
   const { scene } = await figure(page, 'timers');
   await expect(scene.locator('figcaption')).toContainText('S1 is the leader.');
   await scene.getByRole('button', { name: 'Play', exact: true }).click();
@@ -65,7 +65,7 @@ isolated('figures load when the reader scrolls near them, and pause off screen',
 
 isolated('a figure draws only its layers, and a restarted server gets its value back', async ({ page, watch }) => {
   watch.expects(/vots/);
-  await openArticle(page, 'learn.html');
+  await openTutorial(page, 'learn.html');
   const playground = await figure(page, 'three');
   const { host } = playground;
   const marks = host.locator('.link, .timer-track, .remaining, .term, .rim, .given, .client, .transport');
@@ -90,9 +90,26 @@ isolated('a figure draws only its layers, and a restarted server gets its value 
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
+isolated('layers also apply to the log table and to the saved picture, and a mistake is shown at startup @chromium', async ({ page, watch }) => {
+  watch.expects(/vots/);
+  await openTutorial(page, 'learn.html');
+  await page.evaluate(() => {
+    const element = (id, layers) => `<raft-playground id="${id}" layers="${layers}" show="ring logs" seed="7" at="600 ms"></raft-playground>`;
+    document.body.insertAdjacentHTML('afterbegin', element('bare', 'none') + element('typo', 'vots'));
+  });
+  const bare = await figure(page, 'bare');
+  await expect(bare.host.locator('.logs .entry')).toHaveCount(5);
+  await expect(bare.host.locator('.logs .role')).toHaveText(['', '', '', '', '']);
+  expect(await bare.call('toSVG')).not.toMatch(/>T1<|follower/);
+  const typo = new Playground(page.locator('#typo'));
+  await typo.ready();
+  await expect(typo.host.locator('.logs .entry')).toHaveCount(5);
+  await expect(typo.host.getByRole('alert')).toContainText('“vots” is not a layer');
+});
+
 isolated('a later command or a click cancels a waiting command, and mistakes are reported @chromium', async ({ page, watch }) => {
   watch.expects(/crsh/);
-  await openArticle(page, 'learn.html');
+  await openTutorial(page, 'learn.html');
   const playground = await figure(page, 'break');
   const ended = await playground.host.evaluate(async (element) => {
     const waiting = element.command('--until=S2 is down --write=y=1').catch(({ name }) => name);
@@ -131,7 +148,7 @@ isolated.describe('without JavaScript', () => {
   isolated.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
 
   isolated('the tutorial is readable as text and pictures, even on the narrowest phone @chromium', async ({ page }) => {
-    for (const file of ARTICLES) {
+    for (const file of TUTORIALS) {
       await page.goto(file);
       await expect(page.locator('raft-playground:visible')).toHaveCount(0);
       expect(await page.locator('figure img:visible').count()).toBeGreaterThanOrEqual(17);

@@ -77,6 +77,7 @@ function logs(playground, servers) {
     shape("text", { x, y, "font-size": 13, "text-anchor": "middle", fill: ink, ...more }, text);
   const last = Math.max(COLUMNS, ...servers.flatMap(({ log }) => log.slice(-1).map(({ index }) => index)));
   const first = last - COLUMNS + 1;
+  const [hasTerms, hasCommits] = ["terms", "commits"].map((layer) => !playground.classList.contains(`without-${layer}`));
   const noOp = playground.getAttribute("data-no-op") ?? "";
   const middle = (/** @type {number} */ index) => left + (index - first + 0.5) * column;
   const picture = shape("g", { "font-family": style.fontFamily });
@@ -96,9 +97,9 @@ function logs(playground, servers) {
     for (const { index, term, label, committed } of log.filter(({ index }) => index >= first)) {
       // What a crashed server has kept on its disk is pale, as on the page.
       const isPale = role === "crashed";
-      const colours = coloursOf(playground, term);
+      const colours = coloursOf(playground, hasTerms ? term : 1);
       const box = { x: middle(index) - column / 2 + 1.5, y: top, width: column - 3, height, rx: 5 };
-      const paint = committed || isPale
+      const paint = committed || isPale || !hasCommits
         ? { fill: colours.fill, "stroke-dasharray": "none" }
         : { fill: ground, "stroke-dasharray": "4 3" };
       // The dash of a no-op would be read as a minus before the term.
@@ -108,7 +109,7 @@ function logs(playground, servers) {
         { opacity: isPale ? 0.5 : 1 },
         shape("rect", { ...box, ...paint, stroke: colours.line, "stroke-width": 1.5 }, shape("title", {}, `${label}, ${term}`)),
         words(middle(index) - 10, top + 16, shown, { fill: committed ? colours.ink : ink }),
-        words(middle(index) + column / 2 - 5, top + 16, `T${term}`, { "font-size": 11, "text-anchor": "end", fill: muted }),
+        words(middle(index) + column / 2 - 5, top + 16, hasTerms ? `T${term}` : "", { "font-size": 11, "text-anchor": "end", fill: muted }),
       );
       picture.append(entry);
     }

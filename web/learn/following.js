@@ -53,7 +53,7 @@ function values({ servers, leader: id }) {
     up: running.length,
     x: leader?.state.x,
     holders: running.filter(({ state }) => state.x !== undefined).length,
-    next: servers[0].nextIndex,
+    checked: (servers[0].nextIndex ?? 1) - 1,
     copies: servers.filter(({ log }) => log.some(({ index, term, durable }) => durable && index === write?.index && term === write.term)).length,
   };
 }

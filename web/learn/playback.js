@@ -7,9 +7,13 @@ export function playOnClick() {
     for (const figure of all(document, "raft-playground[show='ring logs controls']")) figure.setAttribute("show", "ring logs");
   }
   // The reader has crashed or restarted a server, and wants to see what follows.
-  document.addEventListener("click", ({ target }) => {
-    if (!(target instanceof Element && target.matches("raft-playground:defined:not([show~=controls])"))) return;
-    const playground = /** @type {import("./parts.js").Playground} */ (target);
-    playground.ready.then(() => playground.play(), () => {});
-  });
+  document.addEventListener("click", play);
+  document.addEventListener("keyup", (event) => ["Enter", "x"].includes(event.key) && play(event));
+}
+
+/** @param {Event} event */
+function play({ target }) {
+  if (!(target instanceof Element && target.matches("raft-playground:defined:not([show~=controls])"))) return;
+  const playground = /** @type {import("./parts.js").Playground} */ (target);
+  playground.ready.then(() => playground.play(), () => {});
 }

@@ -40,8 +40,8 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
         return Ok(svg::draw_rules(lang));
     }
-    for commands in &figure.words {
-        check_word(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
+    for commands in &figure.button_commands {
+        check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
     }
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
     let mut right = 0;
@@ -62,7 +62,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
 
 /// Readers press command buttons in any order, so each one must restart the figure, set its own speed, and run to its
 /// end.
-fn check_word(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
+fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
     if !commands.starts_with("--reset --speed=") {
         return Err("a marked word must begin with `--reset --speed=`".to_owned());
     }

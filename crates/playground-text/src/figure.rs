@@ -18,7 +18,7 @@ crate::macros::texts! {
     apply = "Apply committed entries, in order", "按顺序应用已提交的条目";
 
     follower = "Follower", "Follower";
-    reset_timer = "Heartbeat or voted? Reset the timer", "收到心跳或投出选票，就重置定时器";
+    reset_timer = "Heard from leader or voted? Reset timer", "收到心跳或投出选票，就重置定时器";
     time_out = "After a random timeout, campaign", "超时就发起选举，超时时间随机";
 
     candidate = "Candidate", "Candidate";

@@ -3,7 +3,10 @@
 crate::macros::texts! {
     first_steps;
 
-    purpose = "Raft keeps servers’ data in sync, even when some fail.", "Raft 让多台机器的数据保持一致，坏几台也不怕。";
+    purpose = "Raft keeps servers in sync, even when some fail.", "Raft 让多台机器的数据保持一致，坏几台也不怕。";
+    /// These two surround the link to the tutorial.
+    new_to_raft = "New to it? ", "第一次接触？先看教程 ";
+    or_try_it = ". Or press Play and work through these four steps.", "，或者点“播放”，按下面四步试一试。";
     heading = "These servers share a log. One of them must lead.", "这些节点共同维护一份日志，其中一个必须担任 Leader。";
     intro = "Each server waits a random time for a leader. The first to time out asks the others for votes.",
         "每个节点都随机等待一段时间。谁先等到超时，谁就向其他节点请求投票。";
@@ -28,7 +31,7 @@ crate::macros::texts! {
     heading_cut_off(leader, some, all) = "S{leader}’s side is cut off: {some} of {all} servers.", "S{leader} 一侧被隔离：{all} 个节点中只有 {some} 个。";
     no_majority = "With no majority, it cannot commit.", "这一侧不过半，无法提交。";
     /// The network is cut so that no part of it has a majority of running servers.
-    heading_no_side = "No side has a majority to elect a leader.", "没有一侧过半，哪一侧都选不出 Leader。";
+    heading_no_side = "No side is large enough to elect a leader.", "没有一侧过半，哪一侧都选不出 Leader。";
     heal_to_go_on = "Nothing can be committed. Heal the network.", "现在什么都提交不了，请恢复网络。";
     heading_too_few = "Too few servers are up to elect a leader.", "运行的节点不过半，选不出 Leader。";
     restart_to_go_on = "Nothing can be committed. Restart a server.", "现在什么都提交不了，请重启节点。";
@@ -59,11 +62,11 @@ crate::macros::texts! {
     heal_in_past = "Now change the past: heal the network", "这里是过去。做点改变：恢复网络";
     restart_in_past = "Change the past: restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
     // What each step has shown.
-    written = "Committed: a majority has it, so it’s safe", "已提交：过半节点都有它，不会丢失";
+    written = "Committed: a majority has confirmed it", "已提交：过半节点已确认，不会丢失";
     written_in_tab = "Committed: open Logs to see who has it", "已提交：打开“日志”，看谁有它";
     crashed = "The other servers elected a new leader", "收不到心跳，其他节点选出了新的 Leader";
     split = "Only the side with a majority could commit", "只有过半的一侧能提交";
     went_back = "You made a new branch; the old one is kept", "开始了新的分支，原来的分支仍然保留";
-    all_done = "That’s Raft: elections and a replicated log, both decided by majority. “What happened” explains each step. Next, open Rules and choose “Show me what breaks”.",
-        "这就是 Raft：选举、日志复制，两者都要过半数。每一步的原因都在“发生了什么”里。接下来，关闭一条规则，看看会出什么问题。";
+    all_done = "That’s Raft: elections and a log, both decided by majority. Next, open Rules and choose “Show me what breaks”.",
+        "这就是 Raft：选举、日志复制，两者都要过半数。接下来，打开“规则”，关掉一条，看看会出什么问题。";
 }

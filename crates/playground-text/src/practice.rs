@@ -79,7 +79,7 @@ crate::macros::texts! {
     wrong(guess: &str, right: &str) = "You said “{guess}”. The answer: “{right}”", "你选了“{guess}”，答案是“{right}”";
     ask_me = "Ask me what happens next", "让我猜猜接下来会怎样";
     ask_me_hint = "After a crash, a timeout, a write to a broken cluster, or a repair", "在宕机、超时、带故障写入或修复之后提问";
-    nothing_allowed(server) = "This puzzle allows no moves on S{server} right now.", "这道题现在不能对 S{server} 做任何操作。";
+    nothing_allowed(server) = "This puzzle doesn’t let you do anything to S{server} right now.", "这道题现在不能对 S{server} 做任何操作。";
     stop_asking = "Stop asking", "不再提问";
     go_on = "Continue", "继续";
     what_next = "What happens next?", "接下来会怎样？";

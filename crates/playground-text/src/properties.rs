@@ -86,7 +86,7 @@ crate::macros::texts! {
         "The reply to client {client}’s request {serial} contradicts the earlier reply to client {before}’s request {told}.",
         "客户端 {client} 的请求 {serial} 得到的响应，与客户端 {before} 的请求 {told} 此前得到的响应矛盾。";
     rival(client, serial, rival, other) =
-        "Client {client} was told that its request {serial} found the expected value and changed it, but client {rival}’s request {other} had changed the same value.",
+        "Client {client} was told that its request {serial} found the expected value and changed it, but client {rival}’s request {other} had already changed that value.",
         "客户端 {client} 得知请求 {serial} 发现值与期望相符并已执行，而客户端 {rival} 的请求 {other} 正是基于同一个值执行的。";
     seen_by(client, serial, witness, saw) =
         "Client {client} was told that its request {serial} was not executed, but the reply to client {witness}’s request {saw} shows that it was.",

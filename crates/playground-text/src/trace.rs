@@ -14,7 +14,7 @@ crate::macros::texts! {
     no_events(name: &str, example: &str) =
         "{name} contains no Raft server events. Each line of a trace is a JSON object with a time and a server, such as {example}",
         "{name} 里没有 Raft 节点的事件。事件记录的每一行都是 JSON，包含时间和节点，例如 {example}";
-    too_large(name: &str, mb, max) = "{name} is too large: it is {mb} MB, and the limit is {max} MB.",
+    too_large(name: &str, mb, max) = "{name} is too large ({mb} MB; the limit is {max} MB).",
         "{name} 太大：共 {mb} MB，这里最多能打开 {max} MB。";
     too_many_events(name: &str, max: &str) = "{name} is too large: the limit is {max} events.",
         "{name} 太大：这里最多能打开 {max} 个事件。";

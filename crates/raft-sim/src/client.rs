@@ -124,6 +124,11 @@ pub(crate) struct QueuedCall {
     pub(crate) cause: Option<EventId>,
 }
 
+/// A call that has just left the queue.
+pub(crate) struct StartedCall {
+    pub(crate) cause: Option<EventId>,
+}
+
 /// The call that a client is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
@@ -204,8 +209,8 @@ impl Client {
     /// Starts the next call in the queue, unless the client is still waiting for an answer. It asks the server that the
     /// caller named, else the one it believes to be the leader, else `fallback`.
     ///
-    /// Returns the cause of the call, if one started.
-    pub(crate) fn start_call(&mut self, fallback: NodeId) -> Option<Option<EventId>> {
+    /// Returns `None` if no call started.
+    pub(crate) fn start_call(&mut self, fallback: NodeId) -> Option<StartedCall> {
         if self.call.is_some() {
             return None;
         }
@@ -219,7 +224,7 @@ impl Client {
             is_in_doubt: false,
             latest: None,
         });
-        Some(next.cause)
+        Some(StartedCall { cause: next.cause })
     }
 
     /// Remembers the latest value of the key when a local read started, to tell later whether its answer was stale.

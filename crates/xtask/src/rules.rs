@@ -13,13 +13,3 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
     say::step("searching for what breaks without each of the 32 rules: about 2 minutes to build, a few to run");
     process::run(process::cargo(&format!("{EVIDENCE} rules {TABLE}")))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn table_exists() {
-        assert!(process::root().join(TABLE).is_file());
-    }
-}

@@ -6,7 +6,7 @@ use crate::process::{self, TaskResult};
 use crate::say;
 
 pub(crate) fn run(_: &Flags) -> TaskResult {
-    say::step("model checking the core: about 2 minutes to build, up to an hour to run on two cores");
+    say::step("model checking the core: about 2 minutes to build, and possibly hours to run on two cores");
     process::run(process::cargo(
         "run --release --locked --package raft-evidence -- verify",
     ))

@@ -8,8 +8,8 @@ journey('a first visit, through the first steps and the tour', async ({ page, st
   await expect(page).toHaveTitle('Raft Playground');
   await expect.poll(() => page.workers().length, 'a worker draws').toBe(1);
   expect((await visitor.snapshot()).playing, 'nothing moves until the visitor asks').toBe(false);
-  await expect(visitor.host.locator('.purpose')).toContainText('Raft keeps servers’ data in sync');
-  await expect(visitor.host.locator('.purpose a')).toBeInViewport();
+  await expect(visitor.host.locator('.purpose')).toContainText('Raft keeps servers in sync');
+  await expect(visitor.host.locator('.first-steps a:visible')).toBeInViewport();
   await stop('the first screen');
   await takeFirstSteps(visitor, stop);
   await lookAround(visitor, stop);

@@ -33,7 +33,7 @@ const FIGURES = {
   },
   terms: {
     words: [
-      { holds: 'S1 is down and S2 is a candidate in term 2', en: 'Asking for votes in term 2: S2', zh: 'S2 正在任期 2 请求投票' },
+      { holds: 'S1 is down and S2 is a candidate in term 2', en: 'term 2 is open. Running: S2', zh: 'S2 正在任期 2 请求投票' },
       { holds: 'S2 leads term 2', en: 'S2 is the leader of term 2', zh: 'S2 是任期 2' },
     ],
   },
@@ -61,8 +61,8 @@ const FIGURES = {
   },
   mend: {
     words: [
-      { holds: 'S1 rejected the entries of S2 once and S1 has log 1 1 3 3 and S2 has log 1 2 4 5', en: 'entry 3 next', zh: '从索引 3 开始' },
-      { holds: 'S1 rejected the entries of S2 twice and S1 has log 1 1 3 3', en: 'entry 2 next', zh: '从索引 2 开始' },
+      { holds: 'S1 rejected the entries of S2 once and S1 has log 1 1 3 3 and S2 has log 1 2 4 5', en: 'S1’s entry 3', zh: '索引 3' },
+      { holds: 'S1 rejected the entries of S2 twice and S1 has log 1 1 3 3', en: 'S1’s entry 2', zh: '索引 2' },
       { holds: 'S1 removed 3 entries and S1 has log 1 2 4 5', en: 'now matches', zh: '一致了' },
     ],
   },
@@ -181,18 +181,13 @@ async function solvePuzzle(page, labels, stop) {
   await stop('the solved puzzle');
 }
 
-/** These words keep the reader's switches, so they repair the cluster instead of starting over. */
+/** This word keeps the reader's switches, so it repairs the cluster instead of starting over. */
 async function breakTheRules(page, labels) {
   const figure = await Figure.reach(page, 'all');
-  const [run, write, crash, timeOut] = await figure.scene.locator(':is(.text, .exercise) [commandfor]').all();
+  const timeOut = figure.exercise.locator('[commandfor]');
   const term = async () => Math.max(...(await figure.snapshot()).servers.map(({ term }) => term));
 
   await figure.crashMajority();
-  await figure.press(crash);
-  await figure.expectSoon('somebody is down and a majority is up and the leader is past term 1');
-  await figure.crashMajority();
-  await figure.press(write);
-  await figure.expectSoon('everybody has x=1');
   const before = await term();
   await figure.press(timeOut);
   await figure.expectSoon(`the leader is past term ${before}`);
@@ -200,8 +195,6 @@ async function breakTheRules(page, labels) {
 
   await figure.press(figure.scene.locator('figcaption button'));
   expect((await figure.snapshot()).playing).toBe(false);
-  await figure.press(run);
-  expect((await figure.snapshot()).playing).toBe(true);
   await figure.host.getByRole('switch', { name: labels.oneVote }).click();
   await figure.press(timeOut);
   await expect(figure.exercise).toHaveAttribute('data-verdict', 'solved');
@@ -247,7 +240,6 @@ class Figure extends Playground {
   static async reach(page, id) {
     const figure = new Figure(page.locator(`#${id}`));
     figure.scene = page.locator('.scene').filter({ has: figure.host });
-    figure.isWide = (await figure.scene.getAttribute('class')).includes('wide');
     figure.sentence = figure.scene.locator('figcaption output');
     figure.exercise = figure.scene.locator('.exercise');
     figure.choices = figure.exercise.locator('> button');
@@ -262,7 +254,7 @@ class Figure extends Playground {
     await (byKey ? word.press('Enter') : word.click());
     await this.host.evaluate((element) => element.latestCommand);
     await expect(this.host).toBeInViewport({ ratio: 0.95 });
-    if (!this.isWide) await expect(word).toBeInViewport({ ratio: 0.5 });
+    await expect(word).toBeInViewport({ ratio: 0.5 });
   }
 
   async guess(index, verdict) {

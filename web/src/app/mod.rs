@@ -130,6 +130,8 @@ impl From<Intent> for Msg {
 pub(crate) enum AttributeChange {
     /// The session has already applied it.
     Applied,
+    /// The session has gone to the time in `at`.
+    Moved,
     Lang(Lang),
     Theme(Theme),
     Show(PartSet),
@@ -339,12 +341,15 @@ impl App {
             }
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::AttributeChanged(change) => {
-                // The script sets the page's theme as soon as the playground appears; that must not clear the problems.
-                if !matches!(change, AttributeChange::Theme(_)) {
+                // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
+                let is_startup = self.problems == ctx.props().options.problems;
+                if !matches!(change, AttributeChange::Theme(_))
+                    && !(matches!(change, AttributeChange::Moved) && is_startup)
+                {
                     self.problems = Rc::new([]);
                 }
                 match change {
-                    AttributeChange::Applied => {}
+                    AttributeChange::Applied | AttributeChange::Moved => {}
                     AttributeChange::Lang(lang) => {
                         self.appearance.next_lang = Some((lang, false));
                         self.change_language(ctx);

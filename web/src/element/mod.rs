@@ -263,7 +263,10 @@ impl Playground {
                 servers: Config::default().servers,
             })),
             "writes-per-second" if value.is_empty() => Ok(done(Action::SetWritesPerSecond { writes: 0 })),
-            "at" => options::parse_time(value).map(|us| done(Action::SeekTo { us })),
+            "at" => options::parse_time(value).map(|us| {
+                self.act(Action::SeekTo { us });
+                AttributeChange::Moved
+            }),
             "show" => PartSet::parse(value).map(AttributeChange::Show),
             "layers" => Layers::parse(value).map(AttributeChange::Layers),
             "readonly" => Ok(AttributeChange::Readonly(value == "true")),

@@ -58,22 +58,22 @@ impl Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let (heading, next, more) = &props.heading;
+    let (heading, next, _) = &props.heading;
     let tour_step = props.tour_step;
     let tour = match tour_step {
         2..=TOUR_STEPS => example_words::go_on_with_tour(tour_step as u64),
         _ => example_words::take_the_tour(),
     };
     html! {
-        <section class={classes!("first-steps", props.is_new.then_some("new"))} role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
-            <div class="purpose">{ words::purpose().text(ui.lang) }{ " " }{ help::tutorial_link(ui.lang) }</div>
+        <section class="first-steps" role="tabpanel" aria-label={playground_text::controls::first_steps().text(ui.lang)}>
             // On a phone there is room for only one line of the paragraph.
-            <h2>{ heading.text(ui.lang) }if next.1 { <small>{ next.0.text(ui.lang) }</small> }</h2>
-            <p>
-                { next.0.text(ui.lang) }
-                if let Some(more) = more { { more.text(ui.lang) } }
-                if props.needs_play { { words::press_play().text(ui.lang) } }
-            </p>
+            if props.is_new {
+                <h2 class="purpose">{ words::purpose().text(ui.lang) }<small>{ " " }{ help::tutorial_link(ui.lang) }</small></h2>
+                <p>{ words::new_to_raft().text(ui.lang) }{ help::tutorial_link(ui.lang) }{ words::or_try_it().text(ui.lang) }</p>
+            } else {
+                <h2>{ heading.text(ui.lang) }if next.1 { <small>{ next.0.text(ui.lang) }</small> }</h2>
+                <p>{ paragraph(props) }</p>
+            }
             <ol role="list">
                 { for (0..props.done.len()).map(|index| step(props, index)) }
             </ol>
@@ -81,11 +81,23 @@ pub(crate) fn view(props: &Props) -> Html {
                 { practice::then().text(ui.lang) }
                 <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>{ tour.text(ui.lang) }</button>
                 <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>{ practice::solve_a_puzzle().text(ui.lang) }</button>
-                { help::tutorial_link(ui.lang) }
+                if !props.is_new { { help::tutorial_link(ui.lang) } }
             </div>
-            if props.done == [true; 4] { <p>{ words::all_done().text(ui.lang) }</p> }
         </section>
     }
+}
+
+fn paragraph(props: &Props) -> String {
+    let (_, (next, _), more) = &props.heading;
+    if props.done == [true; 4] {
+        return words::all_done().text(props.ui.lang);
+    }
+    let sentences = [
+        Some(next.clone()),
+        more.clone(),
+        props.needs_play.then(words::press_play),
+    ];
+    sentences.iter().flatten().map(|it| it.text(props.ui.lang)).collect()
 }
 
 fn step(props: &Props, index: usize) -> Html {

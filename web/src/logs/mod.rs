@@ -10,6 +10,7 @@ use raft_playground::layout;
 use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
+use raft_playground::view::Layers;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ const MORE_EMS: f64 = 2.0;
 pub(crate) struct Props {
     pub(crate) logs: Rc<[LogRow]>,
     pub(crate) servers: Rc<[ServerView]>,
+    pub(crate) layers: Layers,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
@@ -94,7 +96,7 @@ pub(crate) fn view(props: &Props) -> Html {
                             row: row.clone(),
                             role: server.role,
                             name: server.name.clone(),
-                            title: server.title(),
+                            title: props.layers.shows_title(server.role).then(|| server.title()),
                             term: server.term,
                             // A row needs only `ends_before`. Without this field it is rendered less often.
                             columns: Columns { visible_from: 0, ..columns },
@@ -161,7 +163,7 @@ pub(crate) struct RowProps {
     row: LogRow,
     role: Role,
     name: Text,
-    title: Text,
+    title: Option<Text>,
     term: u64,
     columns: Columns,
     /// The last index of the log, if that is out of sight.
@@ -180,7 +182,12 @@ pub(crate) fn row(props: &RowProps) -> Html {
     let on_select = ui.click(Action::Select(Selection::Server(server)));
     let class = classes!(role_class(props.role), props.selected.then_some("selected"));
     let facts = logs::log_facts(row.last_index(), row.commit_index);
-    let (name, title) = (props.name.text(ui.lang), props.title.text(ui.lang));
+    let name = props.name.text(ui.lang);
+    let title = props
+        .title
+        .as_ref()
+        .map(|title| title.text(ui.lang))
+        .unwrap_or_default();
     let mut label = facts.text(ui.lang);
     if let Some(progress) = progress(row) {
         label = [&*label, ". ", &progress.text(ui.lang)].concat();

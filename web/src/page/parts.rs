@@ -139,6 +139,7 @@ pub(super) fn logs(page: &Page) -> Part {
     let props = logs::Props {
         logs: page.scene.logs.clone(),
         servers: page.servers.clone(),
+        layers: page.appearance.layers,
         selection: page.scene.selection,
         marked: page.scene.marked,
         pointed: page.panels.pointed,

@@ -1,7 +1,7 @@
 //! One server of the ring: its shape, its votes, its badges, and the text beside it.
 
 use playground_text::{Lang, Text, ring as words, story as names};
-use raft_playground::layout::{NameAnchor, Point, Ring, SERVERS_MAX, polygon, shortened, tenths};
+use raft_playground::layout::{NameAnchor, Point, Ring, SERVERS_MAX, ems, polygon, shortened, tenths};
 use raft_playground::model::{DiskState, Membership, Role, Selection, ServerView, TimerKind, VoteState};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
@@ -11,9 +11,11 @@ use yew::prelude::*;
 use crate::ring::glyph;
 use crate::ui::{Intent, Ui, dom};
 
-/// A value inside a server is cut at this width, in em. Its letters are sized in proportion to the radius.
-const VALUE_EMS_MAX: f64 = 3.0;
+/// The font size of a value inside a server, relative to the radius. A value that is wider than `VALUE_EMS` gets smaller
+/// letters; beyond `VALUE_EMS_MAX` it loses its key and is truncated.
 const VALUE_SIZE: f64 = 0.58;
+const VALUE_EMS: f64 = 2.9;
+const VALUE_EMS_MAX: f64 = 4.2;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -203,9 +205,7 @@ fn inside(server: &ServerView, ring: &Ring, layers: Layers, lang: Lang) -> Html 
                 </g>
             }
             if let Some(value) = value {
-                <text class={classes!("value", above)} font-size={tenths(ring.radius * VALUE_SIZE).to_string()}>
-                    { shortened(value, VALUE_EMS_MAX).into_owned() }
-                </text>
+                { self::value(value, ring, above) }
             } else if shows_term {
                 <text class={classes!("term", above)}>{ server.term }</text>
             }
@@ -221,6 +221,13 @@ fn inside(server: &ServerView, ring: &Ring, layers: Layers, lang: Lang) -> Html 
             }
         </>
     }
+}
+
+fn value(pair: &str, ring: &Ring, class: Option<&'static str>) -> Html {
+    let without_key = pair.split_once('=').filter(|_| ems(pair) > VALUE_EMS_MAX);
+    let text = shortened(without_key.map_or(pair, |(_, value)| value), VALUE_EMS_MAX);
+    let size = ring.radius * VALUE_SIZE * (VALUE_EMS / ems(&text)).min(1.0);
+    html! { <text class={classes!("value", class)} font-size={tenths(size).to_string()}>{ text.into_owned() }</text> }
 }
 
 /// The frame around a value that is not on disk, so that a crash would lose it. It is dotted like an entry that is not
@@ -349,7 +356,7 @@ fn name_beside(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
 }
 
 fn label(server: &ServerView, ring: &Ring, layers: Layers, lang: Lang) -> Html {
-    let role = layers.names(server.role).then(|| server.title().text(lang));
+    let role = layers.shows_title(server.role).then(|| server.title().text(lang));
     let (above, dense) = (ring.label_above(server.id), ring.is_dense());
     let line = match (server.role, server.kept) {
         _ if let Some(status) = &server.status => status.text(lang),
@@ -455,7 +462,7 @@ fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
     let log = || words::log_facts(server.log_len, server.commit_index);
     let facts = [server.name.clone()]
         .into_iter()
-        .chain(layers.names(server.role).then(|| server.role.word()))
+        .chain(layers.shows_title(server.role).then(|| server.role.word()))
         .chain(server.value.as_deref().map(playground_text::trace::name))
         .chain(layers.has(Layers::TERMS).then(|| words::term(server.term)))
         .chain(layers.has(Layers::COMMITS).then(log))

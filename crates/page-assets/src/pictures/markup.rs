@@ -16,7 +16,7 @@ pub(crate) struct Figure {
     /// The condition of each choice.
     pub(crate) choices: Vec<String>,
     /// The commands of each command button that acts on the figure.
-    pub(crate) words: Vec<String>,
+    pub(crate) button_commands: Vec<String>,
 }
 
 pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
@@ -25,9 +25,10 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
     elements.filter(|rest| attribute(rest, "puzzle").is_none()).map(|rest| {
         let tag = between(rest, "", ">").unwrap_or_default();
         let id = attribute(tag, "id").unwrap_or_default();
-        let words = html
+        let button_commands = html
             .split("<button")
-            .filter(|button| button.starts_with(&format!(" commandfor=\"{id}\"")))
+            .filter_map(|rest| between(rest, "", ">"))
+            .filter(|button| attribute(button, "commandfor").as_ref() == Some(&id))
             .filter_map(|button| attribute(button, "command"))
             .collect();
         let exercise = between(rest, "<fieldset", "</fieldset>").unwrap_or_default();
@@ -45,7 +46,7 @@ pub(crate) fn figures(html: &str) -> impl Iterator<Item = Figure> {
             picture: attribute(tag, "data-picture"),
             exercise: attribute(exercise, "data-run"),
             choices: choices.collect(),
-            words,
+            button_commands,
         }
     })
 }

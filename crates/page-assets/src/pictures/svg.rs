@@ -3,14 +3,14 @@
 use std::fmt::Write;
 
 use playground_text::{Lang, controls, ring as words};
-use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, polygon, timer_left};
+use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, client_center, polygon, timer_left};
 use raft_playground::model::figure::FIGURE;
 use raft_playground::model::{LogRow, NO_OP_LABEL, Role, Scene, ServerView, VoteState};
 use raft_playground::palette::{Theme, custom_properties, term_class, term_rules};
 use raft_playground::view::Layers;
 
-/// The ring has room for clients and messages above and below, which are not drawn.
-const TOP: f64 = 12.0;
+/// The ring has a margin at the top, which is cut off.
+const TOP: f64 = 4.0;
 const ROW: f64 = 32.0;
 const COLUMN: f64 = 116.0;
 const NAMES: f64 = 60.0;
@@ -20,6 +20,7 @@ const STYLE: &str = "text{font:20px system-ui,sans-serif;text-anchor:middle;fill
     line{stroke:var(--wire)}line.cut{stroke:var(--bad);stroke-dasharray:3 7;stroke-width:2}\
     .shape{fill:var(--term-fill);stroke:var(--term-line);stroke-width:2}\
     .open{fill:var(--stage);stroke-dasharray:5 4}.down{opacity:.55}\
+    .mark{fill:var(--stage);stroke:var(--ink);stroke-width:1.5}.dot{fill:var(--ink)}\
     .cross{stroke:var(--bad);stroke-width:3.4}.timer{fill:none;stroke:var(--muted);stroke-width:4}";
 
 pub(crate) fn draw(scene: &Scene, now_us: u64, layers: Layers, has_logs: bool, lang: Lang) -> String {
@@ -34,6 +35,15 @@ pub(crate) fn draw(scene: &Scene, now_us: u64, layers: Layers, has_logs: bool, l
     }
     for server in scene.servers.iter() {
         svg += &draw_server(server, &ring, now_us, layers, lang);
+    }
+    for client in scene.clients.iter().filter(|_| layers.has(Layers::CLIENTS)) {
+        let Point { x, y } = client_center(client.id);
+        let _ = write!(
+            svg,
+            "<g transform='translate({x:.0} {y:.0})'><rect class='mark' x='-19' y='-14' width='38' height='28' rx='7'/>\
+             <text y='7'>C{}</text></g>",
+            client.id
+        );
     }
     if has_logs {
         svg += &draw_logs(scene, layers, lang);
@@ -97,10 +107,10 @@ fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, layers: Layers, la
             radius - 3.0
         ),
     };
-    let timer = server.timer.filter(|_| server.role == Role::Follower);
+    let timer = server.timer;
     let arc = timer.map_or_else(String::new, |timer| {
         let left = (timer_left(&timer, now_us) * 100.0).round();
-        let radius = radius + 5.0;
+        let radius = radius + if server.role == Role::Follower { 5.0 } else { 11.0 };
         format!("<circle class='timer' r='{radius}' pathLength='100' stroke-dasharray='{left} 100' transform='rotate(-90)'/>")
     });
     let votes = server
@@ -109,7 +119,8 @@ fn draw_server(server: &ServerView, ring: &Ring, now_us: u64, layers: Layers, la
         .filter(|vote| vote.state == VoteState::Granted)
         .count() as u64;
     let detail = (!server.votes.is_empty()).then(|| words::votes(votes, server.majority).text(lang));
-    let title = layers.names(server.role).then(|| server.role.word().text(lang));
+    let detail = detail.or_else(|| Some(words::voted_for(server.follower_vote()?).text(lang)));
+    let title = layers.shows_title(server.role).then(|| server.role.word().text(lang));
     let (detail, title) = (detail.unwrap_or_default(), title.unwrap_or_default());
     let below = if ring.label_above(server.id) {
         -radius - 38.0
@@ -162,6 +173,13 @@ fn draw_logs(scene: &Scene, layers: Layers, lang: Lang) -> String {
                 },
                 COLUMN - 5.0,
                 entry.term
+            );
+        }
+        if let Some(progress) = row.lag().filter(|_| layers.has(Layers::PROGRESS)) {
+            let (matched, next) = (left(progress.match_index + 1), left(progress.next_index) + COLUMN / 2.0);
+            let _ = write!(
+                svg,
+                "<circle class='dot' cx='{matched}' cy='27' r='5'/><path class='mark' d='M{next} 21l7 12h-14z'/>"
             );
         }
         svg += "</g>";

@@ -9,6 +9,11 @@ const LANE_OFFSET: f64 = 8.0;
 /// The share of the gap between two servers that a message skips. Time often stops just as a server broadcasts, and the
 /// messages would otherwise pile up on it.
 const HEAD_START: f64 = 0.35;
+/// For a message that goes up, past the label above its sender.
+const HEAD_START_PAST_LABEL: f64 = 0.58;
+
+/// Keeps an arriving message off the receiver's timer and disk badge.
+const ARRIVAL_GAP: f64 = 8.0;
 
 /// How close to a message the pointer must be to hit it.
 pub const MESSAGE_REACH: f64 = 24.0;
@@ -75,10 +80,18 @@ impl Ring {
                     self.clear_of_labels((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
                 (ends.1, ends.0)
             }
-            _ => (
-                from_edge + HEAD_START * (length - from_edge - to_edge).max(0.0),
-                to_edge,
-            ),
+            (sender, _) => {
+                let passes_label = matches!(sender, Actor::Server(it) if self.label_above(it) && !self.is_dense());
+                let head_start = if passes_label && dy < -0.1 {
+                    HEAD_START_PAST_LABEL
+                } else {
+                    HEAD_START
+                };
+                (
+                    from_edge + head_start * (length - from_edge - to_edge).max(0.0),
+                    to_edge + ARRIVAL_GAP,
+                )
+            }
         };
         let beside = |from: Point, along: f64| Point {
             x: from.x + dx * along - dy * LANE_OFFSET,
@@ -227,7 +240,7 @@ mod tests {
         let start = ring.message(&message(1, 3), 1_000).at;
         let end = ring.message(&message(1, 3), 2_000).at;
         assert!(distance(start, from) > 2.0 * ring.radius && distance(start, from) < distance(start, to));
-        assert!(distance(end, to) > ring.radius && distance(end, to) < ring.radius + 20.0);
+        assert!(distance(end, to) > ring.radius && distance(end, to) < ring.radius + 28.0);
         // Before it is sent and after it arrives, it stays at the ends of its path.
         assert_eq!(ring.message(&message(1, 3), 0).at, start);
         assert_eq!(ring.message(&message(1, 3), 9_000).at, end);

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use raft_core::{Index, Node, NodeId, Payload, Term};
-use raft_scenario::{ClientState, Condition, ServerSelector, ServerState};
+use raft_scenario::{Condition, ServerSelector, ServerState};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links};
@@ -41,7 +41,6 @@ pub(super) struct FirstSteps {
 
 #[derive(Clone, Debug)]
 struct UserWrite {
-    client: ClientId,
     key: Arc<str>,
     value: Arc<str>,
 }
@@ -94,12 +93,11 @@ impl Session {
                 }
             }
             Command::Ask {
-                client,
                 operation: Operation::Write(kv::Write::Put { key, value } | kv::Write::CompareAndSet { key, value, .. }),
                 ..
             } => {
-                let (client, key, value) = (*client, key.clone(), value.clone());
-                steps.writes.insert(0, UserWrite { client, key, value });
+                let (key, value) = (key.clone(), value.clone());
+                steps.writes.insert(0, UserWrite { key, value });
                 steps.writes.truncate(WRITES_MAX);
             }
             Command::Ask { .. } => {}
@@ -142,16 +140,13 @@ impl Session {
                 ServerSelector::Leader,
                 ServerState::PastTerm(self.first_steps.crashed?.1),
             ),
-            // the leader has x=1 and not S1 has x=1 and two servers lead and c2 waits
+            // the leader has x=1 and not S1 has x=1 and two servers lead, once S1 has a write that it cannot commit
             _ => {
-                let old = ServerSelector::Server(leader_in_minority(self.world())?.id());
+                let has_write = |old: &&Node<_>| uncommitted_writes(self.world(), old).next().is_some();
+                let old = ServerSelector::Server(leader_in_minority(self.world()).filter(has_write)?.id());
                 let lacks = |write| Condition::Not(Box::new(has(old.clone(), write)));
-                let committed = writes
-                    .clone()
-                    .map(|write| vec![has(ServerSelector::Leader, write), lacks(write)]);
-                let waits = writes.map(|write| vec![Condition::Client(write.client, ClientState::Waits)]);
-                let [committed, waits] = [committed.collect(), waits.collect()].map(Condition::Either);
-                Condition::Either(vec![vec![committed, Condition::TwoLead, waits]])
+                let is_split = |write| vec![has(ServerSelector::Leader, write), lacks(write), Condition::TwoLead];
+                Condition::Either(writes.map(is_split).collect())
             }
         })
     }
@@ -585,6 +580,19 @@ mod tests {
             assert_eq!(stage(&mut session, 2), Stage::WrittenAgain(old), "the text stays");
             session.update(Action::SeekTo { us: healed_us / 2 });
             assert_eq!(stage(&mut session, 2), Stage::Begin);
+        }
+    }
+
+    #[test]
+    fn a_write_to_the_majority_alone_does_not_finish_the_partition_step() {
+        let mut session = Session::new(7);
+        after(&mut session, 1_000_000);
+        session.update(Action::TakeFirstStep(2));
+        assert!(matches!(play_on(&mut session, 2), Stage::WriteToBoth(_)));
+        session.update(Action::WriteNext);
+        for _ in 0..200 {
+            after(&mut session, 1_000);
+            assert!(!done(&mut session)[2]);
         }
     }
 

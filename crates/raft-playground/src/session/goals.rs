@@ -15,8 +15,8 @@ use super::phrases::{StopCondition, Wait};
 use crate::model::Selection;
 use crate::model::practice::{Exercise, ExerciseInput, Hint, Practice};
 
-/// Another solution may take two elections longer than the known one.
-const PATIENCE_US: u64 = 600_000;
+/// How much longer than the known solution the page waits before it suggests another move.
+const PATIENCE_US: u64 = 50_000;
 
 /// The reader's attempt at the goals of a caption.
 #[derive(Debug)]

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, problems};
+use playground_text::{Text, problems, trace};
 
 use crate::model::{DiskState, MessageKind, MessageView, Role, Scene, ServerView};
 
@@ -90,7 +90,7 @@ impl Layers {
     }
 
     /// Whether the title of a role is written beside a server. A crash is always shown.
-    pub fn names(self, role: Role) -> bool {
+    pub fn shows_title(self, role: Role) -> bool {
         match role {
             Role::Crashed => true,
             Role::Leader => self.has(Layers::LEADER),
@@ -125,7 +125,7 @@ impl Layers {
         if self.has(Layers::VALUES) {
             server.value = value(whole, scene);
         }
-        if !self.names(server.role) {
+        if !self.shows_title(server.role) {
             server.role = Role::Follower;
         }
         if !self.has(Layers::TIMERS) {
@@ -134,6 +134,10 @@ impl Layers {
         // The marks of votes are inside a candidate's shape.
         if !self.has(Layers::VOTES) || server.role != whole.role {
             (server.votes, server.voted_for) = (Rc::default(), None);
+        }
+        // A trace's status line is about votes.
+        if !self.has(Layers::VOTES) {
+            server.status = server.status.map(|_| trace::name(""));
         }
         server.is_isolated &= self.has(Layers::LINKS);
         if !self.has(Layers::DETAILS) {

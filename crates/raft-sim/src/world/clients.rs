@@ -6,6 +6,7 @@ use raft_core::Index;
 use raft_core::session::ClientId;
 
 use super::World;
+use crate::client::StartedCall;
 use crate::client::{Client, QueuedCall, Reply, ReplyAction, Request};
 use crate::event_queue::{RequestTimeout, Scheduled};
 use crate::{Config, EventId, EventKind, InFlight, Observer, Packet, Server, kv};
@@ -40,7 +41,7 @@ impl World {
             Some(leader) => leader,
             None => self.random_server(),
         };
-        let Some(cause) = self.clients[pos].start_call(fallback) else {
+        let Some(StartedCall { cause }) = self.clients[pos].start_call(fallback) else {
             return;
         };
         let client = self.clients[pos].id();
