@@ -80,7 +80,7 @@ test('a search without results offers the chapters @chromium', async ({ page }) 
 test('a wrong name in a link is reported @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => (location.hash = '#example=two-kings'));
-  await expect(page.getByRole('alert')).toContainText('There is no example “two-kings”.');
+  await expect(page.getByRole('alert')).toContainText('There is no example named “two-kings”.');
   await expect(guide(playground)).toHaveCount(0);
 });
 

@@ -30,7 +30,7 @@ test('in an article, commands switch rules off and the reader sees what breaks @
   await expect(playground.host.getByRole('switch', { name: ONE_VOTE })).toBeDisabled();
   await expect(playground.call('setRule', 'gravity', false)).rejects.toThrow('there is no rule "gravity"');
   await expect(playground.call('command', '--switch-off=majority,gravity')).rejects.toThrow();
-  await expect(playground.host.getByRole('alert')).toContainText('There is no rule “gravity”');
+  await expect(playground.host.getByRole('alert')).toContainText('There is no rule named “gravity”');
   await playground.call('command', '--switch-off=majority,persist-vote --switch-on=persist-vote --partition=1,2/3,4,5');
   expect((await playground.snapshot()).rulesOff).toEqual(['majority']);
   await expect(playground.host.locator('.guarantees .violated')).toBeVisible();

@@ -124,7 +124,7 @@ isolated('a later command or a click cancels a waiting command, and mistakes are
   await playground.shape(4).click();
   await expect(playground.scene.locator('[data-run]')).toHaveAttribute('data-verdict', 'unclear');
   await expect(playground.call('command', '--do=crsh S1')).rejects.toThrow(/crash/);
-  await expect(playground.host.getByRole('alert')).toContainText('“crsh S1” does not work');
+  await expect(playground.host.getByRole('alert')).toContainText('“crsh S1” cannot be run');
   await expect(playground.call('holds', 'S1 dances')).rejects.toThrow(/column 4/);
 });
 

@@ -113,7 +113,7 @@ test('a followed write ends with its outcome and its entry in every log @chromiu
       await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     }
     const context = `${nodes} servers at ${width} x ${height}`;
-    await expect(details(playground).getByRole('status'), context).toContainText('the client has its reply');
+    await expect(details(playground).getByRole('status'), context).toContainText('the client has received the reply');
     await expect(details(playground).getByRole('status'), context).toBeInViewport({ ratio: 0.99 });
     const hasLogs = await playground.host.locator('.logs').count();
     const entries = details(playground).locator('.few-entries .committed');

@@ -21,7 +21,7 @@ crate::macros::texts! {
     entries_below(indices: Vec<Text>) = "entries {indices}", "条目 {indices}";
     entries(indices: Vec<Text>) = "entries {indices} in the logs", "日志中的条目 {indices}";
     index(index) = "{index}", "{index}";
-    think_first = "Think, then continue.", "先想一想，再继续。";
+    think_first = "Think first, then continue.", "先想一想，再继续。";
     next = "Next", "下一步";
     /// While time runs to the next caption.
     skip = "Skip", "跳过";
@@ -30,7 +30,7 @@ crate::macros::texts! {
     // What to do now, in the tour.
     to_play = "Now press Play.", "现在点“播放”。";
     to_try_more = "Not solved yet. Make another move or start again.", "还没有解开。可以再走一步，或者重新开始。";
-    to_play_before_writing = "There is no leader to take a request yet. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
+    to_play_before_writing = "There is no leader to handle requests yet. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
     to_watch = "Watch…", "看……";
     to_write = "Now press Write.", "现在点“写入”。";
     to_write_to(server) = "Now press “Write to S{server}”: it still thinks it is the leader.", "现在点“写到 S{server}”：它还以为自己是 Leader。";
@@ -39,7 +39,7 @@ crate::macros::texts! {
     to_restart(server) = "S{server} is down. Click it to restart it.", "S{server} 宕机了。点一下，让它重启。";
     to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
     to_heal = "Now press Heal.", "现在点“恢复网络”。";
-    empty_entry = "“no-op” is the leader’s empty first entry.", "每个新 Leader 上任，都先写一个空条目。";
+    empty_entry = "A “no-op” is a leader’s empty first entry.", "每个新 Leader 上任，都先写一个空条目。";
     take_the_tour = "Take the tour", "入门导览";
     go_on_with_tour(step) = "Resume the tour: {step} of 8", "继续导览：{step}/8";
     back = "Back", "上一步";

@@ -33,9 +33,9 @@ crate::macros::texts! {
     go_on_at(nth, of) = "resume at {nth} of {of}", "从 {nth}/{of} 接着上";
     add_to_mine = "Add to mine", "加入我的教案";
     full(most) = "A lesson can have up to {most} moments.", "一份教案最多 {most} 个时刻。";
-    no_trace = "A trace cannot be added because a lesson link cannot hold it.", "事件记录放不进链接，所以不能收藏。";
+    no_trace = "A trace cannot be added because lesson links cannot contain traces.", "事件记录放不进链接，所以不能收藏。";
     not_stored = "This browser cannot save the lesson. Copy its link before you leave.", "浏览器无法保存教案，离开前请先复制链接。";
-    unreadable = "This page cannot read the saved lesson and will leave it untouched. Moments you add now are lost when you leave, so copy the lesson’s link.",
+    unreadable = "This page cannot read the saved lesson and will leave it untouched. Moments you add now will be lost when you leave, so copy the lesson’s link.",
         "本页读不了这里原有的教案，不会改动它。现在收藏的内容离开页面就没了，请复制链接。";
 
     task = "Task", "作业";

@@ -18,16 +18,16 @@ crate::macros::texts! {
     requests_vote(from, to, term, log: Text) = "S{from} asks S{to} for its vote in term {term}; S{from}’s log {log}",
         "S{from} 在任期 {term} 请求 S{to} 投票；S{from} 的日志{log}";
     grants_vote(from, to, term) = "S{from} votes for S{to} in term {term}", "S{from} 在任期 {term} 投票给 S{to}";
-    denies_vote(from, to, term) = "S{from}, in term {term}, denies S{to} its vote", "S{from} 处于任期 {term}，拒绝投票给 S{to}";
+    denies_vote(from, to, term) = "S{from}, in term {term}, refuses to vote for S{to}", "S{from} 处于任期 {term}，拒绝投票给 S{to}";
     sends_heartbeat(from, to, term, commit_index) = "S{from} sends S{to} a heartbeat: term {term}, commit index {commit_index}",
         "S{from} 向 S{to} 发送心跳：任期 {term}，提交索引 {commit_index}";
     sends_entries(from, to, entries: Arg, previous_index, previous_term) =
-        "S{from} sends S{to} {entries}; the previous entry is {previous_index}, from term {previous_term}",
+        "S{from} sends {entries} to S{to}, following entry {previous_index} from term {previous_term}",
         "S{from} 向 S{to} 复制{entries}，接在任期 {previous_term} 的条目 {previous_index} 之后";
-    sends_first_entries(from, to, entries: Arg) = "S{from} sends S{to} {entries}, from the start of the log",
+    sends_first_entries(from, to, entries: Arg) = "S{from} sends {entries} to S{to}, from the start of the log",
         "S{from} 从日志开头起向 S{to} 复制{entries}";
     acknowledges(from, to) = "S{from} acknowledges S{to}’s heartbeat", "S{from} 向 S{to} 确认心跳";
-    acknowledges_entries(from, to, match_index) = "S{from} acknowledges S{to}’s entries up to {match_index}",
+    acknowledges_entries(from, to, match_index) = "S{from} acknowledges S{to}’s entries up to index {match_index}",
         "S{from} 向 S{to} 确认：条目 {match_index} 及之前的都已落盘";
     rejects_entries(from, to, previous_index) = "S{from} rejects S{to}’s entries: S{from} has no matching entry {previous_index}",
         "S{from} 响应 S{to}：自己的日志中没有匹配的条目 {previous_index}";
@@ -54,10 +54,10 @@ crate::macros::texts! {
 
     vote_request(from, to) = "S{from} asks S{to} for its vote", "S{from} 请求 S{to} 投票";
     vote(from, to) = "S{from} votes for S{to}", "S{from} 投票给 S{to}";
-    vote_denial(from, to) = "S{from} denies S{to} its vote", "S{from} 拒绝投票给 S{to}";
+    vote_denial(from, to) = "S{from} refuses to vote for S{to}", "S{from} 拒绝投票给 S{to}";
     heartbeat(from, to) = "S{from} sends S{to} a heartbeat", "S{from} 向 S{to} 发送心跳";
     append_entries(from, to) = "S{from} sends entries to S{to}", "S{from} 向 S{to} 复制条目";
-    acknowledgement(from, to) = "S{from} acknowledges S{to}", "S{from} 向 S{to} 确认";
+    acknowledgement(from, to) = "S{from} acknowledges S{to}’s message", "S{from} 向 S{to} 确认";
     rejection(from, to) = "S{from} rejects AppendEntries from S{to}", "S{from} 拒绝 S{to} 的复制请求";
     pre_vote_request(from, to) = "S{from} asks whether S{to} would vote for it", "S{from} 向 S{to} 请求预投票";
     pre_vote(from, to) = "S{from} would vote for S{to}", "S{from} 预投票同意 S{to} 竞选";

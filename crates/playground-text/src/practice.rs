@@ -18,7 +18,7 @@ crate::macros::texts! {
     hint = "Hint", "提示";
     show_solution = "Show a solution", "看一种解法";
     start_again = "Start again", "重新开始";
-    dead_end = "You are out of moves, and waiting won’t reach the goal.", "步数已经用完，再等下去也达不到目标。";
+    dead_end = "You are out of moves, and waiting won’t get you to the goal.", "步数已经用完，再等下去也达不到目标。";
     undo_move = "Undo", "撤销";
     skipping = "Fast-forwarding through the wait…", "正在快进，跳过等待……";
     a_solution = "A solution", "一种解法";
@@ -26,8 +26,8 @@ crate::macros::texts! {
     solved_in(moves) = "Solved in {moves} {moves|move|moves}", "解开了，用了 {moves} 步";
     can_be_shorter(fewest) = "It can be done in {fewest}.", "其实 {fewest} 步就够。";
     fewest_known = "No shorter solution is known.", "已知的解法没有比这更短的。";
-    shorter_than_known(fewest) = "That beats the best known solution of {fewest}.", "比已知最短的 {fewest} 步还要少。";
-    link_checked = "Link verified: it has the same start, uses only allowed moves, and reaches the goal.", "链接已验证：起点相同，每一步都合规，目标已达成。";
+    shorter_than_known(fewest) = "That beats the best known solution, which takes {fewest}.", "比已知最短的 {fewest} 步还要少。";
+    link_checked = "Link verified: it starts from the same state, uses only allowed moves, and reaches the goal.", "链接已验证：起点相同，每一步都合规，目标已达成。";
     link_unsolved = "These moves came from a link. They do not solve the puzzle.", "这几步来自链接，还没有解开谜题。";
     link_does_not_count(why: Text) = "This link is not a valid solution. {why}", "这个链接不算解法。{why}";
     does_not_count(why: Text) = "This does not count. {why}", "这样不算。{why}";
@@ -39,7 +39,7 @@ crate::macros::texts! {
     forget = "Reset my progress", "清除解题记录";
     // Why something does not count.
     other_start = "The cluster’s starting state does not match the puzzle’s.", "集群的起点与谜题不同。";
-    forged = "One of the moves has an impossible time.", "有一步的时刻不可能出现。";
+    forged = "One of the moves has an impossible timestamp.", "有一步的时刻不可能出现。";
     too_long = "The history is too long to check.", "历史太长，无法验证。";
     no_puzzle = "There is no such puzzle.", "没有这道谜题。";
     before_start = "The puzzle has not started yet. Go forward in time or start again.", "这时谜题还没开始。请把时间往后拖，或者重新开始。";
@@ -84,7 +84,7 @@ crate::macros::texts! {
     go_on = "Continue", "继续";
     what_next = "What happens next?", "接下来会怎样？";
     who_asks_first(leader) = "S{leader}’s heartbeats have stopped. Who will ask for votes first?", "S{leader} 的心跳收不到了。谁会最先请求投票？";
-    asked_first(server) = "S{server}’s timer expired first. Each heartbeat resets a timer to a random timeout.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
+    asked_first(server) = "S{server}’s timer expired first. Each heartbeat resets a follower’s timer to a random timeout.", "S{server} 最先超时。每收到一次心跳，定时器都会重新随机设定。";
     who_leads(term) = "Who will lead term {term}?", "谁会成为任期 {term} 的 Leader？";
     nobody = "Nobody", "谁也不会";
     won(server) = "S{server} won a majority of the votes.", "S{server} 得到了过半选票。";

@@ -21,7 +21,7 @@ crate::macros::texts! {
         "“{given}”不是“{option}”的有效值：应为不超过 1000 的毫秒数。";
     bad_share(given: &str, option: crate::Text) = "“{given}” is not a valid percentage of messages that are {option}: use a number up to 100.",
         "“{given}”不是“{option}”的有效比例：应为 0 到 100 之间的百分数。";
-    bad_rule(given: &str) = "There is no rule “{given}”: use names such as one-vote-per-term, separated by commas.",
+    bad_rule(given: &str) = "There is no rule named “{given}”: use names such as one-vote-per-term, separated by commas.",
         "没有“{given}”这条规则：应为 one-vote-per-term 这样的名称，用逗号隔开。";
     bad_combination(why: crate::Text) = "These options cannot be combined, so their defaults are used. {why}",
         "这些选项不能同时使用，现已改用默认值。{why}";
@@ -45,7 +45,7 @@ crate::macros::texts! {
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
     bad_command(given: &str, valid: &str) = "The command “{given}” is unknown or has an invalid value. Valid commands: {valid}",
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
-    bad_phrase(given: &str, why: &str) = "“{given}” does not work: {why}", "无法执行“{given}”：{why}";
+    bad_phrase(given: &str, why: &str) = "“{given}” cannot be run: {why}", "无法执行“{given}”：{why}";
     not_in_a_trace(given: &str) = "“{given}” only works on a cluster, not on a trace.", "“{given}”只能用于集群，不能用于事件记录。";
     no_leader = "There is no leader, and none will be elected within 3 seconds. Restart servers or heal the network first.",
         "现在没有 Leader，3 秒内也选不出来。请先重启节点或恢复网络。";
@@ -55,13 +55,13 @@ crate::macros::texts! {
     not_as_it_says(why: &str) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
     script_stopped(line, seconds, why: &str) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
     cancelled = "Loading was canceled.", "已取消加载。";
-    no_example(given: &str) = "There is no example “{given}”.", "没有“{given}”这个示例。";
+    no_example(given: &str) = "There is no example named “{given}”.", "没有“{given}”这个示例。";
 
     // Links.
     bad_link(why: crate::Text) = "This link cannot be opened: {why}.", "这个链接打不开：{why}。";
     other_version = "This link was mistyped or made with a different version of the playground, so its author may have seen something different.",
         "这个链接由另一版本的演练场生成，或者输入有误：看到的内容可能与作者当时所见不同。";
-    beyond_one_hour = "This link points past the one-hour limit, so it opens at one hour.", "这个链接指向一小时之后，这里停在一小时处。";
+    beyond_one_hour = "This link points past the one-hour limit, so it opens at the one-hour mark.", "这个链接指向一小时之后，这里停在一小时处。";
     link_cut_off = "it appears to be truncated", "似乎没有复制完整";
     link_damaged = "it is damaged or truncated", "链接已损坏，或没有复制完整";
     link_without_version = "it does not begin with a version, such as v1.", "开头没有版本号，例如 v1.";
@@ -70,7 +70,7 @@ crate::macros::texts! {
     link_too_long(bytes, max) = "it is {bytes} bytes long, and the limit is {max}", "它有 {bytes} 字节，最多允许 {max} 字节";
     link_bad_character(nth, found: &str) = "character {nth} is “{found}”; only letters, digits, “-” and “_” are allowed there",
         "第 {nth} 个字符是“{found}”，那里只能有字母、数字、“-”和“_”";
-    link_unpacks_too_large(max) = "it contains more than {max} bytes", "解压后超过 {max} 字节";
+    link_unpacks_too_large(max) = "it expands to more than {max} bytes", "解压后超过 {max} 字节";
     link_wrong(section: crate::Text, problem: crate::Text) = "{problem} {section}", "{section}{problem}";
     in_head = "at the start of the link", "链接开头";
     in_config = "in the cluster configuration", "集群配置中";

@@ -25,7 +25,7 @@ crate::macros::texts! {
     log_matching_says = "If two logs contain an entry with the same index and term, they are identical up to that entry. §5.3",
         "如果两份日志在某个索引处的条目任期相同，那么该索引及之前的所有条目都相同。§5.3";
     leader_completeness = "Leader Completeness", "Leader 完整性";
-    leader_completeness_says = "A committed entry is in the log of every leader in later terms. §5.4",
+    leader_completeness_says = "A committed entry is in the log of every leader of a later term. §5.4",
         "条目一旦提交，就会出现在之后所有任期的 Leader 的日志中。§5.4";
     state_machine_safety = "State Machine Safety", "状态机安全性";
     state_machine_safety_says = "If a server has applied an entry at an index, no other server ever applies a different entry there. §5.4.3",

@@ -82,10 +82,10 @@ crate::macros::texts! {
     removed(index) = "The configuration in entry {index} is committed, and this server is not a voter in it.",
         "条目 {index} 中的配置已提交，它不再是投票成员。";
     /// Explains why a removed server starts no more elections.
-    removal_reported(from, index) = "S{from} has a configuration that excludes it, committed as of entry {index}. A removed server no longer starts elections.",
+    removal_reported(from, index) = "S{from} reports that a configuration without this server is committed (as of entry {index}). A removed server no longer starts elections.",
         "S{from} 知道一份截至条目 {index} 已提交的配置，其中没有它。被移除的节点不再发起选举。";
     /// Explains why a server with a slow disk starts no election.
-    disk_is_busy = "Its disk is still writing its last term and vote, so it could not save a vote in a new term.",
+    disk_is_busy = "It is still writing its latest term and vote to disk, so it cannot save a vote in a new term yet.",
         "磁盘还没写完上一次的任期和选票，新任期的选票也存不下来。";
 
     // Replication.
@@ -103,7 +103,7 @@ crate::macros::texts! {
     previous_matches(from, index, term) = "Its log matches S{from}’s up to that point: both have entry {index} from term {term}.",
         "双方都有任期 {term} 的条目 {index}，所以此前的日志与 S{from} 一致。";
     /// Explains appended entries if the logs may differ further back.
-    has_previous(from, index, term) = "S{from}’s message follows entry {index} from term {term}, and this server has that entry.",
+    has_previous(from, index, term) = "S{from}’s message starts after entry {index} from term {term}, and this server has that entry.",
         "S{from} 发来的内容接在任期 {term} 的条目 {index} 之后，而它有这个条目。";
     /// Explains the first entries that a follower appends.
     from_first_entry(from) = "S{from} sent its log starting at the first entry, so there is nothing earlier that could differ.",
@@ -116,13 +116,13 @@ crate::macros::texts! {
     leader_in_lower_term(from, mine, theirs) = "S{from} is the leader of term {theirs}, but the current term is already {mine}.",
         "S{from} 是任期 {theirs} 的 Leader，而现在已是任期 {mine}。";
     /// Explains rejected entries.
-    previous_missing(previous_index, last) = "The leader’s message follows entry {previous_index}, but the follower’s log ends with entry {last}.",
+    previous_missing(previous_index, last) = "The leader’s message starts after entry {previous_index}, but the follower’s log ends with entry {last}.",
         "发来的内容应接在条目 {previous_index} 之后，而它的日志只到条目 {last}。";
     /// Explains rejected entries.
-    log_empty(previous_index) = "The leader’s message follows entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
+    log_empty(previous_index) = "The leader’s message starts after entry {previous_index}, but the follower’s log is empty.", "发来的内容应接在条目 {previous_index} 之后，而它的日志是空的。";
     /// Explains rejected entries.
     previous_differs(previous_index, previous_term, mine) =
-        "The leader’s message follows entry {previous_index} from term {previous_term}, but the follower’s entry {previous_index} is from term {mine}.",
+        "The leader’s message starts after entry {previous_index} from term {previous_term}, but the follower’s entry {previous_index} is from term {mine}.",
         "发来的内容应接在任期 {previous_term} 的条目 {previous_index} 之后，而它的条目 {previous_index} 属于任期 {mine}。";
     /// Explains a leader that goes back.
     follower_differs(to) = "The logs do not match at that index, so the leader looks for the last entry it has in common with S{to}.",
@@ -151,7 +151,7 @@ crate::macros::texts! {
     piece_out_of_order(next_offset) = "That snapshot chunk is out of order: the next one starts at byte {next_offset}.",
         "这一块快照的顺序不对：下一块应从第 {next_offset} 字节开始。";
     for_another_server = "The message is for another server.", "这条消息是发给其他节点的。";
-    from_no_member = "The sender is not another member of the cluster.", "发送方不是集群的其他成员。";
+    from_no_member = "The sender is not one of the cluster’s other members.", "发送方不是集群的其他成员。";
     invalid_message = "A correct server would never send this message.", "正常的节点不会发出这样的消息。";
     term_is_over(term) = "The message is from term {term}, which is over.", "这条消息属于任期 {term}，该任期已经结束。";
     stale_message = "The message is outdated.", "这条消息已经过时。";
@@ -205,7 +205,7 @@ crate::macros::texts! {
     /// Explains a transfer of leadership.
     successor_silent(to) = "S{to} did not take over within an election timeout, so the current leader stays in charge.", "S{to} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
     /// Explains a snapshot.
-    entries_compacted(to) = "The entries S{to} is missing have been compacted into the leader’s snapshot.",
+    entries_compacted(to) = "The entries that S{to} is missing have been compacted into the leader’s snapshot.",
         "S{to} 缺少的条目已不在 Leader 的日志里，只能改发快照。";
     /// Explains an installed snapshot.
     snapshot_replaced_log = "The snapshot replaces its state and its whole log.", "快照取代它的状态机内容和全部日志。";
@@ -252,7 +252,7 @@ crate::macros::texts! {
     /// Explains a rejected request.
     no_voters_left = "There would be no voters left.", "这样就没有投票成员了。";
     /// Explains a rejected request.
-    only_voters_lead = "Only another voter can become leader.", "只有其他投票成员才能接任。";
+    only_voters_lead = "Leadership can only be transferred to another voter.", "只有其他投票成员才能接任。";
 
     // Clients.
 
@@ -275,13 +275,13 @@ crate::macros::texts! {
     may_still_commit = "It stepped down before the write was committed and cannot know whether another leader will commit it. The retry uses the same request number, so the write is applied only once.",
         "这条写入还没提交，它就退位了，无从知道别的 Leader 会不会提交它。重试沿用原来的请求编号，所以写入只会执行一次。";
     /// Explains why a leader sends its log again.
-    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost its disk. The paper assumes that this never happens. Such a server should return under a new ID, because it could vote twice in one term.",
+    follower_lost_entries(from, matched) = "S{from} acknowledged entry {matched} but no longer has it, so it must have lost the data on its disk. The paper assumes that this never happens. Such a server should rejoin with a new ID, because it could vote twice in one term.",
         "S{from} 确认过条目 {matched}，现在却没有了，说明它的磁盘数据已丢失。论文假定这种情况不会发生。这样的节点可能在同一任期投两次票，应当换一个新编号重新加入。";
     /// Explains a client that tries again.
     no_answer_in_time = "No reply arrived in time. The retry uses the same request number, so the request is executed only once.",
         "没有及时收到响应。请求的编号不变，因此不会重复执行。";
     /// Explains an outdated value.
-    server_behind(from) = "When the client asked, S{from} had not yet applied entries that other servers had.",
+    server_behind(from) = "When the client asked, S{from} had not yet applied entries that other servers had already applied.",
         "客户端发出请求时，S{from} 还没有应用其他节点已应用的条目。";
     /// Explains an answered write.
     committed_and_applied = "The entry is committed, and the leader has applied it to its state machine.", "条目已提交，Leader 也已把它应用到状态机。";
@@ -299,7 +299,7 @@ crate::macros::texts! {
     /// Explains a duplicated message.
     network_duplicates = "Networks duplicate messages. In Raft, the second copy does no harm.", "网络会重复投递消息：Raft 重复收到也无妨。";
     /// Explains a delayed or duplicated message while a rule is off.
-    network_can_harm = "This happens on real networks. It is only harmless with all rules on.", "网络就是这样。只有规则全部开启，这才无妨。";
+    network_can_harm = "This happens on real networks. It is guaranteed to be harmless only when all rules are on.", "网络就是这样。只有规则全部开启，这才无妨。";
     /// Explains a lost request.
     client_will_retry = "Networks lose messages, so the client will retry.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.
@@ -348,7 +348,7 @@ crate::macros::texts! {
     heartbeat_due = "A leader sends heartbeats at regular intervals. Without them, the followers would time out and start an election.",
         "Leader 每隔一个心跳间隔发送一次心跳；否则 Follower 会超时并开始竞选。";
     /// Explains a new leader's first message.
-    just_elected = "It has just been elected and tells the others before they start another election.", "它刚刚当选，要赶在其他节点竞选之前通知它们。";
+    just_elected = "It has just been elected, so it notifies the others before they start another election.", "它刚刚当选，要赶在其他节点竞选之前通知它们。";
     /// Explains entries.
     new_entry = "The leader has a new entry and immediately sends it to its followers.", "Leader 有了新的条目，立即复制给 Follower。";
     /// Explains an acknowledgement.

@@ -5,7 +5,7 @@ crate::macros::texts! {
 
     share = "Share", "分享";
     link = "Copy a link to this moment", "复制此刻的链接";
-    link_hint = "opens exactly this moment", "打开后看到的与现在完全相同";
+    link_hint = "opens this exact moment", "打开后看到的与现在完全相同";
     for_your_page = "For your own page", "放进自己的网页";
     element = "Copy the element", "复制元素代码";
     element_hint = "two lines of HTML", "两行 HTML";

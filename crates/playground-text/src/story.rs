@@ -22,7 +22,7 @@ crate::macros::texts! {
     ended_candidacy(server, term) = "S{server} ended its candidacy: term {term} had begun",
         "S{server} 放弃竞选：任期 {term} 已经开始";
     granted_vote(server, to, term) = "S{server} voted for S{to} in term {term}", "S{server} 在任期 {term} 投票给 S{to}";
-    denied_vote(server, to) = "S{server} denied S{to} its vote", "S{server} 拒绝投票给 S{to}";
+    denied_vote(server, to) = "S{server} refused to vote for S{to}", "S{server} 拒绝投票给 S{to}";
     elected(server, term) = "S{server} is the leader of term {term}", "S{server} 当选任期 {term} 的 Leader";
     lost_election(server, leader) = "S{server} gave up its candidacy and now follows S{leader}", "S{server} 放弃竞选，跟随 S{leader}";
     started_pre_vote(server, term) = "S{server} asked whether it could win an election in term {term}",
@@ -102,7 +102,7 @@ crate::macros::texts! {
     client_asked_to_write(client, to, label: &str) = "Client {client} asked S{to} to write {label}", "客户端 {client} 请求 S{to} 写入 {label}";
     client_asked_to_read(client, to, key: &str) = "Client {client} asked S{to} to read {key}", "客户端 {client} 请求 S{to} 读取 {key}";
     client_queued_write(client, label: &str) = "Client {client} queued the write {label}", "客户端 {client} 排队等待写入 {label}";
-    client_queued_read(client, key: &str) = "Client {client} queued the read of {key}", "客户端 {client} 排队等待读取 {key}";
+    client_queued_read(client, key: &str) = "Client {client} queued a read of {key}", "客户端 {client} 排队等待读取 {key}";
     client_redirected(client, to) = "Client {client} sent its request to S{to} instead", "客户端 {client} 改向 S{to} 发送请求";
     client_waits(client) = "Client {client} will try again soon", "客户端 {client} 稍后重试";
     client_retried(client, to) = "Client {client} resent its request to S{to}", "客户端 {client} 重发请求，发给 S{to}";
@@ -170,7 +170,7 @@ crate::macros::texts! {
     // What was done to the cluster.
 
     rule_off(rule: Text) = "A rule was switched off: {rule}", "关闭规则：{rule}";
-    rule_on(rule: Text) = "A rule was switched on again: {rule}", "重新开启规则：{rule}";
+    rule_on(rule: Text) = "A rule was switched back on: {rule}", "重新开启规则：{rule}";
     option_on(option: Text) = "All servers: “{option}” was switched on", "所有节点：“{option}”已开启";
     option_off(option: Text) = "All servers: “{option}” was switched off", "所有节点：“{option}”已关闭";
     settings_changed = "All servers were given new settings", "所有节点改用新的设置";

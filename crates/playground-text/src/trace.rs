@@ -18,7 +18,7 @@ crate::macros::texts! {
         "{name} 太大：共 {mb} MB，这里最多能打开 {max} MB。";
     too_many_events(name: &str, max: &str) = "{name} is too large: the limit is {max} events.",
         "{name} 太大：这里最多能打开 {max} 个事件。";
-    elsewhere(name: &str) = "{name} is on another site, and a URL can only load traces from this one. Download the file and drop it here.",
+    elsewhere(name: &str) = "{name} is on another site, and traces can only be loaded from URLs on this site. Download the file and drop it here.",
         "{name} 在别的网站上。地址中只能写本站的事件记录；请先下载，再拖到这里。";
     not_read(name: &str, why: &str) = "{name} could not be read: {why}", "{name} 读取失败：{why}";
 
@@ -32,7 +32,7 @@ crate::macros::texts! {
     run = "Run", "运行";
     run_number(number) = "Run {number}", "第 {number} 次运行";
     guessed_run(line, mark: &str) =
-        "At line {line}, all servers start in a lower term, so this is treated as a new run. If they should have kept their terms, votes and logs, that state was not saved. To be sure, log {mark} before each run.",
+        "At line {line}, all servers start in a lower term, so this is treated as a new run. If they were supposed to keep their terms, votes and logs, they failed to save them. To remove any doubt, log {mark} before each run.",
         "在第 {line} 行，所有节点都以更低的任期启动，所以从那里算作另一次运行。如果它们本应保留任期、选票和日志，那就是没有保存。在每次运行前写一行 {mark} 即可确定。";
     lines_not_read(count) = "{count} {count|line was|lines were} skipped or partly read", "有 {count} 行没有读取，或只读取了一部分";
     skipped(what: Text, lines: &str) = "{what}: line {lines}", "{what}：第 {lines} 行";
@@ -67,7 +67,7 @@ crate::macros::texts! {
         "Cannot tell whether line {line} is a bug: it has a new term with the old vote or role, which is safe in the middle of an update. To find out, log a single line when the server releases its lock.",
         "无法判断第 {line} 行是否有错：任期是新的，选票或角色还是旧的；如果只是改到一半，这就是安全的。改为在释放锁时写一行即可确定。";
     doubt_killed(line, field: &str) =
-        "Cannot tell which server wrote line {line}: it continues an instance that was killed, so such lines are ignored. To find out, log a line with {field} when an instance is killed, and nothing after that.",
+        "Cannot tell which server wrote line {line}: it picks up where a killed instance left off, so such lines are ignored. To find out, log a line with {field} when an instance is killed, and nothing after that.",
         "无法判断第 {line} 行是谁写的：它接续的是已被终止的旧实例，所以这类行没有计入。终止时写一行 {field}，此后不再写，即可确定。";
     doubt_first_entry(line, field: &str) =
         "Cannot tell whether line {line} is a bug: the entry with term 0 could be entry 1 or a placeholder at index 0. To find out, log its index, as in {field}.",
@@ -92,7 +92,7 @@ crate::macros::texts! {
     guarantees = "Guarantees", "保证";
     all_hold = "No guarantee is broken", "没有违反任何保证";
     checked(guarantees: Vec<Text>) = "As far as the trace shows, these hold: {guarantees}.", "从这份记录看，以下各条都成立：{guarantees}。";
-    all_read_hold = "No guarantee is broken in what could be read", "能读取的部分没有违反任何保证";
+    all_read_hold = "No guarantee is broken in the readable part", "能读取的部分没有违反任何保证";
     one_vote_per_term = "One Vote per Term", "每个任期一票";
     one_vote_per_term_says = "A server votes for at most one candidate in a term. §5.2", "一个节点在一个任期内最多投一票。§5.2";
     terms_never_fall = "Monotonic Terms", "任期不减小";
@@ -107,7 +107,7 @@ crate::macros::texts! {
     see_rule = "See what the rule is for:", "看看这条规则防的是什么：";
 
     // The broken guarantee in a few words.
-    two_leaders(term) = "Two leaders of term {term}", "任期 {term} 有两个 Leader";
+    two_leaders(term) = "Two leaders in term {term}", "任期 {term} 有两个 Leader";
     voted_twice(server: &str, term) = "{server} voted twice in term {term}", "{server} 在任期 {term} 投了两次票";
     term_fell(server: &str) = "{server}’s term decreased", "{server} 的任期变小了";
     commit_fell(server: &str) = "{server}’s commit index decreased", "{server} 的提交索引变小了";
@@ -144,10 +144,10 @@ crate::macros::texts! {
     removed(server: &str, index) = "{server} removed entry {index}", "{server} 删除条目 {index}";
     removed_many(server: &str, first, last) = "{server} removed entries {first} to {last}", "{server} 删除条目 {first} 到 {last}";
     acknowledged_without(server: &str, index) = "{server} acknowledged entry {index} but does not have it", "{server} 确认了条目 {index}，自己却没有它";
-    counted(server: &str, had, voters) = "{server} had only {had} of {voters} servers, which is not a majority",
+    counted(server: &str, had, voters) = "{server} was backed by only {had} of {voters} servers, which is not a majority",
         "{server} 这时只有 {had} 个节点（共 {voters} 个），没有过半";
     took_snapshot(server: &str, index) = "{server} has a snapshot up to entry {index}", "{server} 有了快照（截至条目 {index}）";
-    switched_members(server: &str, members: &str) = "{server} changed its membership to {members}", "{server} 启用新的成员：{members}";
+    switched_members(server: &str, members: &str) = "{server} switched to a configuration of {members}", "{server} 启用新的成员：{members}";
     noted(server: &str, note: &str) = "{server} noted: {note}", "{server} 记录：{note}";
 
     // Entries.

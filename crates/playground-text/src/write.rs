@@ -51,14 +51,14 @@ crate::macros::texts! {
     overwritten(term) = "An entry from term {term} was committed in its place. The client will retry its request.",
         "它的位置上已提交了任期 {term} 的条目。客户端会重发请求。";
     safe_unanswered =
-        "Committed, but the client has no reply yet. Even if it retries, the write is applied only once.",
+        "Committed, but the client has not received a reply yet. Even if it retries, the write is applied only once.",
         "已提交，不会丢失。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
-    safe = "Committed, and the client has its reply. The write is safe even if a minority of servers crash.",
+    safe = "Committed, and the client has received the reply. The write is safe even if a minority of servers crash.",
         "已提交，客户端也已收到响应：即使少数节点宕机，也不会丢失。";
     unprotected = "Treated as committed, but with a rule off, even a committed write can be lost.",
         "已被当作提交。可是少了一条规则，提交过的写入也可能丢。";
     stuck = "There will be no progress in the next 2 s unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";
     stuck_safe =
-        "Committed, and the client has its reply. The other servers are down, paused or unreachable and will catch up later.",
+        "Committed, and the client has received the reply. The other servers are down, paused or unreachable and will catch up later.",
         "已提交，客户端也已收到响应。其余节点已宕机、暂停或无法联系，以后会补齐。";
 }

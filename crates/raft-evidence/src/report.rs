@@ -110,7 +110,7 @@ mod tests {
         let play = example.unwrap().scenario().play();
         let text = history(&play.recording, play.end).join("\n");
         for words in [
-            "S3 voted for S2 in term 1. The rule “one vote per term” is off",
+            "S3 voted for S2 in term 1. Because the rule against voting twice is off",
             "is violated:",
             "What led to it",
         ] {

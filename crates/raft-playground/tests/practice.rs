@@ -271,7 +271,7 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
         (|code| code.recording.seed = 1, "starting state does not match"),
         (
             |code| code.recording.commands[0].0.at = code.moment.at,
-            "an impossible time",
+            "an impossible timestamp",
         ),
         (|code| code.moment.at = Instant(3_000_000_000), "too long"),
         (|code| code.moment.step -= 1, "Open"),

@@ -690,7 +690,7 @@ fn acknowledgement_causes_skip_heartbeats() {
     let (follower, leader) = (arrow.from, arrow.to);
 
     let left = cause_chain(&event_of(&mut session, arrow.event));
-    assert_eq!(left[0], format!("S{follower} acknowledges S{leader}"));
+    assert_eq!(left[0], format!("S{follower} acknowledges S{leader}’s message"));
     assert_eq!(left[1], format!("S{leader}’s heartbeat timer expired"));
     assert_eq!(left[2], format!("S{leader} is the leader of term 1"));
     let voted = format!(" voted for S{leader} in term 1");
@@ -700,7 +700,10 @@ fn acknowledgement_causes_skip_heartbeats() {
     assert!(left.len() < 10, "{left:?}");
 
     let arrived = cause_chain(&event_of(&mut session, arrow.ended_by.expect("its arrival")));
-    assert_eq!(arrived[0], format!("S{follower} acknowledges S{leader} · arrived"));
+    assert_eq!(
+        arrived[0],
+        format!("S{follower} acknowledges S{leader}’s message · arrived")
+    );
     assert_eq!(arrived[1], format!("S{leader} sends S{follower} a heartbeat · arrived"));
     assert_eq!(arrived[2..], left[1..]);
 

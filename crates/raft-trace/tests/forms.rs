@@ -201,7 +201,7 @@ fn verdict_mentions_skipped_events() {
     let utf_16: String = TWO.chars().flat_map(|letter| [letter, '\0']).collect();
     for lost in [&utf_16, &TWO[1..], r#"{"run":"x","node":"a"}"#] {
         let text = report(&read(format!("{ONE}\n {lost}"))).text;
-        assert!(text.ends_with("in what could be read.\n"), "{text}");
+        assert!(text.ends_with("in the readable part.\n"), "{text}");
     }
 }
 

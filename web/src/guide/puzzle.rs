@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use playground_text::{Text, examples, practice as words};
+use playground_text::{Lang, Text, examples, practice as words, story};
 use raft_playground::model::example::{Example, Library, OpenExample};
 use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint};
 use raft_playground::session::Action;
@@ -58,13 +58,27 @@ pub(crate) fn view(props: &Props) -> Html {
                     }
                 </div>
                 { goals::list(task.goals(), &props.percents, lang) }
-                if !is_solved { <p class="may">{ words::you_may(attempt.allowed.clone()).text(lang) }</p> }
+                if !is_solved { <p class="may">{ allowed_moves(&attempt.allowed, lang) }</p> }
             </div>
             // Outside the scrolling area, so that it is always visible.
             <div class="news" role="status">{ feedback(props) }</div>
             <div class="ways">{ for buttons(props, !puzzle.hint.is_empty()) }</div>
         </section>
     }
+}
+
+/// Moves can contain commas and "or", so they are joined here and passed on as a single item.
+fn allowed_moves(moves: &[Text], lang: Lang) -> String {
+    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect();
+    let separator = if lang != Lang::Zh {
+        "; "
+    } else if moves.iter().any(|it| it.contains('、')) {
+        "；"
+    } else {
+        "、"
+    };
+    let list = story::entry(moves.join(separator).as_str().into());
+    words::you_may(vec![list]).text(lang)
 }
 
 /// "Puzzle 3 of 16", or just "Puzzle" for a user's own.

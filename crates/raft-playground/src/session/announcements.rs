@@ -149,7 +149,7 @@ mod tests {
             session.tick(250_000);
             all.extend(announced(session));
         }
-        let expected = "is the leader of term 1 The rule “more than half must agree” is off";
+        let expected = "is the leader of term 1 Because the rule that requires a majority is off";
         assert!(all.join(" ").contains(expected), "{all:?}");
     }
 

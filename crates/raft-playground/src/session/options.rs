@@ -262,7 +262,7 @@ mod tests {
             (
                 "rules-off",
                 "majority,quorum",
-                "There is no rule “quorum”: use names such as one-vote-per-term, separated by commas.",
+                "There is no rule named “quorum”: use names such as one-vote-per-term, separated by commas.",
                 "没有“quorum”这条规则：应为 one-vote-per-term 这样的名称，用逗号隔开。",
             ),
             (

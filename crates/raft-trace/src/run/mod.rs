@@ -25,7 +25,7 @@
 //!
 //! let outcome = search(&|| Box::new(Usurper), &Options::default(), &|_| ())?;
 //! let Outcome::Found(found) = outcome else { panic!("nothing found") };
-//! assert!(found.to_string().contains("Two leaders of term 1"));
+//! assert!(found.to_string().contains("Two leaders in term 1"));
 //! # Ok::<(), raft_trace::run::Error>(())
 //! ```
 //!

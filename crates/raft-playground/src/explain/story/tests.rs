@@ -128,8 +128,8 @@ fn snapshots_are_in_the_story_but_not_their_pieces() {
     };
     check(
         Reason::SnapshotNeeded { to: OTHER, last },
-        "S1 started sending S2 its snapshot up to entry 19 / The entries S2 is missing have been compacted into the \
-         leader’s snapshot. / §7",
+        "S1 started sending S2 its snapshot up to entry 19 / The entries that S2 is missing have been compacted into \
+         the leader’s snapshot. / §7",
     );
     check(
         Reason::SnapshotGrew {
@@ -372,7 +372,7 @@ fn an_answer_that_is_out_of_date_is_marked() {
             ),
             format!(
                 "Client 1 read an outdated value: x does not exist / When the client asked, S{follower} had not yet \
-                 applied entries that other servers had."
+                 applied entries that other servers had already applied."
             ),
         ]
     );
@@ -626,7 +626,7 @@ fn rules_settings_and_members_are_in_the_story() {
     assert_eq!(
         test.run(set(true)),
         [
-            "A rule was switched on again: A server votes only for a candidate whose log is at least as up-to-date as its own."
+            "A rule was switched back on: A server votes only for a candidate whose log is at least as up-to-date as its own."
         ]
     );
     let with_pre_vote = |pre_vote| {
