@@ -2,8 +2,8 @@
 //
 //     node build.mjs <page> <assets> <version> <commit>
 //
-// The files that a script loads have a hash in their names. Those that a page names keep their names, and our own pages add
-// the hash as a query. So a cache cannot hand out files of two builds together.
+// Files loaded by a script have a hash in their names. Files referenced from HTML keep their names, and our own pages add the
+// hash as a query string. This way a cache cannot mix files from two builds.
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -18,15 +18,15 @@ import { readPublished } from "./experiments/published.mjs";
 const [page, assets, version, commit] = process.argv.slice(2);
 const web = fileURLToPath(new URL(".", import.meta.url));
 
-// The folders of `src/` in the order of their sheets. `page` arranges the others, so it has the last word.
+// The folders of `src/` in cascade order. `page` lays out the others, so it comes last.
 const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
 // Several parts build on these, so they come first.
 const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
-// The oldest browsers that docs/using.md names.
+// The oldest browsers supported according to docs/using.md.
 const TARGET = ["chrome120", "firefox128", "safari17.4"];
 
 /**
- * The names of the files in the page, by their names without a hash.
+ * Maps each file's unhashed name to its actual name.
  * @type {Record<string, string>}
  */
 const names = Object.fromEntries(readdirSync(page).map((name) => [name.replace(/-[\da-f]{8,}/, ""), name]));
@@ -42,7 +42,7 @@ async function addPlayground() {
     addHashed(name, `export default ${file.endsWith(".json") ? content : JSON.stringify(content)};\n`);
     return name;
   });
-  // wasm-bindgen's script, minified. We never use its default address for the program, but a bundler would look for that file.
+  // wasm-bindgen's script, minified. We never use its default WebAssembly URL, but a bundler would look for that file.
   const bindings = { entryPoints: [join(page, names["web.js"])], format: /** @type {const} */ ("esm") };
   addHashed("bindings.js", await run({ ...bindings, define: { "import.meta.url": "location.href" } }));
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
@@ -81,7 +81,7 @@ async function addFrame() {
 }
 
 async function addTutorial() {
-  // A classic script, which browsers also load from a disk.
+  // A classic script, because browsers don't load modules from `file:` URLs.
   add("learn.js", await bundle("learn/learn.js", { format: "iife" }));
   add("learn.css", await bundle("learn/learn.css"));
   for (const name of ["learn.html", "learn.zh.html"]) addHtml(name, `learn/${name}`);
@@ -93,14 +93,14 @@ async function addTutorial() {
 }
 
 /**
- * Joins a source with all that it imports. Its module `built.js` knows the files that it loads later, see `element/built.d.ts`.
+ * Bundles a source file. The generated module `built.js` lists the files it loads later; see `element/built.d.ts`.
  * @param {string} source
- * @param {{ format?: "esm" | "iife", entry?: string, imported?: string[], named?: string[] }} options `named` are files whose
- *   names it knows, without importing them
+ * @param {{ format?: "esm" | "iife", entry?: string, imported?: string[], named?: string[] }} options `named` lists files that
+ *   the script refers to by name but does not import
  */
 function bundle(source, { format = "esm", entry = "", imported = [], named = [] } = {}) {
   const files = ["folder.js", ...imported];
-  // Bundlers follow only imports of fixed names. The package has each WebAssembly file as a script for them.
+  // Bundlers only follow imports with literal names. For them, the package wraps each WebAssembly file in a script.
   const script = (/** @type {string} */ name) => JSON.stringify(name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`);
   const contents = `
     export const VERSION = ${JSON.stringify(version)}, COMMIT = ${JSON.stringify(commit)}, ENTRY = ${JSON.stringify(entry)};
@@ -122,7 +122,7 @@ async function run(options) {
 }
 
 /**
- * Adds a page that asks for exactly these versions of its scripts and style sheets.
+ * Adds an HTML page whose script and style sheet URLs are pinned to this build.
  * @param {string} name
  * @param {string} source
  */

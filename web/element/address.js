@@ -1,12 +1,12 @@
-// Links, and what the full page keeps for the next visit: in its address, or in the browser.
+// Parses links, and saves the full page's state for the next visit in the URL or in local storage.
 
-// What is remembered of what the reader has chosen on the page.
+// The reader's preferences that are saved in local storage.
 export const REMEMBERED = ["theme", "lang"];
-// The step of the tour at which the user is.
+// The storage key of the reader's current tour step.
 export const TOUR = "tour";
 
 /**
- * Undoes what mail programs and chats do to a link: percent signs, `&amp;`, spaces, capital letters.
+ * Undoes how mail and chat programs mangle a link: percent-encoding, `&amp;`, spaces and capital letters.
  * @param {string} text
  */
 export function restored(text) {
@@ -17,33 +17,33 @@ export function restored(text) {
     .replace(/#[\s#/]*((?:example|puzzle)=[\w-]*|v\d)/gi, (_, start) => `#${start.toLowerCase()}`);
 }
 
-// What stands behind the hash, without the punctuation of the sentence around the link.
+// The URL fragment, without trailing punctuation from the sentence that contained the link.
 function fragment() {
   return restored(location.hash).replace(/^#|[^\p{L}\d_-]+$/gu, "");
 }
 
-// The options in the address.
+// The options in the query string.
 export function query() {
   const search = location.search.includes("=") ? location.search.replace(/&(amp(;|%3B))+/gi, "&") : restored(location.search);
   return new URLSearchParams(search.replace(/[?&]\w+=/g, (name) => name.toLowerCase()));
 }
 
-// The code of a recording in the address, behind the hash: servers never see it, and it may be long. What only resembles a
-// link counts too, so that the page says why it cannot be opened.
+// The recording code in the URL. It goes in the fragment, which can be long and is never sent to a server. Anything that merely
+// looks like a code is returned too, so that the page can explain why it cannot be opened.
 export function linked() {
   const code = fragment();
   return /^v\d|^example|^puzzle|&step=|\.[\w-]{8}/.test(code) && !linkedExample() ? code.split(/[?&]/)[0] : null;
 }
 
-// An example in the address, as in `#example=split-vote&step=2`, perhaps with a time after that step in microseconds: `&at=652417`.
-// Or a puzzle, perhaps with the code of a solution: `#puzzle=a-tie&v1.…`.
+// The example in the URL, as in `#example=split-vote&step=2`, optionally with a time after that step in microseconds: `&at=652417`.
+// Or the puzzle, optionally with a solution's code: `#puzzle=a-tie&v1.…`.
 export function linkedExample() {
   const id = /(?:^|&)(?:example|puzzle)=([^&?]+)/.exec(fragment())?.[1];
   return id ? targetIn(id, fragment()) : null;
 }
 
 /**
- * Whether the address of an article is a link to a moment of this element, see `link` in `links.js`.
+ * Whether the article's URL links to a moment in this element; see `link` in `links.js`.
  * @param {Element} element
  */
 export function linkedFigure(element) {
@@ -52,7 +52,7 @@ export function linkedFigure(element) {
 }
 
 /**
- * The origin of an address, unless it is invalid. Older browsers have no `URL.canParse`.
+ * A URL's origin, or undefined if the URL is invalid. Older browsers lack `URL.canParse`.
  * @param {string} address
  * @param {string} [base]
  */
@@ -64,7 +64,7 @@ export function originOf(address, base) {
   }
 }
 
-// The folder that the page has named for the files of the playground, if any.
+// The folder for the playground's files, if the page names one in a `<meta>` tag.
 export function namedFolder() {
   const named = document.querySelector("meta[name=raft-playground]")?.getAttribute("content");
   return named ? new URL(named.replace(/\/?$/, "/"), document.baseURI).href : undefined;
@@ -80,7 +80,7 @@ function targetIn(id, link) {
 }
 
 /**
- * What a link calls the target that the program names: only an example has steps.
+ * The key for a target in a link. Only examples have steps.
  * @param {string} target
  */
 export const kindOf = (target) => (target.includes("&step=") ? "example" : "puzzle");
@@ -102,7 +102,7 @@ export function keep([name, value]) {
       history.replaceState(history.state, "", address);
     }
   } catch {
-    // A page in a sandbox has no storage and may not change its address: then nothing is kept.
+    // A sandboxed page has no storage and cannot change its URL, so nothing is saved.
   }
 }
 
@@ -116,7 +116,7 @@ export function remembered(name) {
 }
 
 /**
- * What a text asks for: a link, a code, or the content of a file with one of them.
+ * Finds the example or recording code in a text, which can be a link, a bare code, or a file containing either.
  * @param {string} text
  * @returns {{ example?: { id: string, step: number, at?: number, proof?: string }, code?: string }}
  */

@@ -1,4 +1,4 @@
-// Checks what scripts pass to the methods of the element.
+// Validates the arguments of the element's methods.
 
 import { RULES } from "./rules.js";
 

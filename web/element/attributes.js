@@ -1,16 +1,16 @@
-// The attributes of the element: what they ask of the program, their properties, and misspelled names.
+// The element's attributes: reads them, reflects them as properties, and warns about misspelled names.
 
 import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
 import { COMMIT, VERSION } from "./built.js";
 import { followsPage, themeAround } from "./theme.js";
 
-// What the program reads of the element.
+// The attributes that are passed straight to the program.
 const LIVE = ["state", "seed", "speed", "nodes", "writes-per-second", "show", "layers", "theme", "lang"];
 export const OBSERVED = [...LIVE, "example", "puzzle", "scenario", "trace", "at", "readonly", "loading"];
 const FLAGS = { autoplay: "autoplay", readonly: "readOnly" };
-// Each of them says which history is shown.
+// The attributes that determine which history is shown.
 export const HISTORY = ["state", "example", "puzzle", "scenario", "trace", "at", "seed", "nodes", "writes-per-second"];
-// What the address of the page may ask for: the seed and the options of the cluster, see `session/options.rs`.
+// The options allowed in the page's query string: the seed and the cluster options; see `session/options.rs`.
 const ASKED = [
   "seed", "nodes", "writes-per-second", "snapshot-every", "two-stage", "pre-vote", "check-quorum", "lease-reads",
   "announce-commits", "rules-off", "latency-min", "latency-max", "loss", "duplication", "reordering", "disk-write",
@@ -18,7 +18,7 @@ const ASKED = [
 
 /**
  * @param {HTMLElement} element
- * @param {string} seed For an author who names none.
+ * @param {string} seed used if the author gives none
  */
 export function readAttributes(element, seed) {
   const fullPage = element.hasAttribute("full-page");
@@ -26,16 +26,16 @@ export function readAttributes(element, seed) {
   const attributes = LIVE.map((name) => [name, element.getAttribute(name)]).filter(([name]) => name !== "state" || !example);
   attributes.push(["state", code ?? null]);
   if (fullPage) {
-    // Only the page itself may be asked by its address and remembers; an embed never looks there.
+    // Only the full page reads its URL and local storage; an embed never does.
     attributes.push(...REMEMBERED.map((name) => [name, remembered(name)]), ...ASKED.map((name) => [name, query().get(name)]));
     attributes.push(["state", linked()], [TOUR, remembered(TOUR)]);
   } else {
-    // Somebody may put it elsewhere before its history is worth keeping: there it is the same.
+    // The element can be moved before its history is worth saving. A fixed seed gives it the same history afterwards.
     attributes.unshift(["seed", seed]);
     if (followsPage(element)) attributes.push(["theme", themeAround(element)]);
   }
   return {
-    // What comes later counts, if it says anything.
+    // Later entries override earlier ones, unless they are blank.
     ...Object.fromEntries(attributes.filter(([, value]) => value?.trim())),
     languages: languages(element),
     autoplay: element.hasAttribute("autoplay"),
@@ -47,7 +47,7 @@ export function readAttributes(element, seed) {
 }
 
 /**
- * The history that the attributes or the text inside ask for, if it is a certain one.
+ * The specific history, if any, requested by the attributes or by an inline scenario.
  * @param {HTMLElement} element
  */
 export function asked(element) {
@@ -59,7 +59,7 @@ export function asked(element) {
 }
 
 /**
- * A text without the indentation that it has for the sake of the HTML around it.
+ * Strips the indentation that a text only has to line up with the surrounding HTML.
  * @param {string} text
  */
 function unindented(text) {
@@ -74,7 +74,7 @@ export function languages(element) {
 }
 
 /**
- * What was set before the script came is taken over, and a misspelled name is told.
+ * Re-applies properties that were set before the element was upgraded, and warns about misspelled attributes.
  * @param {HTMLElement} element
  */
 export function takeOver(element) {
@@ -93,7 +93,7 @@ export function takeOver(element) {
 }
 
 /**
- * How many letters have to change, or change places with the next one, to make one name of another.
+ * The edit distance between two names. Swapping two adjacent letters counts as one edit.
  * @param {string} one
  * @param {string} other
  */
@@ -112,7 +112,7 @@ function distance(one, other) {
 }
 
 /**
- * Each attribute is a property too, except `lang`, which every element has. Without a value, the attribute goes.
+ * Reflects each attribute as a property, except the built-in `lang`. Assigning null or undefined removes the attribute.
  * @param {HTMLElement} prototype
  */
 export function defineProperties(prototype) {

@@ -1,11 +1,11 @@
-// The module that `web/build.mjs` gives to each script that it bundles.
+// The module that `web/build.mjs` generates for each bundle.
 
 export const VERSION: string;
 /** Empty if the page was not built in a repository. */
 export const COMMIT: string;
 /** The script that a page includes. Its name has no hash. */
 export const ENTRY: string;
-/** The names of the files that the script loads, by their names without a hash. */
+/** Maps the unhashed name of each file that the script loads to its actual name. */
 export const NAMES: Record<string, string>;
-/** Imports each of them. */
+/** A dynamic import for each file, by unhashed name. */
 export const IMPORTS: Record<string, () => Promise<any>>;

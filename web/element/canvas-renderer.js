@@ -1,6 +1,6 @@
-// Draws what moves in the ring. It does so in the page, or in a worker: `canvas-worker.js`.
+// Draws the ring's moving parts, either on the main thread or in `canvas-worker.js`.
 
-// Each mark is so many numbers, see `web/src/ring/canvas_renderer.rs`.
+// The number of floats per mark; see `web/src/ring/canvas_renderer.rs`.
 const LENGTH = 7;
 const [ARC, LINE] = [-1, -2];
 const TOP = -Math.PI / 2;
@@ -14,8 +14,8 @@ export class CanvasRenderer {
   #pictures = [];
 
   /**
-   * Takes a canvas; or its size and the colours, after which all pictures are new; or the next picture; or the marks to draw.
-   * A worker takes the same, so this is called the same.
+   * Accepts a canvas, a size with colours (which discards all sprites), the next sprite, or the marks to draw.
+   * Named after `Worker.postMessage`, so that callers can use either.
    * @param {OffscreenCanvas | [width: number, height: number, ...colours: string[]] | ImageBitmap | Float32Array} message
    */
   postMessage(message) {

@@ -1,10 +1,10 @@
-// The worker that draws what moves in the ring, so that the page has more time for everything else.
+// The worker that draws the ring's moving parts, to take load off the main thread.
 
 import { CanvasRenderer } from "./canvas-renderer.js";
 
 const renderer = new CanvasRenderer();
 /**
- * The messages before the next marks.
+ * Messages to apply before drawing the next marks.
  * @type {Parameters<CanvasRenderer["postMessage"]>[0][]}
  */
 let queued = [];
@@ -19,7 +19,7 @@ onmessage = ({ data }) => {
   if (data instanceof Float32Array) marks = data;
   else {
     queued.push(data);
-    // The marks may need pictures that will be gone. New marks follow.
+    // Pending marks may refer to sprites that this message discards. New marks will follow.
     marks = undefined;
   }
   if (marks && !isDue) requestAnimationFrame(draw);
@@ -35,5 +35,5 @@ function draw() {
   if (hasNewCanvas) postMessage(null);
 }
 
-// A worker that cannot draw says nothing.
+// Tells the page that this worker can draw. Otherwise the page keeps drawing.
 if ("requestAnimationFrame" in globalThis) postMessage(null);

@@ -6,12 +6,13 @@ import { RULES } from "./rules.js";
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
-// A command for the leader waits so long for one, in microseconds of the cluster, and looks so often.
+// How long a command waits for a leader, and how often it checks, in simulated microseconds.
 const ELECTION_US_MAX = 3_000_000;
 const LOOK_US = 20_000;
 
 /**
- * Commands that need more than the element. Those with a second parameter need a value. They give false if the playground shows why they failed.
+ * Commands that need more than the element. Those with a second parameter need a value. They return false after a failure that the playground
+ * has already reported.
  * @type {Record<string, (instance: Lifecycle, value: string) => unknown>}
  */
 const MOVES = {
@@ -30,7 +31,7 @@ const MOVES = {
     return opener.done;
   },
   example({ element, opener }, example) {
-    // They would count more.
+    // These attributes would override the example.
     for (const name of ["at", "puzzle"]) element.removeAttribute(name);
     element.setAttribute("example", example);
     return opener.done;
@@ -38,7 +39,7 @@ const MOVES = {
 };
 
 /**
- * Commands that change the cluster. Time runs after them, so that the reader sees what follows.
+ * Commands that change the cluster. Playback resumes afterwards, so that the reader sees the effect.
  * @type {Record<string, (element: Element, value: string) => unknown>}
  */
 const CHANGES = {
@@ -61,7 +62,7 @@ const CHANGES = {
 };
 
 /**
- * For each playground, what ends the commands that are being carried out, and whether one of them waits for a goal.
+ * Per playground: the controller that aborts the running commands, and whether one of them is waiting for a goal.
  * @type {WeakMap<Lifecycle, { controller: AbortController, isWaiting: boolean }>}
  */
 const chains = new WeakMap();
@@ -76,7 +77,7 @@ class NoRule extends RangeError {
   }
 }
 
-// The events of a jump hide what else happens at the same time.
+// Waits for a jump's events, which would hide anything else that happens at the same time.
 const afterEvents = () => new Promise((done) => setTimeout(done));
 
 /** @param {string} list As in `1,2` or `S1,S2`. */
@@ -85,7 +86,7 @@ const numbers = (list) => list.split(",").map((server) => Number(server.trim().r
 const servers = (element) => element.snapshot().servers.map(({ id }) => id);
 
 /**
- * All of them or, if one is unknown, none.
+ * Throws if any rule is unknown, so that either all of them change or none does.
  * @param {string} list As in `majority,persist-vote`.
  */
 function rules(list) {
@@ -96,7 +97,7 @@ function rules(list) {
 }
 
 /**
- * Lets time pass until a server leads.
+ * Advances time until there is a leader.
  * @param {Element} element
  */
 async function leader(element) {
@@ -123,20 +124,20 @@ async function wait(instance, goal) {
 }
 
 /**
- * Ends the commands of an earlier call. Gives the signal for those of this one.
+ * Aborts the previous call's commands, and returns the abort signal for this call.
  * @param {Lifecycle} instance
  */
 function takeOver(instance) {
   const [before, controller] = [chains.get(instance), new AbortController()];
   chains.set(instance, { controller, isWaiting: false });
   before?.controller.abort();
-  // A trace that was opened meanwhile waits for nothing.
+  // If a trace has been opened since, there is no goal left to cancel.
   if (before?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;
 }
 
 /**
- * Carries out commands, one after the other. The first one that fails is shown, and ends them; so does the next call.
+ * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
  * @param {Lifecycle} instance
  * @param {string} words
  */
@@ -153,7 +154,7 @@ export async function run(instance, words) {
       if (act?.length !== (value ? 2 : 1)) throw new TypeError(`"${command}" is not a command.`);
       if (name in MOVES) {
         hasFailed = (await MOVES[name](instance, value)) === false;
-        // A frame would let time pass between two of these.
+        // Don't yield after these: an animation frame would advance time between two of them.
         if (name !== "do" && name !== "speed") await afterEvents();
       } else {
         await CHANGES[name](instance.element, value);

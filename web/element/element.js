@@ -1,4 +1,4 @@
-// The class of <raft-playground>: what the browser and the scripts of the page call. `lifecycle.js` does the work.
+// The <raft-playground> class: the interface for the browser and the page's scripts. `lifecycle.js` does the work.
 
 import { parseLink } from "./address.js";
 import { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
@@ -11,21 +11,21 @@ import { ask } from "./phrases.js";
 import { drawing } from "./save.js";
 import { updateTheme } from "./theme.js";
 
-// Some servers run the modules of a page, and have no elements.
+// Server-side rendering runs this module without `HTMLElement`.
 export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   static version = VERSION;
   static observedAttributes = OBSERVED;
 
   #lifecycle = new Lifecycle(this);
 
-  /** Is fulfilled when the playground has started. Asking for it starts the playground before the reader comes near. */
+  /** Resolves once the playground has started. Reading it starts the playground even if it is far off screen. */
   get ready() {
     this.#lifecycle.want();
     return this.#lifecycle.ready;
   }
 
   /**
-   * A script that listens to what happens needs the playground to run.
+   * Listening for a `raft-` event starts the playground.
    * @override
    * @param {string} event
    * @param {EventListenerOrEventListenerObject | null} listener
@@ -56,7 +56,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   attributeChangedCallback(name, before, value) {
     const { playground, opener, isEager } = this.#lifecycle;
-    // Setting the same example or puzzle again shows it again.
+    // Setting the same example or puzzle again restarts it.
     if (before === value && name !== "example" && name !== "puzzle") return;
     if (!playground) {
       if (HISTORY.includes(name)) this.#lifecycle.detachedState = undefined;
@@ -66,7 +66,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (name === "theme") updateTheme(this.#lifecycle);
     else if (name === "lang") playground.change(name, value ?? languages(this)[0]);
     else if (["example", "puzzle", "scenario", "state", "trace"].includes(name)) this.#lifecycle.whenReady(() => this.reset());
-    // An attribute that is removed has its default again.
+    // Removing an attribute restores its default.
     else if (name !== "at") playground.change(name, name === "readonly" ? String(value !== null) : (value ?? ""));
     if (["at", "seed", "nodes", "writes-per-second"].includes(name)) this.#lifecycle.whenReady(() => opener.goToStart());
   }
@@ -102,7 +102,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     return leader !== null;
   }
   /**
-   * Only servers of the same group reach each other; a server in no group is alone.
+   * Only servers in the same group can reach each other; a server in no group is isolated.
    * @param {number[][]} groups
    */
   partition(groups) {
@@ -121,7 +121,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     checkRule(id, on);
     this.#lifecycle.do((playground) => playground.setRule(id, on));
   }
-  /** Begins again, as the attributes say. */
+  /** Restarts from the state that the attributes describe. */
   reset() { this.#lifecycle.do((playground) => this.#lifecycle.opener.reset(playground)); }
   /**
    * Does what a button with this `command` does.
@@ -131,7 +131,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     await this.ready;
     await run(this.#lifecycle, String(words));
   }
-  /** @param {string} condition As in a scenario. */
+  /** @param {string} condition in the scenario language */
   holds(condition) { return this.ready.then(() => ask(this.#lifecycle, "holds", String(condition))); }
   snapshot() { return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.running().snapshot(); }
   getState() { return this.#lifecycle.detachedState?.code ?? this.#lifecycle.running().getState(); }

@@ -1,17 +1,17 @@
-// Opens files: those that the reader chooses, drops or pastes, and the trace that the address names.
+// Opens files that the reader picks, drops or pastes, and the trace named in the URL.
 
 import { originOf } from "./address.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
-// Only a trace is longer.
+// Any file larger than this is treated as a trace.
 const SHORT_BYTES = 2_000_000;
-// A trace in a link is the base64url of its gzip. `crates/raft-trace/src/link.rs` writes the same, with the same limit.
+// A trace in a link is gzipped and base64url-encoded. `crates/raft-trace/src/link.rs` uses the same format and limit.
 const LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
 export const CODE_LEN_MAX = 16_000;
 
 /**
- * Something that gives its bytes piece by piece.
+ * Wraps a stream so that the program can read it in chunks.
  * @param {string} name
  * @param {Opener} opener
  * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
@@ -37,7 +37,7 @@ function source(name, opener, open) {
       return piece;
     },
     stop: async () => reader?.cancel(),
-    // Now, because Safari copies only during a press, and that cannot wait.
+    // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
     async accept() {
       opener.traceCode = bytes <= SHORT_BYTES ? await pack(new Blob(pieces)).catch(() => "") : "";
     },
@@ -54,14 +54,14 @@ async function pack(trace) {
 }
 
 /**
- * Opens the trace in a link. Returns whether the text has one.
+ * Opens the trace in a link. Returns whether the text contains one.
  * @param {string} text
  * @param {Opener} opener
  */
 function openLink(text, opener) {
   const code = LINK.exec(text)?.[1];
   if (code === undefined) return false;
-  // A link that was cut off can end in a letter that is no whole byte. The reader of traces says what is missing.
+  // A truncated link can end in a character that doesn't complete a byte. The trace reader reports the truncation.
   const letters = atob(code.slice(0, code.length % 4 === 1 ? -1 : undefined).replaceAll("-", "+").replaceAll("_", "/"));
   const trace = new Blob([Uint8Array.from(letters, (letter) => letter.charCodeAt(0))]);
   opener.trace(source("trace.jsonl", opener, async () => ({ stream: trace.stream(), size: trace.size })));
@@ -74,7 +74,7 @@ function openLink(text, opener) {
  */
 export async function openFile(file, opener) {
   const trace = () => opener.trace(source(file.name, opener, async () => ({ stream: file.stream(), size: file.size })));
-  // The reader of traces also says why a file cannot be read.
+  // An unreadable file also goes to the trace reader, which reports the error.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
   if (!buffer) return trace();
   return opener.file({
@@ -86,8 +86,8 @@ export async function openFile(file, opener) {
 }
 
 /**
- * Opens what is dropped on the page or pasted there, and the trace in its address, or the page for a class.
- * Returns whether the address has a trace.
+ * Opens dropped and pasted files, the trace in the URL, and the class page.
+ * Returns whether the URL has a trace.
  * @param {Opener} opener
  * @param {string | null} asked
  */
@@ -107,7 +107,7 @@ export function attachFileListeners(opener, asked) {
     openFile(file, opener);
   });
   on("paste", (event) => {
-    // A field takes what is pasted there.
+    // Leave pasting into a text field alone.
     const [target] = event.composedPath();
     if (target instanceof Element && target.matches("input, textarea")) return;
     const [file] = event.clipboardData?.files ?? [];
@@ -116,7 +116,7 @@ export function attachFileListeners(opener, asked) {
     else if (text.trim()) openFile(new File([text], "clipboard"), opener);
   });
   on("hashchange", () => openLink(location.hash, opener));
-  // A trace that was closed must not come back with a reload.
+  // Remove a closed trace from the URL, or a reload would reopen it.
   on("click", () => setTimeout(() => {
     if (opener.traceCode === undefined || opener.hasTrace || !LINK.test(location.hash)) return;
     history.replaceState(history.state, "", location.href.split("#")[0]);
@@ -127,7 +127,7 @@ export function attachFileListeners(opener, asked) {
 }
 
 /**
- * Opens a trace of the same site, or one in a link.
+ * Opens a trace from a same-origin URL, or one embedded in a link.
  * @param {string} asked
  * @param {Opener} opener
  */

@@ -1,4 +1,4 @@
-// Steers a playground in a frame from the page around it. `web/page/embed.js` is the other end.
+// Controls a playground in an iframe from the parent page. `web/page/embed.js` is the other end.
 
 import { listenToInvokers } from "./invokers.js";
 import { METHODS } from "./methods.js";
@@ -9,7 +9,7 @@ import { METHODS } from "./methods.js";
 const connected = new WeakMap();
 
 /**
- * The playground in a frame: it has the events of the element, `ready`, and its methods, each of which gives a promise.
+ * Returns a proxy for the playground in a frame, with the element's events, `ready`, and async versions of its methods.
  * @param {HTMLIFrameElement} frame
  */
 export function connect(frame) {
@@ -48,14 +48,14 @@ export function connect(frame) {
 }
 
 /**
- * Waits until the frame hands over a port. It does so when it is asked; when it has been loaded, it says that it can be asked.
+ * Asks the frame for a message port and waits for it. The frame announces when it has loaded, and is then asked again.
  * @param {HTMLIFrameElement} frame
  * @param {(message: MessageEvent) => void} onMessage
  * @param {(port: Promise<MessagePort>) => void} onNext called for each later document in the frame
  * @returns {Promise<MessagePort>}
  */
 function handshake(frame, onMessage, onNext) {
-  // The question tells nothing, and a frame in a sandbox has no origin to address.
+  // "*" is safe because the request reveals nothing, and needed because a sandboxed frame has no origin.
   const ask = () => frame.contentWindow?.postMessage({ raftPlayground: { connect: true } }, "*");
   let isFirst = true;
   return new Promise((resolve, reject) => {

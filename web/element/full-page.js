@@ -1,11 +1,11 @@
-// What only the page itself does: it follows its address, takes all keys and files, and has a worker draw.
+// Behaviour specific to the full page: it follows its URL, handles all keys and files, and draws in a worker.
 
 import { linked, linkedExample, query } from "./address.js";
 import { attachFileListeners } from "./files.js";
 import { startWorker } from "./loader.js";
 
 /**
- * Returns whether the address has a trace, which is being opened.
+ * Returns whether a trace from the URL is being opened.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
 export function attachPageListeners(instance) {
@@ -16,11 +16,11 @@ export function attachPageListeners(instance) {
     if (code) opener.code(code);
     if (example) opener.goTo(example);
   });
-  // An embed takes keys only while the focus is inside.
+  // The full page also handles keys when nothing has focus, unlike an embed.
   document.addEventListener("keydown", (event) => {
     const focused = event.target !== document.body && event.target !== document.documentElement;
     if (focused || event.defaultPrevented || !element.isConnected || instance.mount?.querySelector("dialog[open]")) return;
-    // The event serves as its own description: each of its facts is a property with the same name.
+    // The event doubles as the init dictionary, because the property names match.
     const again = new KeyboardEvent(event.type, event);
     if (instance.mount?.querySelector(".playground")?.dispatchEvent(again) === false) event.preventDefault();
   });
@@ -29,18 +29,18 @@ export function attachPageListeners(instance) {
 }
 
 /**
- * Has a worker draw what moves in the ring, as soon as it can. Without one, the page goes on drawing.
+ * Moves drawing of the ring's moving parts to a worker once it is ready. Without a worker, the page keeps drawing.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
 function renderInWorker({ playground, mount }) {
   try {
     const worker = startWorker("canvas-worker.js", "raft-playground");
     worker.onmessage = () => {
-      // Its next message says that its canvas shows something. Until then, the page's canvas stays.
+      // The worker's next message means that it has drawn a frame. Keep the page's canvas until then.
       worker.onmessage = () => mount?.querySelectorAll(".motion > :not(:last-child)").forEach((canvas) => canvas.remove());
       playground?.renderInWorker(worker);
     };
   } catch {
-    // The page's policy forbids it, or the script is in a bundle.
+    // The page's Content Security Policy forbids workers, or the script is in a bundle.
   }
 }

@@ -2,11 +2,12 @@
 // `<a href="#one--heal">`.
 
 /**
- * Hears the presses on all of them.
+ * Handles clicks on all such buttons and links.
  * @param {(target: Element) => { command(words: string): Promise<unknown> } | undefined} playgroundOf
  */
 export function listenToInvokers(playgroundOf) {
-  // Not the event `command`, which older browsers lack; and before the routers of sites, which take all links.
+  // Older browsers lack the `command` event. The capture phase runs before client-side routers, which intercept all
+  // links.
   globalThis.addEventListener?.("click", (event) => {
     const invoker = event.composedPath().find((node) => node instanceof Element && node.matches("button[commandfor], a[href]"));
     if (!(invoker instanceof Element)) return;
@@ -15,7 +16,7 @@ export function listenToInvokers(playgroundOf) {
     const playground = target && words && playgroundOf(target);
     if (!playground) return;
     event.preventDefault();
-    // Not all routers ask whether somebody else has handled a link.
+    // Some routers ignore `defaultPrevented`.
     if (invoker instanceof HTMLAnchorElement) event.stopImmediatePropagation();
     target.scrollIntoView({ block: "nearest" });
     // The playground shows what went wrong.
@@ -26,10 +27,10 @@ export function listenToInvokers(playgroundOf) {
 /** @param {HTMLAnchorElement} link */
 function inLink({ hash, host, pathname }) {
   const isHere = host === location.host && pathname === location.pathname;
-  // Unlike `decodeURIComponent`, this does not throw at a stray percent sign.
+  // Unlike `decodeURIComponent`, this does not throw on a stray percent sign.
   const text = new URLSearchParams(`=${hash.replace(/[&+]/g, encodeURIComponent)}`).get("");
   if (!isHere || !text) return [];
-  // An id can have two dashes, too.
+  // The ID itself can contain `--`.
   const splits = [...text.matchAll(/--/g)].map(({ index }) => [text.slice(1, index), text.slice(index)]);
   return splits.filter(([id]) => document.getElementById(id)).pop() ?? [];
 }

@@ -1,23 +1,23 @@
-// Tells the program of the lessons in links, and when the page is left or has been reloaded. `visits.rs` is the other end.
+// Tells the program about lessons in links, and about page exits and reloads. `visits.rs` is the other end.
 
 import { linkedFigure } from "./address.js";
 import { instances } from "./styles.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// The address at which the page was left. What it showed there must not come back at another one.
+// The storage key of the URL at which the reader left. The saved visit is only restored at that same URL.
 const LEFT_AT = "raft-playground-left-at";
 const ATTRIBUTES = ["state", "example", "puzzle"];
 
 /**
- * The address at which the page started. It is empty once it has been used.
+ * The URL that the page was loaded with. Empty once it has been used.
  * @type {string | undefined}
  */
 let arrival;
 /** @type {WeakSet<Lifecycle>} */
 const listening = new WeakSet();
 
-/** Call it before an example is opened, which shortens the address. */
+/** Call this before opening an example, which shortens the URL. */
 export function noteArrival() {
   arrival ??= location.href;
 }
@@ -29,7 +29,7 @@ globalThis.addEventListener?.("hashchange", () => {
 });
 
 /**
- * The element has become ready.
+ * Called when the element becomes ready.
  * @param {Lifecycle} instance
  */
 export function attachLessonListeners(instance) {
@@ -50,11 +50,11 @@ export function attachLessonListeners(instance) {
     try {
       sessionStorage.setItem(LEFT_AT, location.href);
     } catch {
-      // A page in a sandbox has no storage: then nothing is kept.
+      // A sandboxed page has no storage, so nothing is saved.
     }
   };
   addEventListener("pagehide", leave);
-  // A browser may discard a hidden tab without another word.
+  // A browser can discard a hidden tab without firing `pagehide`.
   document.addEventListener("visibilitychange", () => document.hidden && leave());
 }
 
@@ -68,7 +68,7 @@ function isReloaded() {
 }
 
 /**
- * Shows what the address of an article says about one of its playgrounds.
+ * Opens the moment that an article's URL specifies for one of its playgrounds.
  * @param {HTMLElement} element
  * @param {Lifecycle["opener"]} opener
  */

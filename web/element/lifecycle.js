@@ -18,10 +18,10 @@ import { followTheme } from "./theme.js";
 /** @typedef {import("./web.js").Playground} Playground */
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
-// A script that hears of a failure and asks again at once would ask for ever.
+// Without a delay, a script that retries on every failure would loop forever.
 const RETRY_MS = 1_000;
 
-// An element that is far away starts when the reader comes near.
+// An off-screen element starts when the reader scrolls near it.
 const near = globalThis.IntersectionObserver && new IntersectionObserver(
   (entries) => {
     for (const instance of instances) {
@@ -32,7 +32,7 @@ const near = globalThis.IntersectionObserver && new IntersectionObserver(
 );
 
 /**
- * The mount points of removed elements. Yew never frees all of a mount point, so the next element takes it over.
+ * The mount points of removed elements. Yew never fully frees a mount point, so the next element reuses it.
  * @type {{ mount: HTMLElement, playground: Playground }[]}
  */
 const free = [];
@@ -40,9 +40,9 @@ const free = [];
 export class Lifecycle {
   /**
    * - `idle`: the element shows its fallback.
-   * - `loading`: the files are on their way.
+   * - `loading`: the files are being fetched.
    * - `starting`: the program runs, but has not drawn its first frame.
-   * - `opening`: it has drawn, but the example, trace or recording that was asked for is not open yet.
+   * - `opening`: it has drawn, but the requested example, trace or recording is not open yet.
    * - `ready`: the element's methods work.
    * - `failed`: the program could not be loaded, or has stopped.
    * @type {"idle" | "loading" | "starting" | "opening" | "ready" | "failed"}
@@ -54,11 +54,11 @@ export class Lifecycle {
   mount;
   opener = new Opener(this);
   /**
-   * What a removed element showed, and what was asked of it since. It continues with that when it comes back.
+   * A removed element's state and the calls made since. Both are applied when the element is reattached.
    * @type {{ code: string, example: string, trace: string, snapshot: import("./web.js").Snapshot, then: (() => void)[] } | undefined}
    */
   detachedState;
-  /** The language that it shows, or most probably will. */
+  /** The current language, or the best guess until the program has started. */
   locale = { lang: "en", title: "" };
   /** @type {(element: Element) => void} */
   #resolve = () => {};
@@ -73,11 +73,11 @@ export class Lifecycle {
   #waits = false;
   #failedAt = 0;
   /**
-   * Ends the listening to the page around.
+   * Removes the listeners on the host page.
    * @type {AbortController | undefined}
    */
   #listening;
-  // For an author who names none.
+  // Used if the author gives no seed.
   #seed = String(crypto.getRandomValues(new Uint32Array(1))[0]);
 
   /** @param {Element} element */
@@ -107,7 +107,7 @@ export class Lifecycle {
     else near.observe(this.element);
   }
 
-  /** The element has moved to another document, such as that of a frame or of a window. */
+  /** The element has moved to another document, such as an iframe's or a popup's. */
   adopted() {
     this.#shadow.adoptStyles();
     if (this.#listening) this.#listenToPage();
@@ -117,11 +117,11 @@ export class Lifecycle {
     instances.delete(this);
     near.unobserve(this.element);
     this.playground?.connected(false);
-    // An element that is only moved is back by then.
+    // An element that is only being moved will be reattached before this fires.
     setTimeout(() => this.#release());
   }
 
-  /** A script needs the playground: starts it wherever it is, also after a failure. */
+  /** Starts the playground for a script that needs it, even off screen or after a failure. */
   want() {
     this.#isWanted = true;
     if (!this.element.isConnected) return;
@@ -139,7 +139,7 @@ export class Lifecycle {
       if (this.element.isConnected) this.#run(web);
       else this.#stage = "idle";
     } catch (reason) {
-      // The browser reports a little later what it has blocked.
+      // The browser reports Content Security Policy violations a little later.
       await new Promise((resolve) => setTimeout(resolve));
       this.#notLoaded(reason);
     }
@@ -148,13 +148,13 @@ export class Lifecycle {
   async #load() {
     const { lang, languages } = this.#attributes();
     const likely = (this.locale.lang = /^zh/i.test(String(lang ?? languages[0])) ? "zh" : "en");
-    // These come together with the program, and not after it. A failure is reported when they are needed.
+    // Prefetch these in parallel with the program. A failure is reported when they are needed.
     const early = [`texts.${likely}.js`, ...(this.isPage && linkedExample() ? [`examples.${likely}.js`] : [])];
     for (const name of early) loadScript(name).catch(() => {});
     const web = await loadProgram();
-    // A scenario inside the element may not be complete yet.
+    // An inline scenario may not be fully parsed yet.
     if (document.readyState === "loading") await new Promise((parsed) => document.addEventListener("readystatechange", parsed));
-    // The author may change the language meanwhile.
+    // The author can change the language while the texts load.
     do await loadTexts((this.locale.lang = web.languageOf(this.#attributes())));
     while (this.locale.lang !== web.languageOf(this.#attributes()));
     return web;
@@ -170,7 +170,7 @@ export class Lifecycle {
     this.#shadow.prepare(this.mount);
     this.#stage = "starting";
     this.playground = reused?.playground ?? new web.Playground(this.mount);
-    // Later, so that a listener may call a method: now the program is in the middle of something.
+    // Notices are deferred so that listeners can call methods: the program is not re-entrant.
     this.playground.start(attributes, new CanvasRenderer(), (...notice) => queueMicrotask(() => onNotice(this, notice)));
     this.playground.connected(true);
     if (this.isPage) noteArrival();
@@ -185,14 +185,14 @@ export class Lifecycle {
     if (!this.#waits) this.opened();
   }
 
-  /** Something takes long. Until the element is ready, only its progress is shown. */
+  /** A slow operation has started. Until the element is ready, only its progress is shown. */
   busy() {
     this.#waits ||= this.#stage === "starting";
     this.mount?.classList.toggle("opening", this.#waits);
     if (this.#stage === "opening") this.#reveal();
   }
 
-  /** What was asked for is open, or cannot be opened. */
+  /** The requested content has opened, or has failed to open. */
   opened() {
     this.#waits = false;
     this.mount?.classList.remove("opening");
@@ -220,7 +220,7 @@ export class Lifecycle {
     followTheme(this, this.#listening.signal);
   }
 
-  /** Frees what a removed element needs, and keeps the code of what it shows. */
+  /** Frees a removed element's resources, and saves its state as a code. */
   #release() {
     const { element, playground, mount, opener } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
@@ -261,7 +261,7 @@ export class Lifecycle {
   }
 
   /**
-   * The program has stopped for good.
+   * The program has crashed and cannot be restarted.
    * @param {string} reason
    */
   stopped(reason) {
@@ -281,7 +281,7 @@ export class Lifecycle {
   }
 
   /**
-   * Acts at once if possible, so that a script finds it done in its next line.
+   * Runs `act` synchronously if possible, so that the caller's next line sees the result.
    * @param {() => void} act
    */
   whenReady(act) {
@@ -290,7 +290,7 @@ export class Lifecycle {
   }
 
   /**
-   * What is asked of a removed element is done when it comes back.
+   * Calls on a removed element are queued until it is reattached.
    * @param {(playground: Playground) => void} act
    */
   do(act) {
@@ -319,7 +319,7 @@ export class Lifecycle {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    // A rejection that nobody waits for is no error.
+    // Avoids an unhandled rejection if nothing awaits `ready`.
     promise.catch(() => {});
     return promise;
   }

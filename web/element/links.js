@@ -1,25 +1,25 @@
-// The link to what an element shows, and the HTML that shows the same in another page.
+// Builds the link to an element's current state, and the HTML that embeds that state in another page.
 
 import { kindOf, namedFolder } from "./address.js";
 import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
-// `cargo xtask package --page` puts an address here, and `cargo xtask site` the path of the one file.
+// `cargo xtask package --page` replaces this with a URL, and `cargo xtask site` with the single-file build's path.
 const GIVEN_PAGE = "<page>";
 
-/** Then the page is also the frame, and there is no script to link to. */
+/** In the single-file build, the page doubles as the frame, and there is no script to link to. */
 const isOneFile = GIVEN_PAGE.startsWith("/");
 
-/** The page to which links lead. A bundle may have none. */
+/** The page that links point to. A bundle may have none. */
 export const pageAddress = () => namedFolder() ?? (GIVEN_PAGE.startsWith("<") ? folder : new URL(GIVEN_PAGE, location.href).href);
 
 /**
- * The link to a trace, to a step of an example if the element shows exactly that, or else to this moment. Without a page it
- * leads to the element itself.
+ * The link to a trace, to an example's step if the element shows exactly that step, or else to this moment. If there is no
+ * page to link to, it points to the element itself.
  * @param {Element} element
  * @param {string} example
- * @param {string} [trace] its address
+ * @param {string} [trace] the trace's URL
  */
 export function link(element, example, trace) {
   const [page, here] = [pageAddress(), location.href.split("#")[0]];
@@ -29,7 +29,7 @@ export function link(element, example, trace) {
 }
 
 /**
- * The link that has the open trace in it; empty if the trace is too long for that.
+ * A link that embeds the open trace; empty if the trace is too long.
  * @param {import("./opener.js").Opener} opener
  */
 export const traceLink = ({ traceCode }) => (traceCode ? `${pageAddress() ?? location.href.split("#")[0]}#trace=${traceCode}` : "");
@@ -41,14 +41,14 @@ export const traceLink = ({ traceCode }) => (traceCode ? `${pageAddress() ?? loc
 const moment = (element, example) => `#${example ? `${kindOf(example)}=${example}` : element.getState()}${task(element)}`;
 
 /**
- * Homework travels with whatever has become of its cluster.
+ * The link suffix that keeps a homework task attached, however its cluster has changed.
  * @param {Element} element
  */
 const task = (element) => element.snapshot().task ?? "";
 
 /**
  * @param {Element} _element
- * @param {string} lesson with its first moment
+ * @param {string} lesson the URL fragment of the lesson and its first moment
  */
 export const lessonLink = (_element, lesson) => `${pageAddress() ?? location.href.split("#")[0]}#${lesson}`;
 
@@ -78,7 +78,7 @@ function tag(element, example) {
 }
 
 /**
- * What the menu "Share" copies.
+ * The texts that the Share menu copies.
  * @type {Record<string, (element: Element, example: string) => string>}
  */
 export const texts = { link, lesson: lessonLink, frame, element: isOneFile ? frame : tag };

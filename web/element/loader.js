@@ -1,4 +1,4 @@
-// Loads the files of a build: from beside the entry script, from the folder that the page names, or from a bundle.
+// Loads a build's files from next to the entry script, from the folder that the page names, or from a bundle.
 
 import { namedFolder } from "./address.js";
 import { ENTRY, IMPORTS, NAMES } from "./built.js";
@@ -44,7 +44,7 @@ export async function loadScript(name) {
   try {
     return await (named ? import(named + file) : IMPORTS[name]()).catch((reason) => {
       if (!failed) throw reason;
-      // Some browsers never ask for an address again after a failure. Only their message tells what a bundler has made of it.
+      // Some browsers never refetch a URL that has failed. Only the error message reveals the URL that a bundler chose.
       const address = /\bhttps?:\/\/[^\s?]+/.exec(reason)?.[0] ?? (named ?? "./") + file;
       return import(address + "?again=" + failed);
     });
@@ -67,7 +67,7 @@ export async function fetchWasm(name) {
   try {
     const answer = await fetch(address);
     if (!answer.ok) throw answer.status;
-    // Many servers answer with their home page for any address.
+    // Many servers return their home page for any unknown URL.
     if (answer.headers.get("content-type")?.includes("html")) throw "it is a web page";
     return answer;
   } catch (reason) {
@@ -77,8 +77,8 @@ export async function fetchWasm(name) {
 
 /**
  * Starts a worker. Throws if the page's policy forbids that, or if the script comes from another origin or a bundle.
- * @param {string} name of its script, without the hash
- * @param {string} policy the name under which a page with Trusted Types allows it
+ * @param {string} name the script's name, without its hash
+ * @param {string} policy the Trusted Types policy name
  */
 export function startWorker(name, policy) {
   if (!folder) throw new Error("A bundled build has no worker script.");
@@ -91,8 +91,8 @@ export function startWorker(name, policy) {
 let trusted;
 
 /**
- * Whether the entry script that this page has loaded now asks for other files. The request also replaces the script in the
- * browser's cache, which a reload of the page would not do.
+ * Whether the entry script on the server now refers to different files. The request also refreshes the script in the
+ * browser's cache, which reloading the page would not do.
  */
 async function isOutdated() {
   const loaded = [...[...document.scripts].map(({ src }) => src), ...performance.getEntriesByType("resource").map(({ name }) => name)];

@@ -1,4 +1,4 @@
-// The methods of the element that the page around a frame may call.
+// The element's methods that a frame's parent page can call.
 
 export const METHODS = [
   "play", "pause", "step", "seek", "reset", "crash", "restart", "partition", "heal", "write", "setRule", "command", "holds",

@@ -1,4 +1,4 @@
-// Answers what the program tells its element: `Notice` in `web.d.ts`.
+// Handles the program's notices to its element; see `Notice` in `web.d.ts`.
 
 import { keep } from "./address.js";
 import { LoadError, loadScript } from "./loader.js";
@@ -17,7 +17,7 @@ export function onNotice(instance, [event, detail]) {
     case "shown":
     case "lang":
       instance.locale = detail;
-      // A page around an embed keeps its own language.
+      // An embed must not change the host page's language or title.
       if (isPage) [document.documentElement.lang, document.title] = [detail.lang, detail.title];
       if (event === "shown") instance.drawn();
       break;
@@ -45,7 +45,7 @@ export function onNotice(instance, [event, detail]) {
       break;
     case "error":
       opener.opened();
-      // In the place of an example that does not exist, there is a cluster.
+      // If the example does not exist, a plain cluster is shown instead.
       instance.opened();
       instance.dispatch(event, { message: detail });
       break;
@@ -66,13 +66,13 @@ async function loadExamples(instance, lang) {
   } catch (reason) {
     offerReload(instance, reason);
     instance.playground?.examplesArrived(lang, undefined);
-    // An element that waits for an example would never become ready.
+    // Otherwise an element that is waiting for an example would never become ready.
     if (!instance.isReady) onNotice(instance, ["error", /** @type {Error} */ (reason).message]);
   }
 }
 
 /**
- * Does so if a file is gone because another build has been published.
+ * Offers a reload if a file is missing because a newer build has been published.
  * @param {Lifecycle} instance
  * @param {unknown} reason why a file could not be loaded
  */

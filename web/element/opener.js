@@ -1,4 +1,4 @@
-// Opens what an element is to show: an example, a scenario, a recording or a trace.
+// Opens an element's content: an example, a scenario, a recording or a trace.
 
 import { linkedExample, parseLink, restored } from "./address.js";
 import { asked } from "./attributes.js";
@@ -10,11 +10,11 @@ export class Opener {
   example = "";
   hasTrace = false;
   /**
-   * The open trace as a link has it. It is empty if the trace is too long for that.
+   * The open trace, encoded for a link. Empty if the trace is too long.
    * @type {string | undefined}
    */
   traceCode;
-  // Is fulfilled when what `reset` has asked for is open: with false if it cannot be opened.
+  // Resolves when `reset` has finished opening its content, to false if that failed.
   done = Promise.resolve(true);
   /** @type {((isOpen: boolean) => void) | undefined} */
   #onDone;
@@ -25,12 +25,12 @@ export class Opener {
     this.#instance = instance;
   }
 
-  /** A page that has been replaced leaves the address and the files to the new one. */
+  /** A full-page element that has been replaced leaves the URL and files to its successor. */
   isInPage() {
     return this.#instance.element.isConnected;
   }
 
-  /** Opens what a playground that has just started cannot open by itself. Returns whether there is such a thing. */
+  /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
   begin() {
     const { element, detachedState, isPage } = this.#instance;
     if (detachedState) return this.#open({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
@@ -39,7 +39,7 @@ export class Opener {
   }
 
   /**
-   * Begins again, as the attributes say.
+   * Restarts from the state that the attributes describe.
    * @param {import("./web.js").Playground} playground
    */
   reset(playground) {
@@ -63,7 +63,7 @@ export class Opener {
   }
 
   /**
-   * Something is open now; without a kind, it has failed.
+   * Called when opening has finished. No `kind` means that it failed.
    * @param {"example" | "trace" | "recording"} [kind]
    */
   opened(kind) {
@@ -83,21 +83,21 @@ export class Opener {
     onDone?.(Boolean(kind));
   }
 
-  /** Goes to the time of the attribute `at`. */
+  /** Seeks to the time in the `at` attribute. */
   goToStart() {
     const { element, playground } = this.#instance;
     const at = element.getAttribute("at");
-    // An example would run on to its next caption.
+    // Otherwise an example would play on to its next caption.
     if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
   }
 
-  /** The address of the trace, while that is open. */
+  /** The URL of the open trace, if any. */
   traceAddress() {
     return (this.hasTrace && this.#instance.element.getAttribute("trace")) || "";
   }
 
   /**
-   * Opens an example: one of ours, or a scenario that is its own name.
+   * Opens a built-in example, or a scenario that is packed into its ID.
    * @param {{ id: string, step: number, at?: number, proof?: string }} example
    */
   goTo({ id, step, at, proof }) {
@@ -117,7 +117,7 @@ export class Opener {
     return Boolean(example ?? code);
   }
 
-  /** @param {string} link whose moment is being opened */
+  /** @param {string} link the link being opened */
   lesson(link) {
     this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${restored(link)}`));
   }
@@ -138,7 +138,7 @@ export class Opener {
   }
 
   /**
-   * Finds out what a file is.
+   * Lets the program detect the file's type and open it.
    * @param {import("./web.js").ShortFile} file
    */
   file(file) {

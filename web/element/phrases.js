@@ -1,4 +1,4 @@
-// Instructions and conditions in the language of scenarios, for a cluster that runs already.
+// Runs scenario instructions and evaluates conditions on a live cluster.
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
@@ -16,7 +16,7 @@ export function ask(instance, kind, text) {
   }
 }
 
-/** The playground has said why. */
+/** The playground has already shown the reason. */
 export class BadPhrase extends Error {}
 
 /**

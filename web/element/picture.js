@@ -1,17 +1,17 @@
-// The ring and the logs of a playground as one SVG picture, for files and for paper.
+// Renders a playground's ring and logs as one SVG picture, for saving and printing.
 
 /** @typedef {import("./web.js").Snapshot} Snapshot */
 
 const SVG = "http://www.w3.org/2000/svg";
 // The size of the ring, in its own units: see `layout/ring.rs`.
 export const [WIDTH, HEIGHT] = [540, 564];
-// Beside the outermost word.
+// The space next to the outermost label.
 const MARGIN = 6;
-// The logs below the ring: a row for each server, with as many of the last entries as there is room for.
+// The logs below the ring: one row per server, with as many recent entries as fit.
 const LOGS = { left: 52, column: 68, row: 28, entry: 23, head: 22, margin: 10 };
 const COLUMNS = Math.floor((WIDTH - LOGS.left - LOGS.margin) / LOGS.column);
 
-// What a style sheet says of a shape. In a picture it stands beside each.
+// The CSS properties that are inlined on each shape, since the picture has no style sheet.
 const STYLES = [
   "display", "visibility", "opacity", "fill", "fill-opacity", "stroke", "stroke-opacity", "stroke-width", "stroke-dasharray",
   "stroke-linecap", "stroke-linejoin", "paint-order", "font-family", "font-size", "font-weight", "text-anchor",
@@ -27,7 +27,7 @@ function styled(shape) {
   const copy = /** @type {Element} */ (shape.cloneNode(false));
   const style = getComputedStyle(shape);
   for (const name of STYLES) copy.setAttribute(name, style.getPropertyValue(name));
-  // As an attribute it is there already.
+  // A `transform` attribute has already been cloned.
   if (style.transform !== "none" && !copy.hasAttribute("transform")) copy.setAttribute("transform", style.transform);
   for (const name of ["class", "tabindex", "role"]) copy.removeAttribute(name);
   for (const child of shape.childNodes) {
@@ -49,7 +49,7 @@ function shape(name, values, ...content) {
 }
 
 /**
- * The colours of a term, as the style sheet has them.
+ * A term's colours, read from the style sheet.
  * @param {Element} playground
  * @param {number} term
  */
@@ -65,7 +65,7 @@ function coloursOf(playground, term) {
 }
 
 /**
- * The logs as shapes, with their upper end at 0.
+ * The logs as shapes, with their top edge at y = 0.
  * @param {Element} playground
  * @param {Snapshot["servers"]} servers
  */
@@ -81,7 +81,7 @@ function logs(playground, servers) {
   const noOp = playground.getAttribute("data-no-op") ?? "";
   const middle = (/** @type {number} */ index) => left + (index - first + 0.5) * column;
   const picture = shape("g", { "font-family": style.fontFamily });
-  // What the caption of an example points at.
+  // The columns highlighted by the example's caption.
   for (const index of new Set([...playground.querySelectorAll(".lit")].map((cell) => Number(cell.getAttribute("data-index"))))) {
     if (index < first) continue;
     const column = { x: middle(index) - LOGS.column / 2, y: 0, width: LOGS.column, height: head + servers.length * row - 2 };
@@ -95,7 +95,7 @@ function logs(playground, servers) {
     const look = { "text-anchor": "start", "font-weight": role === "leader" ? 700 : 400 };
     picture.append(words(LOGS.margin + 6, top + 17, name, look));
     for (const { index, term, label, committed } of log.filter(({ index }) => index >= first)) {
-      // What a crashed server has kept on its disk is pale, as on the page.
+      // A crashed server's persisted entries are faded, as on the page.
       const isPale = role === "crashed";
       const colours = coloursOf(playground, hasTerms ? term : 1);
       const box = { x: middle(index) - column / 2 + 1.5, y: top, width: column - 3, height, rx: 5 };
@@ -118,7 +118,7 @@ function logs(playground, servers) {
 }
 
 /**
- * What the ring covers, in its own units: in a small playground, its words are so large that they reach beyond it.
+ * The ring's extent, in its own units. In a small playground, the labels are large enough to overflow it.
  * @param {Element | null} ring
  */
 function extent(ring) {
@@ -135,7 +135,7 @@ function extent(ring) {
  * The ring and the logs as a picture that needs no style sheet.
  * @param {HTMLElement} playground
  * @param {Snapshot["servers"]} servers
- * @param {Element | undefined} motion what is drawn on the canvas, as shapes
+ * @param {Element | undefined} motion the canvas's content, as SVG shapes
  */
 export function picture(playground, servers, motion) {
   const ring = playground.querySelector(".picture");
@@ -152,7 +152,7 @@ export function picture(playground, servers, motion) {
   for (const part of [...(ring?.children ?? [])]) {
     const canvas = part.querySelector("canvas");
     const layer = canvas ? shape("svg", {}, motion ?? "") : part;
-    // The shapes are in the page for a moment, where the style sheet gives them their colours.
+    // Insert the shapes into the page briefly, so that the style sheet colours them.
     canvas?.after(layer);
     if (layer.localName === "svg") drawn.append(shape("g", {}, ...styled(layer).children));
     if (canvas) layer.remove();

@@ -1,4 +1,4 @@
-// On paper, the picture of the moment takes the place of each playground.
+// In print, each playground is replaced by a picture of its current state.
 
 import { picture } from "./picture.js";
 import { box } from "./shadow.js";
@@ -16,7 +16,7 @@ export function listenToPrinting() {
 }
 
 /**
- * Draws an element in the colours of paper.
+ * Adds an element's picture, always in the light theme.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
 function addSheet({ isReady, playground, mount }) {

@@ -8,12 +8,12 @@ import { instances, setRules } from "./styles.js";
 /** @type {Promise<Web> | undefined} */
 let program;
 /**
- * Why the program has stopped for good. Nothing starts after that.
+ * The panic message, if the program has crashed. Nothing starts after that.
  * @type {string | undefined}
  */
 export let stopped;
 /**
- * What to say then, by language. A program that has stopped can no longer be asked.
+ * The crash texts by language, fetched in advance because a crashed program cannot be called.
  * @type {Record<string, string[]>}
  */
 export const stoppedWords = {};
@@ -31,7 +31,7 @@ async function start() {
   // The browser parses the rules while the program is still arriving.
   setRules(styles.default);
   await web.default({ module_or_path: wasm });
-  // All elements share the memory that the panic has left in disorder.
+  // All elements share the memory, which a panic leaves inconsistent.
   web.onPanic((reason) => {
     stopped = reason;
     for (const instance of instances) instance.stopped(reason);
@@ -40,7 +40,7 @@ async function start() {
 }
 
 /**
- * Gives the program the texts of a language.
+ * Loads a language's texts into the program.
  * @param {string} lang
  */
 export async function loadTexts(lang) {

@@ -7,14 +7,14 @@ import { saved, unpack } from "./scenario.js";
 /** @typedef {import("./element.js").RaftPlayground} Element */
 /** @typedef {import("./web.js").Playground} Playground */
 
-// Pixels of a picture for each unit: enough for a slide.
+// PNG pixels per SVG unit: enough for a slide.
 const SCALE = 3;
 
-// The shape of a slide, and what stays free at its edges, in units of the ring.
+// A slide's aspect ratio, and its margin in ring units.
 const SLIDE = { ratio: 16 / 9, margin: 16 };
 
 /**
- * Moves the logs from below the ring to its right, on a picture that fills a slide.
+ * Moves the logs from below the ring to its right, so that the picture fills a slide.
  * @param {globalThis.Element} drawn see `picture`
  */
 function layOutAsSlide(drawn) {
@@ -65,14 +65,14 @@ function download(content, type, name) {
 }
 
 /**
- * Nothing if the browser, or the policy of the page, does not allow it.
+ * Renders the SVG as a PNG. Returns null if the browser or the page's policy does not allow that.
  * @param {ReturnType<typeof drawing>} drawing
  * @returns {Promise<Blob | null>}
  */
 async function painted({ svg, width, height }) {
   const canvas = Object.assign(document.createElement("canvas"), { width: width * SCALE, height: height * SCALE });
   const blob = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
-  // Policies allow the first more often.
+  // Content Security Policies allow `data:` more often than `blob:`.
   for (const src of [`data:image/svg+xml,${encodeURIComponent(svg)}`, blob]) {
     const image = Object.assign(new Image(), { src });
     if (await image.decode().then(() => false, () => true)) continue;
@@ -88,7 +88,7 @@ async function painted({ svg, width, height }) {
  * @param {import("./lifecycle.js").Lifecycle} instance
  * @param {string} kind
  * @param {string} link to this moment
- * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace
+ * @param {string} example the open example's step, if exactly that step is shown; for the kind `trace`, the trace
  */
 export async function save(instance, kind, link, example) {
   const [element, playground] = [instance.element, instance.running()];
@@ -103,7 +103,7 @@ export async function save(instance, kind, link, example) {
   } else if (kind === "trace") {
     download(example, "application/jsonl", "raft-playground.jsonl");
   } else {
-    // An example with its captions, or this moment. Only a link has room for a task.
+    // Save an example with its captions, or else this moment. Only a link can carry a task.
     const [id, step = "1"] = example.split(/&step=|&at=/);
     const text = example && !element.snapshot().task && (await sourceOf(id).catch(() => undefined));
     if (text) download(saved(text, step), "text/plain", id.includes(".") ? "example.raft" : `${id}.raft`);

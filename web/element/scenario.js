@@ -1,8 +1,8 @@
-// Examples that somebody has written: the text of the scenario travels in the link, packed.
+// User-written examples: the scenario's text is compressed into the link.
 
-// The first version of packed scenarios.
+// The format version of packed scenarios.
 const VERSION = "s1.";
-// More than anybody writes by hand. A short link could unpack to much more.
+// Far more than any hand-written scenario. Without a limit, a short link could decompress to a huge text.
 const BYTES_MAX = 256 * 1024;
 // The first line of a saved example.
 const OPENING_STEP = /^# Opens at step (\d+)\.\r?\n/;
@@ -24,7 +24,7 @@ async function through(content, change) {
 }
 
 /**
- * The name of an example that is this scenario.
+ * Packs a scenario into an example ID.
  * @param {string} text
  */
 export async function pack(text) {
@@ -35,7 +35,7 @@ export async function pack(text) {
 }
 
 /**
- * The scenario in the name of an example; nothing if it is damaged.
+ * Unpacks the scenario from an example ID. Returns undefined if the ID is corrupt.
  * @param {string} name
  * @returns {Promise<string | undefined>}
  */
@@ -59,7 +59,7 @@ export function opened(file) {
 }
 
 /**
- * The file of a scenario that opens at a step.
+ * The file content for a scenario that opens at `step`.
  * @param {string} text
  * @param {string} step
  */

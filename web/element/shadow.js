@@ -1,15 +1,15 @@
-// What is in the shadow root of an element: the author's fallback, the playground, or a failure.
+// An element's shadow root, which shows the author's fallback, the playground, or an error.
 
 import { sheetsOf } from "./styles.js";
 
-// The only words that the program does not have, because they are for when it cannot be loaded.
+// The only texts kept outside the program, because they are shown when it cannot be loaded.
 export const WORDS = {
   en: { notLoaded: "The playground could not be loaded.", again: "Try again", outdated: "The playground has been updated.", reload: "Reload" },
   zh: { notLoaded: "无法加载演练场。", again: "重试", outdated: "演练场已更新。", reload: "重新加载" },
 };
 
 /**
- * What a Content Security Policy has blocked, as the directives that would allow it.
+ * The Content Security Policy directives needed to allow what has been blocked.
  * @type {Set<string>}
  */
 export const blocked = new Set();
@@ -59,7 +59,7 @@ export class Shadow {
   }
 
   /**
-   * Shows what has happened, above the fallback.
+   * Shows an error panel above the fallback.
    * @param {string[]} lines
    * @param {string} button
    * @param {() => void} onclick

@@ -1,5 +1,5 @@
-// Does what the reader chooses in the menu "Share". Nothing may be awaited first: Safari allows copying, opening a tab and
-// choosing a file only during the press.
+// Runs the Share menu's commands. Don't await anything first: Safari only allows copying, opening a tab and picking a file
+// during the click.
 
 import { openFile } from "./files.js";
 import { lessonLink, link, texts, traceLink } from "./links.js";
@@ -8,8 +8,8 @@ import { save } from "./save.js";
 /**
  * @param {import("./lifecycle.js").Lifecycle} instance
  * @param {string} kind
- * @param {string} example the step of the open example, if that is exactly what is shown; for the kind `trace`, the trace;
- *   for a lesson, the end of its link
+ * @param {string} example the open example's step, if exactly that step is shown; for the kind `trace`, the trace; for a
+ *   lesson, the end of its link
  */
 export async function share(instance, kind, example) {
   const { element, playground, mount, opener } = instance;
@@ -27,7 +27,7 @@ export async function share(instance, kind, example) {
     }
     return;
   }
-  // Only what is copied is confirmed in the menu.
+  // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
   if (kind === "full") {
     open(link(element, example, opener.traceAddress()), "_blank", "noopener");

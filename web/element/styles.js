@@ -1,7 +1,7 @@
-// The style sheets of all elements: the frame that reserves their room, and the rules of the program.
+// The style sheets shared by all elements: the frame that reserves their space, and the program's CSS.
 
-// The height follows from the width and from the parts that are shown, so that nothing on the page moves when the
-// playground starts. An author can give the element another height.
+// The height depends only on the width and the visible parts, so that the page's layout doesn't shift when the
+// playground starts. An author can override it.
 export const FRAME = `
   :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0 }
   :host([hidden]) { display: none }
@@ -32,7 +32,7 @@ export const FRAME = `
     :host([show~="all"]) .sized-box { height: clamp(500px, 62cqw, 760px) }
   }
   :host([full-page]) { margin: 0 }
-  /* Out of sight it costs nothing. What is cut then leaves room for the ring around what has the focus. */
+  /* Skip rendering off screen. That also clips overflow, so leave a margin for focus outlines. */
   :host(:not([full-page])) .sized-box { content-visibility: auto; overflow-clip-margin: 4px }
   :host([full-page]) .sized-box { height: 100vh; height: 100dvh }
   .sized-box > * { grid-area: 1 / 1; min-width: 0; min-height: 0 }
@@ -68,7 +68,7 @@ let rules = "";
 const styles = new WeakMap();
 
 /**
- * The style sheets of all elements in a document: each works only in the document that has made it.
+ * The shared style sheets for a document. A constructed sheet only works in the document that created it.
  * @param {Document} document
  */
 export function sheetsOf(document) {
@@ -79,7 +79,7 @@ export function sheetsOf(document) {
     style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
     style.sheets[0].replaceSync(FRAME);
     styles.set(document, style);
-    // A frame or a window that goes away does not tell its elements.
+    // Elements get no `disconnectedCallback` when their frame or window closes.
     if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));
   }
   if (style.rules !== rules) style.sheets[1].replaceSync(rules);

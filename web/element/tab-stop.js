@@ -1,6 +1,7 @@
-// Makes an embed one stop for the Tab key, so that a reader is not led through all of its buttons. Enter goes inside.
+// Makes an embed a single tab stop, so that readers don't have to tab through all its buttons. Enter moves the focus
+// inside.
 
-// Whether the focus moves because of the Tab key, and not because of a click or a script.
+// Whether the focus is moving because of the Tab key rather than a click or a script.
 let isTabbing = false;
 
 /** @param {KeyboardEvent} event */
@@ -12,10 +13,10 @@ function noticeTab({ key }) {
 /**
  * @param {HTMLElement} element
  * @param {HTMLElement} mount
- * @param {AbortSignal} signal undoes it
+ * @param {AbortSignal} signal removes the listeners
  */
 export function beOneTabStop(element, mount, signal) {
-  // The same listener counts once.
+  // Adding the same listener twice has no effect.
   element.ownerDocument.addEventListener("keydown", noticeTab, true);
   const end = Object.assign(document.createElement("span"), { tabIndex: -1 });
   mount.after(end);
@@ -30,7 +31,7 @@ export function beOneTabStop(element, mount, signal) {
   let isInside = false;
   let isLeaving = false;
   signal.addEventListener("abort", () => end.remove());
-  // A reader who tabs back at once lands here.
+  // A reader who immediately presses Shift+Tab lands here.
   end.addEventListener("focus", () => isLeaving || root()?.focus(), { signal });
   mount.addEventListener("pointerdown", () => (isInside = true), { signal, capture: true });
   mount.addEventListener(
@@ -38,7 +39,8 @@ export function beOneTabStop(element, mount, signal) {
     (event) => {
       if (event.target !== root()) return;
       if (event.key === "Tab" && !event.shiftKey) {
-        // From the end, the browser goes on to what comes after the element. It is a stop only for this moment.
+        // Focus the end marker, so that the browser moves on to whatever follows the element. It is tabbable only
+        // briefly.
         end.tabIndex = 0;
         isLeaving = true;
         end.focus();
@@ -50,7 +52,7 @@ export function beOneTabStop(element, mount, signal) {
         event.preventDefault();
       }
     },
-    // The playground keeps its keys for itself.
+    // Capture, because the playground stops its key events from propagating.
     { signal, capture: true },
   );
   mount.addEventListener(
@@ -62,6 +64,6 @@ export function beOneTabStop(element, mount, signal) {
     },
     { signal },
   );
-  // When the focus moves inside, the element keeps it.
+  // `focusout` also fires when the focus moves within the element.
   mount.addEventListener("focusout", () => setTimeout(() => (isInside &&= element.matches(":focus-within"))), { signal });
 }

@@ -1,9 +1,9 @@
-// Makes an embedded playground as light or dark as the page around it.
+// Matches an embedded playground's theme to the host page.
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 const PREFERS_DARK = "(prefers-color-scheme: dark)";
-// Pages change their theme by an attribute of their root, and some fade to it.
+// Pages switch themes with an attribute on their root, and some animate the change.
 const FADED_MS = 600;
 
 /** @param {HTMLElement} element */
@@ -12,7 +12,7 @@ export function followsPage(element) {
 }
 
 /**
- * Takes over the theme of the page, or that of the attribute.
+ * Applies the page's theme, or the one in the `theme` attribute.
  * @param {Lifecycle} instance
  */
 export function updateTheme({ element, playground }) {
@@ -22,14 +22,14 @@ export function updateTheme({ element, playground }) {
 /**
  * Follows the theme of the page from now on.
  * @param {Lifecycle} instance
- * @param {AbortSignal} signal ends that
+ * @param {AbortSignal} signal stops following
  */
 export function followTheme(instance, signal) {
   const { element } = instance;
   let last = "";
   const look = () => {
     const theme = signal.aborted ? last : themeAround(element);
-    // What the reader has chosen stays until the page changes.
+    // The reader's own choice stays until the page's theme changes.
     if (theme !== last && followsPage(element)) updateTheme(instance);
     last = theme;
   };
@@ -45,7 +45,7 @@ export function followTheme(instance, signal) {
 }
 
 /**
- * How light colours are, from 0 to 1; nothing if one sees through them.
+ * Caches each colour's lightness, from 0 to 1; undefined for a transparent colour.
  * @type {Map<string, number | undefined>}
  */
 const lights = new Map();
@@ -57,7 +57,7 @@ function lightness(colour) {
 }
 
 /**
- * A canvas understands every notation.
+ * Uses a canvas, which can parse every CSS colour notation.
  * @param {string} colour
  */
 function measuredLightness(colour) {
@@ -70,15 +70,15 @@ function measuredLightness(colour) {
 }
 
 /**
- * Each document has its own class `Element`.
+ * `instanceof` won't do: each document has its own `Element` class.
  * @param {Node} node
  * @returns {node is Element}
  */
 const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
 
 /**
- * The theme of the page where an element stands. What counts is the ground behind it: every site has its own way to mark a
- * dark theme, and all of them end in a colour.
+ * The page's theme at an element, judged by the background behind it. Sites mark a dark theme in many ways, but all of
+ * them end up setting a colour.
  * @param {Element} element
  * @returns {"light" | "dark"}
  */
@@ -94,7 +94,7 @@ export function themeAround(element) {
       node = /** @type {Partial<ShadowRoot>} */ (node).host ?? null;
     }
   }
-  // Without a colour of its own, the page has that of the browser's canvas.
+  // A page without a background colour gets the browser's default for its colour scheme.
   const { ownerDocument } = element;
   const { colorScheme } = getComputedStyle(ownerDocument.documentElement);
   /** @type {HTMLMetaElement | null} */

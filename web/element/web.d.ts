@@ -1,21 +1,21 @@
-// The types of web.js, which wasm-bindgen makes of `web/src/element/mod.rs` when the page is built.
+// The types of web.js, which wasm-bindgen generates from `web/src/element/mod.rs`.
 
 /** Starts the program. */
 export default function init(from: { module_or_path: Response }): Promise<unknown>;
 
-/** The language in which an element with these attributes begins: `en` or `zh`. */
+/** The initial language of an element with these attributes: `en` or `zh`. */
 export function languageOf(attributes: Attributes): string;
 
-/** Takes over the texts of a language: what `texts.en.js` or `texts.zh.js` exports. */
+/** Installs a language's texts, as exported by `texts.en.js` or `texts.zh.js`. */
 export function installTexts(lang: string, table: string): void;
 
-/** A headline, advice, and the label of a button that reloads the page; its texts must have been installed. */
+/** The crash panel's headline, advice and reload label. The language's texts must already be installed. */
 export function stoppedWords(lang: string): string[];
 
 export function onPanic(stopped: (reason: string) => void): void;
 
 export class Playground {
-  /** A mount point in which playgrounds run, one after the other. */
+  /** A mount point that successive playgrounds can reuse. */
   constructor(root: Element);
   start(attributes: Attributes, renderer: import("./canvas-renderer.js").CanvasRenderer, notify: (...notice: Notice) => void): void;
   /** Frees everything but the mount point. */
@@ -23,7 +23,7 @@ export class Playground {
   play(): void;
   pause(): void;
   step(): void;
-  /** The group of each server; -1 for who is alone. */
+  /** The group of each server, or -1 for an isolated server. */
   partition(groups: Int32Array): void;
   heal(): void;
   setRule(id: string, on: boolean): void;
@@ -31,29 +31,29 @@ export class Playground {
   crash(server: number): void;
   restart(server: number): void;
   write(key: string, value: string): boolean;
-  /** Throws if the text cannot be read or carried out. */
+  /** Throws if the text cannot be parsed or executed. */
   phrase(kind: PhraseKind, text: string): boolean;
   snapshot(): Snapshot;
   getState(): string;
   setState(code: string): boolean;
   /** Returns whether the value is valid. */
   change(name: string, value: string): boolean;
-  /** Shows what has gone wrong, and sends the notice `error`. Without a kind, it takes that away. */
+  /** Shows an error and sends the `error` notice. An empty `kind` clears the error. */
   report(kind: "" | "command" | "rule" | "no-leader" | "png", detail: string): void;
-  /** What moves in the ring, as shapes of SVG. */
+  /** The ring's moving parts, as SVG shapes. */
   stillMotion(): Element | undefined;
   /** Answers the notice `texts`. */
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */
   examplesArrived(lang: string, file: object | undefined): void;
   openExample(id: string, step: number, at?: number, proof?: string): void;
-  /** Plays the text of a scenario as an example with this name, at a step; nothing if it was damaged on its way. */
+  /** Plays a scenario as the example `id`, from `step`. `text` is undefined if the link was corrupt. */
   playScenario(text: string | undefined, id: string, step: number, at?: number, proof?: string): void;
   openFile(file: ShortFile): void;
   readTrace(source: TraceSource): void;
-  /** Answers the notice `share`, with what could not be copied, and how long the link is. */
+  /** Answers the `share` notice with any text that could not be copied, and the link's length. */
   shared(notCopied: string | undefined, length: number): void;
-  /** Has a worker of `canvas-worker.js` draw what moves in the ring. */
+  /** Hands drawing of the ring's moving parts to a `canvas-worker.js` worker. */
   renderInWorker(worker: Worker): void;
   openLesson(link: string): void;
   openClass(): void;
@@ -64,7 +64,7 @@ export class Playground {
   connected(connected: boolean): void;
 }
 
-/** The attributes of the element by their names, and what the element knows of its page. */
+/** The element's attributes by name, plus facts about its page. */
 export interface Attributes {
   [name: string]: unknown;
   /** The reader's languages, the preferred one first. */
@@ -74,43 +74,43 @@ export interface Attributes {
   fullPage: boolean;
 }
 
-/** A request in the language of scenarios. `until` makes time stop for a goal, and `forget` takes that back. */
+/** A request in the scenario language. `until` pauses playback when a goal is met, and `forget` cancels that. */
 export type PhraseKind = "do" | "holds" | "until" | "forget";
 
-/** The file of a trace. The program calls its methods one after the other. */
+/** A trace file. The program never overlaps calls to its methods. */
 export interface TraceSource {
   name: string;
-  /** Whether it would come from another site, which is not allowed. */
+  /** Whether it is on another origin, which is not allowed. */
   isElsewhere?: boolean;
-  /** Gives the length, if that is known. */
+  /** Resolves to the length in bytes, if known. */
   open(): Promise<number | undefined>;
-  /** Gives the next bytes, or nothing at the end. */
+  /** Resolves to the next chunk, or undefined at the end. */
   next(): Promise<Uint8Array | undefined>;
-  /** Ends the reading, complete or not. */
+  /** Stops reading, even if bytes remain. */
   stop(): Promise<unknown>;
-  /** It is a trace, and will be shown. */
+  /** Called once the file has been recognized as a trace and will be shown. */
   accept(): Promise<void>;
 }
 
-/** A file of which the program finds out what it is. */
+/** A file whose type the program has to detect. */
 export interface ShortFile {
   bytes: Uint8Array;
-  /** Its text in an encoding. Throws if it is not valid there. */
+  /** Decodes the file. Throws if it is not valid in that encoding. */
   decode(label: string): string;
   scenario(text: string): unknown;
-  /** It is no scenario. The text may have a link; it is empty for a trace. */
+  /** Called if the file is not a scenario. The text may contain a link; it is empty for a trace. */
   other(text: string): unknown;
 }
 
 /** The name of an event, and its detail. */
 export type Notice =
-  // The first frame is drawn, or another language is spoken.
+  // The first frame has been drawn, or the language has changed.
   | ["shown" | "lang", { lang: string; title: string }]
   | ["texts" | "examples", string]
   | ["share", [kind: string, example: string]]
-  // What takes a while to open is open.
+  // Content that loads asynchronously has opened.
   | ["opened", "example" | "trace" | "recording"]
-  // Something takes long, and can be cancelled.
+  // A slow, cancellable operation has started.
   | ["busy", null]
   | ["chosen", Choice]
   | ["change", { kind: string; server: number | null; atUs: number; text: string }]
@@ -127,7 +127,7 @@ export interface Snapshot {
   lang: string;
   playing: boolean;
   slowdown: number;
-  /** The end of a link that keeps the open task. */
+  /** The link suffix that preserves the open task. */
   task: string | null;
   /** The server that would receive a write. */
   leader: number | null;

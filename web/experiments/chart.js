@@ -1,10 +1,10 @@
-// Draws a plot as SVG shapes, in pixels. It knows no browser, so the build draws the same charts.
+// Draws a plot as SVG shapes, in pixels. It uses no browser APIs, so the build can draw the same charts.
 
 import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
 /** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
 
-// One for each run. Mixed with 30 % of the page's text colour, each can be read on light and on dark.
+// One per run. Mixed with 30% of the page's text colour, each is legible on light and dark backgrounds.
 export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
 
 // Below this width a plot has fewer labels.
@@ -38,7 +38,7 @@ export class Chart {
   }
 
   /**
-   * @param {Map<string, number>} labelChoices where the labels stood the last time; it is updated
+   * @param {Map<string, number>} labelChoices the previous label positions; updated in place
    * @returns {Shape[]}
    */
   shapes(labelChoices = new Map()) {
@@ -50,7 +50,7 @@ export class Chart {
       marked: one.marked && this.pixel(one.marked),
     }));
     const labels = layOutLabels(curves, this.#area, labelChoices);
-    // A chart has no background that could hide the grid behind a label.
+    // A chart has no background to hide the grid behind a label, so clip the grid instead.
     const holes = labels.flatMap((box) => (box ? [`M${round(box.left)} ${round(box.top)}H${round(box.right)}V${round(box.bottom)}H${round(box.left)}Z`] : []));
     const d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z${holes.join("")}`;
     return [["clipPath", { id: "beside-labels" }, ["path", { d, "clip-rule": "evenodd" }]], this.#axes(), ...curves.map((curve, nth) => drawSeries(curve, labels[nth]))];
@@ -99,7 +99,7 @@ export class Chart {
   }
 
   /**
-   * The pixels of a line up to the end of the axis, without those that are too close to be seen.
+   * A line's points in pixels, cut off at the end of the axis. Points less than a pixel apart are dropped.
    * @param {Pair[]} line
    */
   #visible(line) {

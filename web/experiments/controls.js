@@ -10,7 +10,7 @@ export const attributeOf = ({ name }) => name.replace(/[A-Z]/g, (letter) => `-${
 
 export class Controls {
   /**
-   * Each change makes a new object, so a run can keep its own.
+   * Replaced on every change, so that a run can keep a reference to its settings.
    * @type {Settings}
    */
   settings;
@@ -35,7 +35,7 @@ export class Controls {
   }
 
   /**
-   * Takes the value of an attribute. Returns what is wrong with it, if anything; then the setting stays as it is.
+   * Applies an attribute's value. If it is invalid, returns an error message and leaves the setting unchanged.
    * @param {Control} control
    * @param {string | null} text
    */

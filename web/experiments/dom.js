@@ -1,4 +1,4 @@
-// Makes elements without `innerHTML` and without `style` attributes, which strict policies forbid.
+// Creates elements without `innerHTML` or `style` attributes, which strict Content Security Policies forbid.
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -35,8 +35,8 @@ export function button(className, words, act) {
   return element;
 }
 
-/** A text in which `*` surrounds what is bold. */
+/** Renders `*starred*` parts of a text in bold. */
 export const marked = (/** @type {string} */ text) => text.split("*").map((part, nth) => (nth % 2 ? html("b", {}, part) : part));
 
-/** The same text for a screen reader. */
+/** The same text without markup, for screen readers. */
 export const plain = (/** @type {string} */ text) => text.replaceAll("*", "");

@@ -7,9 +7,9 @@ import { count, time } from "./texts.js";
 
 // The cluster of the published curves.
 const PAPER = { latency: 3, servers: 5 };
-// The other two lie almost on top of 150–300 ms, so they are drawn only for a reader who chooses their timeouts.
+// The other two curves nearly overlap 150–300 ms, so they are only drawn if the reader picks their timeouts.
 const ALWAYS_PUBLISHED = [150, 151, 155, 300];
-// As long as a trial waits.
+// The longest that a trial waits for a leader.
 const AXIS_MS_MAX = 60_000;
 const RANDOMNESS_MS = [0, 1, 2, 5, 10, 25, 50, 100, 150, 300, 500, 1_000];
 
@@ -33,7 +33,7 @@ export const downtime = {
     const name = (/** @type {Settings | Published} */ range) => (isNarrow ? `${range.timeoutMin}–${range.timeoutMax}` : timeouts(range));
     /** @type {Series[]} */
     const theirs = shown.map((curve) => {
-      // A run of the same cluster lends it its colour and its label.
+      // If a run has the same settings, the curve takes that run's colour and needs no label of its own.
       const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
       const label = run ? [] : [name(curve)];
       return { id: timeouts(curve), line: curve.line, isDashed: true, colour: run?.colour, label };
@@ -106,7 +106,7 @@ const hasTimeouts = (settings, curve) => timeouts(settings) === timeouts(curve);
 const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).length;
 
 /**
- * The settings besides the timeouts that tell a run from the others, or from the paper.
+ * The settings other than timeouts that distinguish a run from the other runs or from the paper.
  * @param {Run} run
  * @param {Run[]} runs
  * @param {Texts} texts
@@ -139,7 +139,7 @@ function figure(run, name, texts) {
 }
 
 /**
- * From the shortest trial to the longest. Those without a leader stand at the end of the curve, and do not raise it.
+ * Sorted by duration. Trials that elected no leader come last and do not raise the curve.
  * @param {Run} run
  * @returns {Point[]}
  */
@@ -165,14 +165,14 @@ function steps(run) {
 }
 
 /**
- * It depends on the settings and not on the results, so it stands still while a curve grows.
+ * The axis depends on the settings rather than the results, so it stays fixed while a curve grows.
  * @param {Run[]} runs
  * @param {Texts} texts
  * @param {boolean} isNarrow
  * @returns {Axis}
  */
 function timeAxis(runs, texts, isNarrow) {
-  // The leader crashes at the latest half a timeout after its heartbeat.
+  // The leader crashes at most half a timeout after its heartbeat.
   const earliestMs = Math.min(75, ...runs.map((run) => run.settings.timeoutMin / 2));
   const min = [20, 10].find((ms) => ms < earliestMs) ?? 5;
   /** @type {Axis["ticks"]} */

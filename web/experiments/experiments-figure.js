@@ -1,4 +1,4 @@
-// One <raft-experiment> once it has started: it owns the runs, and connects the controls, the chart and the words.
+// A started <raft-experiment>: owns the runs, and connects the controls, the chart and the text.
 
 import { LoadError } from "../element/loader.js";
 import { Controls, attributeOf } from "./controls.js";
@@ -109,7 +109,7 @@ export class Figure {
     this.#dispatch("error", { message });
   }
 
-  /** Makes a run with the settings of the controls. Returns the detail of `raft-result`, if the run completes. */
+  /** Starts a run with the current settings. Resolves to the detail of `raft-result` if the run completes. */
   async run() {
     this.stop();
     const { settings } = this.#controls;
@@ -175,7 +175,7 @@ export class Figure {
     this.#redraw ??= setTimeout(() => this.#show(), REDRAW_MS);
   }
 
-  /** Brings everything up to date, and returns the curves. */
+  /** Updates the whole figure and returns the curves. */
   #show() {
     clearTimeout(this.#redraw);
     this.#redraw = undefined;

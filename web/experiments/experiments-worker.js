@@ -1,4 +1,4 @@
-// The worker: makes one run, and posts its reports or the reason of its failure. The page ends it.
+// The worker: executes one run and posts its reports or its error. The page terminates it.
 
 import { reports } from "./program.js";
 

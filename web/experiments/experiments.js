@@ -1,10 +1,10 @@
-// Defines <raft-experiment>. This script only keeps the place of each element, and loads the rest when the reader comes near.
+// Defines <raft-experiment>. This script only reserves each element's space, and loads the rest when the reader scrolls near.
 
 import { LoadError, loadScript } from "../element/loader.js";
 
 /** @typedef {import("./experiments-figure.js").Figure} Figure */
 
-// The height follows from the width alone, so nothing moves when the figure comes. `docs/experiments.md` has the same heights.
+// The height depends only on the width, so nothing shifts when the figure loads. `docs/experiments.md` lists the same heights.
 const FRAME = `
   :host { display: block; margin-block: 1em }
   :host([hidden]) { display: none }
@@ -64,7 +64,7 @@ class RaftExperiment extends HTMLElement {
     this.#figure?.readAttribute(name);
   }
 
-  /** Does what the button does. Is fulfilled with the detail of `raft-result`, or with null if the run is stopped or fails. */
+  /** Same as pressing Run. Resolves to the detail of `raft-result`, or to null if the run is stopped or fails. */
   async run() {
     return (await this.#start()).run();
   }

@@ -7,18 +7,19 @@
 export const FONT_PX = 13;
 export const LINE_PX = 15;
 
-// Where a label may begin: so far along its curve, in these directions, and so many pixels away.
+// Candidate label positions: fractions along the curve, directions, and distances in pixels.
 const ALONG = Array.from({ length: 19 }, (_, nth) => (nth + 1) / 20);
 const DIRECTIONS = [[1, 0], [-1, 0], [1, 1], [-1, -1], [1, -1], [-1, 1]];
 const GAPS_PX = [7, 20, 40, 70, 110];
 
-// The side of the cells in which curves are looked up.
+// The cell size of the grid used to detect collisions with curves.
 const CELL_PX = 4;
 
-// What speaks against a place, as many pixels of distance from its curve: for each cell, or square pixel, or once.
+// Penalties for a position, in units of one pixel's distance from the curve. Each applies per cell, per square pixel,
+// or once.
 const COSTS = { curveBelow: 300, labelBelow: 10, outside: 10, pointerCrosses: 30, curveAtStart: 12, curveNearby: 3, offCentre: 40, noNote: 70 };
 
-// A label stays where it is unless another place is better by so much: otherwise it would hop while a curve grows.
+// A label only moves if another position is better by this much; otherwise it would jump around while a curve grows.
 const MOVE_COST = 20;
 
 /**
@@ -30,7 +31,7 @@ const MOVE_COST = 20;
 export function layOutLabels(curves, area, chosen) {
   const samples = curves.map((curve) => sample(curve.line));
   /**
-   * The curves in each cell, as bits.
+   * A bit set of the curves in each cell.
    * @type {Map<number, number>}
    */
   const cells = new Map();
@@ -43,7 +44,7 @@ export function layOutLabels(curves, area, chosen) {
   }
   /** @type {(LabelBox | undefined)[]} */
   const labelBoxes = [];
-  // The reader's own runs come last in the plot, and choose first.
+  // The reader's own runs come last in the plot, but their labels are placed first.
   const order = [...curves.entries()].sort(([, one], [, other]) => Number(one.isDashed ?? false) - Number(other.isDashed ?? false));
   for (const [nth, { id, label, note, colour }] of order.filter(([, curve]) => curve.label.length)) {
     const others = curves.reduce((bits, curve, at) => (at === nth || (colour !== undefined && curve.colour === colour) ? bits : bits | (1 << at)), 0);
@@ -75,7 +76,7 @@ export function layOutLabels(curves, area, chosen) {
 /**
  * @param {Pair[]} points
  * @param {string[]} label
- * @param {number} cost of this label, wherever it stands
+ * @param {number} cost the label's base cost, regardless of position
  */
 function candidates(points, label, cost) {
   const [width, height] = [Math.max(...label.map(textWidth)), label.length * LINE_PX];
@@ -94,7 +95,7 @@ function candidates(points, label, cost) {
   });
 }
 
-/** An estimate on the wide side: the build has no fonts to measure with. */
+/** A generous estimate, because the build has no fonts to measure with. */
 function textWidth(/** @type {string} */ text) {
   return [...text].reduce((sum, letter) => sum + (letter >= "\u2e80" ? 1 : /[\d–m]/.test(letter) ? 0.68 : 0.52) * FONT_PX, 0);
 }
@@ -117,7 +118,7 @@ function sample(line) {
 const cell = (x, y) => Math.floor(x / CELL_PX) * 4_096 + Math.floor(y / CELL_PX);
 
 /**
- * How many cells of a box have one of these curves.
+ * Counts the cells in a box that contain any of these curves.
  * @param {Map<number, number>} cells
  * @param {Box} box
  * @param {number} curves

@@ -1,4 +1,4 @@
-// What the lines and dots of a chart stand for, with the credit for the published curves.
+// A chart's legend, with the credit for the published curves.
 
 import { html, svg } from "./dom.js";
 
@@ -14,7 +14,7 @@ const SIGNS = {
 };
 
 /**
- * Each sign, 18 by 10 pixels, with its words and perhaps the name of a licence.
+ * Each entry is an 18×10 pixel symbol, its label, and optionally a licence name.
  * @param {Experiment["name"]} name
  * @param {Texts} texts
  * @returns {[sign: Shape, words: string, licence?: string][]}

@@ -1,4 +1,4 @@
-// The chart in the page: it fills its place, and lets the reader choose a trial with the pointer or the keys.
+// The interactive chart: fills its container, and lets the reader pick a trial with the pointer or the keyboard.
 
 import { Chart, NARROW_PX } from "./chart.js";
 import { html, svg } from "./dom.js";
@@ -34,14 +34,14 @@ export class Picker {
     this.#owner = owner;
     this.element = html("div", { class: "chart" }, this.#drawing);
     this.element.addEventListener("keydown", (event) => this.#onKey(event));
-    // The way from a point to the button must not choose another one, so a mouse only chooses what it is very near to.
+    // Hovering has a shorter reach, so that moving from a point to the button doesn't select another point.
     this.element.addEventListener("pointermove", (event) => {
       const isNear = this.#chooseNear(event, event.buttons ? REACH_PX : REACH_PX / 3);
       this.element.classList.toggle("near", isNear);
     });
     let isMouse = false;
     this.element.addEventListener("pointerdown", ({ pointerType }) => (isMouse = pointerType === "mouse"));
-    // A finger hides what it chooses, so it only chooses, and the button opens.
+    // A finger hides the point it taps, so a tap only selects; the button opens the trial.
     this.element.addEventListener("click", (event) => this.#chooseNear(event, REACH_PX) && isMouse && owner.onOpen());
     new ResizeObserver(() => this.#draw()).observe(this.element);
   }
@@ -94,7 +94,7 @@ export class Picker {
   }
 
   /**
-   * Tells whether a point is within reach.
+   * Selects the nearest point within reach, and returns whether there is one.
    * @param {MouseEvent} event
    * @param {number} reachPx
    */
@@ -130,7 +130,7 @@ export class Picker {
     } else if (event.key === "Enter" || event.key === " ") this.#owner.onOpen();
     else return;
     event.preventDefault();
-    // Documentation systems turn their pages with the arrow keys.
+    // Documentation sites use the arrow keys to change pages.
     event.stopPropagation();
   }
 }

@@ -23,7 +23,7 @@ const PICTURES = [
 const [WIDTH, CHART_HEIGHT, PADDING, LEGEND_LINE] = [440, 300, 10, 18];
 const ZOOM = 1.25;
 
-// A picture cannot see the colours of its page, so it has a background.
+// An image cannot see its page's colours, so it needs its own background.
 const LIGHT = { paper: "#ffffff", ink: "#1a1d24" };
 const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 
@@ -77,7 +77,7 @@ function picture(name, plot, texts) {
 }
 
 /**
- * The colour that the style sheet of the element mixes.
+ * The same colour mix as in the element's style sheet.
  * @type {(hue: string, theme: typeof LIGHT) => string}
  */
 function tinted(hue, { ink }) {

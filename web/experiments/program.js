@@ -3,10 +3,10 @@
 /** @import { Job, Report } from "./types.js" */
 
 /**
- * Makes one run. It works only while the caller waits for the next report.
+ * Executes one run. It only makes progress while the caller awaits the next report.
  * @param {WebAssembly.Module} program
  * @param {Job} job
- * @param {number} sliceMs how long it works for one report
+ * @param {number} sliceMs how long to compute between reports
  * @returns {AsyncGenerator<Report>}
  */
 export async function* reports(program, [start, ...values], sliceMs) {

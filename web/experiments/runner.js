@@ -1,20 +1,20 @@
-// Makes a run without blocking the page: in a worker, or in short slices where the page may not start one.
+// Executes a run without blocking the page: in a worker, or in short slices if workers are forbidden.
 
 import { fetchWasm, startWorker } from "../element/loader.js";
 import { reports } from "./program.js";
 
 /** @import { Job, Report } from "./types.js" */
 
-// Short enough for scrolling and for Stop.
+// Short enough to keep scrolling and the Stop button responsive.
 const SLICE_MS = 12;
 
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let program;
-// A refusal is reported to the site each time, so it is provoked only once.
+// Every blocked worker sends the site a policy violation report, so don't try again after the first.
 let hasWorkers = true;
 
 /**
- * Is fulfilled after the last report, or when it is aborted. No report comes after that.
+ * Resolves after the last report or on abort. No reports arrive after that.
  * @param {Job} job
  * @param {(report: Report) => void} onReport
  * @param {AbortSignal} signal
@@ -40,7 +40,7 @@ async function compile() {
 }
 
 /**
- * Tells whether a worker could be started.
+ * Returns whether a worker could be started.
  * @param {WebAssembly.Module} program
  * @param {Job} job
  * @param {(report: Report) => void} onReport
@@ -52,7 +52,7 @@ async function runInWorker(program, job, onReport, signal) {
   if (!worker) return false;
   return new Promise((resolve, reject) => {
     signal.addEventListener("abort", () => resolve(true));
-    // Only a worker that cannot start ends so: it posts its own failures.
+    // These only fire if the worker cannot start: once running, it posts its own errors.
     worker.onerror = worker.onmessageerror = () => resolve(false);
     worker.onmessage = (/** @type {MessageEvent<Report | string>} */ { data }) => {
       if (typeof data === "string") reject(new Error(data));
@@ -65,7 +65,7 @@ async function runInWorker(program, job, onReport, signal) {
   }).finally(() => worker.terminate());
 }
 
-/** None if the page's policy forbids it, or if the scripts come from another origin. */
+/** Returns undefined if the page's policy forbids workers, or if the scripts come from another origin. */
 function tryWorker() {
   try {
     return startWorker("experiments-worker.js", "raft-experiment");

@@ -1,8 +1,8 @@
-// Runs: the reports of each, and the names that tell them apart.
+// The list of runs: collects each run's reports, and finds the settings that distinguish the runs.
 
 /** @import { Report, Run, Settings } from "./types.js" */
 
-// Each has a colour of its own; more would not leave room for their labels.
+// Each run has its own colour. More runs would leave no room for their labels.
 const RUNS_MAX = 4;
 
 /**
@@ -29,7 +29,7 @@ export function addReport(run, { trials, isLast, ...rest }) {
 }
 
 /**
- * Whether a setting is not the same in all runs, and so belongs in their labels.
+ * Whether a setting differs between runs, and so belongs in their labels.
  * @param {Run[]} runs
  * @param {string} name
  */

@@ -1,5 +1,5 @@
-// The style sheet of a figure. It has no background, and mixes all colours from that of the page's text: so it follows any
-// theme, also on paper.
+// A figure's style sheet. It has no background and derives all colours from the page's text colour, so it fits any theme
+// and prints well.
 
 import { HUES } from "./chart.js";
 
@@ -17,7 +17,7 @@ sheet.replaceSync(`
   .figure, .below {
     font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; letter-spacing: normal; text-align: left; direction: ltr;
   }
-  /* Each text has the room for its longest form, so that the chart keeps its size. */
+  /* Each text reserves space for its longest form, so that the chart keeps its size. */
   .figure {
     position: relative; box-sizing: border-box; display: grid; height: 100%; padding-top: 12px; border-block: 1px solid ${ink(18)};
     grid-template: auto auto minmax(0, 1fr) auto auto / minmax(0, 1fr);

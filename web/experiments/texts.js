@@ -1,4 +1,4 @@
-// The words of the experiments, in English and Chinese. `*` surrounds what is bold.
+// The experiments' texts, in English and Chinese. `*stars*` mark bold text.
 
 /** @param {number} value */
 export const count = (value) => value.toLocaleString("en");
@@ -10,7 +10,7 @@ export function time(/** @type {number} */ ms) {
   return ms < 9_999.5 ? `${rounded(ms, ms < 10 ? 1 : 0)}\u00a0ms` : `${rounded(ms / 1_000, 1)}\u00a0s`;
 }
 
-/** Writes per second, without more digits than the trials can tell. */
+/** Writes per second, rounded to the trials' precision. */
 export const rate = (/** @type {number} */ value) => count(Number(value.toFixed(value < 10 ? 1 : 0)));
 
 /** @typedef {(...values: string[]) => string} Template */

@@ -1,4 +1,4 @@
-// The second experiment: writes per second by the share of lost messages, a dot for each trial and a line through their means.
+// The second experiment: writes per second against message loss, with a dot per trial and a line through the means.
 
 import { differs } from "./runs.js";
 import { count, rate, time } from "./texts.js";
@@ -6,7 +6,7 @@ import { count, rate, time } from "./texts.js";
 /** @import { Axis, Experiment, Pair, Point, Run, Texts } from "./types.js" */
 
 const LOSS_PERCENT_MAX = 70;
-// The loss that the sentence names.
+// The loss rate quoted in the summary sentence.
 const NAMED_LOSS_PERCENT = 20;
 
 /** @type {Experiment} */
@@ -30,7 +30,7 @@ export const throughput = {
       const [dots, marked] = [all.map(({ at }) => at), throughput.typical(all).at];
       return { id: `run ${run.colour}`, colour: run.colour, line: means(run), dots, marked, label };
     });
-    // Before the first run: what the clients could write if each write took only its four messages.
+    // Before the first run, scale the axis to the ideal rate, at four message delays per write.
     const expected = (settings.clients * 1_000) / (4 * settings.latency);
     const highest = runs.length ? Math.max(1, ...series.flatMap(({ dots }) => dots.map(([, writes]) => writes))) : expected;
     /** @type {Axis["ticks"]} */
@@ -59,7 +59,7 @@ export const throughput = {
 
   describe: ({ at: [loss, writes], trial }, _, texts) => texts.throughput.point(texts.percent(count(loss)), rate(writes), count(trial.terms)),
 
-  // A message is under way for about half a second.
+  // Each message is then in flight for about half a second.
   slowdown: (_, { settings }) => Math.round(Math.min(500 / settings.latency, 200)),
 
   table(runs, texts) {
@@ -100,7 +100,7 @@ function points({ trials, trialUsMax }) {
 }
 
 /**
- * The mean writes per second for each loss, from no loss on.
+ * The mean writes per second for each loss rate, starting at zero loss.
  * @param {Run} run
  * @returns {Pair[]}
  */
@@ -112,7 +112,7 @@ function means({ trials, trialUsMax }) {
 }
 
 /**
- * The lowest loss at which less than half of the writes are left.
+ * The lowest loss rate at which throughput drops below half.
  * @param {Pair[]} line
  */
 const halvedAt = (line) => line.find(([, writes]) => writes < line[0][1] / 2)?.[0] ?? null;

@@ -4,7 +4,7 @@ import type { en } from "./texts.js";
 
 export type Texts = typeof en;
 
-/** By the names that `raft-result` gives them. Times are in milliseconds; a switch is 0 or 1. */
+/** Keyed by the names used in `raft-result`. Times are in milliseconds; a switch is 0 or 1. */
 export type Settings = Record<string, number>;
 
 /** A function of the program that starts a run, and its arguments. */
@@ -56,7 +56,7 @@ export interface Axis {
   min: number;
   max: number;
   isLog?: boolean;
-  /** One without a label is a fainter line. */
+  /** A tick without a label is drawn fainter. */
   ticks: [value: number, label: string][];
 }
 
@@ -65,9 +65,9 @@ export interface Series {
   id: string;
   line: Pair[];
   dots?: Pair[];
-  /** Where the marker stands after a run: labels keep clear of it. */
+  /** The marker's position after a run. Labels keep clear of it. */
   marked?: Pair;
-  /** Without one, it is grey. */
+  /** Grey if absent. */
   colour?: number;
   isDashed?: boolean;
   label: string[];
@@ -81,14 +81,14 @@ export interface Plot {
   series: Series[];
 }
 
-/** An SVG element, which the page and the build both can make. */
+/** An SVG element as plain data, which both the page and the build can render. */
 export type Shape = [tag: string, attributes: Record<string, string | number>, ...children: (Shape | string)[]];
 
 export interface Control {
-  /** In `Settings` and in the texts. Its attribute has the same name, with hyphens. */
+  /** The key in `Settings` and in the texts. The attribute's name is the same in kebab case. */
   name: keyof Texts["controls"];
   initial: number;
-  /** The values of its slider, ascending. An attribute can name any whole number between them. None: it is a switch. */
+  /** The slider's values, ascending; an attribute can also set any whole number in between. Absent for a switch. */
   stops?(settings: Settings): number[];
   /** Another setting, whose changes this one follows. */
   follows?: string;
@@ -100,17 +100,17 @@ export interface Experiment {
   controls: Control[];
   job(settings: Settings): Job;
   plot(runs: Run[], view: { texts: Texts; isNarrow: boolean; settings: Settings; published: Published[] }): Plot;
-  /** In the order of the arrow keys. */
+  /** In the order that the arrow keys visit them. */
   points(run: Run): Point[];
   /** The point that is chosen when a run ends. */
   typical(points: Point[]): Point;
-  /** The result, for a run with at least one trial. `*` surrounds what is bold. */
+  /** The summary of a run with at least one trial. `*stars*` mark bold text. */
   sentence(run: Run, texts: Texts, published: Published[]): string;
   describe(point: Point, run: Run, texts: Texts): string;
-  /** How many times slower than real time a trial is best watched. */
+  /** The best slowdown factor for watching a trial. */
   slowdown(point: Point, run: Run): number;
   /** The first row and the first column are headings. */
   table(runs: Run[], texts: Texts, published: Published[]): string[][];
-  /** Its part of `raft-result`. */
+  /** This experiment's fields in `raft-result`. */
   figures(run: Run): object;
 }

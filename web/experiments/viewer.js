@@ -1,11 +1,11 @@
-// Opens a trial as a cluster to watch: in the <raft-playground> that `for` names, or in one of its own below the chart.
+// Replays a trial in the <raft-playground> named by `for`, or in a new one below the chart.
 
 import { button, html, marked } from "./dom.js";
 
-// These would count more than `state`, or lead away from its moment.
+// These attributes would override `state` or seek away from its moment.
 const OTHER_HISTORIES = ["example", "puzzle", "scenario", "trace", "at"];
 
-// Some browsers never ask for an address again after a failure.
+// Some browsers never refetch a URL that has failed, so each retry changes the query.
 let failures = 0;
 
 export class Viewer {
@@ -25,7 +25,7 @@ export class Viewer {
   constructor(host, texts) {
     this.#host = host;
     this.#texts = texts;
-    // The page listens to its own playgrounds.
+    // The page's listeners expect events only from its own playgrounds.
     for (const name of ["raft-ready", "raft-change"]) this.element.addEventListener(name, (event) => event.stopPropagation());
   }
 
@@ -44,7 +44,7 @@ export class Viewer {
     this.#opener = opener;
     const named = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode()).getElementById(this.#host.getAttribute("for") ?? "");
     if (named?.localName === "raft-playground") {
-      // Without it first, so that the same trial begins again.
+      // Remove `state` first, so that reopening the same trial restarts it.
       for (const name of [...OTHER_HISTORIES, "state"]) named.removeAttribute(name);
       named.setAttribute("speed", String(slowdown));
       named.setAttribute("state", code);
@@ -68,7 +68,7 @@ export class Viewer {
 }
 
 /**
- * A playground that is told to play out of sight would never wait for its reader again.
+ * Waits until the playground is visible: calling `play` off screen would stop it from ever waiting for its reader.
  * @param {HTMLElement} element
  */
 function playInSight(element) {
@@ -81,7 +81,7 @@ function playInSight(element) {
     },
     { threshold: 0.4 },
   );
-  // It shows its own failure.
+  // The playground reports its own errors.
   playground.ready.then(() => sight.observe(playground), () => {});
 }
 

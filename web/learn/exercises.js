@@ -55,7 +55,7 @@ async function guess(exercise, choices, chosen) {
     answer.classList.add("true");
     say(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
   } catch (reason) {
-    // Another guess has taken over, or words of the text, or the reader has changed the cluster.
+    // The run was interrupted by another guess, by a command button in the text, or by a change to the cluster.
     if (exercise.dataset.turn !== turn) return;
     const wasStopped = reason instanceof DOMException && reason.name === "AbortError";
     say(exercise, wasStopped ? "unclear" : "failed");
@@ -65,7 +65,7 @@ async function guess(exercise, choices, chosen) {
 }
 
 /**
- * The event itself solves the exercise, or one of its figures has to be low enough.
+ * The event solves the exercise, unless the exercise also sets an upper limit on one of the event's numbers.
  * @param {HTMLElement} exercise
  * @param {Record<string, unknown>} detail
  */

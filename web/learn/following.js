@@ -1,11 +1,12 @@
-// Text that follows its figure: the sentence above it is the first one whose condition is true, and stages light up.
+// Keeps text in sync with its figure: shows the first sentence whose condition holds, and highlights the stages
+// reached.
 
 import { all, filled, listed, sceneOf, sentencesOf, truths } from "./parts.js";
 
 /** @typedef {import("./parts.js").Playground} Playground */
 
 export function followFigures() {
-  // On the document: a listener on an element would load it before the reader comes near.
+  // Listen on the document: a listener on the element would load it before the reader scrolls near.
   for (const name of ["raft-ready", "raft-change"]) {
     document.addEventListener(name, ({ target }) => {
       if (sceneOf(target)?.querySelector("figcaption")) describe(/** @type {Playground} */ (target));
@@ -20,7 +21,7 @@ async function describe(playground) {
     .flatMap(sentencesOf)
     .filter(({ dataset }) => !dataset.layer || playground.layers?.split(" ").includes(dataset.layer));
   const stages = all(scene, ".stages li");
-  // Without an answer there is no sentence, rather than an old one.
+  // If the conditions cannot be evaluated, show no sentence rather than a stale one.
   const ask = (/** @type {HTMLElement[]} */ parts) => truths(playground, parts).catch(() => [false]);
   const [isTrue, isPassed] = await Promise.all([ask(sentences), ask(stages)]);
   const [output] = all(scene, "figcaption output");
@@ -33,14 +34,14 @@ async function describe(playground) {
 }
 
 /**
- * What a sentence can name.
+ * The values for a sentence's placeholders.
  * @param {import("../npm/index.js").Snapshot} snapshot
  */
 function values({ servers, leader: id }) {
   const running = servers.filter(({ role }) => role !== "crashed");
   const leader = servers.find((server) => server.id === id);
   const names = (/** @type {typeof servers} */ some) => listed(some.map(({ name }) => name));
-  // Candidates can be in different terms. A sentence names one term, and so only those of the latest election.
+  // Candidates can be in different terms. A sentence names one term, so it only lists the latest election's candidates.
   const candidates = running.filter(({ role }) => role === "candidate");
   const election = Math.max(0, ...candidates.map(({ term }) => term));
   const write = leader?.log.find(({ label }) => label === "x=1");

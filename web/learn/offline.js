@@ -1,6 +1,6 @@
-// The tutorial without a network: kept by the browser after a visit, or opened from a disk.
+// Runs the tutorial offline: cached by the browser after a visit, or opened from disk.
 
-/** The figures come first. */
+/** Lets the figures load first. */
 const SAVE_AFTER_MS = 3_000;
 
 /** Lets a service worker save the files of the playground. */
@@ -9,17 +9,19 @@ export async function keepOffline() {
   const script = new URL("learn-worker.js", location.href).href;
   try {
     const known = await navigator.serviceWorker.getRegistration();
-    // The site around has a worker of its own.
+    // The host site has its own service worker.
     if (known?.active && known.active.scriptURL !== script) return;
     await navigator.serviceWorker.register(script);
     await navigator.serviceWorker.ready;
     document.querySelector("#offline")?.removeAttribute("hidden");
   } catch {
-    // Private windows, `http:` and some policies allow none. Then the page does not say that it is saved.
+    // Private windows, `http:` and some policies forbid service workers. The offline notice then stays hidden.
   }
 }
 
-/** Browsers load no modules from a disk. `cargo xtask site` joins them into one classic script; without it, pictures stand in. */
+/**
+ * Browsers don't load modules from disk, so `cargo xtask site` bundles them as a classic script. Without it, pictures are shown.
+ */
 export function runFromDisk() {
   const script = Object.assign(document.createElement("script"), { src: "learn-from-disk.js" });
   script.addEventListener("error", () => document.documentElement.classList.add("without-figures"));

@@ -24,14 +24,14 @@ export const playgroundOf = (part) => sceneOf(part)?.querySelector("raft-playgro
 export const sentencesOf = (template) => all(template instanceof HTMLTemplateElement ? template.content : null, "span");
 
 /**
- * A sentence with values in the place of their `{names}`.
+ * Fills in a sentence's `{name}` placeholders.
  * @param {Element | undefined} sentence
  * @param {Record<string, unknown>} values
  */
 export const filled = (sentence, values) => sentence?.textContent?.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? "")) ?? "";
 
 /**
- * Whether the condition in `data-if` is true, for each of some elements.
+ * Evaluates each element's `data-if` condition.
  * @param {Playground} playground
  * @param {HTMLElement[]} parts
  */

@@ -1,4 +1,4 @@
-// Figures without a Play button: the first ones, which are as plain as possible, and on a phone those with logs, which need the room.
+// Figures without a Play button: the first ones, which are kept minimal, and on phones the ones with logs, which need the space.
 
 import { all } from "./parts.js";
 

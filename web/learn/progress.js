@@ -1,5 +1,5 @@
-// Ticks off, in the table of contents, the sections in which the reader has done the exercise, or has run a figure if there is none.
-// Both languages share them.
+// Ticks off a section in the table of contents once the reader has done its exercise, or run a figure if it has no exercise.
+// Progress is shared between the two languages.
 
 import { all, sentencesOf } from "./parts.js";
 
@@ -29,6 +29,6 @@ export function noteDone(section) {
   try {
     localStorage.setItem(KEY, [...done].join(" "));
   } catch {
-    // As above.
+    // Without storage, the ticks last as long as the page.
   }
 }

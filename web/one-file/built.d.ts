@@ -1,3 +1,3 @@
-// The script of the experiments is beside `tutorial.js` only when the build joins them.
+// The experiments' script is only next to `tutorial.js` during bundling.
 
 declare module "*experiments.js" {}

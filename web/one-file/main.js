@@ -1,5 +1,5 @@
-// The playground with everything inside. Opened alone it is the whole page; in a frame it takes its options from the address,
-// as `embed.html` does.
+// The single-file playground. Opened directly, it fills the page; in a frame, it reads its options from the URL like
+// `embed.html`.
 
 import "./raft-playground.js";
 

@@ -1,4 +1,4 @@
-// What the tutorial needs, with everything inside.
+// Everything the tutorial needs, as a single script.
 
 import "./raft-playground.js";
 import "./experiments.js";

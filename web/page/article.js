@@ -1,4 +1,4 @@
-// Keeps a sentence of article.html true, whatever happens to its cluster.
+// Keeps a sentence in article.html in sync with its cluster.
 
 const playground = /** @type {import("../element/element.js").RaftPlayground} */ (document.querySelector("#one"));
 const sentence = /** @type {HTMLOutputElement} */ (document.querySelector("#now"));
@@ -7,7 +7,7 @@ function describe() {
   const { leader, servers } = playground.snapshot();
   const up = servers.filter(({ role }) => role !== "crashed").length;
   const text = `Right now ${leader ? `S${leader} is the leader` : "there is no leader"}, and ${up} of ${servers.length} servers are up.`;
-  // A screen reader would read it again.
+  // Setting the same text would make a screen reader repeat it.
   if (sentence.value !== text) sentence.value = text;
 }
 

@@ -1,5 +1,5 @@
-// The playground in a frame: takes its options from the address, tells the page around how high it is, and lets that page
-// steer it. `web/element/frame.js` is the other end.
+// The playground in a frame: reads its options from the URL, reports its height to the parent page, and accepts that
+// page's calls. `web/element/frame.js` is the other end.
 
 import { originOf } from "../element/address.js";
 import { METHODS } from "../element/methods.js";
@@ -19,13 +19,13 @@ const whenReady = new Promise((resolve) => element.addEventListener("raft-ready"
 document.body.append(element);
 
 new ResizeObserver(() => {
-  // Anybody may know it.
+  // The height is not sensitive, so any origin can receive it.
   const height = Math.ceil(element.getBoundingClientRect().height);
   parent.postMessage({ raftPlayground: { height } }, "*");
 }).observe(element);
 
 /**
- * Whether a page may steer: one of the same origin, or of one that the address names.
+ * Whether a page can control the playground: it must be same-origin, or its origin must be listed in the URL.
  * @param {string} origin
  */
 function maySteer(origin) {
@@ -61,9 +61,9 @@ addEventListener("message", ({ source, origin, data }) => {
   for (const event of ["raft-change", "raft-solved", "raft-error"]) {
     element.addEventListener(event, (happened) => port1.postMessage({ event, detail: /** @type {CustomEvent} */ (happened).detail }));
   }
-  // It may have been ready before the page asked.
+  // The element may have become ready before the page connected.
   whenReady.then(({ detail }) => port1.postMessage({ event: "raft-ready", detail: { ...detail, lang: element.snapshot().lang } }));
   parent.postMessage({ raftPlayground: { height: element.offsetHeight } }, to, [port2]);
 });
-// Pages take the height from every message.
+// Parent pages read the height from every message, so include it here too.
 parent.postMessage({ raftPlayground: { loaded: true, height: element.offsetHeight } }, "*");

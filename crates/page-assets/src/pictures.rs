@@ -1,7 +1,8 @@
-//! Draws the still pictures of the tutorial, which replace its figures without JavaScript, and on paper.
+//! Draws the tutorial's still pictures, which replace its figures in print and when JavaScript is off.
 //!
-//! A picture shows its figure after the commands in `data-picture`, or else after those of its exercise. It fails if an
-//! exercise does not have exactly one right choice, or if a command button depends on what the reader did before.
+//! A picture shows its figure after running the commands in `data-picture`, or else the exercise's commands. Drawing
+//! fails if an exercise does not have exactly one right choice, or if a command button depends on what the reader did
+//! before.
 
 mod markup;
 mod svg;
@@ -23,7 +24,7 @@ const PAGES: [(&str, Lang, &str); 2] = [
     ),
 ];
 const FRAME_US: u64 = 100_000;
-/// No reader waits longer for an answer.
+/// Limits how long a command can keep a reader waiting for the answer.
 const FRAMES_MAX: usize = 300;
 
 /// The name and the content of each picture.
@@ -69,7 +70,7 @@ fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), Strin
     play(figure, Some(commands), lang).map(drop)
 }
 
-/// The figure at its start, or after commands.
+/// The figure's initial state, or its state after `commands`.
 fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
     let played = ScenarioRun::new(&figure.scenario, lang).and_then(|script| script.finish(lang));
     let played = played.map_err(|why| why.text(lang))?;

@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn no_voters_are_no_quorum() {
+    fn an_empty_voter_set_has_no_quorum() {
         assert!(!cluster(0).is_quorum(Rules::ALL, |_| true));
         assert_eq!(cluster(0).quorum_value(Rules::ALL, |_| 7), 0);
     }

@@ -169,7 +169,7 @@ pub enum Belief {
     Member(ServerSelector, Membership),
     /// This server leads its term; `None` if no server does.
     Leader(Option<ServerSelector>),
-    /// It leads itself.
+    /// It believes that it is the leader.
     LeadsItself,
     /// As a leader: these servers have its entries up to this one.
     HasEntry(ServerSelector, Index),

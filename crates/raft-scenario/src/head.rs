@@ -134,7 +134,7 @@ impl Head {
                 return Ok(Continuation::Text(of));
             }
         }
-        // Without a colon, "My crash" is rather a title than a misspelt "may".
+        // Without a colon, "My crash" is more likely a title than a misspelt "may".
         let is_prose = !line.rest_as_written().contains([':', '：']);
         if !is_prose && self.puzzle.task.parse_line(line)? {
             return Ok(Continuation::Nothing);

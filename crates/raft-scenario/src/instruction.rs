@@ -26,7 +26,7 @@ pub enum Instruction {
     To(ServerAction, ServerSelector),
     /// Sets how long the disks of these servers take for a write.
     Disk(ServerSelector, DiskConfig),
-    /// Sets how long all disks take for a write, also those of servers that are added later.
+    /// Sets how long a write takes on all disks, including those of servers added later.
     Disks(DiskConfig),
     /// Sets the clock drift of these servers, in parts per million: positive is fast, negative is slow.
     Drift(ServerSelector, i64),

@@ -82,7 +82,7 @@ impl Judge {
         self.progress.steps()
     }
 
-    /// Whether so many allowed moves use up every tool of the task.
+    /// Whether this many allowed moves use up all of the task's tools.
     pub fn has_no_moves_after(&self, moves: u64) -> bool {
         self.allowed.as_ref().and_then(Allowed::moves_max) == Some(moves)
     }

@@ -186,7 +186,7 @@ fn is_certainly_script(line: Line<'_>) -> bool {
 fn continue_text(text: &mut String, more: &str) {
     let is_cjk = |char: char| char as u32 >= 0x2e80;
     let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
-    // Words need a space between them, Chinese characters and marks do not.
+    // Words need a space between them; Chinese characters and punctuation do not.
     match (text.chars().last(), more.chars().next()) {
         (Some('\n') | None, _) => {}
         (Some(last), Some(first)) if is_mark(last) || is_mark(first) => {}

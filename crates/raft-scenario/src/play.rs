@@ -141,7 +141,7 @@ struct ScriptRunner {
     keeps_events: bool,
     tally: EventTally,
     limits: Limits,
-    /// All steps that the cluster has taken, also those that were undone.
+    /// The number of steps that the cluster has taken, including undone ones.
     steps: u64,
     /// How many messages had been sent when they were last examined.
     messages_seen: u64,

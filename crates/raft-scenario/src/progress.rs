@@ -53,7 +53,7 @@ impl GoalProgress {
         }
     }
 
-    /// The first moment up to `until` at which all goals are met. It goes on from the last call if it can.
+    /// The first moment up to `until` at which all goals are met. Resumes from the last call if possible.
     pub(crate) fn follow(&mut self, recording: &Recording, until: Moment) -> Result<Option<Moment>, Forged> {
         if !self.is_prefix_of(recording, until) {
             *self = GoalProgress::new(std::mem::take(&mut self.goals), recording, self.begin);

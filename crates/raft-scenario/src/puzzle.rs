@@ -1,4 +1,4 @@
-//! Puzzles: scenarios whose first caption is a task, and whose script goes on with a solution.
+//! Puzzles: scenarios whose first caption is a task, and whose script continues with a solution.
 
 use crate::LocalizedText;
 use crate::failure::FailureKind;

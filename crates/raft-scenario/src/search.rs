@@ -1,7 +1,7 @@
 //! Searches for other solutions of a puzzle: shorter ones, and ones that bypass its idea.
 //!
 //! It tries the moves that the page offers, at random moments, and variations of the author's solution. Finding nothing
-//! is no proof, so the page says "fewest known".
+//! proves nothing, so the page says "fewest known".
 
 use raft_core::{Change, NodeId, Random, ReadMode};
 

@@ -31,7 +31,7 @@ pub enum Setting {
         /// Whether the leader announces commits immediately.
         announce_commit: bool,
     },
-    /// "lease drift: 5 %": leaders use leases, and clocks can drift by so much.
+    /// "lease drift: 5 %": leaders use leases, and clocks can drift by this much.
     LeaseDrift(u64),
     /// "batch: 1000 bytes".
     Batch(u64),

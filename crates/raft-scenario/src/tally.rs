@@ -94,7 +94,7 @@ struct Messages {
 pub(crate) struct Latest {
     /// The latest call of each client.
     calls: HashMap<ClientId, (Serial, Operation)>,
-    /// The latest answer to each client: the key and the value that it tells, if any, and whether it is outdated.
+    /// The latest answer to each client: the key and value that it reports, if any, and whether it is stale.
     answers: HashMap<ClientId, (Option<KeyValue>, bool)>,
     /// The messages in flight, if there is a condition about messages.
     in_flight: HashMap<MessageId, InFlight>,
@@ -549,7 +549,7 @@ impl CountKey {
     }
 }
 
-/// Whether `who` selects this server. No selector matches anything.
+/// Whether `who` selects this server. An absent selector matches everything.
 fn selects(who: Option<&ServerSelector>, id: Option<NodeId>, world: &World) -> bool {
     who.is_none_or(|who| id.is_some_and(|id| who.ids(world).contains(&id)))
 }

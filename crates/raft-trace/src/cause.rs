@@ -117,7 +117,7 @@ fn last_restart(history: &History, server: ServerId, after: u32, until: u32) -> 
         let is_here = happened.is_some_and(|event| event.server == server);
         is_here && history.changes(event as usize).contains(&Change::Started)
     })?;
-    // The first start is no restart.
+    // The first start is not a restart.
     let has_run = history.events()[..event as usize]
         .iter()
         .any(|event| event.server == server);
@@ -567,7 +567,7 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
         let message = &flight.message;
         message.kind == MessageKind::AppendEntriesReply
             && message.accepts != Some(false)
-            // In another term, it is about another leader's entry.
+            // An acknowledgement from another term refers to another leader's entry.
             && message.term.zip(in_term).is_none_or(|(term, in_term)| term == in_term)
             && message.index.is_some_and(|acknowledged| acknowledged >= index)
     });
@@ -626,7 +626,7 @@ fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cau
         };
         return (vec![*vote], Some(rule));
     }
-    // No voter had the entry: the leader was elected by other servers than those that committed it.
+    // No voter had the entry: the leader was elected by different servers from those that committed it.
     let has_changed = history.members().len() > 1;
     let rule = if has_changed {
         Rule::OwnTermBeforeMembership

@@ -25,7 +25,7 @@ macro_rules! guarantees {
             /// All guarantees.
             pub const ALL: &[Guarantee] = &[$(Guarantee::$name,)*];
 
-            /// Its name in texts: the same as in the simulation, if that checks it too.
+            /// Its ID in texts, which matches the simulator's ID if the simulator also checks it.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 match self {
@@ -49,9 +49,9 @@ guarantees! {
     StateMachineSafety = "state-machine-safety",
     /// A server votes for at most one candidate in a term (§5.2).
     OneVotePerTerm = "one-vote-per-term",
-    /// The term of a server never falls, whether it restarts or not (§5.1).
+    /// A server's term never decreases, even across restarts (§5.1).
     TermsNeverFall = "terms-never-fall",
-    /// The commit index of a running server never falls (figure 2).
+    /// A running server's commit index never decreases (figure 2).
     CommitsNeverFall = "commits-never-fall",
 }
 
@@ -144,7 +144,7 @@ pub struct Violation {
     pub contradiction: Vec<Step>,
     /// What led to it, oldest first.
     pub led_to: Vec<Step>,
-    /// The rule of Raft that usually is to blame.
+    /// The Raft rule that is usually to blame.
     pub rule: Option<Rule>,
     /// The guarantee that the same mistake broke first, if this is only its consequence.
     pub follows_from: Option<Guarantee>,
@@ -539,7 +539,7 @@ impl Checker {
 
     fn commit(&mut self, index: u64, by: Step, entry: EntryId) {
         if index > self.committed_base + self.committed.len() as u64 + 1 {
-            // Nobody's log has the entries in between any more.
+            // No log has the entries in between any more.
             self.committed.clear();
             self.first_committed.clear();
             self.committed_base = index - 1;

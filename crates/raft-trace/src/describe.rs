@@ -80,7 +80,7 @@ fn entry_text(history: &History, id: EntryId) -> Text {
     }
 }
 
-/// What usually is wrong in a program that breaks a rule.
+/// The usual bug in a program that breaks this rule.
 pub fn blame(rule: Rule) -> Option<Text> {
     Some(match rule {
         Rule::OneVotePerTerm => words::blame_one_vote_per_term(),

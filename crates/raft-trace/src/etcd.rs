@@ -1,7 +1,7 @@
 //! Reads a line that etcd's Raft library writes when it is built `with_tla`.
 //!
-//! Each line has the whole state of a server, but only the length of its log. Right after a start the library has not
-//! loaded its term and its vote yet: the first `BecomeFollower` tells them, and counts as the start.
+//! Each line has a server's whole state, but only the length of its log. Right after a start, the library has not
+//! loaded its term and vote yet: the first `BecomeFollower` reports them, and counts as the start.
 
 use crate::history::{Members, Message, MessageKind, Role};
 use crate::json::{self, JsonValue, Malformed};

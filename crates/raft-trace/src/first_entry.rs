@@ -12,7 +12,7 @@ pub(crate) fn has_term_0(from: &Statements, log: StatedEntries) -> bool {
 
 /// Whether the entry is a placeholder, or `None` if the run does not show it.
 pub(crate) fn is_placeholder(from: &Statements, order: &Order) -> Option<bool> {
-    // Each counts up for a placeholder, and down for entry 1. The program may have bugs, so no single line decides.
+    // Both scores go up for a placeholder and down for entry 1. The program may have bugs, so no single line decides.
     let (mut proofs, mut hints) = (0_i64, 0_i64);
     let weigh = |placeholder_fits: bool, entry_fits: bool| i64::from(placeholder_fits) - i64::from(entry_fits);
     let mut matters = false;

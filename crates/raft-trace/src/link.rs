@@ -13,7 +13,7 @@ pub const LEN_MAX: usize = 16_000;
 /// The link that opens a trace in the page at this address. None if the trace is too long, and needs its file.
 #[must_use]
 pub fn to(page: &str, trace: &[u8]) -> Option<String> {
-    // Deflate packs at most 1,032 bytes into one, so it need not be tried.
+    // Deflate compresses by at most 1,032:1, so anything larger cannot fit.
     if trace.len() > LEN_MAX * 1_032 {
         return None;
     }

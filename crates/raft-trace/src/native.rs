@@ -49,8 +49,8 @@ struct NativeFields<'a> {
     lose: Option<&'a [u8]>,
 }
 
-/// Reads the object at the start of a text, and returns its length too. A logger may have written a time around it.
-/// `unread` receives the fields that say nothing.
+/// Reads the object at the start of a text, and also returns its length. A logger may have added a timestamp around it.
+/// Unknown and unreadable fields go into `unread`.
 pub(crate) fn read(
     text: &[u8],
     logged_ns: Option<i64>,

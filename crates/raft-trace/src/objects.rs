@@ -24,7 +24,7 @@ pub(crate) struct Objects {
     pub(crate) statements: Statements,
     pub(crate) marks: RunMarkers,
     pub(crate) skipped: Vec<Skipped>,
-    /// One for each run, because tests can write in turns.
+    /// One per run, because tests can interleave their output.
     etcd: Vec<EtcdReader>,
     /// The current object's unreadable fields.
     unread: Vec<Problem>,

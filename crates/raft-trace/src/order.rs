@@ -1,7 +1,7 @@
 //! Puts the events of a run in order, and gives them times on one clock.
 //!
-//! Lines that several servers wrote to one file are in order already, even if the clocks disagree. If the times say that
-//! they are not, such as in files that were put one after the other, they are merged by time.
+//! Lines that several servers wrote to one file are already in order, even if the clocks disagree. If the times show
+//! otherwise, as in concatenated files, the lines are merged by time.
 
 use std::collections::HashMap;
 
@@ -123,7 +123,7 @@ fn median(mut values: Vec<i64>) -> Option<i64> {
     values.get(middle).copied()
 }
 
-/// Zero if the clocks can be right, else the middle of what is possible.
+/// Zero if the bounds allow the clocks to be right, otherwise their midpoint.
 fn offset_between(low: i64, high: i64) -> i64 {
     if low <= 0 && high >= 0 { 0 } else { low / 2 + high / 2 }
 }

@@ -14,7 +14,7 @@ use crate::statement::Statements;
 pub enum Problem {
     /// It is not JSON: perhaps other output of the program.
     NotJson,
-    /// It is JSON up to its end, which is missing.
+    /// It is JSON that has been truncated.
     CutOff,
     /// It begins like JSON, and contains a mistake.
     Malformed,
@@ -32,7 +32,7 @@ pub enum Problem {
     OtherUnit(&'static str),
     /// It is JSON whose fields have other names. These are the ones to rename.
     OtherNames(String),
-    /// It has other quotation marks than JSON, as when Python prints a dictionary.
+    /// It uses non-JSON quotation marks, as when Python prints a dictionary.
     OtherQuotes,
     /// It has bytes that are not UTF-8.
     NotUtf8,

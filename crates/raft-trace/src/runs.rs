@@ -1,4 +1,4 @@
-//! Separates the runs in a file: tests write one after the other, or in turns.
+//! Separates the runs in a file, which tests write either sequentially or interleaved.
 //!
 //! Usually a line announces each run. Otherwise a run begins where all servers start again and have forgotten everything.
 
@@ -68,7 +68,7 @@ impl RunMarkers {
 
 pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: RunMarkers) -> Vec<RunLines> {
     let records = &statements.records;
-    // Tests that run in turns have several servers of the same name alive.
+    // Interleaved tests have several live servers with the same name.
     let is_from_killed = match turns.is_sorted_by_key(|&(_, run)| run) {
         true => killed_instances::find(statements),
         false => vec![false; records.len()],
@@ -108,7 +108,7 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut turns }: Run
             parts[part].records.push(position as u32);
         }
     }
-    // A test without events is no run, and a test of 6.5840 is announced twice: by Go, and by itself.
+    // A test without events is not a run, and a 6.5840 test is announced twice: by Go, and by itself.
     parts.retain(|part| !part.records.is_empty());
     parts
 }
@@ -131,7 +131,7 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
     let mut forgetful = forgetful_starts(statements, is_from_killed);
     for position in (forgetful.first().copied().unwrap_or(records.len())..records.len()).rev() {
         let is_forgetful = forgetful.pop_if(|start| *start == position).is_some();
-        // A candidacy does not show that the old cluster lives: a killed server can write one.
+        // A candidacy doesn't prove that the old cluster is alive: a killed server can log one.
         if is_forgetful || statements.reported(position).role != Some(Role::Candidate) {
             next_is_forgetful[server_of(position)] = Some(is_forgetful);
         }
@@ -166,12 +166,13 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
     found
 }
 
-/// The records from which on only new servers write, which start in term 0. `first` and `last` are the records of each.
+/// The records after which only new servers write, starting in term 0. `first` and `last` hold each server's first and
+/// last record.
 fn other_servers(statements: &Statements, first: &[usize], last: &[usize]) -> Vec<usize> {
     let spans = || first.iter().copied().zip(last.iter().copied());
     let begins_cluster = |&(start, end): &(usize, usize)| {
         let are_all_gone = spans().all(|(first, last)| first >= start || last < start);
-        // The files of single servers, one after the other, do not overlap.
+        // Concatenated per-server files do not overlap.
         let has_peer = spans().any(|(first, _)| start < first && first < end);
         let is_later = || statements.records[start - 1].at_ns <= statements.records[start].at_ns;
         let is_new = || matches!(statements.reported(start), line if line.starts && line.term == Some(0));

@@ -158,7 +158,7 @@ fn lints() -> TaskResult {
     ))
 }
 
-/// The page is built only for WebAssembly. With its profile, the macros that this compiles serve the build, too.
+/// The page is only built for WebAssembly. Using its profile lets the build reuse the macros compiled here.
 fn web_lints() -> TaskResult {
     process::run(process::cargo(
         "clippy -q --locked -p web --profile page --target wasm32-unknown-unknown -- --deny warnings",

@@ -62,7 +62,7 @@ pub(crate) fn without_hash(name: &str) -> String {
     }
 }
 
-/// With the highest quality. Node does it: everybody would wait half a minute for the crate `brotli` to compile.
+/// Compresses at the highest quality. Uses Node, because the `brotli` crate takes half a minute to compile.
 pub(crate) fn brotli(content: &[u8]) -> Result<Vec<u8>, String> {
     const SCRIPT: &str = "process.stdout.write(zlib.brotliCompressSync(fs.readFileSync(0)))";
     let compress = || {

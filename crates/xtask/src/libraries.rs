@@ -1,4 +1,4 @@
-//! `cargo xtask libraries`: tries the reader of traces on random runs of the crates `raft` and `openraft`.
+//! `cargo xtask libraries`: tests the trace reader on random runs of the `raft` and `openraft` crates.
 
 use crate::args::Flags;
 use crate::bench::PEER;

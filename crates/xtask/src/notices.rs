@@ -1,4 +1,4 @@
-//! `LICENSES.txt`: the licences of everything that is compiled into the page. They have to go with it.
+//! `LICENSES.txt`: the licences of everything compiled into the page, which must be distributed with it.
 
 use std::path::Path;
 use std::{fmt, fs};
@@ -75,7 +75,7 @@ fn texts(folder: &Path) -> Result<Vec<String>, String> {
 
 fn add(name: &str, texts: &[String], notices: &mut Vec<Notice>) {
     for text in texts {
-        // Some differ only in spaces and in the ends of their lines.
+        // Some differ only in whitespace and line endings.
         let text = text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
         let text = text.trim_matches('\n').to_owned();
         match notices.iter_mut().find(|notice| notice.text == text) {

@@ -1,6 +1,6 @@
 //! The whole playground in one file, which needs no web server: programs, texts and examples are inside.
 //!
-//! esbuild joins the scripts. The programs stand in them compressed, as in any bundle.
+//! esbuild bundles the scripts. The WebAssembly programs are embedded in compressed form, as in any bundle.
 
 use std::fs;
 
@@ -13,10 +13,10 @@ use crate::tools;
 /// The name of the file.
 pub(crate) const NAME: &str = "raft-playground.html";
 
-/// Stands in the page for the joined scripts.
+/// The page's placeholder for the bundled scripts.
 const SCRIPT: &str = "<script src=\"main.js\"></script>";
 
-/// The same for the tutorial, which loads it as a script when it is opened from a disk.
+/// The tutorial's equivalent bundle, which it loads as a script when opened from disk.
 pub(crate) const FOR_TUTORIAL: &str = "learn-from-disk.js";
 
 /// Makes the file from those of the built page.
@@ -27,7 +27,7 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
     let html = fs::read_to_string(process::root().join("web/one-file").join(NAME));
     let html = html.map_err(|error| format!("{NAME}: {error}"))?;
     let html = html.replace(SCRIPT, &format!("<script>{script}</script>"));
-    // An arrow would end the comment.
+    // `-->` would end the HTML comment.
     let licences = String::from_utf8_lossy(licences).replace("-->", "--&gt;");
     Ok(format!("{html}<!--\n{licences}\n-->\n").into_bytes())
 }
@@ -36,7 +36,7 @@ pub(crate) fn make_for_tutorial(page: &Files) -> Result<Vec<u8>, String> {
     join(page, "tutorial.js", &format!("{NAME:?}")).map(String::into_bytes)
 }
 
-/// One script of a file in `web/one-file/` and all that it imports. `address` is an expression for where its links lead.
+/// Bundles a file in `web/one-file/` with its imports. `address` is an expression for the page that its links point to.
 fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
     let folder = process::root().join("target/one-file");
     let mut parts: Files = page.clone();

@@ -12,10 +12,10 @@ use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
-/// Stands in the manifest for the version of the workspace.
+/// The manifest's placeholder for the workspace version.
 const VERSION: &str = "0.0.0";
 
-/// Stands in the scripts for the address of the page to which links lead, see `web/element/links.js`.
+/// The scripts' placeholder for the URL that links point to; see `web/element/links.js`.
 pub(crate) const PAGE: &str = "\"<page>\"";
 
 /// Tells bundlers to leave an import alone.
@@ -64,7 +64,7 @@ pub(crate) fn packed_programs(page: &Files) -> Files {
         .collect()
 }
 
-/// Marks the imports of addresses that only the browser knows.
+/// Marks imports of run-time URLs, so that bundlers leave them alone.
 fn with_marked_imports(script: &str) -> String {
     let marked = script.replace("import(", &format!("import({NOT_BUNDLED}"));
     marked.replace(&format!("{NOT_BUNDLED}\""), "\"")

@@ -26,7 +26,7 @@ pub(crate) fn dist_folder() -> PathBuf {
     process::root().join("dist")
 }
 
-/// Keeps the folder in which cargo has the crates out of the program, which names its sources where it can fail.
+/// Keeps the path of cargo's crate folder out of the program, whose panic messages name source files.
 fn without_home() -> Option<String> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo")))?;

@@ -168,7 +168,7 @@ fn packaged() -> TaskResult {
     process::run(&mut test)
 }
 
-/// The reason of a failure names the tests, because the end of a run is what people see first.
+/// The failure message names the tests, because the end of a run is what people see first.
 fn in_browsers() -> TaskResult {
     let failed = process::root().join("e2e/results/failed.txt");
     let _ = std::fs::remove_file(&failed);

@@ -175,7 +175,7 @@ pub(crate) const CHROMIUM: Tool = Tool {
     purpose: "used to test the page",
     takes: "about 2 minutes",
     source: Source::Package(Package {
-        // It has no browser around the page, and takes a fifth less time for the tests.
+        // It has no browser UI, and runs the tests about 20% faster.
         name: "chromium-headless-shell",
         on_ubuntu: Some("chromium-browser"),
         programs: &[

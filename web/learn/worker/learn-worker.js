@@ -1,8 +1,9 @@
-// The service worker of the tutorial. The network always comes first, so that it changes nothing for a reader who has one.
+// The tutorial's service worker. It is network-first, so it changes nothing for a reader who is online.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 
-// The build puts in a hash of the files, and their names. So each version has its own cache, which is complete or not used.
+// The build inserts a hash of the files, then their names. Each version gets its own cache, which is only used once
+// complete.
 const [VERSION, ...FILES] = "<files>".split(" ");
 const PREFIX = `raft-playground ${worker.registration.scope} `;
 const ADDRESSES = FILES.map((name) => new URL(name, worker.registration.scope).href);

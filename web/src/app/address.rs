@@ -1,4 +1,4 @@
-//! The address of the page: it has the seed and the options of the cluster, or the open example.
+//! Keeps the page's URL in sync with the cluster's seed and options, or with the open example.
 
 use raft_playground::model::example::TOUR;
 

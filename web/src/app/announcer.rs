@@ -19,7 +19,7 @@ pub(crate) struct Announcer {
 }
 
 impl Announcer {
-    /// `on_pause_over` has to cause a call of [`Announcer::resume`].
+    /// `on_pause_over` must lead to a call to [`Announcer::resume`].
     pub(crate) fn new(on_pause_over: Callback<()>) -> Announcer {
         Announcer {
             text: AttrValue::default(),

@@ -19,7 +19,7 @@ use crate::ui::{Intent, Tab};
 impl App {
     pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
         let mut classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
-        let progress = |classroom: &Classroom| classroom.held.as_ref().map(|held| (held.nth(), held.is_over()));
+        let progress = |classroom: &Classroom| classroom.progress.as_ref().map(|it| (it.nth(), it.is_over()));
         let before = progress(&classroom);
         if !matches!(intent, LessonIntent::PageLeft) {
             self.panels.share_status = ShareStatus::Nothing;
@@ -75,18 +75,18 @@ impl App {
             LessonIntent::CopyHomework(nth) => share("lesson", &classroom.mine.homework(nth)?),
             LessonIntent::Save => share("lesson-file", &classroom.mine),
             LessonIntent::Teach(source) => {
-                let mut held = self.lesson_of(classroom, source)?;
-                let target = held.go_to(held.nth())?;
-                self.hold(ctx, classroom, held);
+                let mut progress = self.lesson_of(classroom, source)?;
+                let target = progress.go_to(progress.nth())?;
+                self.hold(ctx, classroom, progress);
                 return Some(Navigation::to(target, open));
             }
             LessonIntent::AddToMine(source) => {
                 let moments = self.lesson_of(classroom, source)?.lesson().moments.clone();
                 classroom.edit(Edit::Add(moments), lang);
             }
-            LessonIntent::GoTo(nth) => return Some(Navigation::to(classroom.held.as_mut()?.go_to(nth)?, open)),
-            LessonIntent::GoBack => return Some(Navigation::to(classroom.held.as_mut()?.go_back(), open)),
-            LessonIntent::Close => classroom.held = None,
+            LessonIntent::GoTo(nth) => return Some(Navigation::to(classroom.progress.as_mut()?.go_to(nth)?, open)),
+            LessonIntent::GoBack => return Some(Navigation::to(classroom.progress.as_mut()?.go_back(), open)),
+            LessonIntent::Close => classroom.progress = None,
             LessonIntent::AdoptAttempt => {
                 classroom.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
@@ -115,9 +115,9 @@ impl App {
     }
 
     /// Shows a lesson beside the cluster. Its examples are loaded right away, in case the network is lost during class.
-    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, held: LessonProgress) {
-        let has_examples = held.lesson().moments.iter().any(|it| it.target.example().is_some());
-        classroom.held = Some(held);
+    pub(super) fn hold(&mut self, ctx: &Context<App>, classroom: &mut Classroom, progress: LessonProgress) {
+        let has_examples = progress.lesson().moments.iter().any(|it| it.target.example().is_some());
+        classroom.progress = Some(progress);
         if self.appearance.is_full_page {
             classroom.store_progress();
         }
@@ -133,9 +133,13 @@ impl App {
         }
         let scene = self.player().scene();
         let open = scene.example.as_ref();
-        let has_audience = is_lecture || classroom.held.as_ref().is_some_and(|held| !held.lesson().is_homework());
-        let has_left = classroom.held.as_ref().is_some_and(LessonProgress::has_left);
-        if has_audience && (open.is_some() || classroom.held.is_some()) {
+        let has_audience = is_lecture
+            || classroom
+                .progress
+                .as_ref()
+                .is_some_and(|progress| !progress.lesson().is_homework());
+        let has_left = classroom.progress.as_ref().is_some_and(LessonProgress::has_left);
+        if has_audience && (open.is_some() || classroom.progress.is_some()) {
             // Menus and details opened for an audience question would cover the next step.
             lesson::close_menus(&root);
             if scene.selection != Selection::Nothing {
@@ -157,8 +161,8 @@ impl App {
             has_audience,
         };
         match is_forward {
-            true => remote.forward(classroom.held.as_mut()),
-            false => remote.backward(classroom.held.as_mut()),
+            true => remote.forward(classroom.progress.as_mut()),
+            false => remote.backward(classroom.progress.as_mut()),
         }
     }
 
@@ -206,12 +210,12 @@ impl App {
         if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
             self.ui.send(LessonIntent::AdoptAttempt);
         }
-        let held = classroom.held.as_ref();
-        let Some(held) = held.and_then(|held| held.after_seeing(&self.session.borrow(), open)) else {
+        let progress = classroom.progress.as_ref();
+        let Some(progress) = progress.and_then(|progress| progress.after_seeing(&self.session.borrow(), open)) else {
             return false;
         };
         let mut classroom = classroom.clone();
-        classroom.held = Some(held);
+        classroom.progress = Some(progress);
         self.panels.classroom = Some(Rc::new(classroom));
         true
     }

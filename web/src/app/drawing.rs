@@ -1,4 +1,4 @@
-//! Takes over each new scene, and decides how much of it is rendered in this frame.
+//! Receives each new scene, and decides how much of it to render in this frame.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -14,26 +14,26 @@ use crate::page::painter::Painter;
 
 const ROUNDING_US_MAX: u64 = 100;
 
-/// The scene on the screen, and what brings the next one there.
+/// The scene on screen, and the state needed to draw the next one.
 pub(super) struct Drawing {
     pub(super) scene: Rc<Scene>,
-    /// The servers as they are rendered: without what moves in them, and without the layers that are hidden.
+    /// The servers as rendered, without their moving parts and hidden layers.
     pub(super) servers: Rc<[ServerView]>,
     pub(super) phase: Phase,
-    /// The time of the last frame or report; none if another history has begun since.
+    /// The time of the last frame or report; `None` if a different history has started since.
     pub(super) ran_to_us: Cell<Option<u64>>,
-    /// Spreads the work of rendering over several frames; none if the user prefers reduced motion.
+    /// Spreads rendering over several frames; `None` if the user prefers reduced motion.
     pub(super) scheduler: Option<DrawScheduler>,
     pub(super) painter: Painter,
     pub(super) frames: Frames,
 }
 
-/// How far the screen is with showing the latest scene.
+/// How far rendering of the latest scene has progressed.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Phase {
-    /// A render has not ended: Yew lets the browser do something else in between if it takes long.
+    /// A render is in progress. Yew yields to the browser during a long one.
     Rendering(Pace),
-    /// Some parts may still show the time before the last seek. The next one follows when the browser is idle.
+    /// Some parts may still show the time before the last seek. They catch up one by one when the browser is idle.
     Behind,
     Shown,
 }
@@ -41,11 +41,11 @@ pub(super) enum Phase {
 /// How much of a new scene is rendered in one frame.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Pace {
-    /// While time runs, the parts beside the ring take turns, and may be a little old.
+    /// During playback, the parts beside the ring take turns, so they can be slightly stale.
     Playing,
-    /// While the user drags the time, only the ring.
+    /// While the user drags the timeline, only the ring is rendered.
     Seeking,
-    /// After that, one of the other parts.
+    /// After a seek, one of the remaining parts is rendered.
     CatchingUp,
     Whole,
 }
@@ -55,14 +55,14 @@ impl Drawing {
         matches!(self.phase, Phase::Rendering(_))
     }
 
-    /// Whether somebody has moved the time. A command only rounds it up.
+    /// Whether there has been a seek. Commands round the time up slightly, which doesn't count.
     pub(super) fn has_jumped_to(&self, us: u64) -> bool {
         self.ran_to_us
             .get()
             .is_none_or(|before| !(before..=before + ROUNDING_US_MAX).contains(&us))
     }
 
-    /// The components are going to render, for whatever reason.
+    /// Called before every render, whatever caused it.
     pub(super) fn begin_render(&mut self) {
         self.phase = Phase::Rendering(match self.phase {
             Phase::Rendering(pace) => pace,
@@ -72,7 +72,7 @@ impl Drawing {
         });
     }
 
-    /// All is on the screen that was due at this pace.
+    /// Called once everything due at this pace is on screen.
     fn settle(&mut self, pace: Pace, ctx: &Context<App>) {
         self.phase = Phase::Shown;
         if matches!(pace, Pace::Seeking | Pace::CatchingUp) && self.scheduler.is_some() {
@@ -83,7 +83,7 @@ impl Drawing {
 }
 
 impl App {
-    /// Lets time pass. Returns whether the components have to render.
+    /// Advances time. Returns whether a render is needed.
     pub(super) fn on_frame(&mut self, ctx: &Context<App>, elapsed: Elapsed) -> bool {
         let has_jumped = self.drawing.has_jumped_to(self.now().us);
         for _ in 0..elapsed.frames {
@@ -93,14 +93,14 @@ impl App {
             self.drawing.ran_to_us.set(Some(self.now().us));
         }
         self.drawing.painter.begin_frame(elapsed.us);
-        // One render at a time: with a new one in each frame none would ever come to its end.
+        // One render at a time: if every frame started a new one, none would ever finish.
         let renders = !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
         let can_rest = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
         self.drawing.frames.request_next(can_rest);
         renders
     }
 
-    /// Takes over the scene of the session. Returns whether the components have to render it.
+    /// Fetches the session's current scene. Returns whether a render is needed.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let scene = self.next_scene(pace);
         let mut changed = !Rc::ptr_eq(&scene, &self.drawing.scene);
@@ -147,7 +147,7 @@ impl App {
         }
     }
 
-    /// Like [`App::refresh`], and paints what moves if no render will.
+    /// Like [`App::refresh`], but also paints the moving parts if no render is going to.
     pub(super) fn show(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let (changed, now) = (self.refresh(ctx, pace), self.now());
         match pace {
@@ -158,7 +158,7 @@ impl App {
         changed
     }
 
-    /// The components have rendered the scene.
+    /// Called once the components have rendered the scene.
     pub(super) fn end_render(&mut self, ctx: &Context<App>, root: &Element) {
         let Phase::Rendering(pace) = self.drawing.phase else {
             return;
@@ -171,7 +171,7 @@ impl App {
         if pace == Pace::CatchingUp {
             let root = root.clone();
             frames::after_yew(ctx.link().callback(move |()| {
-                // Asking for a size makes the browser lay out while it is idle, and not in the frame of the next seek.
+                // Reading a size forces layout now, while the browser is idle, instead of during the next seek.
                 root.client_width();
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
@@ -180,7 +180,7 @@ impl App {
         }
     }
 
-    /// After a seek, renders the next part when the browser has time, so that the ring follows a pointer that is dragged.
+    /// After a seek, renders the next part once the browser is idle, so that the ring keeps up with a drag.
     pub(super) fn catch_up(&mut self, ctx: &Context<App>) {
         if self.drawing.phase != Phase::Behind {
             return;
@@ -193,7 +193,7 @@ impl App {
     }
 }
 
-/// Whether servers differ only in what moves.
+/// Whether the servers differ only in their moving parts.
 fn have_same_structure(some: &[ServerView], others: &[ServerView]) -> bool {
     let mut pairs = some.iter().zip(others);
     some.len() == others.len() && pairs.all(|(one, other)| one.differs_in_motion_only(other))

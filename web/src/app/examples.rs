@@ -1,4 +1,4 @@
-//! The files of the examples, which are loaded when they are first needed.
+//! The example files, which are loaded on first use.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use super::practice;
 
 #[derive(Default)]
 pub(crate) struct Examples {
-    /// In the order of the languages that were loaded.
+    /// One per language, in load order.
     libraries: Vec<(Lang, Rc<Library>)>,
     pub(crate) state: Loading,
     /// The ID of the example to open once the library has loaded, and where to open it.

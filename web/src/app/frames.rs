@@ -1,7 +1,7 @@
-//! The frame loop: while it runs, it calls back before each repaint of the browser, or before every third if little moves.
+//! The frame loop. It calls back before every repaint, or before every third one if little is moving.
 //!
-//! It stops when it is dropped. The first frame after a start has an elapsed time of zero, however long the loop was
-//! stopped. The session limits how much time a late frame may catch up.
+//! Dropping it stops it. The first frame after a start reports zero elapsed time, however long the loop was stopped.
+//! The session limits how much time a late frame can catch up.
 
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
@@ -13,14 +13,14 @@ use yew::platform::spawn_local;
 
 /// Calls back once, as soon as the browser has nothing more urgent to do.
 fn when_idle(then: Callback<()>) {
-    /// It does not wait longer than this, however busy the browser is.
+    /// The longest wait, however busy the browser is.
     const TIMEOUT_MS: u32 = 100;
     let window = web_sys::window();
     let request = window
         .as_ref()
         .map(|window| js_sys::Reflect::get(window, &"requestIdleCallback".into()));
     let Some(request) = request.and_then(|found| found.ok()?.dyn_into::<js_sys::Function>().ok()) else {
-        // Safari has no such function.
+        // Safari lacks `requestIdleCallback`.
         Timeout::new(TIMEOUT_MS / 4, move || then.emit(())).forget();
         return;
     };
@@ -33,14 +33,15 @@ fn when_idle(then: Callback<()>) {
     );
 }
 
-/// Calls back as soon as Yew is done with what it does now.
+/// Calls back as soon as Yew has finished its current work.
 ///
-/// After 16 ms Yew 0.23 puts off the rest of its work, and a seek would come a frame late. So long work is done in pieces.
+/// After 16 ms, Yew 0.23 defers its remaining work, which would delay a seek by a frame. Long work is therefore split
+/// into pieces.
 pub(crate) fn after_yew(then: Callback<()>) {
     spawn_local(async move { then.emit(()) });
 }
 
-/// A resting loop leaves out two frames of three, at 60 frames a second.
+/// At 60 frames per second, a resting loop skips two out of three frames.
 const REST_MS: u32 = 36;
 const FRAMES_PER_REST: u64 = 3;
 
@@ -48,7 +49,7 @@ const FRAMES_PER_REST: u64 = 3;
 #[derive(Clone, Copy)]
 pub(crate) struct Elapsed {
     pub(crate) us: u64,
-    /// More than one if the loop has rested, so that a rest is not taken for a slow frame.
+    /// More than one if the loop has rested, so that a rest is not mistaken for a slow frame.
     pub(crate) frames: u64,
 }
 
@@ -68,7 +69,7 @@ struct FrameLoop {
 enum LoopState {
     #[default]
     Stopped,
-    /// With the browser's id of the request.
+    /// Holds the browser's request ID.
     Requested(i32),
     /// A frame has begun, and [`Frames::request_next`] has not been called yet.
     InFrame,

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;
 
-/// The script of the element: called with the name of an event and its detail.
+/// The element script's callback, which takes an event name and its detail.
 #[derive(Clone, PartialEq)]
 pub(crate) struct ElementScript(pub(crate) js_sys::Function);
 

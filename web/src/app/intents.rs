@@ -153,7 +153,7 @@ impl App {
         let tab = match action {
             Action::OpenExample { .. } => Some(Tab::Example),
             Action::CloseExample => Some(Tab::Story),
-            // That tab explains how the trace violates them.
+            // That tab explains how the trace violates the guarantees.
             Action::Select(Selection::Guarantees) if self.drawing.scene.trace.is_some() => Some(Tab::Example),
             _ => None,
         };

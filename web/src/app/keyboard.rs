@@ -266,7 +266,7 @@ fn focus_server(target: &Element, choose: impl FnOnce(u64, u64) -> u64) {
     let chosen = choose(current, u64::from(servers.length()).max(1));
     let found = u32::try_from(chosen - 1).ok().and_then(|index| servers.item(index));
     if let Some(server) = found {
-        // An SVG element is no `HtmlElement`, but has the same methods for the focus.
+        // An SVG element is not an `HtmlElement`, but has the same focus methods.
         menu::select(server.unchecked_ref());
     }
 }

@@ -1,4 +1,4 @@
-//! Opens the code of a link: a short history at once, a long one as a job.
+//! Opens a link's code: a short history immediately, a long one as a job.
 
 use playground_text::Text;
 use raft_playground::session::{LinkReplay, Replay, Session, link_problem};

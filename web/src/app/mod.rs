@@ -106,7 +106,7 @@ pub(crate) enum Msg {
     ExampleOpened,
     /// Identifies a file from `files.js`.
     OpenFile(JsValue),
-    /// Reads a trace from an object of `files.js`.
+    /// Reads a trace from a `TraceSource` created by `files.js`.
     ReadTrace(JsValue),
     TraceOpened(Box<dyn Player>),
     /// A link's replayed history, and any problem with it.
@@ -117,7 +117,7 @@ pub(crate) enum Msg {
     /// The job has failed.
     Failed(Text),
     Shared(ShareStatus),
-    /// Another build has been published, and a file of this one is gone.
+    /// A file is missing because a newer build has been published.
     Outdated,
 }
 
@@ -459,7 +459,7 @@ impl App {
     }
 }
 
-/// A problem, with the button that solves it.
+/// A problem, with a button that fixes it.
 fn alert(lang: Lang, problem: &Text, remedy: &Text, onclick: Callback<MouseEvent>) -> Html {
     html! { <div class="problem" role="alert"><p>{ problem.text(lang) }</p><button {onclick}>{ remedy.text(lang) }</button></div> }
 }

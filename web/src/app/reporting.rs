@@ -14,7 +14,7 @@ use crate::ring::legend;
 use crate::ui::Intent;
 
 impl App {
-    /// Reports what has changed since a scene. Returns whether the components have to render.
+    /// Reports the changes since `before`. Returns whether a render is needed.
     pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
         let (host, lang, root) = (&ctx.props().host, self.ui.lang, self.root.element());
         practice::report(self.session.get_mut(), host, self.appearance.is_full_page);

@@ -113,8 +113,8 @@ struct PropertySnapshot {
 pub(crate) fn snapshot(app: &App) -> JsValue {
     let (now_us, is_stopped) = (app.now().us, !app.viewport.lets_time_run());
     let mut snapshot = app.read(|session, scene, lang| Snapshot::of(now_us, is_stopped, session, scene, lang));
-    let held = app.panels.current_lesson();
-    snapshot.task = held.and_then(|held| homework_suffix(held.lesson()));
+    let progress = app.panels.current_lesson();
+    snapshot.task = progress.and_then(|progress| homework_suffix(progress.lesson()));
     to_js(&snapshot)
 }
 

@@ -1,4 +1,4 @@
-//! Reads a trace piece by piece.
+//! Reads a trace in chunks.
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
 use playground_text::{Text, trace as words};

@@ -18,14 +18,14 @@ impl App {
     /// The script opens the link's moment itself.
     pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, classroom: &mut Classroom, link: &str) {
         match Lesson::in_link(link).map(|lesson| lesson.map(LessonProgress::new)) {
-            Some(Ok(Some(held))) => self.hold(ctx, classroom, held),
+            Some(Ok(Some(progress))) => self.hold(ctx, classroom, progress),
             Some(Ok(None)) => {}
             Some(Err(error)) => {
-                classroom.held = None;
+                classroom.progress = None;
                 self.report_problems(ctx, Rc::new([error.problem()]));
             }
             // Homework is tied to its cluster, but a lesson can be left for a link and resumed.
-            None => drop(classroom.held.take_if(|held| held.lesson().is_homework())),
+            None => drop(classroom.progress.take_if(|progress| progress.lesson().is_homework())),
         }
     }
 
@@ -35,7 +35,7 @@ impl App {
             shows_first_steps: self.panels.tab == Tab::Start,
             is_lecture: self.appearance.is_lecture,
             is_pointing: classroom.is_pointing,
-            held: classroom.held.clone(),
+            progress: classroom.progress.clone(),
             ..Visit::of(self.session.get_mut(), &scene)
         };
         // If the write fails, an older visit must not be restored instead.
@@ -58,8 +58,8 @@ impl App {
         (classroom.is_pointing, classroom.awaits_own_attempt) = (visit.is_pointing, visit.is_own_attempt);
         (self.appearance.is_lecture, classroom.lacks_full_screen) = (visit.is_lecture, visit.is_lecture);
         ctx.link().send_message(Msg::Resized);
-        if let Some(held) = visit.held {
-            self.hold(ctx, classroom, held);
+        if let Some(progress) = visit.progress {
+            self.hold(ctx, classroom, progress);
         }
         let example = visit.target.as_ref().and_then(LinkTarget::example);
         classroom.experiment =

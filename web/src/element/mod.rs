@@ -108,13 +108,13 @@ impl Playground {
         });
     }
 
-    /// Starts the clock of the cluster.
+    /// Starts playback.
     pub fn play(&self) {
         self.with_app(|app| app.act(Action::Play));
         self.send(Msg::Play);
     }
 
-    /// Stops the clock of the cluster.
+    /// Pauses playback.
     pub fn pause(&self) {
         self.act(Action::Pause);
     }
@@ -148,7 +148,7 @@ impl Playground {
         }
     }
 
-    /// Goes to a time, in microseconds of the cluster.
+    /// Seeks to a simulated time in microseconds.
     pub fn seek(&self, us: f64) {
         self.act(Action::SeekTo { us: us as u64 });
     }
@@ -174,10 +174,10 @@ impl Playground {
         has_leader.unwrap_or_default()
     }
 
-    /// Answers a request in the language of scenarios, see `phrases.js`.
+    /// Answers a request in the scenario language; see `phrases.js`.
     ///
     /// # Errors
-    /// Why the text cannot be read or carried out.
+    /// If the text cannot be parsed or executed.
     pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
         let answer = self.with_app(|app| app.answer(kind, text));
         answer
@@ -197,7 +197,7 @@ impl Playground {
         self.with_app(snapshot).unwrap_or(JsValue::NULL)
     }
 
-    /// What moves in the ring, as shapes of SVG.
+    /// The ring's moving parts, as SVG shapes.
     #[wasm_bindgen(js_name = stillMotion)]
     pub fn still_motion(&self) -> Option<Element> {
         self.with_app(App::still_motion).flatten()
@@ -223,7 +223,7 @@ impl Playground {
     /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
     ///
     /// # Errors
-    /// The reason why the code is invalid; then nothing has changed.
+    /// If the code is invalid. The playground is then unchanged.
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
         self.open_code(code, false)
@@ -294,7 +294,7 @@ impl Playground {
         self.send(Msg::TextsArrived(arrived));
     }
 
-    /// Answers a request for the examples in a language: the content of their file, or nothing if it could not be loaded.
+    /// Answers a request for a language's examples. `file` is undefined if they could not be loaded.
     #[wasm_bindgen(js_name = examplesArrived)]
     pub fn examples_arrived(&self, tag: &str, file: JsValue) {
         if let Some(lang) = Lang::from_tag(tag) {
@@ -309,13 +309,13 @@ impl Playground {
         self.send(Msg::OpenFile(file));
     }
 
-    /// Reads a trace from an object of `files.js`, and shows it.
+    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
     #[wasm_bindgen(js_name = readTrace)]
     pub fn read_trace(&self, source: JsValue) {
         self.send(Msg::ReadTrace(source));
     }
 
-    /// Has a worker draw what moves in the ring, see `canvas-worker.js`.
+    /// Hands drawing of the ring's moving parts to a worker; see `canvas-worker.js`.
     #[wasm_bindgen(js_name = renderInWorker)]
     pub fn render_in_worker(&self, worker: JsValue) {
         self.send(Msg::RenderInWorker(worker.unchecked_into()));
@@ -366,7 +366,7 @@ impl Playground {
         self.send(Msg::User(LessonIntent::PageReloaded.into()));
     }
 
-    /// Opens the page that checks the solutions of a class.
+    /// Opens the dialog that checks a class's solutions.
     #[wasm_bindgen(js_name = openClass)]
     pub fn open_class(&self) {
         self.send(Msg::User(crate::ui::Intent::OpenClass));

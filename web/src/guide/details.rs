@@ -85,7 +85,7 @@ fn try_to_show_stage(root: &Element, done: usize, tries: u32) {
         }
     }
     let below = stage.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
-    // The parts at the top do not scroll, and would cover the stage.
+    // The sticky parts at the top would cover the stage.
     let bottom = |selector| find(selector).map_or(0.0, |part| part.get_bounding_client_rect().bottom());
     let top = f64::max(bottom(".write-details .heading"), bottom(".write-details .fate"));
     let above = top - stage.get_bounding_client_rect().top();

@@ -25,10 +25,10 @@ pub(crate) struct Props {
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
-    /// The logs, if they cannot be seen beside the caption.
+    /// The logs, if they are not visible beside the caption.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether a lesson continues after this example.
-    pub(crate) lesson_goes_on: bool,
+    pub(crate) lesson_has_next: bool,
     pub(crate) ui: Ui,
 }
 
@@ -206,7 +206,7 @@ fn buttons(props: &Props) -> Html {
             // The forward button comes first, so that it stays under the pointer.
             if reached < stops {
                 <button {class} onclick={ui.click(Action::NextStop)}>{ forward.text(ui.lang) }</button>
-            } else if props.lesson_goes_on && open.example.with_rule.is_none() {
+            } else if props.lesson_has_next && open.example.with_rule.is_none() {
                 <button class="primary" onclick={ui.click(LessonIntent::Forward)}>{ lesson::next_moment().text(ui.lang) }</button>
             } else {
                 { for suggested_next(props).into_iter().zip([Some("primary"), None]).map(|((name, example), class)| html! {

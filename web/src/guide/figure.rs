@@ -1,7 +1,7 @@
 //! The figure of the rules: each clause has a switch and lights up when it applies. Below the clauses are the lines of
 //! `raft-core` that ran.
 //!
-//! Nothing here is a live region, and the names of the switches never change: the announcer tells what happens.
+//! Nothing here is a live region, and the switches' names never change: the announcer reports what happens.
 
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ pub(crate) struct Props {
     pub(crate) cluster: Rc<ClusterSettings>,
     /// The hovered or focused clause. Its source is shown instead of the active clause's.
     pub(crate) pointed: Option<Clause>,
-    /// Why the open puzzle allows no switch.
+    /// Why the open puzzle disables the switches.
     pub(crate) refusal: Option<Text>,
     pub(crate) is_readonly: bool,
     pub(crate) is_in_tab: bool,

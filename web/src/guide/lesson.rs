@@ -20,21 +20,21 @@ const UNREAD_PX_MIN: i32 = 12;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) held: LessonProgress,
+    pub(crate) progress: LessonProgress,
     pub(crate) library: Option<Rc<Library>>,
     pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
-    let Props { held, ui, .. } = props;
-    let (lesson, moment) = (held.lesson(), held.moment());
+    let Props { progress, ui, .. } = props;
+    let (lesson, moment) = (progress.lesson(), progress.moment());
     let is_homework = lesson.is_homework();
     let lang = (!lesson.lang.is_empty()).then(|| lesson.lang.to_string());
     let (name, label, close) = if is_homework {
         (words::task(), words::task(), words::close_task())
     } else {
-        let count = words::nth_of(held.nth() as u64 + 1, lesson.moments.len() as u64);
+        let count = words::nth_of(progress.nth() as u64 + 1, lesson.moments.len() as u64);
         (words::lesson(), count, words::close())
     };
     // An example shows its own title.
@@ -55,15 +55,15 @@ pub(crate) fn view(props: &Props) -> Html {
             </div>
             <p class="words-of-author scroller" {lang} aria-live="polite" tabindex={(!moment.note.is_empty()).then_some("0")}
                 hidden={moment.note.is_empty()}>{ moment.note.to_string() }</p>
-            if is_homework { { hand_in(props) } } else { { progress(props) } }
+            if is_homework { { hand_in(props) } } else { { progress_bar(props) } }
         </section>
     }
 }
 
 /// A progress bar with one button per moment.
-fn progress(props: &Props) -> Html {
-    let Props { held, ui, .. } = props;
-    let moments = held.lesson().moments.iter().zip(held.ticked()).enumerate();
+fn progress_bar(props: &Props) -> Html {
+    let Props { progress, ui, .. } = props;
+    let moments = progress.lesson().moments.iter().zip(progress.ticked()).enumerate();
     let lines = moments.map(|(nth, (moment, &is_ticked))| {
         let title = match &*moment.title {
             "" => moment.default_title(nth, props.library.as_deref(), ui.lang),
@@ -72,16 +72,16 @@ fn progress(props: &Props) -> Html {
         let name = if is_ticked { words::go_to_ticked } else { words::go_to };
         let name = name(nth as u64 + 1, &title).text(ui.lang);
         html! {
-            <button class={is_ticked.then_some("ticked")} aria-current={(nth == held.nth()).then_some("step")}
+            <button class={is_ticked.then_some("ticked")} aria-current={(nth == progress.nth()).then_some("step")}
                 title={name.clone()} aria-label={name} onclick={ui.click(LessonIntent::GoTo(nth))} />
         }
     });
     html! {
         <div class="foot">
             <div class="moments">{ for lines }</div>
-            if held.has_left() {
+            if progress.has_left() {
                 <button class="primary" onclick={ui.click(LessonIntent::GoBack)}>{ words::back_to_lesson().text(ui.lang) }</button>
-            } else if held.is_over() {
+            } else if progress.is_over() {
                 <b role="status">{ words::over().text(ui.lang) }</b>
             }
         </div>

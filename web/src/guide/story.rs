@@ -49,7 +49,7 @@ pub(crate) struct Props {
     pub(crate) story: Rc<[Story]>,
     /// How many older lines are no longer in the list.
     pub(crate) before: u64,
-    /// How many lines are rendered, from the latest on.
+    /// How many of the latest lines are rendered.
     pub(crate) lines: usize,
     /// Whether the cluster has not started yet.
     pub(crate) is_new: bool,

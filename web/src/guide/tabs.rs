@@ -26,7 +26,7 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { frame, ui, .. } = props;
-    // There is room for only one of the last two. The menu "Rules" always leads to the figure.
+    // There is only room for one of the last two tabs. The figure can always be reached from the "Rules" menu.
     let has_time = frame.has_diagram_tab() && props.tab != Tab::Rules;
     let has_example = props.example.is_some();
     let example = props.example.clone().unwrap_or_else(controls::guide);

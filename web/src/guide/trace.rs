@@ -98,7 +98,7 @@ fn broken(broken: &TraceViolation, ui: &Ui) -> Html {
                     { usually.text(lang) }
                     if let Some((rule, example)) = &broken.rule {
                         <br />{ words::see_rule().text(lang) }
-                        // In a tab of its own, so that the trace stays open.
+                        // Opens in a new tab, so that the trace stays open.
                         <a href={["./#example=", example].concat()} target="_blank">{ rule.text(lang) }</a>
                     }
                 </p>

@@ -14,13 +14,13 @@ pub(crate) const SCROLLER: &str = ".logs .scroller";
 const COLUMNS_MIN: u64 = 2;
 /// Columns are rendered in steps of this many, and at least one step beyond the visible ones.
 const STEP: i32 = 4;
-/// This many more columns are rendered at the end. A user who has scrolled back less than that is still at the end.
+/// Extra columns rendered at the end. Scrolling back by fewer than this still counts as being at the end.
 const SPARE_AT_END: i32 = 2;
 
-/// How the log table of one playground is scrolled.
+/// The log table's scroll state.
 #[derive(Default)]
 pub(crate) struct LogScroll {
-    /// The first and the last column, as they were rendered last.
+    /// The first and last column as of the last render.
     range: (u64, u64),
     viewport: Viewport,
     keys: Cell<RecycledKeys>,
@@ -29,7 +29,7 @@ pub(crate) struct LogScroll {
     /// The scrolling element and its last offset, so that reopening the logs restores the position.
     scroller: Option<Element>,
     left: i32,
-    /// Whether it has to be measured as soon as all of it is rendered.
+    /// Whether the table must be measured once it is fully rendered.
     is_unmeasured: bool,
     /// The entry that had the focus before the cells were recycled.
     focused: Option<FocusedEntry>,
@@ -42,7 +42,7 @@ impl LogScroll {
         self.viewport.at_end
     }
 
-    /// The columns of these logs to render. A `spare` column is that of the longest log's next entry.
+    /// The columns to render. `spare` adds a column for the longest log's next entry.
     pub(crate) fn columns(&self, logs: &[LogRow], spare: bool) -> Columns {
         self.viewport.columns(extent(logs, spare), &self.keys)
     }
@@ -127,7 +127,7 @@ impl LogScroll {
             go_to_end(&scroller);
             self.end = Some(scroller.scroll_left());
         }
-        // The columns may have another width.
+        // The column width may have changed.
         std::mem::take(&mut self.is_unmeasured) || has_grown
     }
 }
@@ -141,9 +141,9 @@ struct Viewport {
     before: u64,
     /// How many columns are rendered.
     count: u64,
-    /// Only at the end: how many columns there are from the first visible one on.
+    /// The number of columns from the first visible one onwards. Only set at the end.
     visible: u64,
-    /// Only elsewhere: how many columns are scrolled out of sight on the left.
+    /// The number of columns scrolled out of sight on the left. Only set when not at the end.
     hidden: u64,
 }
 
@@ -176,7 +176,7 @@ impl Viewport {
         let after_heads = width + beyond - width_of(".corner")? - width_of("th.state")?;
         let visible = (after_heads + column - 1).max(0) / column;
         let (before, count) = if at_end {
-            // Most users are here, and every seek changes all columns: so only the visible ones, and a few more.
+            // This is the common case, and every seek changes all columns, so render little more than what is visible.
             (0, visible + SPARE_AT_END)
         } else {
             ((left / column / STEP - 1) * STEP, (width / column / STEP + 4) * STEP)
@@ -277,7 +277,7 @@ fn scroll_focus_into_view(root: &Element) {
         return;
     };
     let edge = |selector: &str| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
-    // The head of the column, not the entry: Yew renders the heads first, and until the rows follow they are out of place.
+    // Measure the column header: Yew renders the headers first, and the entries are misaligned until their rows follow.
     let column = edge(&format!("th[data-column='{index}']"));
     let (Some(head), Some(column), Some(state)) = (edge(".corner"), column, edge("th.state")) else {
         return;
@@ -291,7 +291,7 @@ pub(crate) fn go_to_end(scroller: &Element) {
     scroller.set_scroll_left(scroller.scroll_width());
 }
 
-/// The button that scrolls to the end disappears there: if it had the focus, the table gets it.
+/// The scroll-to-end button disappears at the end. If it had the focus, the table gets it.
 fn move_focus_from_end_button(root: &Element) {
     let found = |selector| dom::find(root, selector);
     if let (Some(_), Some(scroller)) = (found(".to-the-end:focus"), found(SCROLLER)) {

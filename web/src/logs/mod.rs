@@ -18,7 +18,7 @@ use crate::logs::log_scroll::{Columns, go_to_end, index_of};
 use crate::ring::server::role_class;
 use crate::ui::{Intent, Part, Ui, dom};
 
-/// Longer labels make the columns wide, beside a term of one digit. In bytes.
+/// The longest label, in bytes, that fits in a normal column beside a one-digit term.
 const LABEL_LEN_MAX: usize = 4;
 /// The longest label that fits on two lines of a wide column.
 const WIDE_LABEL_LEN_MAX: usize = 19;
@@ -98,7 +98,7 @@ pub(crate) fn view(props: &Props) -> Html {
                             name: server.name.clone(),
                             title: props.layers.shows_title(server.role).then(|| server.title()),
                             term: server.term,
-                            // A row needs only `ends_before`. Without this field it is rendered less often.
+                            // A row only needs `ends_before`. Zeroing `visible_from` saves re-renders.
                             columns: Columns { visible_from: 0, ..columns },
                             ends_before: columns.ends_before(row),
                             selected: selected == Some(row.server),
@@ -138,7 +138,7 @@ pub(crate) fn focus_next(target: &Element, columns: i64, rows: i64) {
         let Some(next) = next else { return };
         row = next;
         if let Ok(Some(entry)) = row.query_selector(&selector) {
-            // Sideways, `LogScroll` scrolls once the table is rendered.
+            // For horizontal moves, `LogScroll` scrolls once the table is rendered.
             return match rows {
                 0 => dom::focus_without_scrolling(&entry),
                 _ => dom::focus(&entry),
@@ -266,7 +266,7 @@ fn snapshot(props: &RowProps) -> Html {
 
 /// The marks at an index: lastApplied, matchIndex and nextIndex.
 fn marks(row: &LogRow, index: u64, lang: Lang) -> Option<Html> {
-    // Where leader and follower agree there is nothing to see.
+    // Progress is only marked if the follower lags behind the leader.
     let progress = row.lag();
     let applied = index == row.commit_index && index <= row.last_index() && !row.crashed;
     // The dot is at the right border of the last entry that matches; if none does, before the first entry.
@@ -340,7 +340,7 @@ fn entry_button(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     }
 }
 
-/// What is written on an entry. The dash of a no-op would be read as a minus before the term.
+/// An entry's label. A no-op's dash would look like a minus sign before the term.
 fn label(label: &str, lang: Lang) -> Html {
     match label {
         NO_OP_LABEL => html! { <b class="no-op">{ controls::no_op().text(lang) }</b> },

@@ -1,4 +1,4 @@
-//! The row below the ring: what can be done to the cluster. Its buttons are declared in `controls.rs`.
+//! The row of cluster actions below the ring. Its buttons are declared in `controls.rs`.
 
 use playground_text::{Text, cluster, controls as words, details, practice, share, story};
 use raft_playground::model::network::Preset;
@@ -18,7 +18,7 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
     let buttons = ALL
         .iter()
         .filter_map(|control| Some(button(control, control.button?, state, presets)));
-    // A second leader is one that does not know yet that it has been replaced.
+    // A second leader doesn't know yet that it has been replaced.
     let to_old_leader = state.leaders.get(1).map(|&server| {
         let on_click = ui.click(Action::WriteNextTo { server });
         let hint = words::write_to_old_leader(server).text(ui.lang);
@@ -28,7 +28,7 @@ pub(crate) fn view((state, [presets, more]): &(RowState, [Part; 2])) -> Html {
     html! {
         <div class={classes!("actions", state.is_cut.then_some("cut"))}>
             { for buttons }
-            // Last, where it moves nothing.
+            // Last, so that its appearance doesn't shift the other buttons.
             { to_old_leader }
             <div class="rest">
                 { UNDO.icon(if state.undo.is_some() { "undo" } else { "undo off" }, undo_hint.text(ui.lang), "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z", ui) }

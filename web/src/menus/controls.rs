@@ -25,7 +25,7 @@ pub(crate) struct RowState {
     pub(crate) servers: u64,
     /// Whether anything is cut.
     pub(crate) is_cut: bool,
-    /// What [`Action::Undo`] would take back.
+    /// What [`Action::Undo`] would undo.
     pub(crate) undo: Option<Text>,
     pub(crate) practice: Option<Rc<Practice>>,
     /// Whether the next line across the ring splits the cluster.
@@ -257,7 +257,7 @@ impl RowState {
 }
 
 impl Control {
-    /// The control of a key, as the browser names it.
+    /// The control bound to a `KeyboardEvent.key` value.
     pub(crate) fn of_key(key: &str) -> Option<&'static Control> {
         ALL.iter()
             .find(|control| control.keys.iter().any(|other| other.eq_ignore_ascii_case(key)))

@@ -114,7 +114,7 @@ fn results(props: &Props, found: &[SearchHit]) -> Html {
     }
 }
 
-/// An example. A result of the search shows the question that it answers, and the answer.
+/// One example. A search result also shows the matching question and its answer.
 fn item(props: &Props, example: &Rc<Example>, question: Option<&(Rc<str>, Rc<str>)>) -> Html {
     let is_open = props.open.as_ref() == Some(&example.id);
     let on_click = props.ui.click(Action::OpenExample {

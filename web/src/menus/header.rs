@@ -10,7 +10,7 @@ use crate::ui::{Intent, Part, Ui, popover};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) ui: Ui,
-    /// Says that rules are switched off.
+    /// The warning that rules are switched off.
     pub(crate) warning: Option<Text>,
     /// Whether the dark theme is shown now.
     pub(crate) dark: bool,
@@ -47,7 +47,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <header>
             { logo() }
             if props.full_page { <h1>{ name }</h1> } else { <p class="title">{ name }</p> }
-            // Before the menus, where it moves none of them.
+            // Before the menus, so that its appearance doesn't shift them.
             <span class="warning" aria-hidden="true">{ warning }</span>
             { lesson }
             <span class="to-examples" onclick={ui.click(Intent::LoadExamples)}>

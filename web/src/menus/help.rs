@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::menus::controls::{ALL, Control, Effect};
 use crate::ui::dom;
 
-/// Creates a text, because a constant cannot contain one.
+/// A function, because a `Text` cannot be built in a constant.
 type MakeText = fn() -> Text;
 
 /// Pointer gestures and their effects.
@@ -33,8 +33,8 @@ const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← →
 pub(crate) fn open(root: &Element) {
     if let Some(dialog) = dom::find(root, "dialog").and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
         let _ = dialog.show_modal();
-        // Screen readers begin here. Otherwise the button at the end would get the focus. The attribute `autofocus` would
-        // do it too, but browsers complain of it in a frame.
+        // Screen readers should start at the title, not at the close button. `autofocus` would also work, but browsers
+        // warn about it in a frame.
         if let Ok(Some(title)) = dialog.query_selector("h2") {
             dom::focus(&title);
         }

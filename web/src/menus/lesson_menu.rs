@@ -1,4 +1,4 @@
-//! The "Lesson" menu: the user's own list of moments, and the other lessons that can be held.
+//! The "Lesson" menu: the user's own list of moments, and the other lessons available to teach.
 
 use std::rc::Rc;
 
@@ -129,9 +129,9 @@ fn others(props: &Props) -> Html {
             </li>
         }
     };
-    let last = props.last.as_ref().map(|held| {
-        let about = words::go_on_at(held.nth() as u64 + 1, held.lesson().moments.len() as u64);
-        row(held.lesson().name(library, ui.lang), about, LessonSource::Last)
+    let last = props.last.as_ref().map(|progress| {
+        let about = words::go_on_at(progress.nth() as u64 + 1, progress.lesson().moments.len() as u64);
+        row(progress.lesson().name(library, ui.lang), about, LessonSource::Last)
     });
     let courses = library.into_iter().flat_map(Library::courses);
     let ready = courses.enumerate().map(|(nth, course)| {

@@ -17,7 +17,7 @@ use crate::ui::{Ui, dom, popover};
 /// The distance of the menu from the edges of the playground and of the window, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// The menu of the marked server; nothing if none is.
+/// The marked server's menu, if a server is marked.
 pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
     let Some(ServerMenu { server: id, rows }) = menu.as_deref() else {
         return Html::default();

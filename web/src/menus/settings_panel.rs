@@ -18,13 +18,13 @@ use crate::ui::{Intent, Tab, Ui};
 #[derive(Clone, PartialEq)]
 pub(crate) struct Props {
     pub(crate) cluster: Rc<ClusterSettings>,
-    /// How all links and disks are set.
+    /// The settings shared by all links and disks.
     pub(crate) settings: Rc<[Setting]>,
     pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) ui: Ui,
 }
 
-/// What can be set for the whole cluster, its links and its disks.
+/// The settings for the whole cluster, its links and its disks.
 pub(crate) fn settings(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
     let lang = ui.lang;

@@ -1,4 +1,4 @@
-//! The "Share" menu. The script `share.js` does what is chosen, because it needs the clipboard and files.
+//! The "Share" menu. `share.js` runs its commands, because they need the clipboard and files.
 
 use std::rc::Rc;
 

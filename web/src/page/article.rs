@@ -6,7 +6,7 @@ use super::options::PartSet;
 use super::{Page, parts};
 use crate::ui::Tab;
 
-/// The classes by which the style sheet arranges the parts.
+/// The CSS classes that arrange the parts.
 pub(crate) fn classes(show: PartSet) -> Classes {
     classes!(
         "article",

@@ -13,15 +13,15 @@ const LAST: StorageItem = StorageItem::local("raft-playground-last-lesson");
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Classroom {
-    /// The lesson that the user prepares.
+    /// The lesson that the user is preparing.
     pub(crate) mine: Rc<Lesson>,
     /// The lesson before the last removal; kept until the next edit.
     pub(crate) before_removal: Option<Rc<Lesson>>,
     /// Whether the latest edit is missing from storage.
     is_unstored: bool,
-    /// Why the last edit was not done, or not stored.
+    /// Why the last edit failed or could not be stored.
     pub(crate) problem: Option<Text>,
-    pub(crate) held: Option<LessonProgress>,
+    pub(crate) progress: Option<LessonProgress>,
     /// The lesson most recently taught in this browser.
     pub(crate) last: Option<LessonProgress>,
     pub(crate) is_pointing: bool,
@@ -80,8 +80,12 @@ impl Classroom {
 
     /// Stores the class's progress, for next week or in case the tab is closed by mistake.
     pub(crate) fn store_progress(&self) {
-        if let Some(held) = self.held.as_ref().filter(|held| !held.lesson().is_homework()) {
-            LAST.write(&held.write());
+        if let Some(progress) = self
+            .progress
+            .as_ref()
+            .filter(|progress| !progress.lesson().is_homework())
+        {
+            LAST.write(&progress.write());
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::ui::numbers::digits;
 
 /// In lecture mode, no text may be smaller than this fraction of the height.
 const LECTURE_LETTER: f64 = 0.018;
-/// The smallest letters of the guide and the buttons, in pixels.
+/// The smallest font size in the guide and the buttons, in pixels.
 const SMALLEST_LETTER_PX: f64 = 13.0;
 /// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;

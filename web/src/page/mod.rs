@@ -33,7 +33,7 @@ use crate::ui::{Part, Tab, Ui};
 pub(crate) struct Page<'a> {
     pub(crate) ui: &'a Ui,
     pub(crate) scene: &'a Scene,
-    /// The servers of the scene without what moves in them.
+    /// The scene's servers, without their moving parts.
     pub(crate) servers: &'a Rc<[ServerView]>,
     pub(crate) seed: u64,
     pub(crate) appearance: Appearance,
@@ -147,7 +147,7 @@ impl Page<'_> {
         }
     }
 
-    /// The ring, and below it what can be done to the cluster.
+    /// The ring, with the row of actions below it.
     fn stage(&self, actions: Html) -> Html {
         let Page { scene, ui, servers, .. } = *self;
         let class = classes!(
@@ -198,7 +198,7 @@ impl Page<'_> {
         RowState::of(self.scene, self.partitioning.is_drawing_mode, self.ui)
     }
 
-    /// What the guide shows, if that is not the logs.
+    /// The content of a guide tab, except for the logs.
     fn guide(&self, tab: Tab) -> Part {
         match tab {
             Tab::Start => parts::first_steps(self),

@@ -50,7 +50,7 @@ pub(crate) enum Theme {
     Dark,
 }
 
-/// Which parts of a playground are shown. Each is a bit.
+/// The visible parts of a playground, as a bit set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct PartSet(pub(crate) u8);
 
@@ -81,7 +81,7 @@ impl PartSet {
         self.0 & part.0 == part.0
     }
 
-    /// Parses the names of parts, with spaces between them.
+    /// Parses a list of part names separated by spaces or commas.
     pub(crate) fn parse(text: &str) -> Result<PartSet, Text> {
         let mut shown = PartSet(0);
         for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
@@ -166,7 +166,7 @@ pub(crate) fn random_seed() -> u64 {
     getrandom::u64().unwrap_or(1)
 }
 
-/// Parses a slowdown, that is how many seconds one second of the cluster takes, and returns it in thousandths.
+/// Parses a slowdown (real seconds per simulated second) and returns it in thousandths.
 pub(crate) fn parse_speed(text: &str) -> Result<u64, Text> {
     let milli =
         parse_thousandths(text.trim()).filter(|milli| (SLOWDOWN_MILLI_MIN..=SLOWDOWN_MILLI_MAX).contains(milli));

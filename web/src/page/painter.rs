@@ -22,18 +22,18 @@ use crate::ring::ring_canvas::RingCanvas;
 use crate::ring::server::shows_countdown;
 use crate::ui::dom;
 
-/// Timers and the cursor move so slowly that steps of this length look smooth. All of them move in the same frames.
+/// Timers and the cursor move slowly enough to look smooth at this interval. They all update in the same frames.
 const TIMERS_EVERY_US: u64 = 45_000;
-/// Below this slowdown, in thousandths, they are faster and move in every frame.
+/// Below this slowdown, in thousandths, timers and the cursor are fast enough to need every frame.
 const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
-/// From this slowdown on, the cursor moves together with the clock: with it the browser composes the whole page anyway.
+/// From this slowdown on, the cursor only moves when the clock does, since the browser composites the page then anyway.
 const CURSOR_SLOWDOWN_MILLI_MIN: u64 = 20_000;
-/// The countdowns below the servers: nobody can read them if they change more often.
+/// The countdowns below the servers would be unreadable if they changed more often.
 const COUNTDOWNS_EVERY_US: u64 = 400_000;
 /// A countdown that jumps up by at least this much, because its timer was reset, is updated as often as the clock.
 const COUNTDOWN_RESET_MS_MIN: u64 = 15;
 const CLOCK_EVERY_US: u64 = 100_000;
-/// The value of the time slider for screen readers.
+/// How often the time slider's value is updated for screen readers.
 const SLIDER_EVERY_US: u64 = 1_000_000;
 /// If the user prefers reduced motion, everything is updated only this often, like slides.
 const SLIDES_EVERY_US: u64 = 500_000;
@@ -53,7 +53,7 @@ pub(crate) struct Painter {
     slider: Interval,
     /// Set if the user prefers reduced motion.
     slides: Option<Interval>,
-    /// The time that was shown when everything was painted last.
+    /// The time shown by the last full paint.
     painted_at: Option<PaintTime>,
     /// The real time since the last frame was painted.
     elapsed_us: u64,
@@ -61,7 +61,7 @@ pub(crate) struct Painter {
     buffer: String,
 }
 
-/// The time to show, in microseconds of the cluster.
+/// The time to show, in simulated microseconds.
 #[derive(Clone, Copy)]
 pub(crate) struct PaintTime {
     /// The position of the cursor.
@@ -73,13 +73,13 @@ pub(crate) struct PaintTime {
 struct MovingElement {
     element: Element,
     kind: MovingKind,
-    /// The value that was written last, so that it is not written again. `None` if a value is due in any frame.
+    /// The last value written, to skip redundant writes. `None` forces a write in the next frame.
     value: Option<WrittenValue>,
     /// Only for the kinds that have [`keyframes`].
     animation: Option<ScrubbedAnimation>,
 }
 
-/// An element that moves. Those of a server have its position in the scene.
+/// An element that moves. A server's elements hold its index in the scene.
 #[derive(Clone, Copy)]
 enum MovingKind {
     Countdown(usize),
@@ -88,7 +88,7 @@ enum MovingKind {
     DiagramCursor,
     /// Covers the time in the diagram that has not been simulated yet.
     DiagramFuture,
-    /// The same in the lanes.
+    /// Covers the time in the lanes that has not been simulated yet.
     LanesFuture,
     Slider,
 }
@@ -103,7 +103,7 @@ enum WrittenValue {
     AnimationProgress(AnimationProgress),
 }
 
-/// Is due again and again after a period of real time.
+/// Fires periodically in real time.
 struct Interval {
     period_us: u64,
     waited_us: u64,
@@ -133,11 +133,11 @@ impl Painter {
         }
     }
 
-    /// Finds the elements after a render, and paints them. While the cluster `is_running`, there are several renders
-    /// between two changes of most elements, so only new elements are painted at once. If motion is reduced, they show the
-    /// time of the last slide.
+    /// Finds and paints the moving elements after a render. While the cluster `is_running`, renders are more frequent
+    /// than most elements' updates, so only new elements are painted immediately. With reduced motion, they show the
+    /// last slide's time.
     pub(crate) fn bind(&mut self, root: &Element, scene: &Rc<Scene>, lang: Lang, now: PaintTime, is_running: bool) {
-        // An element keeps its animation: creating one costs the browser more than all the writing.
+        // Reuse each element's animation: creating one costs more than all the DOM writes together.
         let mut before = std::mem::take(&mut self.parts);
         let has_same_scale = scene.span_us == self.scene.span_us && scene.diagram == self.scene.diagram;
         if !is_running || !has_same_scale || lang != self.lang {
@@ -180,12 +180,12 @@ impl Painter {
         }
     }
 
-    /// What is on the canvas, as shapes of SVG.
+    /// The canvas's content, as SVG shapes.
     pub(crate) fn still(&self) -> Option<Element> {
         self.canvas.borrow().still()
     }
 
-    /// Has a worker draw on the canvas.
+    /// Hands drawing of the canvas to a worker.
     pub(crate) fn render_in_worker(&mut self, worker: CanvasRenderer) {
         self.canvas.borrow_mut().move_to(worker);
     }
@@ -206,7 +206,7 @@ impl Painter {
         self.write(now, |_| true);
     }
 
-    /// A frame has begun, so much real time after the last one.
+    /// Starts a frame, `elapsed_us` of real time after the previous one.
     pub(crate) fn begin_frame(&mut self, elapsed_us: u64) {
         self.elapsed_us += elapsed_us;
     }
@@ -228,8 +228,7 @@ impl Painter {
         let is_fast = self.scene.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
         self.since_timers_us += elapsed_us;
         let timers = self.timers.is_due(elapsed_us) || is_fast;
-        // All in the same frames: a frame in which anything is repainted costs the browser about the same, however much
-        // it is.
+        // Batch these into the same frames: a repaint costs about the same however much has changed.
         let since_us = if timers {
             std::mem::take(&mut self.since_timers_us)
         } else {
@@ -297,7 +296,7 @@ impl Painter {
     }
 }
 
-/// The animation of a part, if an animation moves it.
+/// The keyframes of an element that is positioned by an animation.
 fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
     let from_to = |from: &str, to: &str| {
         [(0.0, from), (1.0, to)].map(|(offset, transform)| Keyframe {
@@ -396,8 +395,7 @@ impl MovingElement {
     }
 }
 
-/// Pads a number to three digits with spaces as wide as a digit. So the text keeps its width, and the browser does not
-/// have to lay out anything around it again.
+/// Pads a number to three digits with figure spaces, so that the text keeps its width and causes no relayout.
 fn padding(count: u64) -> &'static str {
     match count {
         0..=9 => "\u{2007}\u{2007}",

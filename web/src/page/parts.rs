@@ -1,4 +1,4 @@
-//! The properties of each part, taken from the scene and the state of the page. `None`: the part is not shown.
+//! Builds each part's properties from the scene and the page's state. `None` means that the part is hidden.
 
 use std::rc::Rc;
 
@@ -127,7 +127,7 @@ pub(super) fn legend(page: &Page) -> Part {
 
 pub(super) fn lesson(page: &Page) -> Option<Part> {
     let props = lesson::Props {
-        held: page.panels.current_lesson()?.clone(),
+        progress: page.panels.current_lesson()?.clone(),
         library: page.library.cloned(),
         share_status: page.panels.share_status.clone(),
         ui: page.ui.clone(),
@@ -247,7 +247,7 @@ pub(super) fn example_or_puzzle(page: &Page) -> Option<Part> {
                 guess: practice.guess,
                 library,
                 logs: hidden_logs(page),
-                lesson_goes_on: page.panels.current_lesson().is_some_and(LessonProgress::goes_on),
+                lesson_has_next: page.panels.current_lesson().is_some_and(LessonProgress::has_next),
                 ui,
             };
             Part::new(example::view, props)
@@ -303,7 +303,7 @@ fn settings(page: &Page) -> settings_panel::Props {
     }
 }
 
-/// The logs, if they cannot be seen beside the guide.
+/// The logs, if they are not visible beside the guide.
 fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
     (!page.appearance.shows_logs()).then(|| page.scene.logs.clone())
 }
@@ -320,7 +320,7 @@ fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
     Some((servers, Vec::new()))
 }
 
-/// The stop of the open example, while its caption is about what is shown.
+/// The open example's stop, as long as its caption still matches what is shown.
 fn current_stop(scene: &Scene) -> Option<&Stop> {
     let open = scene.example.as_ref();
     let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());

@@ -91,17 +91,17 @@ pub(crate) struct Panels {
     pub(crate) tour_step: usize,
     /// The legend's symbols: those on screen since just before it was opened.
     pub(crate) signs: Rc<[Sign]>,
-    /// What is typed into the search for examples.
+    /// The query in the example search.
     pub(crate) query: Rc<str>,
     /// Until a menu is opened, none of their contents are rendered, so that the page starts sooner.
     pub(crate) has_menus: bool,
     pub(crate) share_status: ShareStatus,
-    /// Whether the page that checks the solutions of a class is open.
+    /// Whether the dialog that checks a class's solutions is open.
     pub(crate) shows_class: bool,
     /// `None` until lessons are first used.
     pub(crate) classroom: Option<Rc<Classroom>>,
     pub(crate) log_scroll: LogScroll,
-    /// The index of the logs under the pointer or the focus.
+    /// The hovered or focused log index.
     pub(crate) pointed: Option<u64>,
     /// What is lit in the figure of the rules, while that is shown.
     pub(crate) lights: Option<Rc<Lights>>,
@@ -129,10 +129,10 @@ impl Panels {
     }
 
     pub(crate) fn current_lesson(&self) -> Option<&LessonProgress> {
-        self.classroom.as_ref()?.held.as_ref()
+        self.classroom.as_ref()?.progress.as_ref()
     }
 
-    /// Scrolls to what has been opened, or has changed, below the visible part of its panel.
+    /// Scrolls newly opened or changed content into view within its panel.
     pub(crate) fn scroll_to_new_content(&mut self, root: &Element, scene: &Scene) {
         let branches = scene.branch_list.as_ref();
         let is_compared = branches.is_some_and(|branches| branches.comparison.is_some());

@@ -1,4 +1,4 @@
-//! What is on the canvas of the ring, as numbers: `element/canvas-renderer.js` draws them, in the page or in a worker.
+//! Encodes the ring's canvas as numbers, which `element/canvas-renderer.js` draws on the main thread or in a worker.
 
 use js_sys::{Array, Float32Array};
 use raft_playground::layout::Point;
@@ -13,7 +13,7 @@ extern "C" {
     #[derive(Clone)]
     pub(crate) type CanvasRenderer;
 
-    /// A worker takes over what is in `transfer`, instead of copying it.
+    /// The objects in `transfer` are moved to a worker instead of being copied.
     #[wasm_bindgen(method, js_name = postMessage)]
     fn post(this: &CanvasRenderer, message: &JsValue, transfer: &Array);
 }
@@ -24,7 +24,7 @@ impl CanvasRenderer {
         self.post(canvas, &Array::of1(canvas));
     }
 
-    /// Sets the size of the canvas and the colours, and forgets all pictures.
+    /// Sets the canvas's size and colours, and discards all sprites.
     pub(crate) fn set_style(&self, style: &CanvasStyle) {
         let message = [style.width, style.height].into_iter().map(JsValue::from);
         let message: Array = message.chain(style.colours().iter().map(JsValue::from)).collect();
@@ -36,24 +36,24 @@ impl CanvasRenderer {
         self.post(picture, &Array::of1(picture));
     }
 
-    /// Draws these marks, and nothing else.
+    /// Clears the canvas and draws these marks.
     pub(crate) fn draw(&self, marks: &Marks) {
         let marks = Float32Array::from(&marks.0[..]);
         self.post(&marks, &Array::of1(&marks.buffer()));
     }
 }
 
-/// Marks at positions in pixels of the canvas, from the lowest to the topmost.
+/// Marks in canvas pixels, ordered back to front.
 #[derive(Default, PartialEq)]
 pub(crate) struct Marks(Vec<f32>);
 
 impl Marks {
-    /// A picture, by its number and its upper left corner.
+    /// A sprite, given by its number and its top left corner.
     pub(crate) fn picture(&mut self, number: usize, at: Point, opacity: f64) {
         self.push(number as f64, at, [opacity, 0.0, 0.0], Colour::Ink);
     }
 
-    /// A circle, or this share of it, clockwise from the top.
+    /// An arc that covers `share` of a circle, clockwise from the top.
     pub(crate) fn arc(&mut self, at: Point, [radius, share, width]: [f64; 3], colour: Colour) {
         self.push(-1.0, at, [radius, share, width], colour);
     }

@@ -1,4 +1,4 @@
-//! How the canvas of the ring looks: its size in pixels, and the colours and sizes that the style sheet gives it.
+//! The ring canvas's size in pixels, and the colours and sizes that it gets from the style sheet.
 
 use raft_playground::layout::{MESSAGE_REACH, Point, RING_HEIGHT, RING_WIDTH, Ring};
 use web_sys::{Element, HtmlCanvasElement};
@@ -24,11 +24,11 @@ pub(crate) struct CanvasStyle {
     pub(crate) unit: f64,
     /// CSS pixels per ring unit.
     pub(crate) css_unit: f64,
-    /// How many times the style sheet enlarges the picture, as in lecture mode.
+    /// The picture's CSS zoom factor, as in lecture mode.
     pub(crate) zoom: f64,
-    /// How many times larger than in `glyph.rs` messages are.
+    /// The scale of messages relative to their size in `glyph.rs`.
     pub(crate) shapes: f64,
-    /// The size of the letters on messages, in units of the ring.
+    /// The font size on messages, in ring units.
     pub(crate) letters: f64,
     pub(crate) font: String,
     /// In the order of [`Colour`].
@@ -50,8 +50,8 @@ pub(crate) enum Colour {
 const COLOURS: [&str; 7] = ["--ink", "--muted", "--panel", "--stage", "--link", "--good", "--bad"];
 
 impl CanvasStyle {
-    /// Reads the style of a canvas in the centre of `picture`. It has to show what is up to [`SERVER_EXTENT`] from a server, or
-    /// everything. Returns `None` while it has no size.
+    /// Reads the style of a canvas centred in `picture`. Given a `ring`, the canvas only extends [`SERVER_EXTENT`]
+    /// beyond the servers; otherwise it covers the whole picture. Returns `None` while it has no size.
     pub(crate) fn read(canvas: &HtmlCanvasElement, picture: &Element, ring: Option<&Ring>) -> Option<CanvasStyle> {
         let window = web_sys::window()?;
         let area = picture.get_bounding_client_rect();
@@ -60,7 +60,7 @@ impl CanvasStyle {
         // Shapes are larger on a small screen.
         let around = SERVER_EXTENT / css_unit.min(1.0);
         let Point { x, y } = ring.map_or(HALF_SIZE, |ring| ring.extent(around));
-        // An even number of pixels less than the area, so that its pixels are those of the screen.
+        // Trim an even number of pixels from the area, so that the centred canvas stays aligned with screen pixels.
         let [width, height] = [(area.width(), x), (area.height(), y)].map(|(length, half)| {
             let length = (length * density).round();
             length - 2.0 * (length / 2.0 - half * css_unit * density).floor()
@@ -68,12 +68,12 @@ impl CanvasStyle {
         if width < 1.0 || height < 1.0 {
             return None;
         }
-        // The width before it is enlarged.
+        // The width before CSS zoom.
         let width_before = window.get_computed_style(picture).ok()??.get_property_value("width");
         let width_before = js_sys::parse_float(&width_before.unwrap_or_default());
         let style = window.get_computed_style(canvas).ok()??;
         let value = |name: &str| style.get_property_value(name).unwrap_or_default();
-        // Reads a length, too. The browser does it, see `numbers.rs`.
+        // `parseFloat` also accepts lengths such as `13px`, and keeps Rust's float parser out of the download.
         let number = |name: &str| Some(js_sys::parse_float(&value(name))).filter(|number| number.is_finite());
         let larger = number("stroke-width").unwrap_or(1.0);
         Some(CanvasStyle {
@@ -94,7 +94,7 @@ impl CanvasStyle {
         })
     }
 
-    /// Where a point of the ring is on the canvas, to a fraction of a pixel.
+    /// Converts a ring point to canvas pixels, rounded to `1 / steps_per_pixel`.
     pub(crate) fn to_pixels(&self, at: Point, steps_per_pixel: f64) -> Point {
         let round = |at: f64| (at * steps_per_pixel).round() / steps_per_pixel;
         Point {

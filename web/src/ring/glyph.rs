@@ -24,7 +24,7 @@ pub(crate) struct Glyph {
     pub(crate) pointer: Option<Corners>,
     /// All other paths.
     pub(crate) strokes: &'static [Stroke],
-    /// The text on it: its class, and the text if it is always the same.
+    /// The label's class, and its text if that is constant.
     pub(crate) sign: Option<(&'static str, &'static str)>,
 }
 

@@ -1,8 +1,8 @@
 //! The links of the ring. Each is a button that cuts or heals the link; the secondary button or a long press only
 //! selects it. A cut link is dotted, with a cross where messages are lost.
 //!
-//! Links cross each other, and the areas that react to pointers are wide and overlap. So a click applies to the nearest
-//! link, not to the topmost element.
+//! Links cross each other, and their wide hit areas overlap. A click therefore applies to the nearest link, not to the
+//! topmost element.
 
 use std::rc::Rc;
 
@@ -15,8 +15,7 @@ use yew::prelude::*;
 
 use crate::ui::{Ui, dom};
 
-/// The greatest distance of a pointer event on a link from its line, in pixels: a little more than half the width of
-/// the area that reacts to pointers.
+/// How far from a link's line a pointer event on it can be, in pixels: just over half the hit area's width.
 const REACH_PX: f64 = 14.0;
 
 #[derive(PartialEq)]

@@ -126,10 +126,10 @@ impl DragState {
                 self.release(event.unchecked_ref());
                 false
             }
-            // The element below gets neither the focus nor the finger's scrolling.
+            // Keep the element below from taking the focus, and a touch from scrolling.
             "mousedown" if self.took_press => {
                 event.prevent_default();
-                // So that the keys of the playground work.
+                // Focus the stage, so that shortcuts work.
                 dom::closest(event, ".stage").inspect(dom::focus_without_scrolling);
                 false
             }

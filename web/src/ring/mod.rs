@@ -1,5 +1,5 @@
-//! The ring, in three layers: the servers and their links, above them the canvas with messages and timers, and at the top
-//! the words. When something moves in one layer, the browser does not repaint the others.
+//! The ring, in three layers from bottom to top: the servers and their links, the canvas with messages and timers, and
+//! the labels. When something moves in one layer, the browser does not repaint the others.
 
 pub(crate) mod canvas_renderer;
 mod canvas_style;
@@ -76,7 +76,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// What moves: a canvas, see [`crate::ring::ring_canvas`], and above it the words of the servers with their countdowns.
+/// The moving layers: the canvas (see [`crate::ring::ring_canvas`]), and above it the servers' labels and countdowns.
 pub(crate) fn motion((servers, layers, ui): &(Rc<[ServerView]>, Layers, Ui)) -> Html {
     html! {
         <>

@@ -1,7 +1,7 @@
 //! A line that the user draws across the ring. On release it partitions the cluster: servers on different sides of it
 //! can no longer reach each other.
 //!
-//! The line itself is state of the view; only the resulting partition is an action of the session.
+//! The line itself is view state; only the resulting partition is a session action.
 
 use playground_text::{Lang, story};
 use raft_playground::layout::{self, Point, Ring, tenths};
@@ -20,7 +20,7 @@ const LENGTH_MIN: f64 = 24.0;
 pub(crate) struct PartitionLine {
     from: Point,
     to: Point,
-    /// Whether it has been longer than [`LENGTH_MIN`], so that it is no click.
+    /// Whether it has ever been longer than [`LENGTH_MIN`], which rules out a click.
     is_line: bool,
 }
 
@@ -29,7 +29,7 @@ pub(crate) struct PartitionLine {
 pub(crate) struct Partitioning {
     /// Whether the user has turned on line drawing, which also enables it for touch.
     pub(crate) is_drawing_mode: bool,
-    /// The servers that are chosen for one side, a bit for each number.
+    /// The servers chosen for one side, with one bit per server ID.
     pub(crate) side: u64,
     pub(crate) line: Option<PartitionLine>,
 }
@@ -68,7 +68,7 @@ impl Partitioning {
 }
 
 impl PartitionLine {
-    /// For each server, on which side of the line it is.
+    /// Which side of the line each server is on.
     fn sides(&self, servers: usize) -> Option<Vec<bool>> {
         self.is_line.then(|| Ring::new(servers).sides(self.from, self.to))
     }

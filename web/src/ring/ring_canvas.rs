@@ -1,9 +1,9 @@
-//! The canvas above the ring, on which everything is drawn that moves there: messages in flight, timers, disk writes,
-//! and the path of the selected message.
+//! The canvas above the ring, which shows everything that moves there: messages in flight, timers, disk writes, and the
+//! selected message's path.
 //!
-//! The painter passes each moment to [`RingCanvas::show`], which makes a list of what is to be seen and has it drawn only if
-//! it differs from the last one, see [`crate::ring::canvas_renderer`]. The shapes of messages are drawn once, see [`crate::ring::sprites`], and
-//! then copied.
+//! The painter passes each moment to [`RingCanvas::show`], which builds a list of marks and sends it to the renderer
+//! only if it has changed; see [`crate::ring::canvas_renderer`]. Each message shape is drawn once and then copied; see
+//! [`crate::ring::sprites`].
 
 mod still;
 
@@ -21,17 +21,17 @@ use crate::ring::canvas_style::{CanvasStyle, Colour};
 use crate::ring::server;
 use crate::ring::sprites::{Shape, Sprites};
 
-/// How far a pointer may be from a message, in CSS pixels, if the ring is so small that
+/// The minimum hit radius of a message in CSS pixels, for rings so small that
 /// [`raft_playground::layout::MESSAGE_REACH`] is less.
 const REACH_PX_MIN: f64 = 12.0;
-/// While messages move, a press that is further away by up to this many CSS pixels was meant for one, and does nothing.
+/// While messages move, a press up to this many CSS pixels outside the hit radius is a near miss, and does nothing.
 const MISS_PX: f64 = 8.0;
-/// So long before a press somebody decides where to press, in microseconds of real time.
+/// The user's reaction time, in real microseconds: a press may be aimed at where a message was this long ago.
 const REACTION_US: u64 = 150_000;
 /// Messages are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Slow ones would jerk, so
 /// while they move they are drawn at fractions of a pixel.
 const STEPS_PER_PIXEL: f64 = 4.0;
-/// A message is slow if it is on its way for longer than this, in microseconds of real time.
+/// A message is slow if it is in flight for longer than this, in real microseconds.
 const SLOW_US: u64 = 1_500_000;
 
 /// The canvas of one playground.
@@ -41,21 +41,21 @@ pub(crate) struct RingCanvas {
     renderer: CanvasRenderer,
     /// Read from the style sheet; `None` if it may have changed.
     style: Option<CanvasStyle>,
-    /// The classes and the theme for which it was read.
+    /// The classes and theme that were in effect when `style` was read.
     styled_by: String,
     sprites: Sprites,
     shown: CanvasMoment,
-    /// Where a mouse is, in CSS pixels of the window.
+    /// The mouse position, in window CSS pixels.
     pointer: Option<(f64, f64)>,
-    /// The message that it means.
+    /// The message under the mouse.
     pointed: Option<u64>,
     drawn: Marks,
-    /// Calls when sizes, colours or the resolution of the screen may have changed.
+    /// Triggers a redraw when sizes, colours or the screen resolution may have changed.
     observer: Option<Observer>,
 }
 
 struct Surface {
-    /// The element with the canvas in it.
+    /// The canvas's parent element.
     holder: Element,
     canvas: HtmlCanvasElement,
     /// The element that the canvas covers. It has the size of the ring.
@@ -68,11 +68,11 @@ struct CanvasMoment {
     ring: Ring,
     lang: Lang,
     now_us: u64,
-    /// Timers move in fewer frames than messages.
+    /// The time shown by the timers, which update less often than messages.
     timers_us: u64,
 }
 
-/// What is being made ready for the renderer.
+/// A frame being assembled for the renderer.
 struct Draft<'a> {
     style: &'a CanvasStyle,
     renderer: &'a CanvasRenderer,
@@ -80,10 +80,10 @@ struct Draft<'a> {
     marks: Marks,
 }
 
-/// What a press at some place means.
+/// The result of hit-testing a press.
 pub(crate) enum HitTarget {
     Message(MessageView),
-    /// It was meant for a message that has moved on.
+    /// A near miss: the press was aimed at a message that has moved on.
     Missed,
     Elsewhere,
 }
@@ -119,7 +119,7 @@ impl RingCanvas {
         self.shown.lang = lang;
         let holder = root.query_selector(".motion").ok().flatten();
         if self.surface.as_ref().map(|surface| &surface.holder) != holder.as_ref() {
-            self.put_up(holder);
+            self.mount(holder);
         }
         let Some(Surface { picture, .. }) = &self.surface else {
             return;
@@ -132,8 +132,8 @@ impl RingCanvas {
         }
     }
 
-    /// Puts up a canvas in this element.
-    fn put_up(&mut self, holder: Option<Element>) {
+    /// Creates a canvas inside `holder`.
+    fn mount(&mut self, holder: Option<Element>) {
         self.surface = holder.and_then(|holder| Surface::new(holder, &self.renderer));
         self.style = None;
         if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
@@ -142,10 +142,10 @@ impl RingCanvas {
         }
     }
 
-    /// From now on a worker draws, on a canvas of its own. It removes the one before as soon as its own shows something.
+    /// Hands drawing to a worker, on a new canvas. The script removes the old canvas once the worker has drawn a frame.
     pub(crate) fn move_to(&mut self, worker: CanvasRenderer) {
         self.renderer = worker;
-        self.put_up(self.surface.as_ref().map(|surface| surface.holder.clone()));
+        self.mount(self.surface.as_ref().map(|surface| surface.holder.clone()));
         self.draw();
     }
 
@@ -166,13 +166,13 @@ impl RingCanvas {
         self.draw();
     }
 
-    /// Draws what is shown, if that is not what the canvas has.
+    /// Draws the current moment, unless the canvas already shows it.
     pub(crate) fn draw(&mut self) {
         self.update_pointed();
         let Some(surface) = &self.surface else { return };
         let is_new = self.style.is_none();
         if is_new {
-            // Each pixel costs time in each frame. Clients are in the corners, but most of the time there are none.
+            // Every pixel costs time per frame, so only cover the corners if there are clients, which is rare.
             let ring = self.shown.scene.clients.is_empty().then_some(&self.shown.ring);
             let Some(style) = CanvasStyle::read(&surface.canvas, &surface.picture, ring) else {
                 return;
@@ -191,14 +191,14 @@ impl RingCanvas {
         };
         self.shown.draw(&mut draft, self.pointed);
         let marks = draft.marks;
-        // A canvas of another size shows nothing until it is drawn.
+        // Resizing clears the canvas, so redraw even if the marks are unchanged.
         if marks != self.drawn || is_new {
             self.renderer.draw(&marks);
             self.drawn = marks;
         }
     }
 
-    /// What a press at this place of the window means.
+    /// Hit-tests a press at this window position.
     pub(crate) fn aim(&self, x: f64, y: f64) -> HitTarget {
         let (Some(surface), Some(style)) = (&self.surface, &self.style) else {
             return HitTarget::Elsewhere;
@@ -220,7 +220,7 @@ impl RingCanvas {
         }
     }
 
-    /// A place of the window as a point of the ring.
+    /// Converts a window position to ring units.
     pub(crate) fn point(&self, x: f64, y: f64) -> Option<Point> {
         Some(self.surface.as_ref()?.point(x, y))
     }
@@ -234,7 +234,7 @@ impl RingCanvas {
         (&self.shown.ring, self.shown.now_us)
     }
 
-    /// A mouse is at this place of the window, and means a message if one is near.
+    /// Sets the mouse's window position, which highlights a nearby message.
     pub(crate) fn set_pointer(&mut self, pointer: Option<(f64, f64)>) {
         if pointer.is_some() || self.pointer.is_some() {
             self.pointer = pointer;
@@ -242,8 +242,8 @@ impl RingCanvas {
         }
     }
 
-    /// Messages move under a pointer that rests. The style sheet gives the pointer another shape over a message, whose
-    /// words are the tooltip.
+    /// Updates the hovered message, which can change even if the pointer is still. It determines the tooltip and,
+    /// through the style sheet, the cursor.
     fn update_pointed(&mut self) {
         let pointed = match self.pointer.map(|(x, y)| self.aim(x, y)) {
             Some(HitTarget::Message(message)) => Some(message),
@@ -279,7 +279,7 @@ impl Surface {
         })
     }
 
-    /// Makes the canvas so large that each of its pixels covers one of the screen.
+    /// Sizes the canvas so that each of its pixels covers one screen pixel.
     fn resize(&self, style: &CanvasStyle) {
         let css = self.canvas.style();
         for (name, pixels) in [("width", style.width), ("height", style.height)] {
@@ -295,7 +295,7 @@ impl Surface {
 }
 
 impl CanvasMoment {
-    /// Everything that moves, from the lowest to the topmost.
+    /// Draws everything that moves, back to front.
     fn draw(&self, draft: &mut Draft<'_>, pointed: Option<u64>) {
         let CanvasMoment { scene, ring, .. } = self;
         let style = draft.style;
@@ -344,7 +344,7 @@ impl CanvasMoment {
         let Some(timer) = &server.timer else { return };
         let style = draft.style;
         let radius = server::timer_radius(server, &self.ring) * style.unit;
-        // Whole steps of a pixel, so that a timer that has hardly moved is not drawn again.
+        // Round to whole pixels, so that a timer that has barely moved is not redrawn.
         let length = std::f64::consts::TAU * radius;
         let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
         let (width, colour) = timer_stroke(server, timer.kind);
@@ -353,7 +353,7 @@ impl CanvasMoment {
     }
 }
 
-/// The width of the arc of a timer, in units of the ring, and its colour.
+/// A timer arc's width, in ring units, and its colour.
 fn timer_stroke(server: &ServerView, kind: TimerKind) -> (f64, Colour) {
     let colour = if kind == TimerKind::ElectionDelay {
         Colour::Link
@@ -374,7 +374,7 @@ impl Draft<'_> {
     }
 }
 
-/// Has the canvas drawn again when something outside the program changes how it looks.
+/// Redraws the canvas when something outside the program changes its appearance.
 struct Observer {
     sizes: ResizeObserver,
     on_change: Closure<dyn FnMut()>,
@@ -398,7 +398,7 @@ impl Observer {
         for theme in &sources {
             theme.add_event_listener_with_callback("change", callback).ok()?;
         }
-        // A window on a screen of another resolution.
+        // The window may have moved to a screen with a different resolution.
         window.add_event_listener_with_callback("resize", callback).ok()?;
         sources.push(window.into());
         Some(Observer {

@@ -29,7 +29,7 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// A server without its words. Its shape is a button that crashes or restarts it.
+/// A server without its labels. Its shape is a button that crashes or restarts it.
 pub(crate) fn view(props: &Props) -> Html {
     let (Props { server, ui, .. }, layers) = (props, props.layers);
     let ring = Ring::new(props.servers);
@@ -100,7 +100,7 @@ pub(crate) fn words(&(ref server, servers, layers, ref ui): &(ServerView, usize,
                 { label(server, &ring, layers, ui.lang) }
             }
             if shows_countdown(server) {
-                // The painter writes it.
+                // The painter fills in the text.
                 <text class="line remaining" id={countdown_id(id)} x={tenths(ring.label_aside(id)).to_string()} y={label_y(id, &ring)} dy={line_dy(id, &ring)} />
             }
         </g>
@@ -158,7 +158,7 @@ pub(crate) fn shape(role: Role, radius: f64) -> Html {
     }
 }
 
-/// How far from the middle of a server its timer is.
+/// The distance from a server's centre to its timer.
 pub(crate) fn timer_radius(server: &ServerView, ring: &Ring) -> f64 {
     ring.radius + if server.role == Role::Follower { 2.0 } else { 10.0 }
 }
@@ -338,7 +338,7 @@ fn disk(server: &ServerView) -> Option<(&'static str, Text, &'static str)> {
     }
 }
 
-/// Among many servers, only the name has room.
+/// A large cluster only has room for each server's name.
 fn name_beside(server: &ServerView, ring: &Ring, lang: Lang) -> Html {
     let Some(NameAnchor { at, side }) = ring.name_anchor(server.id) else {
         return Html::default();
@@ -443,10 +443,10 @@ fn tally(server: &ServerView, in_short: bool) -> Text {
     }
 }
 
-/// What its shape means, and what a click does.
+/// Explains the server's shape, and what a click does.
 fn tooltip(server: &ServerView, layers: Layers, lang: Lang) -> String {
     match server.role {
-        // It cannot be crashed or restarted.
+        // A server in a trace cannot be crashed or restarted.
         _ if server.status.is_some() => return name(server, layers, lang),
         Role::Crashed => words::crashed_shape(server.id),
         _ if layers != Layers::DEFAULT => words::plain_shape(server.id),

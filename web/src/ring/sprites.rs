@@ -13,7 +13,7 @@ use crate::ring::glyph::{self, SIGN_Y};
 use crate::ring::server;
 use crate::ui::numbers::px;
 
-/// How far a shape reaches from its middle, with its outline.
+/// How far a shape extends from its centre, including its outline.
 const HALF: f64 = 13.0;
 /// The longest text that fits on a message.
 const SIGN_WIDTH_MAX: f64 = 16.0;
@@ -21,10 +21,10 @@ const SIGN_WIDTH_MAX: f64 = 16.0;
 /// would be too many.
 const FEW_ENTRIES: u64 = 9;
 
-/// Something that looks the same wherever it is.
+/// A sprite's identity: it looks the same at any position.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Shape {
-    /// With its direction, see [`Ring::bearing`], if it points to the receiver, and the number of servers.
+    /// Holds the direction (see [`Ring::bearing`]) if the shape points to the receiver, and the number of servers.
     Message(MessageKind, Option<u64>, usize),
     /// The number of entries that a message carries.
     Entries(u64),
@@ -53,7 +53,7 @@ impl Shape {
 pub(crate) struct Sprites(Vec<Shape>);
 
 impl Sprites {
-    /// The number of the picture of a shape, and the distance from its corner to its middle.
+    /// A shape's sprite number, and the offset from the sprite's corner to its centre.
     pub(crate) fn get(&mut self, shape: Shape, style: &CanvasStyle, renderer: &CanvasRenderer) -> Option<(usize, f64)> {
         let half = (HALF * style.unit * style.shapes).ceil();
         let number = self.0.iter().position(|drawn| *drawn == shape).unwrap_or(self.0.len());

@@ -108,7 +108,7 @@ pub(crate) fn view(props: &Props) -> Html {
                         <li key={event}><button data-event={event.to_string()}
                             aria-current={(Some(event) == selected).then_some("true")}>{ text }</button></li>
                     }) }
-                    // The list leaves out what the picture leaves out.
+                    // The list omits the same events as the picture.
                     if diagram.hidden > 0 { <li class="hint">{ time::hidden(diagram.hidden).text(lang) }</li> }
                 </ol>
             </details>
@@ -399,7 +399,7 @@ fn head(kind: MessageKind, fate: Fate, down: bool) -> Html {
 }
 
 fn point(point: &Point, diagram: &Diagram, selected: Option<u64>, lang: Lang) -> Html {
-    // An event of the whole cluster crosses all lines.
+    // A cluster-wide event crosses all lines.
     let middle = row_height(diagram) * diagram.rows.len() as u64 / 2;
     let line = y_of(point.server, diagram);
     let is_of_all = line.is_none();

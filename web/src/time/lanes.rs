@@ -47,7 +47,7 @@ pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
                 pausing.send(Action::Pause);
                 let area = slider.get_bounding_client_rect();
                 let past = slider.query_selector(".past").ok()??.get_bounding_client_rect();
-                // In a short window, the lanes are less high than `LANE_HEIGHT_PX`.
+                // In a short window, the lanes are shorter than `LANE_HEIGHT_PX`.
                 let along = (f64::from(event.client_y()) - past.top()) / past.height().max(1.0);
                 let row = along * by_server.len() as f64;
                 let server = by_server.get(row.max(0.0) as usize).copied().unwrap_or_default();
@@ -132,7 +132,7 @@ fn drag(slider: &Element, event: &PointerEvent) -> Option<f64> {
     Some((f64::from(event.client_x()) - area.left()) / area.width().max(1.0))
 }
 
-/// The time that a key seeks to, in microseconds of the cluster.
+/// The simulated time that a key seeks to.
 fn time_for_key(slider: &Element, event: &KeyboardEvent, span_us: u64) -> Option<u64> {
     if dom::has_modifier(event) {
         return None;
@@ -176,7 +176,7 @@ fn empty(row: u64) -> Html {
     html! { <rect class="lane" y={(LANE_HEIGHT_PX * row + 6).to_string()} height="4" width="100%" /> }
 }
 
-/// A time in which a server has one role in one term.
+/// A period that a server spends in one role and term.
 fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
     // Roles differ in height as well as in colour.
     let height = match role {
@@ -236,7 +236,7 @@ fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     let MarksProps { names, height, .. } = props;
     let (span_us, lang) = (props.span_us, props.lang);
     let Mark { at_us, server, kind } = *mark;
-    // A mark of the whole cluster crosses all lanes.
+    // A cluster-wide mark crosses all lanes.
     let is_of_all = server == 0;
     let y = if is_of_all {
         0

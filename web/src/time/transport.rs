@@ -14,14 +14,14 @@ use crate::ui::{Intent, Part, Ui, dom};
 pub(crate) struct Props {
     pub(crate) playing: bool,
     pub(crate) slowdown_milli: u64,
-    /// The last step of the slider for the speed.
+    /// The speed slider's maximum.
     pub(crate) speed_steps: u64,
     pub(crate) lanes: lanes::Props,
-    /// The end of the history, if what is shown is before it.
+    /// The end of the history, if an earlier time is shown.
     pub(crate) future_us: Option<u64>,
-    /// How many other futures are kept.
+    /// The number of other branches.
     pub(crate) branches: u64,
-    /// Whether the list of them is open.
+    /// Whether the list of branches is open.
     pub(crate) shows_branches: bool,
     pub(crate) shows_diagram: bool,
     pub(crate) ui: Ui,
@@ -96,7 +96,7 @@ fn speed(milli: u64, steps: u64, lang: Lang, on_input: Callback<InputEvent>) -> 
             <input type="range" min="0" max={steps.to_string()} value={speed_step(milli).to_string()} oninput={on_input}
                 aria-label={label} aria-valuetext={speed.clone()} />
             <span>{ words::faster_end().text(lang) }</span>
-            // Not read out: the slider says it already.
+            // Hidden from screen readers, because the slider already announces it.
             <output aria-hidden="true" data-short={speed_in_short(milli).text(lang)}>{ speed }</output>
         </label>
     }

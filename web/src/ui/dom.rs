@@ -30,7 +30,7 @@ pub(crate) fn is_inside(element: &Element, selector: &str) -> bool {
     matches!(element.closest(selector), Ok(Some(_)))
 }
 
-/// The target of an event, or the nearest element around it, that matches a selector.
+/// The event's target or its nearest ancestor that matches a selector.
 pub(crate) fn closest(event: &Event, selector: &str) -> Option<Element> {
     target(event)?.closest(selector).ok()?
 }
@@ -51,7 +51,7 @@ pub(crate) fn focused(element: &Element) -> Option<Element> {
 }
 
 pub(crate) fn focus(element: &web_sys::Node) {
-    // An SVG element is no `HtmlElement`, but has the same methods for the focus.
+    // An SVG element is not an `HtmlElement`, but has the same focus methods.
     let _ = element.unchecked_ref::<HtmlElement>().focus();
 }
 

@@ -23,12 +23,12 @@ pub(crate) enum Intent {
     Classroom(LessonIntent),
     Tab(Tab),
     OpenLegend,
-    /// Opens the menu of the server with this shape, perhaps at a point of the window.
+    /// Opens the menu of the server with this shape, optionally at a window position.
     OpenMenu(Element, Option<(f64, f64)>),
     /// Starts or cancels drawing a partition line.
     DrawLine,
     Draw(PartitionGesture),
-    /// Puts a server on one side of the next partition, or takes it back.
+    /// Toggles whether a server is on the chosen side of the next partition.
     ChooseSide(u64),
     /// The log table was scrolled or resized.
     LogsScrolled,
@@ -77,7 +77,7 @@ pub(crate) enum PartitionGesture {
 pub(crate) enum Tab {
     /// What to try first.
     Start,
-    /// The open example, or what a trace breaks.
+    /// The open example, or a trace's violations.
     Example,
     /// What happened, and why.
     #[default]

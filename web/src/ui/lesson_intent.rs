@@ -20,7 +20,7 @@ pub(crate) enum LessonIntent {
     OpenMenu,
     AddMoment,
     Edit(Edit),
-    /// Restores the last removal.
+    /// Undoes the last removal.
     Undo,
     ShowMoment(usize),
     CopyLink,

@@ -25,7 +25,7 @@ impl Part {
         html! { <Memo ..self.clone() /> }
     }
 
-    /// As an item of a list.
+    /// Renders the part as a keyed list item.
     pub(crate) fn keyed(self, key: u64) -> Html {
         html! { <Memo {key} ..self /> }
     }
@@ -50,7 +50,7 @@ impl<F: Fn(&P) -> Html + 'static, P: PartialEq + 'static> View for (F, P) {
         self.0(&self.1)
     }
 
-    /// Each function has a type of its own, so this compares the views, too.
+    /// Every function has its own type, so the downcast also compares the views.
     fn equals(&self, other: &dyn Any) -> bool {
         other.downcast_ref::<Self>().is_some_and(|other| self.1 == other.1)
     }

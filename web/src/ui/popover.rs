@@ -73,7 +73,7 @@ fn move_focus_on_toggle(event: &Event) {
 /// Moves the focus from a popover that has closed to its button. Browsers do this themselves, but not in a shadow tree.
 fn return_focus(closed: &Element) {
     let focused = dom::focused(closed);
-    // What has been hidden keeps the focus until the next frame.
+    // A hidden element keeps the focus until the next frame.
     let is_lost = focused.is_none_or(|focused| closed.contains(Some(&focused)));
     if let Some(button) = closed.previous_element_sibling().filter(|_| is_lost) {
         dom::focus(&button);

@@ -6,7 +6,7 @@ pub(crate) struct Figure {
     pub(crate) id: String,
     pub(crate) scenario: String,
     pub(crate) at_us: Option<u64>,
-    /// As in the attribute `show`.
+    /// The value of the `show` attribute.
     pub(crate) parts: String,
     pub(crate) layers: String,
     /// The commands that lead to the moment of the picture.

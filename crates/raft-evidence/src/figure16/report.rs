@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_row_says_how_near_it_is() {
+    fn a_row_reports_its_deviation() {
         let of = |ms: u64| Curve::of_trials(vec![Some(ms * 1_000)]);
         let row = |line: TimeoutRange, ours: Curve| CurveComparison::new(line, ours).to_string();
         let [none, .., widest] = LINES;

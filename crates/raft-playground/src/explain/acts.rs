@@ -1,4 +1,4 @@
-//! Which clauses of the figure of the rules an event carries out, and which one it lacks.
+//! Which clauses of the figure of the rules an event applies, and which one it skips because a rule is off.
 
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};

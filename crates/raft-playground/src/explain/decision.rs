@@ -1,5 +1,5 @@
-//! Each decision of a server in words. The page, the reports of `fuzz` and `verify`, and the transcripts of the core all
-//! use these. The story adds what only the rest of the cluster tells, such as the names of entries.
+//! Describes each decision of a server. The page, the `fuzz` and `verify` reports, and the core's transcripts all use
+//! these texts. The story adds what needs the rest of the cluster, such as the names of entries.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ use crate::model::Section::{self, Dissertation, Paper};
 /// What a server decided, why, and where to read about it.
 pub struct Decision {
     pub what: Text,
-    /// None for routine, such as heartbeats.
+    /// `None` for routine decisions, such as heartbeats.
     pub why: Option<Text>,
     pub section: Section,
 }

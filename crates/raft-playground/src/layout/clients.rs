@@ -11,7 +11,7 @@ pub fn client_center(client: u64) -> Point {
     let pair = client.saturating_sub(1) / 2;
     let (inwards, y) = match pair {
         0..=4 => (pair as f64 * 38.0, CLIENT_MARGIN),
-        // One above the other: beside them are the words of the lowest servers.
+        // Stacked vertically, because the lowest servers' labels are beside them.
         5 => (0.0, RING_HEIGHT - CLIENT_MARGIN),
         6 => (0.0, RING_HEIGHT - CLIENT_MARGIN - 32.0),
         _ => (0.0, CLIENT_MARGIN + 32.0),

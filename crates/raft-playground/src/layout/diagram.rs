@@ -4,7 +4,7 @@ use crate::model::diagram::{Arrow, Diagram, Fate};
 
 impl Diagram {
     /// The event of the arrow nearest to a point, if it is within `reach`: arrows are too thin to hit exactly. `width`
-    /// is that of the picture, `row` the height of a row; a server's line is in the middle of its row.
+    /// is the picture's width and `row` a row's height; a server's line is in the middle of its row.
     pub fn arrow_near(&self, (x, y): (f64, f64), width: f64, row: f64, reach: f64) -> Option<u64> {
         let line = |server: u64| {
             let index = self.rows.iter().position(|line| line.server == server)?;

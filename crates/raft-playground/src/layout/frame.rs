@@ -20,12 +20,12 @@ impl Frame {
         // A phone in landscape has no room for the guide below the ring.
         let least = if height < 400.0 { 560.0 } else { 600.0 };
         let is_wide = width >= least && width > height;
-        // The header, time, a guide that shows the first steps whole, and a row for each server.
+        // Room for the header, the timeline, a guide that shows all the first steps, and one row per server.
         let needed = 570.0 + 30.0 * servers as f64;
         Frame {
             is_wide,
             has_logs: is_wide && height >= needed,
-            // Above a diagram of many servers, the words of the ring would be too small.
+            // Above a diagram of many servers, the ring's labels would be too small.
             is_low: height < f64::max(560.0, 380.0 + 36.0 * servers as f64),
         }
     }
@@ -46,7 +46,7 @@ impl Frame {
     }
 }
 
-/// What has room in the picture of the ring, beside names and roles.
+/// Which labels fit in the ring's picture, besides names and roles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RingRoom {
     /// Nothing else.
@@ -71,7 +71,7 @@ pub struct RingText {
     pub small: f64,
     /// The scale factor for messages.
     pub message: f64,
-    /// What has room in the picture.
+    /// Which labels fit in the picture.
     pub room: RingRoom,
 }
 

@@ -51,8 +51,8 @@ impl Ring {
         })
     }
 
-    /// Where a cross marks a link that is cut in both directions: in the middle, or beside it if the words of a server are
-    /// there.
+    /// The position of the cross on a link that is cut in both directions: in the middle, or off-centre if a server's
+    /// label is in the way.
     pub fn cross(&self, a: u64, b: u64) -> Point {
         let (from, to) = (self.center(a), self.center(b));
         let at = |along: f64| Point {
@@ -71,8 +71,8 @@ impl Ring {
         free.unwrap_or(points[0])
     }
 
-    /// Where a link says what a click does: on its inner side, because names are on the outer one. The last number is how
-    /// much lower it is, in em.
+    /// The position of a link's click hint: on its inner side, because names are on the outer side. The number is a
+    /// downward offset in em.
     pub fn hint(&self, a: u64, b: u64) -> (Point, f64) {
         let [Point { x, y }, ..] = self.crosses(a, b);
         let count = self.centers.len() as f64;

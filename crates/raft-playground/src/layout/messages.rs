@@ -100,8 +100,8 @@ impl Ring {
         (beside(from, from_edge), beside(to, -to_edge))
     }
 
-    /// How far from a client and from a server their messages begin and end, so that they do not cover the words there:
-    /// time stops when a request is sent, for the reader to look. `way` is the direction from the client to the server.
+    /// How far from a client and a server their messages start and end, so that they don't cover the labels while
+    /// playback is paused on a request. `way` is the direction from the client to the server.
     fn clear_of_labels(
         &self,
         (client, client_edge): (u64, f64),
@@ -131,7 +131,7 @@ impl Ring {
     }
 
     /// The message nearest to a point, and its distance. Users aim at where a message was a moment ago, so the distance
-    /// is that from the last part of its path: what it has moved in `moved_us`, if that is not long.
+    /// is measured to the stretch of path that it covered in the last `moved_us`, up to a limit.
     pub fn nearest_message<'a>(
         &self,
         messages: impl Iterator<Item = &'a MessageView>,
@@ -200,7 +200,7 @@ impl LabelBox {
         })
     }
 
-    /// The distance at which a line in some direction leaves the words, or `edge` if it does not meet them.
+    /// The distance at which a ray leaves the label's box, or `edge` if it misses the box.
     fn exit_distance(&self, beside: (f64, f64), way: (f64, f64), edge: f64) -> f64 {
         let span = |(least, most): (f64, f64), from: f64, step: f64| {
             let step = if step.abs() < 1e-6 { 1e-6 } else { step };

@@ -9,7 +9,7 @@ use super::tenths;
 pub const RING_WIDTH: f64 = 540.0;
 /// The height of the ring's picture: the ring, the label above the first server and the labels below the others.
 pub const RING_HEIGHT: f64 = 564.0;
-/// The most servers whose labels have room. A trace can have more.
+/// The most servers whose labels fit. A trace can have more.
 pub const SERVERS_MAX: usize = 9;
 
 /// A point of a picture. `x` grows to the right, `y` down.
@@ -79,7 +79,7 @@ impl Ring {
             .expect("servers count from 1 to the size of the ring")
     }
 
-    /// How far from the centre of the picture anything reaches that is `around` a server: to the sides, and up or down.
+    /// The horizontal and vertical extent, from the picture's centre, of everything within `around` of a server.
     pub fn extent(&self, around: f64) -> Point {
         let farthest = |offset: fn(&Point) -> f64| self.centers.iter().map(offset).fold(0.0, f64::max);
         Point {

@@ -1,7 +1,7 @@
 //! A lesson as a text, for links and for the browser's storage. Version 1 must remain readable forever.
 //!
-//! A lesson link is a moment's link followed by `&lesson=` and the lesson: the page shows the moment like any other,
-//! and the lesson beside it. So the same lesson can travel with what a student has made of it.
+//! A lesson link is a moment's link followed by `&lesson=` and the lesson. The page shows the moment as usual, with the
+//! lesson beside it, so the same lesson can be attached to a student's own work.
 //!
 //! The lesson is `l1.` and the base64url of a deflated text of [records]:
 //!
@@ -9,7 +9,7 @@
 //! 2. The title, and the tag of the language.
 //! 3. For each moment: its [target](LinkTarget), its title and its note.
 //!
-//! Later fields of a record are ignored, so that version 1 can get more of them.
+//! Extra fields in a record are ignored, so that more can be added within version 1.
 
 use playground_text::{Text, lesson as words, problems};
 use raft_sim::{pack, unpack};
@@ -23,7 +23,7 @@ const BYTES_MAX: usize = 10 << 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// A later version of the page has written it.
+    /// It was written by a later version of the page.
     Newer,
     Damaged,
 }

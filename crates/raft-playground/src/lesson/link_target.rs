@@ -1,4 +1,4 @@
-//! What a moment shows: the same as a link to the page can.
+//! What a moment shows: anything that a link to the page can open.
 
 use std::fmt;
 use std::rc::Rc;
@@ -70,7 +70,7 @@ impl LinkTarget {
         }
     }
 
-    /// Reads what [`Display`](fmt::Display) writes. Only letters that are safe in a link pass.
+    /// Parses what [`Display`](fmt::Display) writes. Only URL-safe characters are accepted.
     pub(super) fn read(text: &str) -> Option<LinkTarget> {
         let word = |word: &str| {
             let is_safe = |letter: u8| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter);

@@ -1,7 +1,7 @@
 //! Lessons: lists of moments, each with a title and a note. Homework is a lesson of one moment.
 //!
-//! A [`Lesson`] is prepared with [`Edit`]s and travels in a link. While it is [presented](LessonProgress), a [`Remote`] with two keys leads
-//! through it. A [`Visit`] is what a reload must not lose.
+//! A [`Lesson`] is prepared with [`Edit`]s and shared as a link. While it is [presented](LessonProgress), a two-key
+//! [`Remote`] steps through it. A [`Visit`] holds the state that must survive a reload.
 //!
 //! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
 
@@ -32,7 +32,7 @@ pub const NOTE_MAX: usize = 2_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lesson {
     pub title: Rc<str>,
-    /// The tag of its author's language; empty if it has no words of its own.
+    /// The author's language tag; empty if the lesson has no text of its own.
     pub lang: Rc<str>,
     pub moments: Vec<Moment>,
 }
@@ -49,7 +49,7 @@ pub struct Moment {
 /// A change to a lesson. Moments are given by their index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// Adds them at the end: all, or none if they do not fit.
+    /// Appends all the moments, or none if they do not all fit.
     Add(Vec<Moment>),
     Name(Rc<str>),
     Title(usize, Rc<str>),
@@ -68,7 +68,7 @@ impl Moment {
         }
     }
 
-    /// What it is called if its author has given it no title. `nth` is its index.
+    /// The title to use if the author gave none. `nth` is the moment's index.
     pub fn default_title(&self, nth: usize, library: Option<&Library>, lang: Lang) -> String {
         let example = self.target.example().and_then(|(id, _)| library?.find(id));
         example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
@@ -85,7 +85,7 @@ impl Lesson {
         }
     }
 
-    /// One of its moments alone.
+    /// A lesson that consists of just one of this lesson's moments.
     pub fn homework(&self, nth: usize) -> Option<Lesson> {
         Some(Lesson {
             title: Rc::default(),

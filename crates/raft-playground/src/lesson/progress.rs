@@ -32,7 +32,7 @@ enum MomentState {
 impl LessonProgress {
     /// Starts at the first moment; `None` if the lesson is empty.
     pub fn new(lesson: Lesson) -> Option<LessonProgress> {
-        let mut held = LessonProgress {
+        let mut progress = LessonProgress {
             back_to: lesson.moments.first()?.target.clone(),
             ticked: vec![false; lesson.moments.len()],
             lesson: Rc::new(lesson),
@@ -40,8 +40,8 @@ impl LessonProgress {
             state: MomentState::Opening,
             code: None,
         };
-        held.go_to(0);
-        Some(held)
+        progress.go_to(0);
+        Some(progress)
     }
 
     pub fn lesson(&self) -> &Lesson {
@@ -57,18 +57,18 @@ impl LessonProgress {
         &self.lesson.moments[self.nth]
     }
 
-    /// For each moment, whether the class has gone on from it.
+    /// For each moment, whether the class has moved past it.
     pub fn ticked(&self) -> &[bool] {
         &self.ticked
     }
 
-    /// Whether the class has come to the end of the last moment.
+    /// Whether the class has finished the last moment.
     pub fn is_over(&self) -> bool {
         self.ticked[self.nth..] == [true]
     }
 
-    /// Whether another moment comes after what is shown.
-    pub fn goes_on(&self) -> bool {
+    /// Whether the class is still in the lesson and another moment follows.
+    pub fn has_next(&self) -> bool {
         !self.has_left() && self.nth + 1 < self.lesson.moments.len()
     }
 
@@ -95,7 +95,7 @@ impl LessonProgress {
     }
 
     /// Ticks the current moment off and goes to the next, if there is one.
-    pub(super) fn go_on(&mut self) -> Option<LinkTarget> {
+    pub(super) fn advance(&mut self) -> Option<LinkTarget> {
         self.ticked[self.nth] = true;
         self.go_to(self.nth + 1)
     }
@@ -154,14 +154,14 @@ impl LessonProgress {
     pub fn read(text: &str) -> Option<LessonProgress> {
         let record = records::read(text).next()?;
         let [lesson, nth, ticked, back_to, has_left] = record.first_chunk()?;
-        let mut held = LessonProgress::new(Lesson::decode(lesson).ok()?)?;
-        held.go_to(nth.parse().ok()?)?;
-        held.ticked = Some(records::read_flags(ticked)).filter(|it| it.len() == held.ticked.len())?;
-        held.back_to = LinkTarget::read(back_to)?;
+        let mut progress = LessonProgress::new(Lesson::decode(lesson).ok()?)?;
+        progress.go_to(nth.parse().ok()?)?;
+        progress.ticked = Some(records::read_flags(ticked)).filter(|it| it.len() == progress.ticked.len())?;
+        progress.back_to = LinkTarget::read(back_to)?;
         if records::read_flags(has_left) == [true] {
-            held.state = MomentState::Left;
+            progress.state = MomentState::Left;
         }
-        Some(held)
+        Some(progress)
     }
 }
 

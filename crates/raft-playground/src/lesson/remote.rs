@@ -1,7 +1,7 @@
 //! The two keys of a presenter's remote. They step through an example's captions, then through its variant with the
 //! rule on, and on to the next moment of the lesson, or else to the next example.
 //!
-//! A moment in an example lasts until that example ends, or until it comes to the next moment.
+//! A moment in an example lasts until the example ends or reaches the next moment.
 
 use std::rc::Rc;
 
@@ -15,8 +15,8 @@ pub struct Remote<'a> {
     pub session: &'a Session,
     pub open: Option<&'a OpenExample>,
     pub library: Option<&'a Library>,
-    /// Whether a class watches. A reader who works alone is neither taken out of an experiment, nor shown the solution of
-    /// a puzzle.
+    /// Whether a class is watching. If not, the keys never interrupt the reader's experiment or reveal a puzzle's
+    /// solution.
     pub has_audience: bool,
 }
 
@@ -47,19 +47,23 @@ impl Navigation {
 
 impl Remote<'_> {
     /// None at the end of a lesson.
-    pub fn forward(&self, held: Option<&mut LessonProgress>) -> Option<Navigation> {
-        let Some(held) = held.filter(|_| self.has_audience) else {
+    pub fn forward(&self, progress: Option<&mut LessonProgress>) -> Option<Navigation> {
+        let Some(progress) = progress.filter(|_| self.has_audience) else {
             let step = self.next_caption().map(|(_, step)| step);
             let step = step.or_else(|| self.back_to_example()).or_else(|| self.next_example());
             return step.or(Some(Navigation::Act(Action::Forward)));
         };
-        if held.has_left() {
+        if progress.has_left() {
             // An example that answers a question is shown to its end.
             let step = self.next_caption().map(|(_, step)| step);
-            return step.or_else(|| Some(self.to(held.go_back())));
+            return step.or_else(|| Some(self.to(progress.go_back())));
         }
-        let next = held.lesson().moments.get(held.nth() + 1).map(|it| it.target.clone());
-        let open = self.open.filter(|open| held.includes(open));
+        let next = progress
+            .lesson()
+            .moments
+            .get(progress.nth() + 1)
+            .map(|it| it.target.clone());
+        let open = self.open.filter(|open| progress.includes(open));
         let is_next_here = |open: &OpenExample| {
             !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))
         };
@@ -68,32 +72,32 @@ impl Remote<'_> {
             .filter(|_| open.is_some_and(|open| !is_next_here(open)))
         {
             Some((caption, step)) => {
-                if next.as_ref() == Some(&caption) && held.moment().target != caption {
-                    held.go_on();
+                if next.as_ref() == Some(&caption) && progress.moment().target != caption {
+                    progress.advance();
                 }
                 Some(step)
             }
-            None => held.go_on().map(|target| self.to(target)),
+            None => progress.advance().map(|target| self.to(target)),
         }
     }
 
     /// None at the start of a lesson.
-    pub fn backward(&self, held: Option<&mut LessonProgress>) -> Option<Navigation> {
-        let Some(held) = held.filter(|_| self.has_audience) else {
+    pub fn backward(&self, progress: Option<&mut LessonProgress>) -> Option<Navigation> {
+        let Some(progress) = progress.filter(|_| self.has_audience) else {
             let step = self.back_to_example().or_else(|| self.previous_caption(None));
             let step = step.or_else(|| self.previous_example());
             return step.or(Some(Navigation::Act(Action::Backward)));
         };
-        if held.has_left() || held.has_moved(self.session) {
-            let step = self.previous_caption(None).filter(|_| held.has_left());
-            return step.or_else(|| Some(self.to(held.go_back())));
+        if progress.has_left() || progress.has_moved(self.session) {
+            let step = self.previous_caption(None).filter(|_| progress.has_left());
+            return step.or_else(|| Some(self.to(progress.go_back())));
         }
-        let begin = held.moment().target.clone();
-        let is_in_example = self.open.is_some_and(|open| held.includes(open));
+        let begin = progress.moment().target.clone();
+        let is_in_example = self.open.is_some_and(|open| progress.includes(open));
         if let Some(step) = self.previous_caption(begin.example()).filter(|_| is_in_example) {
             return Some(step);
         }
-        let previous = held.go_to(held.nth().checked_sub(1)?)?;
+        let previous = progress.go_to(progress.nth().checked_sub(1)?)?;
         Some(self.to(self.last_caption(&previous, &begin).unwrap_or(previous)))
     }
 
@@ -107,7 +111,8 @@ impl Remote<'_> {
         open.filter(|open| self.has_audience || open.kind == ExampleKind::Plain)
     }
 
-    /// The next caption of the open example, or the first with its rule on, and the way there.
+    /// The open example's next caption, or else the first caption of its variant with the rule on, and how to get
+    /// there.
     fn next_caption(&self) -> Option<(LinkTarget, Navigation)> {
         let OpenExample { example, reached, .. } = self.guided()?;
         if *reached < example.stops.len() {
@@ -120,7 +125,7 @@ impl Remote<'_> {
         Some((LinkTarget::step(&with_rule.id, 1), Navigation::open(with_rule, 0)))
     }
 
-    /// The way to the caption before, but not to one before the step at which a moment begins.
+    /// Navigates to the previous caption, but never to one before the step at which the moment begins.
     fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.guided()?;
         let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);

@@ -326,7 +326,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     class.session.restore_first_steps([true, false, true, false]);
     let scene = class.session.scene();
     let visit = Visit {
-        held: class.held.clone(),
+        progress: class.held.clone(),
         is_lecture: true,
         ..Visit::of(&class.session, &scene)
     };
@@ -337,7 +337,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     let mut again = Class::new(&[]);
     again.take(read.target.map(Navigation::Open));
     again.session.leave_example_for(&read.experiment.unwrap());
-    again.held = read.held;
+    again.held = read.progress;
     assert_eq!(again.session.code(), class.session.code());
     assert!(again.open().unwrap().has_left);
     again.press(true);

@@ -25,7 +25,7 @@ pub struct Visit {
     /// Whether `target` has the reader's own moves in a puzzle, and not those of a link.
     pub is_own_attempt: bool,
     pub asks_questions: bool,
-    pub held: Option<LessonProgress>,
+    pub progress: Option<LessonProgress>,
 }
 
 impl Visit {
@@ -71,7 +71,7 @@ impl Visit {
                 self.is_own_attempt,
                 self.asks_questions,
             ]),
-            &self.held.as_ref().map(LessonProgress::write).unwrap_or_default(),
+            &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
         records::write(&mut text, &fields);
         text
@@ -79,7 +79,7 @@ impl Visit {
 
     pub fn read(text: &str) -> Option<Visit> {
         let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
-        let [_, target, experiment, slowdown, first_steps, flags, held] = record.first_chunk()?;
+        let [_, target, experiment, slowdown, first_steps, flags, progress] = record.first_chunk()?;
         let [
             is_playing,
             shows_first_steps,
@@ -99,7 +99,7 @@ impl Visit {
             is_pointing,
             is_own_attempt,
             asks_questions,
-            held: LessonProgress::read(held),
+            progress: LessonProgress::read(progress),
         })
     }
 }

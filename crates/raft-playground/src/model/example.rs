@@ -11,9 +11,9 @@ use super::practice::{Exercise, Hint, Puzzle, Subject};
 
 /// The tour through Raft that comes with the page.
 pub const TOUR: &str = "tour";
-/// Stands for the first puzzle that the user has not solved.
+/// An alias for the first puzzle that the user has not solved.
 pub const NEXT_PUZZLE: &str = "next-puzzle";
-/// Precedes the name of a rule's example in the name of its version with the rule on.
+/// The prefix that turns a rule example's ID into the ID of its variant with the rule on.
 const WITH: &str = "with-";
 
 /// All examples in one language.
@@ -41,7 +41,7 @@ pub struct Example {
     /// As in links to it.
     pub id: Rc<str>,
     pub title: Rc<str>,
-    /// What happens, as a whole.
+    /// A summary of what happens.
     pub text: Rc<str>,
     /// The code of the recording, at the first stop.
     pub code: Rc<str>,
@@ -142,13 +142,13 @@ impl Library {
         named(id).cloned().or_else(variant)
     }
 
-    /// The example that is best seen after this one.
+    /// The example to watch after this one.
     pub fn after(&self, id: &str) -> Option<Rc<Example>> {
         let id = id.strip_prefix(WITH).unwrap_or(id);
         self.examples().skip_while(|example| &*example.id != id).nth(1).cloned()
     }
 
-    /// The example that this one is best seen after.
+    /// The example to watch before this one.
     pub fn before(&self, id: &str) -> Option<Rc<Example>> {
         let mut pairs = self.examples().zip(self.examples().skip(1));
         pairs.find(|(_, next)| &*next.id == id).map(|(it, _)| it.clone())
@@ -199,7 +199,7 @@ pub enum ExampleKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenExample {
     pub example: Rc<Example>,
-    /// As in a link: its name and the step; of a puzzle its name, and the attempt if that came with a link.
+    /// The link target: an example's ID and step, or a puzzle's ID and any attempt that came with the link.
     pub address: Rc<str>,
     /// How many stops have been reached.
     pub reached: usize,
@@ -226,7 +226,7 @@ impl OpenExample {
         self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
     }
 
-    /// How many steps there are. The last caption of the tour only looks back.
+    /// The number of steps. The tour's last caption is a summary and does not count.
     pub fn steps(&self) -> usize {
         self.example.stops.len() - usize::from(self.is_tour())
     }

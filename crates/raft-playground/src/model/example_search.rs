@@ -1,4 +1,4 @@
-//! Finds examples by what somebody types: a question in their own words, or a part of it, in either language.
+//! Searches the examples for a free-form question, or part of one, in either language.
 
 mod lexicon;
 
@@ -29,10 +29,10 @@ const OFF_TOPIC_WEIGHT: f32 = 8.0;
 const RESULTS_MAX: usize = 12;
 
 impl Library {
-    /// The examples that fit a query, the best first. None if the query is about something else.
+    /// The examples that match a query, best first. Empty if the query is off topic.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Contents::new(self));
-        // A single Chinese character that no example has says nothing.
+        // Ignore single Chinese characters that occur in no example.
         let is_informative = |term: &Rc<str>| term.chars().count() > 1 || index.frequency.contains_key(term);
         let asked = index.lexicon.terms_of_query(query).into_iter().filter(is_informative);
         let asked = set_of(asked);
@@ -64,7 +64,7 @@ impl Library {
         if !found.iter().any(|(_, entry, _)| is_named(entry)) && (asked.is_empty() || known < KNOWN_MIN) {
             return Vec::new();
         }
-        // A stable sort: what is equally good keeps the order of the chapters.
+        // The sort is stable, so ties keep the chapter order.
         // Scores are positive, and positive floats are ordered like their bits.
         found.sort_by_cached_key(|(score, ..)| u32::MAX - score.to_bits());
         let least = found.first().map_or(0.0, |(score, ..)| score * SHARE_MIN);
@@ -166,7 +166,7 @@ impl Contents {
 impl IndexedExample {
     fn new(example: &Rc<Example>, lexicon: &mut Lexicon) -> IndexedExample {
         let mut phrases = Vec::new();
-        // A puzzle answers no question, so an example about the same comes first.
+        // A puzzle answers no question, so an example on the same topic ranks higher.
         let share = if example.puzzle().is_some() { 0.6 } else { 1.0 };
         let mut add = |text: &str, worth: f32, question| {
             phrases.push(Phrase {

@@ -35,7 +35,7 @@ pub enum Clause {
     SaveEntries,
 }
 
-/// The clauses by whom they are for.
+/// The clauses, grouped by the role that they apply to.
 pub const FIGURE: [(Heading, &[Clause]); 7] = {
     use Clause::*;
     [
@@ -79,7 +79,7 @@ impl Clause {
         }
     }
 
-    /// Where the paper has it.
+    /// Its section in the paper.
     pub fn section(self) -> Text {
         use Clause::*;
         let section = match self {
@@ -142,7 +142,7 @@ impl Clause {
     }
 }
 
-/// What a clause did on a server, or failed to do.
+/// A clause that a server applied or skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
     pub clause: Clause,
@@ -166,7 +166,7 @@ pub struct Light {
 pub struct Lights {
     /// At most one for each clause, in the order of the figure.
     pub lit: Vec<Light>,
-    /// The one whose lines are shown: the most telling of `lit`, or else the last one that has gone out.
+    /// The light whose source is shown: the most informative of `lit`, or else the last one that went out.
     pub quoted: Option<Light>,
 }
 

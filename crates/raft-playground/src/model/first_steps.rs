@@ -1,4 +1,4 @@
-//! The first steps: four things that a new user should try. Each leads through its parts.
+//! The first steps: four things that a new user should try, each in several stages.
 
 use super::practice::Hint;
 
@@ -47,7 +47,7 @@ pub enum Stage {
     Overwritten(u64),
     /// The client of that entry has asked again, and the new leader has committed it.
     WrittenAgain(u64),
-    /// The cursor is in the past: now something else has to happen, for example this.
+    /// The cursor is in the past, and the user should now change something, such as this.
     ChangePast(Intervention),
     /// No majority is running and connected until this change is made.
     NoMajority(Intervention),

@@ -203,7 +203,7 @@ pub struct LogEntry {
     pub committed: bool,
     /// Whether it is on this server's disk.
     pub durable: bool,
-    /// Whether the log has the same write before: the client sent its request again. Only the first one takes effect.
+    /// Whether the same write occurs earlier in the log, because the client retried. Only the first takes effect.
     pub is_copy: bool,
 }
 

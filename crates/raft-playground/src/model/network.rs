@@ -47,7 +47,7 @@ impl Preset {
         Preset::LeaderDeaf,
     ];
 
-    /// Applies it to a cluster; `None` if there are too few servers. Without a leader, S1 takes its part.
+    /// Applies the preset to a cluster; `None` if there are too few servers. Without a leader, S1 is used instead.
     pub fn plan(self, servers: u64, leader: Option<u64>) -> Option<Plan> {
         let first = leader.unwrap_or(1);
         let by_leader = |leads: fn(u64) -> Text, otherwise: fn(u64) -> Text| match leader {
@@ -141,7 +141,7 @@ fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
     std::iter::once(Command::HealAll).chain(cuts).collect()
 }
 
-/// The partition of the servers by the side of a line on which each is. `None` if one side is empty.
+/// Partitions the servers by which side of a line they are on. `None` if one side is empty.
 pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
     let side = |side: bool| -> Vec<NodeId> {
         let here = (1..).zip(sides).filter(|&(_, &it)| it == side);
@@ -263,7 +263,7 @@ impl Dial {
         whole + "." + digits[1..].trim_end_matches('0')
     }
 
-    /// Reads what [`Dial::write`] has written. `None` if it is no number, or too large.
+    /// Parses what [`Dial::write`] writes. `None` if it is not a number, or too large.
     pub(crate) fn read(self, text: &str) -> Option<u64> {
         let (stops, unit) = self.stops();
         let (whole, fraction) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));

@@ -1,4 +1,4 @@
-//! What is asked of the reader, and how far the reader is: goals, hints, puzzles and predictions.
+//! The reader's exercises and progress: goals, hints, puzzles and predictions.
 
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ pub enum ExerciseInput {
     ShowHint,
 }
 
-/// How far the reader is, at the cursor.
+/// The reader's progress at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Practice {
     /// For each goal of the current caption, how much of it is met, in percent.

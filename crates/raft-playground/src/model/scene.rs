@@ -68,7 +68,7 @@ pub struct Scene {
     pub first_steps: [FirstStep; 4],
     /// The open example.
     pub example: Option<OpenExample>,
-    /// How far the reader is with what is asked, if anything is.
+    /// The reader's progress on the current exercise, if any.
     pub practice: Option<Rc<Practice>>,
     /// The open trace: then everything else is from it, and nothing can be changed.
     pub trace: Option<TraceHandle>,
@@ -230,7 +230,7 @@ pub enum Selection {
     Message(u64),
     /// The lower server number comes first.
     Link(u64, u64),
-    /// An entry in the log of a server. The term tells it from others that were or will be in its place.
+    /// An entry in a server's log. The term distinguishes it from other entries at the same index.
     Entry {
         server: u64,
         index: u64,

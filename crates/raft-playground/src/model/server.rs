@@ -103,7 +103,7 @@ pub struct Timer {
     pub kind: TimerKind,
     /// Cluster time, whatever the server's own clock shows.
     pub deadline_us: u64,
-    /// The time that a full circle stands for. It is the same for all servers, so the shortest arc runs out first.
+    /// The duration of a full circle. It is the same for all servers, so the shortest arc runs out first.
     pub scale_us: u64,
 }
 

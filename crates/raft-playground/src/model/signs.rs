@@ -1,4 +1,4 @@
-//! The signs that are on the screen, so that a legend can name only these, and the messages that have just arrived.
+//! Finds the signs that are on screen, plus recently delivered messages, so that the legend lists only those.
 
 use playground_text::{Text, logs, ring};
 
@@ -119,7 +119,7 @@ fn message(kind: MessageKind) -> Text {
 }
 
 impl Scene {
-    /// All signs on the screen, each once. `latest` are messages that are named, too.
+    /// All signs on screen, without duplicates, plus those of the `latest` messages.
     pub fn signs(&self, latest: &[MessageKind]) -> Vec<Sign> {
         deduplicated(self.ring_signs(latest).into_iter().chain(self.log_signs()))
     }

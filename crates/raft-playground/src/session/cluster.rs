@@ -40,7 +40,7 @@ impl Session {
             return now;
         };
         let (mut changed, before) = (now.clone(), before.clone());
-        // A rule that was switched off does not keep the election of the example.
+        // Switching a rule off must not carry the example's election style over to the new cluster.
         let rules = chosen_or_earlier(now.raft.rules, &left.raft.rules, before.raft.rules);
         changed.raft.rules = left.raft.rules;
         let config = Config {

@@ -1,6 +1,7 @@
 //! The goals of the current caption, in the tour and in puzzles: time stops at the moment at which they are met.
 //!
-//! Whether they are met follows from the recording and the cursor, so undoing, seeking and branches need no care here.
+//! Whether they are met depends only on the recording and the cursor, so undo, seeking and branches need no special
+//! handling.
 
 use std::rc::Rc;
 

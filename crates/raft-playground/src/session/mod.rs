@@ -310,7 +310,7 @@ impl Session {
         (self.timeline.recording().clone(), self.timeline.moment())
     }
 
-    /// The kinds of the latest messages, also of those that have arrived.
+    /// The kinds of the latest messages, including those that have already arrived.
     pub fn latest_messages(&self) -> Vec<MessageKind> {
         latest_kinds(&self.timeline)
     }

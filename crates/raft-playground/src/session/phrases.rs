@@ -23,7 +23,7 @@ pub(super) enum StopCondition {
 pub enum Wait {
     /// Playback has paused at the goal.
     Reached,
-    /// Somebody has changed the cluster, so the goal may never come, or mean something else.
+    /// The cluster was changed, so the goal may never be met, or may now mean something else.
     Interrupted,
 }
 

@@ -11,7 +11,7 @@ pub(crate) struct Playback {
     state: PlayState,
     slowdown_milli: u64,
     slowdown_milli_min: u64,
-    /// The real time that has not filled a whole microsecond of the history yet, in thousandths of a microsecond.
+    /// Real time left over that does not yet add up to a simulated microsecond, in thousandths of a microsecond.
     remainder_milli: u64,
 }
 

@@ -181,7 +181,7 @@ impl Session {
         is_allowed
     }
 
-    /// After the solution everything is allowed.
+    /// Once the puzzle is solved, everything is allowed.
     fn why_not(&self, commands: &[Command]) -> Option<Text> {
         let attempt = self
             .attempt()

@@ -13,7 +13,7 @@ use crate::view::SessionView;
 
 /// The shortest time between two updates of these parts, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
-/// With more messages in flight than this, the parts change faster than anybody can follow, and get three times that interval.
+/// With more messages in flight than this, the parts change too fast to follow, so the interval is tripled.
 const CROWDED_MESSAGES: usize = 30;
 /// After this time the diagram may follow a cursor that has left it.
 const DIAGRAM_INTERVAL_US: u64 = 100_000;

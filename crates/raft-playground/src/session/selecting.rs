@@ -128,10 +128,10 @@ impl Session {
             Selection::Message(selected) => ids().filter(|&id| id > selected).min(),
             _ => None,
         };
-        // After the last one comes the first again.
+        // Wrap around after the last message.
         let first = || if back { ids().max() } else { ids().min() };
         match (next.or_else(first), self.selected.current) {
-            // Going through the messages leaves no trail.
+            // Stepping through messages adds nothing to the Back history.
             (Some(id), Selection::Message(_)) => self.selected.current = Selection::Message(id),
             (Some(id), _) => self.select(Selection::Message(id)),
             (None, _) => {}

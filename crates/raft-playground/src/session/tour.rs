@@ -10,7 +10,7 @@ use crate::model::Action;
 use crate::model::example::{Example, TOUR};
 use crate::model::practice::{Hint, Subject};
 
-/// A client that has lost its server asks the next one only after 20 s. Nobody waits for that.
+/// A client that has lost its server only retries after 20 s, which is too long to wait for.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
 struct TourStep {

@@ -1,7 +1,7 @@
 //! Undoing the user's changes to the cluster.
 //!
 //! Each change remembers the history before it. A change can be undone while it is part of the current history, so
-//! switching between branches needs no care here.
+//! switching branches needs no special handling.
 
 use playground_text::{Text, undo as words};
 use raft_core::NodeId;

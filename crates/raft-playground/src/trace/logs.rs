@@ -15,7 +15,7 @@ const LABEL_EMS_MAX: f64 = 8.0;
 /// How many entries at the end of each log are compared with the leader's.
 const COMPARED: u64 = 2_000;
 
-/// The logs at the cursor. One that has not changed keeps its `Rc`, by which the page knows it.
+/// The logs at the cursor. An unchanged log keeps its `Rc`, so that the page can compare by pointer.
 #[derive(Default)]
 pub(super) struct SharedLogs(Vec<Rc<TraceEntries>>);
 

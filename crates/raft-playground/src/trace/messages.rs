@@ -18,7 +18,7 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
     messages
 }
 
-/// None if the trace does not tell where it comes from, where it goes, or how long that takes.
+/// `None` if the trace does not report the sender, the receiver or the delay.
 pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<MessageView> {
     let (from, to) = (flight.message.from?, flight.message.to?);
     let at_us = |event: u32| Some(run.history.events().get(event as usize)?.at_us);

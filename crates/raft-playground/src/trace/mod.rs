@@ -44,7 +44,7 @@ pub struct Viewer {
     state: State,
     now_us: u64,
     playback: Playback,
-    /// Whether the user has gone one event further or back, and that is not announced yet.
+    /// Whether the user has stepped forward or back, and the step has not been announced yet.
     has_stepped: bool,
     marked: Option<u64>,
     /// The event that is selected in the diagram.

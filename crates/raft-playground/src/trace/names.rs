@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::layout::{ems, shortened};
 
-/// A longer name has no room beside a server.
+/// A longer name does not fit beside a server.
 const EMS_MAX: f64 = 7.5;
 
 /// The names to show, in the order of the servers. Numbers become `S1`, and what all long names have in common is left
@@ -17,7 +17,7 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     let own = |name| str::get(name, common.0..name.len() - common.1).unwrap_or(name);
     let own: Vec<&str> = names.iter().map(|name| own(name)).collect();
     let same = same_start(&own);
-    // What is too long loses its end, or else its start, or else both.
+    // Shorten a long name at its end, or else at its start, or else at both.
     let ways: [&dyn Fn(&str) -> String; 3] = [&|name| start_of(name), &|name| end_of(name), &|name| {
         start_of(&["…", &name[same..]].concat())
     }];
@@ -58,8 +58,8 @@ fn same_start(names: &[&str]) -> usize {
     same.last().map_or(0, |(at, letter)| at + letter.len_utf8())
 }
 
-/// How many bytes to leave out at the start and at the end of each name: as few as possible, up to a sign such as `-` or
-/// `.`, and only what all of them have in common.
+/// How many bytes to trim from the start and end of each name: as few as possible, only where all names agree, and only
+/// at a separator such as `-` or `.`.
 fn common(names: &[String]) -> (usize, usize) {
     let fit = |start: usize, end: usize| {
         let mut own = names.iter().map(|name| name.get(start..name.len() - end));
@@ -71,7 +71,7 @@ fn common(names: &[String]) -> (usize, usize) {
     if fit(0, 0) {
         return (0, 0);
     }
-    // What is at the end, such as a domain, says the least.
+    // The suffix, such as a domain, is the least informative part.
     let all = ends
         .iter()
         .rev()
@@ -81,7 +81,7 @@ fn common(names: &[String]) -> (usize, usize) {
     all.find(|&(start, end)| fit(start, end)).unwrap_or(most)
 }
 
-/// After how many bytes of each name, counted from one side, there is a sign and everything before is the same.
+/// The offsets, counted from one end, at which all names have a separator preceded by the same bytes.
 fn cuts(names: &[String], byte: impl Fn(&[u8], usize) -> Option<u8>) -> Vec<usize> {
     let mut cuts = vec![0];
     let all = |at| {

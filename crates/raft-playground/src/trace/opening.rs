@@ -177,7 +177,7 @@ impl RunCheck {
         let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = overview_builder.finish(&names, end_us);
-        // What was broken first comes first.
+        // List the guarantees in the order in which they were broken.
         let mut guarantees = Guarantee::ALL.to_vec();
         let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
         guarantees.sort_by_cached_key(|guarantee| index(guarantee).unwrap_or(violations.len()));

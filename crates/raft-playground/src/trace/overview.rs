@@ -27,7 +27,7 @@ pub(super) struct OverviewBuilder {
 
 pub(super) struct Overview {
     pub(super) lanes: Vec<Lane>,
-    /// Without what is too short to be seen on the slider.
+    /// The lanes without stretches that are too short to see on the slider.
     pub(super) thin_lanes: Rc<[Lane]>,
     pub(super) marks: Vec<Mark>,
     /// In the order of their events.

@@ -85,7 +85,7 @@ fn has_new_cut(before: &[LinkView], after: &[LinkView]) -> bool {
     })
 }
 
-/// Whether they differ in something that `snapshot()` tells, other than the time and the messages.
+/// Whether the scenes differ in anything that `snapshot()` reports, other than the time and the messages.
 fn differ(before: &Scene, after: &Scene) -> bool {
     let step = |scene: &Scene| {
         scene

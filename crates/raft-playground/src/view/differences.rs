@@ -1,4 +1,4 @@
-//! Where the log and the state of a server differ from those of the leader.
+//! Finds where a server's log and state machine differ from the leader's.
 //!
 //! Logs can be long, and an event changes little in them. So two logs are compared only from where one of them has changed,
 //! or from their first known difference.

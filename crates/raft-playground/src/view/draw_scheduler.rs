@@ -1,5 +1,5 @@
-//! Spreads drawing over several frames while the session plays or the user drags time: the parts beside the ring take
-//! turns, so that no frame has to draw all of them.
+//! Spreads drawing over several frames during playback or while the user drags the timeline: the parts beside the ring
+//! take turns, so that no frame has to draw them all.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ pub enum DrawReason {
     /// Time runs: the latest ring and messages are drawn, and at most one other changed part. If the ring itself must be
     /// redrawn, the other parts are only drawn in every other frame.
     Playing,
-    /// The user drags the time: only the ring and the messages follow.
+    /// The user is dragging the timeline: only the ring and the messages follow.
     Seeking,
     /// After that: one other changed part is drawn, the one that has waited longest.
     CatchingUp,

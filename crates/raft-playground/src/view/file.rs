@@ -1,4 +1,4 @@
-//! Finds out what a file is that somebody opens. The parser of scenarios decides first: a scenario can quote JSON and links.
+//! Detects the type of an opened file. The scenario parser goes first, because a scenario can quote JSON and links.
 
 use playground_text::{Lang, Text, problems};
 use raft_scenario::{Decoder, Scenario, decode};
@@ -7,9 +7,9 @@ use super::script::in_language;
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum OpenedFile {
-    /// Perhaps with mistakes.
+    /// A scenario, possibly with errors.
     Scenario(String),
-    /// Or a format that the reader of traces knows more about.
+    /// A trace, or another format that the trace reader can diagnose.
     Trace,
     /// Another text, which may have a link in it.
     Other(String),

@@ -58,8 +58,8 @@ pub fn lights(timeline: &Timeline) -> Lights {
     }
 }
 
-/// Adds an act that came before all that are lit. Of two acts of a clause the later one is shown, unless only the earlier
-/// one lacked a rule.
+/// Adds an act that precedes all lit ones. If a clause has two acts, the later one is shown, unless only the earlier
+/// one was affected by a disabled rule.
 fn add_earlier(lit: &mut Vec<(Light, u64)>, earlier: Light, step: u64) {
     match lit.iter_mut().find(|(light, _)| light.act.clause == earlier.act.clause) {
         None => lit.push((earlier, step)),
@@ -73,7 +73,7 @@ fn add_earlier(lit: &mut Vec<(Light, u64)>, earlier: Light, step: u64) {
     }
 }
 
-/// A missing rule comes first, and routine last. Otherwise the latest step counts, and in it the main decision.
+/// Disabled rules rank first and routine acts last. Ties go to the latest step, and then to its main decision.
 fn rank(act: Act, step: u64) -> (bool, bool, u64, bool) {
     use Clause::*;
     let is_routine = matches!(act.clause, Heartbeat | ResetTimer | Apply);

@@ -26,7 +26,7 @@ pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> LinkView {
     }
 }
 
-/// How all links and disks are set. Of the disks that differ, the one that takes the longest.
+/// The settings shared by all links and disks. If the disks differ, the slowest one is used.
 pub(crate) fn settings(world: &World) -> Vec<Setting> {
     let (network, disk) = (world.network().all(), slowest_disk(world));
     let setting = |dial: Dial| Setting {

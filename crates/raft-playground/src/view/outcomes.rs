@@ -1,5 +1,5 @@
-//! How a history ends without a rule and with it: the guarantees, what clients were told, and each server that has another
-//! role or other writes.
+//! Compares how a history ends with and without a rule: the guarantees, the answers to clients, and each server whose
+//! role or writes differ.
 
 use std::rc::Rc;
 
@@ -199,7 +199,7 @@ fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) ->
     let servers = [off?, on?];
     let details = servers.map(|server| detail.of(server, lang));
     let differs = details[0] != details[1];
-    // The terms of the others follow from those of the leaders.
+    // The other servers' terms follow from the leaders' terms.
     let roles = servers.map(ServerSummary::of).map(|it| {
         let is_leader = it.condition == ServerStatus::Leader;
         (it.condition, is_leader.then_some(it.term))

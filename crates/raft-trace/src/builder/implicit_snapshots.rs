@@ -1,7 +1,7 @@
 //! Finds where a follower may have installed a snapshot, in a run that writes `after` and never `snapshot`.
 //!
-//! `after` keeps the earlier entries, but a snapshot from the leader replaces them. That matters only if they conflict
-//! with committed ones. Then they become unknown, so that all else in the run is still judged.
+//! `after` keeps the earlier entries, but a snapshot from the leader replaces them. That only matters if they conflict
+//! with committed entries. They are then marked unknown, so that the rest of the run can still be judged.
 
 use super::Builder;
 use crate::history::{Role, ServerId};

@@ -1,7 +1,7 @@
 //! Infers the logs from the messages, if no line has their entries.
 //!
-//! A request changes a log only once the follower shows that it has accepted it. An entry that may be one of two becomes
-//! unknown: a wrong entry would accuse a correct server.
+//! A request only changes a log once the follower shows that it has accepted it. An ambiguous entry is marked unknown,
+//! because a wrong guess would blame a correct server.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -126,7 +126,8 @@ impl Builder {
         // etcd answers in the line that shows the change.
         if !self.history.sends_are_queued && (commits || line.last_index.is_some()) {
             for (request, key) in std::mem::take(&mut self.follower(server).pending) {
-                // No reply will take a rejected request away, and it must not explain the entries of a later term.
+                // Drop a rejected request here: no reply will remove it, and it must not explain a later term's
+                // entries.
                 let is_old = request.term.is_some() && request.term < self.state.server(server).term;
                 let is_over = is_old && !self.inference.has_replies;
                 if !self.accept_if_it_fits(server, &request, key, new_last) && !is_over {
@@ -260,7 +261,8 @@ impl Builder {
         if request.kind != MessageKind::AppendEntries || self.history.sends_are_queued || !follows || is_too_long {
             return false;
         }
-        // Some libraries ignore a request that begins before their commit index. Only the reply tells.
+        // Some libraries ignore a request that begins before their commit index. Only the reply shows whether this one
+        // did.
         if has_lengths && request.index < now.commit {
             if self.term_at(server, now.log.last_index()) < request.term {
                 self.forget_uncommitted(server);

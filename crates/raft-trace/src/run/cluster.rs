@@ -5,7 +5,7 @@ use std::panic::{self, AssertUnwindSafe};
 use super::protocol::{short, write_input};
 use super::server::{Answer, Error, Failure, Input, Server, name};
 
-/// No timer of Raft takes an hour.
+/// No Raft timer runs for an hour.
 const WAKE_US_MAX: u64 = 3_600_000_000;
 
 pub(super) const USE_VIRTUAL_TIME: &str =

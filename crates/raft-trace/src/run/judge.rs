@@ -21,7 +21,7 @@ pub enum Finding {
     NoProgress,
     /// It ended, for example with an exception.
     Stopped,
-    /// It sends without end.
+    /// It sends messages endlessly.
     Flood,
 }
 

@@ -1,8 +1,8 @@
-//! A node for Maelstrom's workload `lin-kv` as a server.
+//! Adapts a node for Maelstrom's `lin-kv` workload to the server interface.
 //!
 //! A shim in the node's language (`shims/`) gives it a virtual clock and seeded random numbers. The shim reads
-//! `{"us":…,"seed":…,"line":…}` and answers `{"lines":[…],"wake":…}`. Such a node does not tell its state, so its role,
-//! term and commit index are taken from the messages that it sends, and the reader of traces works out its log.
+//! `{"us":…,"seed":…,"line":…}` and answers `{"lines":[…],"wake":…}`. Such a node does not report its state, so its
+//! role, term and commit index are taken from the messages that it sends, and the trace reader infers its log.
 
 use std::ffi::OsString;
 use std::path::Path;

@@ -139,7 +139,7 @@ fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
         });
         Some(answers.any(|answer| campaigns(&answer)))
     };
-    // A server that counts its alarms campaigns without naps too.
+    // Rule out a server that counts its alarms: it would campaign even without the sleeps.
     let notices = follows_sleep || !campaigns_after(Duration::ZERO)? && campaigns_after(SLEEP)?;
     notices.then(|| {
         Error(format!(

@@ -15,7 +15,7 @@ use super::protocol::short;
 use super::server::Failure;
 
 const LINE_BYTES_MAX: u64 = 16 << 20;
-/// More lines than this before an answer are a loop.
+/// More lines than this before an answer indicate an endless loop.
 const OTHER_LINES_MAX: usize = 100_000;
 const LAST_LINES: usize = 12;
 
@@ -139,7 +139,7 @@ fn exchange(
     stdout: &mut BufReader<ChildStdout>,
     output: &RecentOutput,
 ) -> Result<Vec<u8>, NoAnswer> {
-    // If the program has ended, what it wrote before tells more than this error.
+    // If the program has exited, its earlier output is more informative than this error.
     let _ = stdin.write_all(input.as_bytes());
     for _ in 0..OTHER_LINES_MAX {
         let line = read_line(stdout).ok_or(NoAnswer::Ended)?;

@@ -138,7 +138,7 @@ impl Swarm<'_> {
     }
 
     fn faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
-        // Half of all kinds at once leave little of a cluster, so half of the swarms have fewer.
+        // Enabling half of all fault kinds at once cripples a cluster, so half of the swarms use fewer.
         let one_in = rng.pick([2, 5]);
         let mut weighted: Vec<StepSampler> = Vec::new();
         for &(fault, draw) in KINDS {

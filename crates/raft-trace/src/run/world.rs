@@ -40,7 +40,7 @@ pub(super) struct Counts {
 pub(super) enum Halt {
     /// A server exited with this output.
     Stopped(usize, String),
-    /// A server sends without end.
+    /// A server sends messages endlessly.
     Flood(usize, String),
     Stuck(Stuck),
     Unusable(Error),

@@ -11,7 +11,7 @@ use crate::process::{self, TaskResult};
 
 pub(super) struct Package {
     pub(super) name: &'static str,
-    /// Its name on Ubuntu, if that has it under another one.
+    /// Its name on Ubuntu, if that differs.
     pub(super) on_ubuntu: Option<&'static str>,
     /// Alternative names of its program, or absolute paths; empty for a package without programs.
     pub(super) programs: &'static [&'static str],

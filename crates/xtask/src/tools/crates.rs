@@ -17,7 +17,7 @@ pub(super) struct Program {
     pub(super) programs: &'static [&'static str],
     /// Further options of `cargo install`, each after a space: they select only what this project needs.
     pub(super) options: &'static str,
-    /// Whether it works for so long in each build that compiling it with optimisation pays.
+    /// Whether it runs long enough in each build to be worth compiling with optimisation.
     pub(super) is_optimised: bool,
     /// Whether the programs support `--version`. If not, only programs in the folder of this version are accepted.
     pub(super) has_version_flag: bool,

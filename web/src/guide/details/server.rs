@@ -22,7 +22,7 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     };
     let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, lang)).collect();
     if !details.peers.is_empty() {
-        // After the sections of figure 2 that all servers have.
+        // Insert after the sections from figure 2 that all servers have.
         sections.insert(2, peers(details, lang));
     }
     if !details.state.is_empty() {

@@ -34,7 +34,7 @@ pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
                         }
                     </>
                 }) }
-            // Above the stages, where it stays while they scroll.
+            // Above the stages, so that it stays visible while they scroll.
             <div class={classes!("fate", details.stages.iter().all(|stage| stage.done.is_some()).then_some("at-end"))}>
                 <p role="status">{ details.verdict().text(lang) }</p>
                 if let Some(logs) = &props.logs { { few_entries::view(logs, details.index.as_slice(), lang) } }

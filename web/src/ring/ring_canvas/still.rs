@@ -1,5 +1,5 @@
-//! What is on the canvas, as shapes of SVG: a saved picture is sharp at any size. The shapes of messages have the classes of
-//! `glyph.css`, so the style sheet gives them their colours.
+//! Renders the canvas's content as SVG shapes, so that a saved picture is sharp at any size. Messages use the classes
+//! in `glyph.css`, which colours them.
 
 use std::f64::consts::TAU;
 
@@ -43,7 +43,7 @@ fn timer(to: &Element, server: &ServerView, shown: &CanvasMoment, style: &Canvas
     let (width, colour) = timer_stroke(server, timer.kind);
     let radius = server::timer_radius(server, &shown.ring);
     let dashes = format!("{} 1000", tenths(timer_left(timer, shown.now_us) * TAU * radius));
-    // A circle begins at the right, a timer at the top.
+    // An SVG circle starts at 3 o'clock, but a timer starts at 12.
     let transform = transform_to(shown.ring.center(server.id), 1.0) + " rotate(-90)";
     add(
         to,

@@ -103,8 +103,8 @@ pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Ve
     chain
 }
 
-/// The acknowledgement of a heartbeat can overtake that of an entry, and so be the one that commits it. Returns the arrival
-/// of the heartbeat, and the event that led to the commit instead: the follower appended the entry.
+/// A heartbeat's acknowledgement can overtake an entry's, and so be the one that commits the entry. Returns the
+/// heartbeat's arrival, and the real cause of the commit: the follower appending the entry.
 fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) -> Option<(EventId, EventId)> {
     let committed = |event: &Event| {
         let reason = match event.kind {
@@ -133,8 +133,8 @@ fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) ->
     Some((heartbeat.id, appended.event.id))
 }
 
-/// The milestone of which a server learned with this event: the commit of an applied entry, or the candidacy that began
-/// a new term.
+/// The milestone that a server learned about in this event: an applied entry's commit, or the candidacy that began a
+/// new term.
 fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone> {
     let milestones = timeline.milestones();
     let before = &milestones[..milestones.partition_point(|it| it.event < event.id)];
@@ -149,8 +149,7 @@ fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone>
     before.iter().find(includes_index).copied()
 }
 
-/// The candidacy that began a term: by the server that mentioned the term, or by the server from which that one had
-/// learned of it, and so on.
+/// The candidacy that began a term, found by tracing back who learned of the term from whom.
 fn candidate_of_term(
     timeline: &Timeline,
     mut before: &[Milestone],
@@ -222,7 +221,7 @@ fn chain_of_lines(
                 event: cause.id.0,
                 at_us: cause.at.0,
                 what: first_asked(cause, effect).unwrap_or_else(|| event_text(timeline, cause, before.first())),
-                // The general text about a command already says that somebody did it.
+                // A command's generic text already says that the user did it.
                 by_hand: by_hand && !is_command(cause),
             },
         });
@@ -255,8 +254,8 @@ fn who(event: &Event) -> Option<Actor> {
     }
 }
 
-/// Why a server received nothing more from the sender of its last message before its election timer ran out. The simulator does not record
-/// this as a cause of the timeout, but it is what users ask.
+/// Why a server heard nothing more from the sender of its last message before its election timer expired. The simulator
+/// does not record this as a cause of the timeout, but it is what users ask.
 fn why_leader_was_silent(
     timeline: &Timeline,
     narrator: &Narrator,

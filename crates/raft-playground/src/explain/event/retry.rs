@@ -79,7 +79,7 @@ pub(super) fn why_unanswered<'a>(
     }
 }
 
-/// Latencies and disk writes of at least this long can make an answer too late.
+/// Latencies and disk writes at least this long can make an answer late.
 const LONG_US: u64 = 100_000;
 
 /// The line about the last command before an event that sets a certain value, if the value is at least `least`.

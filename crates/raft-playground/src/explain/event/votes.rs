@@ -1,4 +1,4 @@
-//! What explains the state of a vote.
+//! Finds the event or message that explains a vote's state.
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Body, NodeId, Reason};

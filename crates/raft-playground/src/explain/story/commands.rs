@@ -96,7 +96,7 @@ impl StepContext<'_> {
                 let story = of_server(server, story::server_settings_changed(server));
                 settings.check().is_ok().then_some(story)
             }
-            // The events that these cause have a line, or their rejection has.
+            // These get their line from the events they cause, or from their rejection.
             Command::Crash { .. }
             | Command::CrashWhileWriting { .. }
             | Command::Restart { .. }

@@ -271,7 +271,7 @@ impl StepContext<'_> {
                 Story { why: None, ..line }.without(misleading.into_iter().find_map(|rule| self.if_disabled(rule)));
             return line.and(reasons::counts_missing_copy(index.0, lacking));
         }
-        // In joint consensus, the count is that of one side.
+        // In joint consensus, the count covers only one of the two configurations.
         if on.len() as u64 != count || 2 * count <= of {
             return line;
         }

@@ -1,19 +1,19 @@
-//! Cuts texts into terms: words without their endings, and for words that mean the same, in any language, one term.
+//! Splits texts into search terms: stems words, and maps synonyms in any language to one term.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Included, Unbounded};
 use std::rc::Rc;
 
-/// Words that tell nothing about a question follow this prefix.
+/// The prefix of a line of stop words.
 const IGNORED: &str = "ignored:";
-/// Words for what no example is about follow this prefix.
+/// The prefix of a line of off-topic words.
 const OFF_TOPIC_LINE: &str = "elsewhere:";
 /// The term for all off-topic words.
 pub(super) const OFF_TOPIC: &str = "elsewhere";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lexicon {
-    /// By its first word, what a sequence of words means: one or several terms, or nothing.
+    /// Maps each known phrase, by its first word, to zero or more terms.
     meanings: BTreeMap<Rc<str>, Vec<Meaning>>,
     /// All English words, to recognise unfinished and misspelt ones.
     words: BTreeSet<Rc<str>>,
@@ -57,7 +57,7 @@ impl Lexicon {
         lexicon
     }
 
-    /// The terms of a text that is to be found.
+    /// The terms of a text that is being indexed.
     pub(super) fn terms(&mut self, text: &str) -> Vec<Rc<str>> {
         let words = words(text);
         self.words.extend(words.iter().filter(|word| is_latin(word)).cloned());
@@ -66,7 +66,7 @@ impl Lexicon {
         terms
     }
 
-    /// The terms of what somebody types: perhaps misspelt, and the last word perhaps not complete yet.
+    /// The terms of a query, which may be misspelt and may end in an unfinished word.
     pub(super) fn terms_of_query(&self, query: &str) -> Vec<Rc<str>> {
         self.terms_of_words(&self.words_of_query(query))
     }
@@ -98,8 +98,8 @@ impl Lexicon {
         words
     }
 
-    /// Takes the longest known sequence of words each time. What is not known stands for itself: in Chinese, two characters
-    /// that follow each other.
+    /// Greedily matches the longest known phrase. Unknown words become their own terms; unknown Chinese text is split
+    /// into bigrams.
     fn terms_of_words(&self, words: &[Rc<str>]) -> Vec<Rc<str>> {
         let mut terms = Vec::new();
         let mut unknown: Vec<&str> = Vec::new();
@@ -124,7 +124,7 @@ impl Lexicon {
     }
 }
 
-/// Each two characters that follow each other, or a single one.
+/// The bigrams of a run of characters, or the character itself if there is only one.
 fn pairs(letters: &[&str]) -> Vec<Rc<str>> {
     match letters {
         [one] => vec![Rc::from(*one)],
@@ -175,7 +175,7 @@ fn stem(word: &str) -> &str {
     }
 }
 
-/// Whether one letter too many, too few or wrong, or two in the wrong order, make one word out of the other.
+/// Whether two words differ by one insertion, deletion, substitution or transposition.
 fn is_one_edit(one: &str, other: &str) -> bool {
     let (one, other) = (one.as_bytes(), other.as_bytes());
     let same = one.iter().zip(other).take_while(|(a, b)| a == b).count();

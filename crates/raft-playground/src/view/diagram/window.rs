@@ -50,7 +50,7 @@ impl Window {
         }
     }
 
-    /// With all zoom levels up to that which shows everything, and a first length of at least `wanted_us`.
+    /// A window that can zoom out far enough to show everything, with an initial length of at least `wanted_us`.
     pub(crate) fn up_to(end_us: u64, wanted_us: u64) -> Window {
         let reaching = |us: u64| LENGTHS_US.iter().take_while(|length| **length < us).count();
         let last = reaching(end_us).min(LENGTHS_US.len() - 1);

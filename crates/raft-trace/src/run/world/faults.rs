@@ -108,7 +108,7 @@ impl VirtualWorld<'_, '_> {
             jitter_us: 0,
             ..self.network
         };
-        // What is late already stays late, and the new messages overtake it.
+        // Messages that are already delayed stay delayed, and new messages overtake them.
         for server in 0..self.script.servers {
             (self.hosts[server].disk_us, self.hosts[server].paused_until_us) = (0, 0);
             self.start(server)?;

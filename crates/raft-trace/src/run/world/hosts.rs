@@ -145,7 +145,7 @@ impl VirtualWorld<'_, '_> {
             answer,
             is_recorded: false,
         };
-        // Otherwise nobody can know the new state before it is saved, and a crash may undo it without harm.
+        // Without early messages, no one sees the new state before it is saved, so a crash can safely undo it.
         if !early.is_empty() {
             self.record(server, &mut saving);
             self.send_all(server, early)?;

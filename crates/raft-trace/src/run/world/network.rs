@@ -9,7 +9,7 @@ use crate::run::protocol::short;
 use crate::run::recorder::arrival;
 use crate::run::server::{Input, index_of, name};
 
-/// A run of a usual server has about 1,000 messages, and 30 at a time.
+/// A typical server's run has about 1,000 messages, with 30 in flight at a time.
 const MESSAGES_MAX: u64 = 200_000;
 const IN_FLIGHT_MAX: u64 = 5_000;
 
@@ -35,7 +35,7 @@ impl VirtualWorld<'_, '_> {
             let [is_lost, is_repeated, is_late] = [network.loss_percent, network.repeat_percent, network.late_percent]
                 .map(|percent| rng.between(1, 100) <= percent);
             let usual_us = network.latency_us + rng.between(0, network.jitter_us);
-            // Short delays are as likely as long ones: each finds other bugs.
+            // Short delays are as likely as long ones, because they find different bugs.
             let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
             if is_repeated {
                 let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
