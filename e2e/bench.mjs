@@ -1,7 +1,7 @@
 // `npm run bench`: the budgets of the page, each beside the yardstick of the same run.
 //
 // Figures are taken in Chromium, because it tells what its main thread does. The exit status says whether all budgets
-// are kept. `npm run bench -- playing crowded` takes only these. `PLAYGROUND_DIST` names the folder of another build.
+// are met. `npm run bench -- playing crowded` takes only these. `PLAYGROUND_DIST` names the folder of another build.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -36,10 +36,10 @@ const rows = [];
 
 /** Notes a figure; a budget is `['at most', 2]` or `['at least', 0.5]`, and what has none is a yardstick. */
 function note(name, figure, unit, budget) {
-  const kept = !budget || (budget[0] === 'at most' ? figure <= budget[1] : figure >= budget[1]);
-  const verdict = budget ? `${budget[0]} ${String(budget[1]).padStart(6)}  ${kept ? 'kept' : 'MISSED'}` : 'yardstick';
+  const met = !budget || (budget[0] === 'at most' ? figure <= budget[1] : figure >= budget[1]);
+  const verdict = budget ? `${budget[0]} ${String(budget[1]).padStart(6)}  ${met ? 'met' : 'MISSED'}` : 'yardstick';
   console.log(`${name.padEnd(64)} ${figure.toFixed(2).padStart(10)} ${unit.padEnd(26)} ${verdict}`);
-  rows.push({ name, kept });
+  rows.push({ name, met });
 }
 
 const folder = process.env.PLAYGROUND_DIST ?? fileURLToPath(new URL('../dist', import.meta.url));
@@ -59,7 +59,7 @@ try {
   dist.close();
   yardsticks.close();
 }
-process.exitCode = rows.every(({ kept }) => kept) ? 0 : 1;
+process.exitCode = rows.every(({ met }) => met) ? 0 : 1;
 
 /** A first visit on Slow 4G, with Brotli, until a click has crashed a server. */
 async function arriving() {
@@ -136,8 +136,8 @@ async function reading() {
     }, selector);
   const rounds = { one: [], all: [] };
   for (let round = 0; round < 3; round++) {
-    rounds.one.push(await busy(at(dist, 'learn.html'), play('#break')));
-    rounds.all.push(await busy(at(dist, 'learn.html'), play('figcaption + raft-playground')));
+    rounds.one.push(await busy(at(dist, 'learn.html'), play('#timers')));
+    rounds.all.push(await busy(at(dist, 'learn.html'), play('#heartbeats ~ section figcaption + raft-playground, #timers')));
   }
   note('main thread, the tutorial with one figure playing', median(rounds.one) * 1000, 'ms a second');
   note('main thread, the tutorial with all figures playing', median(rounds.all) * 1000, 'ms a second');
@@ -177,13 +177,13 @@ async function busy(address, prepare) {
   const after = await read();
   const moved = shown === undefined || (await clock(page)) !== shown;
   await page.context().close();
-  if (!moved) throw new Error(`time stood at ${shown}`);
+  if (!moved) throw new Error(`time is stuck at ${shown}`);
   return (after.task - before.task) / (after.now - before.now);
 }
 
-/** The time that the page shows, if it has a clock. */
+/** The simulated time of the playground that is measured, if the page has one. */
 function clock(page) {
-  return page.evaluate(() => document.querySelector('raft-playground')?.shadowRoot.querySelector('.clock').textContent);
+  return page.evaluate(() => document.querySelector('#timers, [full-page]')?.snapshot().nowUs);
 }
 
 /** Plays the crowded cluster from a busy moment; gives the average number of messages in flight before it. */
@@ -220,7 +220,7 @@ async function seeking() {
       element.seek(Math.floor((random / 2_147_483_647) * end));
       const clock = element.shadowRoot.querySelector('.clock');
       for (let tasks = 0; tasks === 0 || clock.textContent === shown; tasks++) {
-        if (tasks > 1_000) throw new Error(`time stood at ${shown}`);
+        if (tasks > 1_000) throw new Error(`time is stuck at ${shown}`);
         await rendered(tasks === 0);
       }
       shown = clock.textContent;

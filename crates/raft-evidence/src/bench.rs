@@ -70,11 +70,9 @@ impl std::fmt::Display for Measurement {
 pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
     // Memory is measured first, because later the process would reuse freed memory.
     let memory = history_memory();
-    let checked = with_properties();
-    let native = checked.figure;
-    let mut rows = vec![yardstick(), without_properties(), checked];
+    let mut rows = vec![yardstick(), without_properties(), with_properties()];
     if let Some(wasm) = wasm {
-        rows.extend(in_wasm(wasm, native)?);
+        rows.extend(in_wasm(wasm)?);
     }
     rows.push(seek());
     rows.extend(memory);
@@ -161,18 +159,30 @@ fn with_properties() -> Measurement {
     }
 }
 
-/// The same measurement as WebAssembly in Node.
-fn in_wasm(wasm: &Path, native: f64) -> Result<[Measurement; 2], String> {
+/// The processor time of the same simulation as WebAssembly in Node, in seconds.
+fn time_wasm(wasm: &Path) -> Result<f64, String> {
     let mut node = Command::new("node");
     node.args(["--input-type=module", "--eval", include_str!("turn.mjs"), "--"]);
     let output = node.arg(wasm).output();
     let output = output.map_err(|error| format!("`node` could not be started: {error}"))?;
     let stdout = String::from_utf8_lossy(&output.stdout);
-    let seconds: f64 = stdout.trim().parse().map_err(|_| {
+    stdout.trim().parse().map_err(|_| {
         let complaint = String::from_utf8_lossy(&output.stderr);
         format!("{} cannot be run in Node: {stdout}{complaint}", wasm.display())
-    })?;
-    let figure = 1_000.0 / seconds;
+    })
+}
+
+/// Native and WebAssembly rounds alternate, because the speed of a shared machine changes from second to second. The
+/// result is the round with the median ratio.
+fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
+    let mut rounds = Vec::new();
+    for _ in 0..15 {
+        let seconds = time_wasm(wasm)?;
+        let native = time_simulation(World::new(subject(), 1), 1_000).as_secs_f64();
+        rounds.push((native / seconds, 1_000.0 / seconds));
+    }
+    rounds.sort_by(|one, other| one.0.total_cmp(&other.0));
+    let (ratio, figure) = rounds[rounds.len() / 2];
     Ok([
         Measurement {
             name: "simulation in WebAssembly",
@@ -182,7 +192,7 @@ fn in_wasm(wasm: &Path, native: f64) -> Result<[Measurement; 2], String> {
         },
         Measurement {
             name: "WebAssembly speed relative to native",
-            figure: 100.0 * figure / native,
+            figure: 100.0 * ratio,
             budget: Budget::AtLeast(50.0),
             unit: "%",
         },

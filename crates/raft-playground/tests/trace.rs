@@ -190,7 +190,7 @@ fn a_non_trace_gets_a_clear_error() {
     let why = Opening::new("my.jsonl", Some(3_000_000_000)).err().expect("too large");
     assert_eq!(
         why.text(Lang::En),
-        "my.jsonl is too large: it is 3000 MB, and the limit is 1000 MB."
+        "my.jsonl is too large (3000 MB; the limit is 1000 MB)."
     );
 }
 

@@ -41,9 +41,9 @@ pub(crate) fn after_yew(then: Callback<()>) {
     spawn_local(async move { then.emit(()) });
 }
 
-/// At 60 frames per second, a resting loop skips two out of three frames.
-const REST_MS: u32 = 36;
-const FRAMES_PER_REST: u64 = 3;
+/// At 60 frames per second, a resting loop skips three out of four frames.
+const REST_MS: u32 = 53;
+const FRAMES_PER_REST: u64 = 4;
 
 /// The real time since the last call of the loop.
 #[derive(Clone, Copy)]

@@ -342,10 +342,12 @@ impl App {
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::AttributeChanged(change) => {
                 // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
-                let is_startup = self.problems == ctx.props().options.problems;
-                if !matches!(change, AttributeChange::Theme(_))
-                    && !(matches!(change, AttributeChange::Moved) && is_startup)
-                {
+                let keeps_problems = match change {
+                    AttributeChange::Theme(_) => true,
+                    AttributeChange::Moved => self.problems == ctx.props().options.problems,
+                    _ => false,
+                };
+                if !keeps_problems {
                     self.problems = Rc::new([]);
                 }
                 match change {

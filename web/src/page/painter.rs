@@ -23,7 +23,7 @@ use crate::ring::server::shows_countdown;
 use crate::ui::dom;
 
 /// Timers and the cursor move slowly enough to look smooth at this interval. They all update in the same frames.
-const TIMERS_EVERY_US: u64 = 45_000;
+const TIMERS_EVERY_US: u64 = 60_000;
 /// Below this slowdown, in thousandths, timers and the cursor are fast enough to need every frame.
 const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
 /// From this slowdown on, the cursor only moves when the clock does, since the browser composites the page then anyway.

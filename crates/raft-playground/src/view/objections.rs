@@ -23,7 +23,7 @@ pub(crate) fn why_not(Objection { tool, limit, .. }: Objection) -> Text {
     }
 }
 
-/// What the reader can do, as in "Allowed moves: crash a server and write (at most once)".
+/// What the reader can do, as in "Allowed moves: crash a server; write (at most once)".
 pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
     let permit = |permit: &Permit| {
         let what = name(permit.tool);
