@@ -71,7 +71,7 @@ test('the accessible name of a server describes its full state @chromium', async
   const { servers } = await playground.snapshot();
   for (const { id, role, term, log, commitIndex, votes, votedFor } of servers) {
     const facts = `S${id}, ${role}, term ${term}, ${log.length} entries, ${commitIndex} committed`;
-    const tally = votes.includes(id) ? `${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, 3 needed` : 'saving its vote';
+    const tally = votes.includes(id) ? `${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, 3 needed` : 'saving vote';
     const gave = role === 'follower' && votedFor && votedFor !== id ? `${facts}, voted for S${votedFor}` : facts;
     const name = role === 'candidate' ? `${facts}, ${tally}` : gave;
     await expect(playground.shape(id)).toHaveAccessibleName(name);

@@ -196,7 +196,7 @@ export class Playground {
         return { x: e, y: f };
       }),
     );
-    // Messages start part of the way from edge to edge and end just short of it, on the right of the line between two servers.
+    // Messages start 35% of the way from edge to edge and end just short of it, on the right of the line between two servers.
     const edge = servers.length > 6 ? 45 : 52;
     return messages.map((message) => {
       const [from, to] = [middles[message.from - 1], middles[message.to - 1]];
@@ -204,8 +204,7 @@ export class Playground {
       const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
       const share = (nowUs - message.sentUs) / (message.arrivesUs - message.sentUs);
       const at = (share) => {
-        const passesLabel = servers.length <= 6 && from.y < 260 && dy < -0.1;
-        const [start, end] = [edge + (passesLabel ? 0.58 : 0.35) * (length - 2 * edge), length - edge - 8];
+        const [start, end] = [edge + 0.35 * (length - 2 * edge), length - edge - 8];
         const along = start + share * (end - start);
         const [x, y] = [from.x + dx * along - dy * 8, from.y + dy * along + dx * 8];
         return {

@@ -27,7 +27,7 @@ crate::macros::texts! {
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
     /// A shorter form.
     votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
-    writing_own_vote = "saving its vote", "自己的选票正在落盘";
+    writing_own_vote = "saving vote", "自己的选票正在落盘";
     /// What a crashed server still has.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";

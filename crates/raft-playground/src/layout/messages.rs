@@ -9,8 +9,6 @@ const LANE_OFFSET: f64 = 8.0;
 /// The share of the gap between two servers that a message skips. Time often stops just as a server broadcasts, and the
 /// messages would otherwise pile up on it.
 const HEAD_START: f64 = 0.35;
-/// For a message that goes up, past the label above its sender.
-const HEAD_START_PAST_LABEL: f64 = 0.58;
 
 /// Keeps an arriving message off the receiver's timer and disk badge.
 const ARRIVAL_GAP: f64 = 8.0;
@@ -80,18 +78,10 @@ impl Ring {
                     self.clear_of_labels((client, to_edge), (server, from_edge), (-dx, -dy), -LANE_OFFSET, length);
                 (ends.1, ends.0)
             }
-            (sender, _) => {
-                let passes_label = matches!(sender, Actor::Server(it) if self.label_above(it) && !self.is_dense());
-                let head_start = if passes_label && dy < -0.1 {
-                    HEAD_START_PAST_LABEL
-                } else {
-                    HEAD_START
-                };
-                (
-                    from_edge + head_start * (length - from_edge - to_edge).max(0.0),
-                    to_edge + ARRIVAL_GAP,
-                )
-            }
+            _ => (
+                from_edge + HEAD_START * (length - from_edge - to_edge).max(0.0),
+                to_edge + ARRIVAL_GAP,
+            ),
         };
         let beside = |from: Point, along: f64| Point {
             x: from.x + dx * along - dy * LANE_OFFSET,

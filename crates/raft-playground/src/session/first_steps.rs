@@ -112,7 +112,8 @@ impl Session {
     /// The steps at the cursor. A step whose goal holds now is marked done for good.
     pub(super) fn first_steps_view(&mut self) -> [FirstStep; 4] {
         let stages = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(|step_index| self.stage(step_index));
-        for step_index in [WRITE, CRASH_LEADER, CUT_LEADER_OFF] {
+        self.first_steps.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
+        for step_index in [WRITE, CRASH_LEADER] {
             let is_met = |goal: Condition| goal.holds_in(self.world());
             self.first_steps.done[step_index] =
                 self.first_steps.done[step_index] || self.goal(step_index).is_some_and(is_met);
@@ -125,29 +126,24 @@ impl Session {
         [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK].map(step)
     }
 
-    /// A step's goal as a scenario condition, as in the tour and the puzzles. `None` if the user has not begun the
+    /// The goal of one of the first two steps as a scenario condition, as in the tour and the puzzles. `None` if the user has not begun the
     /// step.
     fn goal(&self, step_index: usize) -> Option<Condition> {
         let writes = self.first_steps.writes.iter();
-        let has = |who, write: &UserWrite| {
-            Condition::Server(who, ServerState::Value(write.key.clone(), Some(write.value.clone())))
+        let has = |write: &UserWrite| {
+            Condition::Server(
+                ServerSelector::Anybody,
+                ServerState::Value(write.key.clone(), Some(write.value.clone())),
+            )
         };
         Some(match step_index {
             // somebody has x=1
-            WRITE => Condition::Either(writes.map(|write| vec![has(ServerSelector::Anybody, write)]).collect()),
+            WRITE => Condition::Either(writes.map(|write| vec![has(write)]).collect()),
             // the leader is past term 1
-            CRASH_LEADER => Condition::Server(
+            _ => Condition::Server(
                 ServerSelector::Leader,
                 ServerState::PastTerm(self.first_steps.crashed?.1),
             ),
-            // the leader has x=1 and not S1 has x=1 and two servers lead, once S1 has a write that it cannot commit
-            _ => {
-                let has_write = |old: &&Node<_>| uncommitted_writes(self.world(), old).next().is_some();
-                let old = ServerSelector::Server(leader_in_minority(self.world()).filter(has_write)?.id());
-                let lacks = |write| Condition::Not(Box::new(has(old.clone(), write)));
-                let is_split = |write| vec![has(ServerSelector::Leader, write), lacks(write), Condition::TwoLead];
-                Condition::Either(writes.map(is_split).collect())
-            }
         })
     }
 
