@@ -17,9 +17,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, go: "1.19" }
-          - { os: windows-latest, go: "1.19" }
-          # Current macOS refuses to start programs that older versions of Go have linked.
+          - { os: ubuntu-latest, go: "1.21" }
+          - { os: windows-latest, go: "1.21" }
+          # This covers the newest Go. Current macOS refuses to start programs that older versions have linked.
           - { os: macos-latest, go: stable }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
@@ -50,3 +50,11 @@ jobs:
           distribution: temurin
           java-version: 11
       - run: cargo xtask test --native --no-skip
+      # The helpers and the example server work with an older Go than `raft-trace lab` does.
+      - if: runner.os == 'Linux'
+        uses: actions/setup-go@v6
+        with:
+          go-version: "1.19"
+          cache: false
+      - if: runner.os == 'Linux'
+        run: cargo test --locked --workspace --exclude web --test integration -- --ignored _in_go

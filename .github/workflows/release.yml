@@ -47,6 +47,18 @@ jobs:
           name: page
           path: target/site/raft-playground.html
           if-no-files-found: error
+      - name: Collect the licenses of the crates in the command and its page
+        run: |
+          cargo tree --locked -p raft-trace -p web --target all --edges normal --prefix none --format '{p}' |
+            awk '{ print $1 "-" substr($2, 2) }' | sort -u | while read -r crate; do
+              find "${CARGO_HOME:-$HOME/.cargo}"/registry/src/*/"$crate" -maxdepth 1 -type f -iname 'licen[cs]e*' \
+                -printf "\n==== $crate: %f\n\n" -exec cat {} \; 2>/dev/null || true
+            done > THIRD-PARTY-LICENSES
+          grep --quiet '==== serde-' THIRD-PARTY-LICENSES
+      - uses: actions/upload-artifact@v7
+        with:
+          name: licenses
+          path: THIRD-PARTY-LICENSES
 
   command:
     needs: page
@@ -69,7 +81,8 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/download-artifact@v8
         with:
-          name: page
+          pattern: "{page,licenses}"
+          merge-multiple: true
       - run: rustup toolchain install 1.95 --profile minimal --target "$TARGET"
       - name: Point links at the page that `publish` deploys
         run: echo "RAFT_TRACE_PAGE_URL=https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/" >> "$GITHUB_ENV"
@@ -82,7 +95,7 @@ jobs:
           locked: true
           # `[package.metadata.binstall]` expects this name.
           archive: $bin-$target
-          include: LICENSE-APACHE,LICENSE-MIT
+          include: LICENSE-APACHE,LICENSE-MIT,THIRD-PARTY-LICENSES
           checksum: sha256
           # The last job uploads everything at once, so that no release lacks a system.
           dry-run: true

@@ -164,6 +164,9 @@ crate::macros::texts! {
         "{server} 提交了条目 {index}，但 {voters} 个节点中只有 {had} 个有它";
     took_snapshot(server: &str, index) = "{server} has a snapshot up to entry {index}", "{server} 有了快照（截至条目 {index}）";
     switched_members(server: &str, members: &str) = "{server} switched to a configuration of {members}", "{server} 启用新的成员：{members}";
+    sent_from(message: Text, source: &str) = "{message}, sent at {source}", "{message}，发送位置 {source}";
+    after_message(source: &str) = "It received a message that was sent at {source}.", "它收到了一条消息，发送位置是 {source}。";
+    in_code(source: &str) = "This happened at {source}.", "代码位置：{source}。";
     noted(server: &str, note: &str) = "{server} noted: {note}", "{server} 记录：{note}";
 
     // Entries.
@@ -210,6 +213,7 @@ crate::macros::texts! {
     blame_leader_truncates = "a new leader removes entries from its own log", "新 Leader 删除了自己日志里的条目";
     blame_wrong_last_term = "a candidate does not send the term of its last entry with its vote request", "Candidate 请求投票时，带的不是自己最后一个条目的任期";
     blame_commit_on_start = "a server that restarts treats its whole log as committed", "节点重启后把整份日志都当成了已提交";
+    blame_lowered_commit = "a follower takes its commit index from a request even if its own is higher", "Follower 自己的提交位置更高，却仍按请求把它改低了";
     blame_stale_reply = "a leader counts an AppendEntries reply from an earlier term", "旧任期的 AppendEntries 响应也被 Leader 算了进去";
     blame_match_not_reset = "a leader keeps matchIndex from an earlier term in which it led", "节点再次当选时没有重置 matchIndex";
     blame_match_too_high = "a leader sets matchIndex higher than what the follower acknowledged", "Leader 记录的 matchIndex 超过了 Follower 确认的位置";

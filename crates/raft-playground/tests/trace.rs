@@ -212,3 +212,25 @@ fn a_correct_trace_begins_where_something_happens() {
             .starts_with("Cannot tell whether line 4")
     );
 }
+
+#[test]
+fn messages_and_events_name_their_place_in_the_code() {
+    let mut viewer = open(
+        r#"{"t":1,"server":"S1","role":"candidate","term":1,"send":{"to":"S2","type":"RequestVote"},"source":"vote.go:7"}
+{"t":2,"server":"S2","receive":{"from":"S1","type":"RequestVote"},"role":"candidate","term":2}
+{"t":3,"server":"S2","role":"leader"}"#,
+    )
+    .unwrap();
+    assert_eq!(
+        viewer.scene().messages[0].text.text(Lang::En),
+        "RequestVote from S1 to S2, sent at vote.go:7"
+    );
+    viewer.update(Action::SeekTo { us: u64::MAX });
+    let reason = |line: &raft_playground::model::Story| line.why.as_ref().map(|why| why.text(Lang::En));
+    let reasons: Vec<String> = viewer.scene().story.iter().filter_map(reason).collect();
+    let expected = [
+        "It received a message that was sent at vote.go:7.",
+        "This happened at vote.go:7.",
+    ];
+    assert_eq!(reasons, expected);
+}

@@ -25,14 +25,14 @@ type TracedMutex struct {
 	last, event string
 }
 
-// Start belongs in Make, after readPersist. The lock is held while state is called.
+// Start is called once the server has restored its state. The lock is held while state is called.
 func (m *TracedMutex) Start(server int, state func() map[string]interface{}) {
 	m.Lock()
 	defer m.Unlock()
 	m.server, m.state, m.event = server, state, `"event":"start",`
 }
 
-// Stop belongs in Kill. The server writes nothing after it.
+// Stop is called when the server stops. The server writes nothing after it.
 func (m *TracedMutex) Stop() {
 	m.Lock()
 	defer m.Unlock()

@@ -265,16 +265,25 @@ impl Builder {
                 Claim::Received(id) => self.end_flight(from, server, id, true, &reported),
                 Claim::Lost(id) => self.end_flight(from, server, id, false, &reported),
                 Claim::Noted(note) => {
-                    let next = self.history.notes.len() as u32;
-                    let slot = *self.notes.entry(note).or_insert(next);
-                    if slot == next {
-                        self.history.notes.push(from.notes[note as usize].clone());
-                    }
+                    let slot = self.note(from, note);
                     self.change(server, Change::Noted(slot));
+                }
+                Claim::Source(note) => {
+                    let source = (self.history.events.len() as u32, self.note(from, note));
+                    self.history.sources.push(source);
                 }
             }
         }
         self.history.end_event(at_us, line, server, &mut self.state);
+    }
+
+    fn note(&mut self, from: &Statements, note: u32) -> u32 {
+        let next = self.history.notes.len() as u32;
+        let slot = *self.notes.entry(note).or_insert(next);
+        if slot == next {
+            self.history.notes.push(from.notes[note as usize].clone());
+        }
+        slot
     }
 
     fn change(&mut self, server: ServerId, change: Change) {

@@ -1,11 +1,13 @@
-//! The commands of `raft-trace`. The two that read a trace file are here, and `run` has its own module.
+//! The commands of `raft-trace`. The two that read a trace file are here, and `run` and `lab` have their own modules.
 
 mod console;
 mod flags;
 mod html;
+mod lab;
 mod locale;
 mod page;
 mod run;
+mod search;
 mod signals;
 
 use std::fs::{self, File};
@@ -25,13 +27,14 @@ pub(crate) use self::locale::take_language;
 /// A command's exit code, or the problem that kept it from doing its work.
 pub(crate) type Done = Result<ExitCode, String>;
 
-/// `raft-trace run` and `raft-trace link`.
+/// `raft-trace run`, `raft-trace lab` and `raft-trace link`.
 pub(crate) fn subcommand() -> Done {
     let flags = flags::subcommands().get_matches();
     // Only now is it clear whether a `--lang` was meant for the user's program.
     locale::choose(flags.get_one::<String>("lang").map(String::as_str));
     match flags.subcommand() {
         Some(("run", flags)) => run::run(flags),
+        Some(("lab", flags)) => lab::run(flags),
         Some((_, flags)) => print_link(flags),
         None => Err("specify a command".to_string()),
     }

@@ -105,7 +105,9 @@ impl Cause {
 
 /// The rule that the violation points to, and the other bugs that leave the same evidence.
 fn inferred_causes(history: &History, violation: &Violation) -> Vec<Cause> {
-    let Some(rule) = violation.rule else { return Vec::new() };
+    let Some(rule) = violation.rule else {
+        return lowered_commit(history, violation).into_iter().collect();
+    };
     let counted = violation.led_to.iter().find_map(|step| match step.fact {
         Fact::Counted { had, voters } => Some((step, had as usize, voters as usize)),
         _ => None,
@@ -176,4 +178,15 @@ fn miscounted_votes(history: &History, elected: &Step, had: usize, all: usize) -
         causes.push(Cause::new(words::blame_kept_votes()));
     }
     causes
+}
+
+/// Read literally, figure 2 lets a delayed request with fewer entries lower a follower's commit index.
+fn lowered_commit(history: &History, violation: &Violation) -> Option<Cause> {
+    let is_request = |change: &Change| match *change {
+        Change::Received(id) => history.messages()[id.0 as usize].message.kind == MessageKind::AppendEntries,
+        _ => false,
+    };
+    let is_caused_by_request = history.changes(violation.event as usize).iter().any(is_request);
+    (violation.guarantee == Guarantee::CommitsNeverFall && is_caused_by_request)
+        .then(|| Cause::new(words::blame_lowered_commit()))
 }

@@ -218,6 +218,8 @@ pub struct History {
     pub(crate) members: Vec<Members>,
     pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
+    /// Events and their slots in `notes`, in order.
+    pub(crate) sources: Vec<(u32, u32)>,
     pub(crate) keyframes: Vec<State>,
     /// Whether "sent" only means queued, as in etcd: a crash can come before the message leaves.
     pub(crate) sends_are_queued: bool,
@@ -311,6 +313,13 @@ impl History {
     #[must_use]
     pub fn note(&self, slot: u32) -> &str {
         self.notes.get(slot as usize).map_or("", String::as_str)
+    }
+
+    /// The place in the program's code that an event comes from, if the trace names it.
+    #[must_use]
+    pub fn source(&self, event: u32) -> Option<&str> {
+        let found = self.sources.binary_search_by_key(&event, |&(event, _)| event).ok()?;
+        Some(self.note(self.sources[found].1))
     }
 
     /// How many events have happened at a time, that time included.

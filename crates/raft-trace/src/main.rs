@@ -18,7 +18,7 @@ const USAGE: Phrase = Phrase(
 fn main() -> ExitCode {
     let mut words: Vec<_> = std::env::args_os().skip(1).collect();
     command::take_language(&mut words);
-    let is_subcommand = |word| word == "run" || word == "link";
+    let is_subcommand = |word| word == "run" || word == "lab" || word == "link";
     let done = match &words[..] {
         [word] if word == "--help" || word == "-h" => print(USAGE.to_string().trim_end()),
         // A trace can have the name of a command.

@@ -34,6 +34,7 @@ struct NativeFields<'a> {
     run: Option<String>,
     end: Option<String>,
     event: Option<String>,
+    source: Option<String>,
     role: Option<Role>,
     term: Option<u64>,
     vote: Option<JsonValue<'a>>,
@@ -128,6 +129,7 @@ impl<'a> NativeFields<'a> {
             "run" => put(&mut self.run, name(&value)),
             "end" => put(&mut self.end, name(&value)),
             "event" => put(&mut self.event, name(&value)),
+            "source" => put(&mut self.source, name(&value)),
             "role" => put(&mut self.role, value.as_name().and_then(role)),
             "term" => put(&mut self.term, value.as_u64()),
             "vote" => put(&mut self.vote, Some(value)),
@@ -155,6 +157,10 @@ impl<'a> NativeFields<'a> {
                 to.facts.push(Claim::Noted(note));
             }
             None => (),
+        }
+        if let Some(source) = self.source {
+            let note = to.note(&source);
+            to.facts.push(Claim::Source(note));
         }
         if let Some(text) = self.receive {
             let message = read_message(text, server, false, to, unread);

@@ -88,6 +88,14 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
     lines.push(String::new());
 }
 
+/// One violation with its steps, causes and consequences.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn violation_text(history: &History, violation: &Violation, all: &[Violation]) -> String {
+    let mut lines = Vec::new();
+    add_violation(history, violation, all, &mut lines);
+    lines.join("\n").trim().to_owned()
+}
+
 /// What happened in an event, between its time and its line.
 pub(crate) fn step_line(history: &History, event: usize, what: &str) -> String {
     let event = &history.events()[event];

@@ -39,7 +39,9 @@ pub(crate) enum Claim {
     Sent(u32),
     Received(u32),
     Lost(u32),
+    /// Indexes in [`Statements::notes`].
     Noted(u32),
+    Source(u32),
 }
 
 /// The log after an index, or the entries of a message.

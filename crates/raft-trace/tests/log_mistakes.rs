@@ -60,3 +60,11 @@ fn a_restart_commits_the_whole_log() {
 {"t":3,"server":"S1","event":"start","role":"follower","term":2,"log":[2,2],"commit":2}"#;
     check(lines, [r#""commit":2"#, r#""commit":0"#], "whole log");
 }
+
+#[test]
+fn a_delayed_request_lowers_the_commit_index() {
+    let lines = r#"{"t":1,"server":"S2","event":"start","commit":1}
+{"t":2,"server":"S2","receive":{"from":"S1","type":"AppendEntries","term":2,"index":0,"entries":0,"commit":1},"commit":0}"#;
+    let report = raft_trace::report(&raft_trace::read(format!("{START}{lines}\n").as_bytes()).unwrap());
+    assert!(report.text.contains("even if its own is higher"), "{}", report.text);
+}

@@ -11,7 +11,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let mut command = process::cargo("test --locked --profile campaign -p raft-trace --test integration");
     command.args(["--", "run::", "--show-output", "--include-ignored"]);
     let mut skipped = Vec::new();
-    for toolchain in [toolchains::PYTHON, toolchains::GO] {
+    for toolchain in [toolchains::PYTHON, toolchains::GO, toolchains::GO_FOR_LABS] {
         match toolchain.absence() {
             Some(reason) if flags.get_flag("no-skip") => return Err(reason),
             Some(reason) => {

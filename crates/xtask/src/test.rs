@@ -17,7 +17,7 @@ use crate::process::{self, TaskResult};
 use crate::say;
 use crate::site;
 use crate::size;
-use crate::toolchains::{GO, JAVA, PYTHON, Toolchain};
+use crate::toolchains::{GO, GO_FOR_LABS, JAVA, PYTHON, Toolchain};
 use crate::tools::{self, Missing, Tool};
 
 struct Stage {
@@ -63,6 +63,14 @@ const STAGES: &[Stage] = &[
         toolchain: Some(&GO),
         after: None,
         run: || GO.test(),
+    },
+    Stage {
+        name: "lab tests",
+        half: Half::Native,
+        needs: &[],
+        toolchain: Some(&GO_FOR_LABS),
+        after: None,
+        run: || GO_FOR_LABS.test(),
     },
     Stage {
         name: "Java tests",

@@ -10,33 +10,40 @@ use crate::say;
 pub(crate) struct Toolchain {
     name: &'static str,
     /// It is installed if one of these commands succeeds.
-    probes: &'static [[&'static str; 2]],
+    probes: &'static [&'static str],
     /// How the names of its tests end.
     pub(crate) suffix: &'static str,
 }
 
 pub(crate) const PYTHON: Toolchain = Toolchain {
     name: "Python",
-    probes: &[["python3", "--version"], ["python", "--version"]],
+    probes: &["python3 --version", "python --version"],
     suffix: "_in_python",
 };
 
 pub(crate) const GO: Toolchain = Toolchain {
     name: "Go",
-    probes: &[["go", "version"]],
+    probes: &["go version"],
     suffix: "_in_go",
+};
+
+pub(crate) const GO_FOR_LABS: Toolchain = Toolchain {
+    name: "Go 1.21",
+    // This package came with that version.
+    probes: &["go list slices"],
+    suffix: "_in_a_lab",
 };
 
 pub(crate) const JAVA: Toolchain = Toolchain {
     name: "Java",
-    probes: &[["javac", "-version"]],
+    probes: &["javac -version"],
     suffix: "_in_java",
 };
 
 #[cfg(test)]
 pub(crate) const ABSENT: Toolchain = Toolchain {
     name: "Cobol",
-    probes: &[["no-such-program", "--version"]],
+    probes: &["no-such-program --version"],
     suffix: "_in_cobol",
 };
 
@@ -46,12 +53,15 @@ const TEST: &str = "test --quiet --locked --no-fail-fast --workspace --exclude w
 impl Toolchain {
     /// Why its tests cannot run, if they cannot.
     pub(crate) fn absence(&self) -> Option<String> {
-        let answers = |[program, word]: &[&str; 2]| process::try_read(process::program(program).arg(word)).is_some();
+        let answers = |probe: &&str| {
+            let (program, words) = probe.split_once(' ').unwrap_or((probe, ""));
+            process::try_read(process::program(program).args(words.split(' '))).is_some()
+        };
         (!self.probes.iter().any(answers)).then(|| format!("{} is not installed", self.name))
     }
 
     pub(crate) fn test(&self) -> TaskResult {
-        say::step(&format!("running the tests that need {}: about 10 seconds", self.name));
+        say::step(&format!("running the tests that need {}", self.name));
         let list = process::read(process::cargo(TEST).args(["--list", "--format=terse"]))?;
         process::run(process::cargo(TEST).arg("--exact").args(self.tests_in(&list)?))
     }
@@ -59,7 +69,11 @@ impl Toolchain {
     /// Selects its tests from a list of the ignored tests. No test may be left without a toolchain.
     fn tests_in<'a>(&self, list: &'a str) -> Result<Vec<&'a str>, String> {
         let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
-        let has_toolchain = |name: &&str| [PYTHON, GO, JAVA].iter().any(|it| name.ends_with(it.suffix));
+        let has_toolchain = |name: &&str| {
+            [PYTHON, GO, GO_FOR_LABS, JAVA]
+                .iter()
+                .any(|it| name.ends_with(it.suffix))
+        };
         if let Some(name) = names.clone().find(|name| !has_toolchain(name)) {
             return Err(format!(
                 "`{name}` is ignored, but its name does not end in a toolchain's name"

@@ -1,7 +1,8 @@
 //! The messages of a trace.
 
 use playground_text::{Text, trace as words};
-use raft_trace::{Change, Flight, MessageId, MessageKind as Kind, State};
+use raft_trace::describe::plain;
+use raft_trace::{Change, Flight, History, MessageId, MessageKind as Kind, State};
 
 use super::PreparedRun;
 use crate::model::{MessageKind, MessageView};
@@ -66,8 +67,23 @@ pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
     let (from, to) = (name(message.from), name(message.to));
     // The paper's name.
     let kind = format!("{:?}", message.kind);
-    match message.term {
+    let text = match message.term {
         Some(term) => words::message_in_term(&kind, from, to, term),
         None => words::message(&kind, from, to),
+    };
+    match flight.sent.and_then(|sent| run.history.source(sent)) {
+        Some(source) => words::sent_from(text, &plain(source)),
+        None => text,
     }
+}
+
+/// The place in the code of an event, or of the message that has caused it.
+pub(super) fn source(history: &History, event: u32) -> Option<Text> {
+    let of_message = |change: &Change| match *change {
+        Change::Received(id) => history.source(history.messages()[id.0 as usize].sent?),
+        _ => None,
+    };
+    let received = history.changes(event as usize).iter().find_map(of_message);
+    let own = history.source(event).map(|source| words::in_code(&plain(source)));
+    own.or_else(|| received.map(|source| words::after_message(&plain(source))))
 }

@@ -298,7 +298,7 @@ fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
             who: Actor::Server(u64::from(event.server.0) + 1),
             kind: note.what.kind(),
             what: note.what.text(name, &run.history, &run.names),
-            why: None,
+            why: messages::source(&run.history, note.event),
             section: None,
         }
     };

@@ -83,6 +83,15 @@ pub(super) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
         );
         return timed(&[(at_us, what)]) + &listed(&[POSTPONED], true);
     }
+    let not_answered = Phrase(
+        "a server does not reply to a committed write",
+        "写入提交后，节点没有回复客户端",
+    );
+    stuck_evidence(played, history, stuck)
+        .unwrap_or_else(|| stuck_checklist(stuck, not_answered, never_saves(played).then_some(NEVER_SAVES)))
+}
+
+pub(super) fn stuck_evidence(played: &PlayedRun, history: &History, stuck: &Stuck) -> Option<String> {
     let (scope, evidence) = match stuck.has_leader {
         true => (Scope::Logs, stall::without_progress(history)),
         false => (Scope::Elections, None),
@@ -90,38 +99,37 @@ pub(super) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
     // The last check can happen to fall between two elections.
     let evidence = evidence.or_else(|| stall::without_leader(history, played.healed_us, played.timeout_us));
     let describe = |it: stall::Evidence| step_line(history, it.event, &it.what) + "\n" + &listed(&it.causes, true);
-    let found = first_mistake(history, u32::MAX, scope).or(evidence.map(describe));
-    found.unwrap_or_else(|| {
-        let mut causes = match stuck.has_leader {
-            true => vec![
-                Phrase("a leader does not resend lost entries", "Leader 没有重发丢失的条目"),
-                Phrase(
-                    "a leader does not advance its commit index, or followers do not adopt it",
-                    "Leader 没有推进提交位置，或者 Follower 没有跟进",
-                ),
-                Phrase(
-                    "a server does not reply to a committed write",
-                    "写入提交后，节点没有回复客户端",
-                ),
-            ],
-            false => vec![
-                Phrase("election timeouts are not randomized", "选举超时没有随机化"),
-                Phrase(
-                    "a candidate that tries again does not increase its term",
-                    "Candidate 再次参选时没有增加任期",
-                ),
-                Phrase("a timer is not reset", "某个计时器没有重置"),
-                Phrase("votes are not granted or not counted", "节点不投票，或者选票没有被计入"),
-                Phrase("an old leader never steps down", "旧 Leader 始终不退位"),
-            ],
-        };
-        causes.extend(never_saves(played).then_some(NEVER_SAVES));
-        checklist(&causes)
-    })
+    first_mistake(history, u32::MAX, scope).or(evidence.map(describe))
+}
+
+/// `after_commit` is what can go wrong once a write is committed, and `other` applies in any case.
+pub(super) fn stuck_checklist(stuck: &Stuck, after_commit: Phrase, other: Option<Phrase>) -> String {
+    let mut causes = match stuck.has_leader {
+        true => vec![
+            Phrase("a leader does not resend lost entries", "Leader 没有重发丢失的条目"),
+            Phrase(
+                "a leader does not advance its commit index, or followers do not adopt it",
+                "Leader 没有推进提交位置，或者 Follower 没有跟进",
+            ),
+            after_commit,
+        ],
+        false => vec![
+            Phrase("election timeouts are not randomized", "选举超时没有随机化"),
+            Phrase(
+                "a candidate that tries again does not increase its term",
+                "Candidate 再次参选时没有增加任期",
+            ),
+            Phrase("a timer is not reset", "某个计时器没有重置"),
+            Phrase("votes are not granted or not counted", "节点不投票，或者选票没有被计入"),
+            Phrase("an old leader never steps down", "旧 Leader 始终不退位"),
+        ],
+    };
+    causes.extend(other);
+    checklist(&causes)
 }
 
 /// The line of the first mistake, followed by its causes.
-fn first_mistake(history: &History, until: u32, scope: Scope) -> Option<String> {
+pub(super) fn first_mistake(history: &History, until: u32, scope: Scope) -> Option<String> {
     let mistake = mistake::find(history, &names(history), until, scope)?;
     let causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
     Some(step_line(history, mistake.event as usize, &shown(&mistake.what)) + "\n" + &conclusion(&causes, true)?)
@@ -132,7 +140,7 @@ fn never_saves(played: &PlayedRun) -> bool {
 }
 
 /// Common bugs, for a failure whose cause the run does not show.
-fn checklist(bugs: &[Phrase]) -> String {
+pub(super) fn checklist(bugs: &[Phrase]) -> String {
     let heading = localized!(
         "  The trace does not show the cause. Check for these common bugs:",
         "  从事件记录里看不出原因。可以先排查这些常见错误："
@@ -140,7 +148,7 @@ fn checklist(bugs: &[Phrase]) -> String {
     bugs.iter().fold(heading, |text, bug| format!("{text}\n    - {bug}"))
 }
 
-fn listed(causes: &[impl ToString], shows_mistake: bool) -> String {
+pub(super) fn listed(causes: &[impl ToString], shows_mistake: bool) -> String {
     let causes: Vec<String> = causes.iter().map(ToString::to_string).collect();
     conclusion(&causes, shows_mistake).unwrap_or_default()
 }

@@ -106,6 +106,11 @@ impl Clients {
             .any(|it| it.is_write && it.at_us >= at_us && it.reply.is_some())
     }
 
+    /// The id of the first request that was made after this time, or that will be made next.
+    pub(super) fn first_after(&self, at_us: u64) -> u64 {
+        self.requests.partition_point(|it| it.at_us <= at_us) as u64 + 1
+    }
+
     /// The first reply that is not linearizable.
     pub(super) fn contradiction(&self) -> Option<Contradiction> {
         let text = |value: u64| Arc::<str>::from(value.to_string());

@@ -1,8 +1,12 @@
-//! The servers under test. Each is created on its first call and reused across seeds.
+//! The servers under test. A [`Server`] is created on its first call and reused across seeds, but a course's solution
+//! gets a new process for each run.
 
 use std::panic::{self, AssertUnwindSafe};
 
+use super::lab::Lab;
+use super::lab::protocol::{LabProcess, LabRun};
 use super::protocol::{short, write_input};
+use super::script::FaultScript;
 use super::server::{Answer, Error, Failure, Input, Server, name};
 use crate::language::Phrase;
 use crate::localized;
@@ -17,9 +21,20 @@ pub(super) const USE_VIRTUAL_TIME: Phrase = Phrase(
 
 pub(super) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 
+/// What a search tests.
+#[derive(Clone, Copy)]
+pub(super) enum Subject<'a> {
+    Servers(ServerFactory<'a>),
+    Lab(&'a Lab),
+}
+
 pub(super) struct RunningCluster<'a> {
-    make: ServerFactory<'a>,
+    subject: Subject<'a>,
     servers: Vec<Option<Box<dyn Server>>>,
+    /// The solution's process, during a run.
+    pub(super) lab: Option<LabProcess>,
+    /// How many calls there have been.
+    pub(super) work: u64,
     /// Records every call while it is `Some`.
     pub(super) calls: Option<Vec<ServerCall>>,
 }
@@ -32,27 +47,38 @@ pub(super) struct ServerCall {
 }
 
 impl<'a> RunningCluster<'a> {
-    pub(super) fn new(make: ServerFactory<'a>) -> RunningCluster<'a> {
+    pub(super) fn new(subject: Subject<'a>) -> RunningCluster<'a> {
         RunningCluster {
-            make,
+            subject,
             servers: Vec::new(),
+            lab: None,
+            work: 0,
             calls: None,
         }
     }
 
-    pub(super) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
-        if self.servers.len() <= server {
-            self.servers.resize_with(server + 1, || None);
+    /// Another cluster of the same servers, none of which has run yet.
+    pub(super) fn fresh(&self) -> RunningCluster<'a> {
+        RunningCluster::new(self.subject)
+    }
+
+    pub(super) fn begin_run(&mut self, script: &FaultScript) {
+        if let Subject::Lab(lab) = self.subject {
+            self.lab = Some(LabProcess::start(lab, script));
         }
-        // A server that fails is dropped, so its state after a panic is never seen.
-        let mut called = self.servers[server].take().unwrap_or_else(self.make);
-        let mut answer =
-            panic::catch_unwind(AssertUnwindSafe(|| called.call(now_us, input))).unwrap_or_else(|panic| {
-                let text = panic.downcast_ref::<String>().map(String::as_str);
-                let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or_default();
-                Err(Failure::Stopped(format!("panic: {}", short(text))))
-            })?;
-        self.servers[server] = Some(called);
+    }
+
+    pub(super) fn end_run(&mut self, now_us: u64) -> Option<LabRun> {
+        self.lab.take().map(|lab| lab.end(now_us))
+    }
+
+    pub(super) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
+        self.work += 1;
+        let mut answer = match (self.subject, &mut self.lab) {
+            (Subject::Servers(make), _) => self.call_server(make, server, now_us, input),
+            (Subject::Lab(_), Some(lab)) => lab.call(server, now_us, input),
+            (Subject::Lab(_), None) => unreachable!("a solution is called only during a run"),
+        }?;
         if let Some(wake_us) = answer.wake_us.filter(|us| us.saturating_sub(now_us) > WAKE_US_MAX) {
             return Err(Failure::Unusable(localized!(
                 "seems to read the real clock: its `wake` is {wake_us}, more than an hour from now. {USE_VIRTUAL_TIME}",
@@ -71,6 +97,27 @@ impl<'a> RunningCluster<'a> {
                 answer: answer.clone(),
             });
         }
+        Ok(answer)
+    }
+
+    fn call_server(
+        &mut self,
+        make: ServerFactory<'_>,
+        server: usize,
+        now_us: u64,
+        input: &Input,
+    ) -> Result<Answer, Failure> {
+        if self.servers.len() <= server {
+            self.servers.resize_with(server + 1, || None);
+        }
+        // A server that fails is dropped, so its state after a panic is never seen.
+        let mut called = self.servers[server].take().unwrap_or_else(make);
+        let answer = panic::catch_unwind(AssertUnwindSafe(|| called.call(now_us, input))).unwrap_or_else(|panic| {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or_default();
+            Err(Failure::Stopped(format!("panic: {}", short(text))))
+        })?;
+        self.servers[server] = Some(called);
         Ok(answer)
     }
 }

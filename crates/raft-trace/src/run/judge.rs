@@ -2,9 +2,10 @@
 
 use serde_json::json;
 
-use super::blame;
+use super::recovery::Stuck;
 use super::server::{Error, name};
 use super::world::{Halt, PlayedRun};
+use super::{blame, lab};
 use crate::localized;
 use crate::{Guarantee, History, Reader, Trace, check, report};
 
@@ -25,16 +26,39 @@ pub enum Finding {
     Flood,
 }
 
+pub(super) struct Judged {
+    pub(super) failure: Option<Judgement>,
+    pub(super) warnings: Vec<Warning>,
+}
+
+/// A mistake that has done no harm. Only the first of each kind is shown.
+pub(super) struct Warning {
+    pub(super) kind: String,
+    pub(super) text: String,
+}
+
 pub(super) struct Judgement {
     pub(super) finding: Finding,
+    /// Tells apart the failures of a course's solution that are the same [`Finding`].
+    pub(super) kind: String,
     pub(super) at_us: u64,
     pub(super) text: String,
     /// The server that gets a note in the trace, if the trace alone would not show the finding.
     pub(super) noted_at: Option<usize>,
 }
 
+pub(super) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
+    match &played.lab {
+        Some(run) => lab::verdict::judge(played, run),
+        None => Ok(Judged {
+            failure: first_problem(played)?,
+            warnings: Vec::new(),
+        }),
+    }
+}
+
 /// A broken guarantee comes first: everything else can be its consequence.
-pub(super) fn judge(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
+fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let trace = read(&played.trace);
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
@@ -44,6 +68,7 @@ pub(super) fn judge(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
         let lines: Vec<&str> = text.lines().skip(1).collect();
         return Ok(Some(Judgement {
             finding: Finding::Broken(first.guarantee),
+            kind: String::new(),
             at_us: history.events()[first.event as usize].at_us,
             text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
             noted_at: None,
@@ -59,39 +84,41 @@ pub(super) fn judge(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
         );
         return Ok(Some(Judgement {
             finding: Finding::NotLinearizable,
+            kind: String::new(),
             at_us: wrong.at_us,
             text,
             noted_at: Some(wrong.server),
         }));
     }
     let (finding, server, text) = match &played.halt {
-        None => return Ok(None),
+        None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
         Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
         Some(Halt::Flood(server, text)) => (Finding::Flood, *server, text.clone()),
-        Some(Halt::Stuck(stuck)) => {
-            let finding = if stuck.has_leader {
-                Finding::NoProgress
-            } else {
-                Finding::NoLeader
-            };
-            let text = localized!(
-                "The cluster does not recover: {}, even {} election timeouts after the faults ended\n     {}\n{}",
-                "集群无法恢复：{}，而故障结束后已经过了 {} 个选举超时\n     {}\n{}",
-                stuck.headline,
-                stuck.timeouts,
-                stuck.servers.join("\n     "),
-                blame::stuck(played, history, stuck)
-            );
-            (finding, 0, text)
-        }
+        Some(Halt::Stuck(stuck)) => (
+            stuck.finding(),
+            0,
+            stuck_headline(stuck) + &blame::stuck(played, history, stuck),
+        ),
     };
     Ok(Some(Judgement {
         finding,
+        kind: String::new(),
         at_us: played.end_us,
         text,
         noted_at: Some(server),
     }))
+}
+
+/// Says what the cluster is waiting for, and lists its servers.
+pub(super) fn stuck_headline(stuck: &Stuck) -> String {
+    localized!(
+        "The cluster does not recover: {}, even {} election timeouts after the faults ended\n     {}\n",
+        "集群无法恢复：{}，而故障结束后已经过了 {} 个选举超时\n     {}\n",
+        stuck.headline,
+        stuck.timeouts,
+        stuck.servers.join("\n     ")
+    )
 }
 
 impl Judgement {
@@ -109,7 +136,7 @@ impl Judgement {
     }
 }
 
-fn read(trace: &str) -> Trace {
+pub(super) fn read(trace: &str) -> Trace {
     let mut reader = Reader::default();
     reader.push(trace.as_bytes());
     reader.finish()

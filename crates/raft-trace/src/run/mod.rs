@@ -35,6 +35,8 @@ mod blame;
 mod clients;
 mod cluster;
 mod judge;
+#[doc(hidden)]
+pub mod lab;
 mod maelstrom;
 mod plots;
 mod probe;

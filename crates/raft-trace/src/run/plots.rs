@@ -11,8 +11,12 @@ const S2: Group = 0b00010;
 const S3: Group = 0b00100;
 const ALL: Group = 0b11111;
 
+pub(super) type Stop = fn(u64) -> StepAction;
+
 pub(super) struct Plot {
     timeout_us: u64,
+    /// How a server is kept from running: with a pause or a crash of the given length.
+    stop: Stop,
     pub(super) steps: Vec<ScriptStep>,
     pub(super) end_us: u64,
 }
@@ -20,8 +24,8 @@ pub(super) struct Plot {
 impl Plot {
     /// S1 leads twice, and its log is cut in between. What S2 acknowledged the first time no longer holds the second
     /// time, whether S1 remembers it or, with `delays`, receives it late.
-    pub(super) fn second_leadership(timeout_us: u64, delays: bool) -> Plot {
-        let mut plot = Plot::diverging_logs(timeout_us, 1_700);
+    pub(super) fn second_leadership(timeout_us: u64, stop: Stop, delays: bool) -> Plot {
+        let mut plot = Plot::diverging_logs(timeout_us, stop, 1_700);
         if delays {
             let us = plot.us(720);
             plot.add(440, S2, StepAction::Delay { us });
@@ -37,9 +41,10 @@ impl Plot {
     }
 
     /// S1 and S2 end up with long logs from an old term, and the others with short logs from a newer term.
-    pub(super) fn diverging_logs(timeout_us: u64, end: u64) -> Plot {
+    pub(super) fn diverging_logs(timeout_us: u64, stop: Stop, end: u64) -> Plot {
         let mut plot = Plot {
             timeout_us,
+            stop,
             steps: Vec::new(),
             end_us: timeout_us * end / 100,
         };
@@ -58,7 +63,7 @@ impl Plot {
     }
 
     fn pause(&mut self, at: u64, group: Group, length: u64) {
-        self.add(at, group, StepAction::Pause { us: self.us(length) });
+        self.add(at, group, (self.stop)(self.us(length)));
     }
 
     fn add(&mut self, at: u64, group: Group, action: StepAction) {

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use super::cluster::{RunningCluster, ServerCall, ServerFactory, USE_VIRTUAL_TIME, error};
+use super::cluster::{RunningCluster, ServerCall, USE_VIRTUAL_TIME, error};
 use super::protocol::difference;
 use super::script::FaultScript;
 use super::server::{Answer, Error, Failure, Input, name};
@@ -108,11 +108,7 @@ fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<
 }
 
 /// Plays a script on servers that have run before, and on new ones. Their answers must be the same.
-pub(super) fn check_determinism(
-    script: &FaultScript,
-    used: &mut RunningCluster<'_>,
-    make: ServerFactory<'_>,
-) -> Result<(), Error> {
+pub(super) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<'_>) -> Result<(), Error> {
     let calls = |cluster: &mut RunningCluster<'_>| {
         cluster.calls = Some(Vec::new());
         let (played, calls) = (play(script, cluster), cluster.calls.take());
@@ -121,7 +117,7 @@ pub(super) fn check_determinism(
             _ => Ok(calls.unwrap_or_default()),
         }
     };
-    let (first, second) = (calls(used)?, calls(&mut RunningCluster::new(make))?);
+    let (first, second) = (calls(used)?, calls(&mut used.fresh())?);
     let differs = |(a, b): (&ServerCall, &ServerCall)| {
         let (field, [once, then]) = (a.answer != b.answer).then(|| difference([&a.answer, &b.answer]))??;
         let problem = localized!(
@@ -135,9 +131,18 @@ pub(super) fn check_determinism(
         Some(error(a.server, a.at_us, &a.input, &problem))
     };
     match first.iter().zip(&second).find_map(differs) {
+        Some(_) if script.lab.is_some() => Err(unrepeatable_solution(script.seed)),
         Some(error) => Err(real_clock(used).unwrap_or(in_seed(script.seed, &error))),
         None => Ok(()),
     }
+}
+
+pub(super) fn unrepeatable_solution(seed: u64) -> Error {
+    Error(localized!(
+        "Seed {seed} does not give the same run twice. The solution depends on something that is not simulated: a \
+         library's goroutines, clock or random numbers, `maps.Keys`, or the order of a map whose keys are pointers.",
+        "种子 {seed} 两次运行的结果不同。你的代码依赖了没有被模拟的东西：第三方库里的 goroutine、时钟或随机数，`maps.Keys`，或者以指针为键的 map 的遍历顺序。"
+    ))
 }
 
 pub(super) fn in_seed(seed: u64, error: &Error) -> Error {

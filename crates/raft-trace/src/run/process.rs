@@ -1,12 +1,12 @@
 //! A child process that answers each line with one line of JSON, and what can go wrong with it.
 
 pub(super) mod children;
+mod pipes;
 
 use std::collections::VecDeque;
 use std::ffi::OsString;
-use std::io::{self, BufRead, BufReader, Read as _, Write as _};
-use std::process::{ChildStdin, ChildStdout, Command};
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::io::{self, BufRead, BufReader, Read as _};
+use std::process::Command;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 
 use self::children::Child;
+use self::pipes::Pipes;
 use super::protocol::short;
 use super::server::Failure;
 use crate::localized;
@@ -25,9 +26,7 @@ const LAST_LINES: usize = 24;
 
 pub(super) struct Process {
     child: Child,
-    /// A thread writes and reads, because either can block for ever.
-    inputs: Sender<String>,
-    answers: Receiver<Result<Vec<u8>, NoAnswer>>,
+    pipes: BufReader<Pipes>,
     output: RecentOutput,
     errors: JoinHandle<()>,
     wait: Duration,
@@ -35,6 +34,7 @@ pub(super) struct Process {
 
 enum NoAnswer {
     Ended,
+    Late,
     Endless,
     TwoAnswers,
 }
@@ -47,8 +47,12 @@ impl Process {
     /// `wait` is how long an answer may take.
     pub(super) fn start(argv: &[OsString], wait: Duration) -> Result<Process, Failure> {
         let program = argv.first().cloned().unwrap_or_default();
-        Process::spawn(Command::new(&program).args(argv.iter().skip(1)), wait).map_err(|error| {
-            let program = short(&program.to_string_lossy());
+        Process::of(Command::new(program).args(argv.iter().skip(1)), wait)
+    }
+
+    pub(super) fn of(command: &mut Command, wait: Duration) -> Result<Process, Failure> {
+        Process::spawn(command, wait).map_err(|error| {
+            let program = short(&command.get_program().to_string_lossy());
             Failure::Unusable(localized!(
                 "cannot be started as `{program}`: {error}",
                 "无法用 `{program}` 启动：{error}"
@@ -61,25 +65,17 @@ impl Process {
         command.env("PYTHONHASHSEED", "0").env("PYTHONUNBUFFERED", "1");
         // A server in virtual time needs no certificates, and loading them doubles the time that Node takes to start.
         command.env_remove("NODE_EXTRA_CA_CERTS");
-        let (child, (mut stdin, stdout, stderr)) = Child::spawn(command)?;
-        let ((inputs, next_input), (answered, answers)) = (mpsc::channel::<String>(), mpsc::channel());
+        let (child, (stdin, stdout, stderr)) = Child::spawn(command)?;
         let output = RecentOutput::default();
-        let (mut stdout, kept) = (BufReader::new(stdout), output.clone());
-        thread::Builder::new().spawn(move || {
-            for input in next_input {
-                let _ = answered.send(exchange(&input, &mut stdin, &mut stdout, &kept));
-            }
-        })?;
         let (mut stderr, kept) = (BufReader::new(stderr), output.clone());
         let errors = thread::Builder::new().spawn(move || {
-            while let Some(line) = read_line(&mut stderr) {
+            while let Ok(line) = read_line(&mut stderr) {
                 kept.keep(line);
             }
         })?;
         Ok(Process {
             child,
-            inputs,
-            answers,
+            pipes: BufReader::new(Pipes::new(stdin, stdout)?),
             output,
             errors,
             wait,
@@ -87,38 +83,67 @@ impl Process {
     }
 
     pub(super) fn call(&mut self, input: &str) -> Result<Value, Failure> {
-        let _ = self.inputs.send(format!("{input}\n"));
-        let problem = match self.answers.recv_timeout(self.wait) {
-            Ok(Ok(line)) => match serde_json::from_slice(&line) {
-                Ok(answer) => return Ok(answer),
-                Err(error) => {
-                    let line = short(String::from_utf8_lossy(&line).trim());
-                    localized!(
-                        "answered with a line that is not JSON: {error}. Write debug output to standard error.\n  \
-                         answer: {line}",
-                        "应答的一行不是 JSON：{error}。调试信息请写到标准错误。\n  应答：{line}"
-                    )
-                }
-            },
-            Ok(Err(NoAnswer::Ended)) | Err(RecvTimeoutError::Disconnected) => return Err(self.ended()),
-            Ok(Err(NoAnswer::Endless)) => localized!(
+        let seconds = self.wait.as_secs_f64();
+        let line = self.exchange(input, || {
+            localized!(
+                "hangs: it has not answered for {seconds} s. Answer each input with one line of JSON (`{{}}` if nothing \
+                 happens) and flush the output. If the program is just slow, increase --wait.",
+                "卡住了：{seconds} 秒内没有应答。每个输入都要用一行 JSON 应答（没有变化就写 `{{}}`），并刷新输出。如果程序只是慢，请调大 --wait。"
+            )
+        })?;
+        serde_json::from_slice(&line).map_err(|error| {
+            let line = short(String::from_utf8_lossy(&line).trim());
+            let problem = localized!(
+                "answered with a line that is not JSON: {error}. Write debug output to standard error.\n  answer: {line}",
+                "应答的一行不是 JSON：{error}。调试信息请写到标准错误。\n  应答：{line}"
+            );
+            Failure::Unusable(problem + &self.output.text())
+        })
+    }
+
+    /// Returns the line that answers the input. `hangs` describes a process that takes too long.
+    pub(super) fn exchange(&mut self, input: &str, hangs: impl FnOnce() -> String) -> Result<Vec<u8>, Failure> {
+        let problem = match self.answer_to(input) {
+            Ok(line) => return Ok(line),
+            Err(NoAnswer::Ended) => return Err(self.ended()),
+            Err(NoAnswer::Endless) => localized!(
                 "keeps writing output and never completes its answer.",
                 "不停地输出，却始终没有给出完整的应答。"
             ),
-            Ok(Err(NoAnswer::TwoAnswers)) => {
+            Err(NoAnswer::TwoAnswers) => {
                 localized!(
                     "answered with more than one line of JSON. Put all messages in the `send` field of a single answer.",
                     "应答了不止一行 JSON。请把所有消息放进同一个应答的 `send` 字段。"
                 )
             }
-            Err(RecvTimeoutError::Timeout) => localized!(
-                "hangs: it has not answered for {} s. Answer each input with one line of JSON (`{{}}` if nothing \
-                 happens) and flush the output. If the program is just slow, increase --wait.",
-                "卡住了：{} 秒内没有应答。每个输入都要用一行 JSON 应答（没有变化就写 `{{}}`），并刷新输出。如果程序只是慢，请调大 --wait。",
-                self.wait.as_secs_f64()
-            ),
+            Err(NoAnswer::Late) => hangs(),
         };
         Err(Failure::Unusable(problem + &self.output.text()))
+    }
+
+    /// Writes an input, and reads up to the first line that begins like an answer.
+    fn answer_to(&mut self, input: &str) -> Result<Vec<u8>, NoAnswer> {
+        // No answer takes a year, and a longer time could overflow.
+        self.pipes.get_mut().deadline = Instant::now() + self.wait.min(Duration::from_secs(365 * 86_400));
+        // If the program has exited, its earlier output is more informative than this error.
+        let _ = self.pipes.get_mut().send(format!("{input}\n").as_bytes());
+        for _ in 0..OTHER_LINES_MAX {
+            let line = read_line(&mut self.pipes)?;
+            if line.len() as u64 == LINE_BYTES_MAX {
+                break;
+            }
+            if line.trim_ascii_start().starts_with(b"{") {
+                return match self.pipes.buffer().starts_with(b"{") {
+                    true => Err(NoAnswer::TwoAnswers),
+                    false => Ok(line),
+                };
+            }
+            self.output.keep(line);
+            if Instant::now() > self.pipes.get_ref().deadline {
+                return Err(NoAnswer::Late);
+            }
+        }
+        Err(NoAnswer::Endless)
     }
 
     fn ended(&mut self) -> Failure {
@@ -136,36 +161,13 @@ impl Process {
     }
 }
 
-/// Writes an input, and reads up to the first line that begins like an answer.
-fn exchange(
-    input: &str,
-    stdin: &mut ChildStdin,
-    stdout: &mut BufReader<ChildStdout>,
-    output: &RecentOutput,
-) -> Result<Vec<u8>, NoAnswer> {
-    // If the program has exited, its earlier output is more informative than this error.
-    let _ = stdin.write_all(input.as_bytes());
-    for _ in 0..OTHER_LINES_MAX {
-        let line = read_line(stdout).ok_or(NoAnswer::Ended)?;
-        if line.len() as u64 == LINE_BYTES_MAX {
-            break;
-        }
-        if line.trim_ascii_start().starts_with(b"{") {
-            return if stdout.buffer().starts_with(b"{") {
-                Err(NoAnswer::TwoAnswers)
-            } else {
-                Ok(line)
-            };
-        }
-        output.keep(line);
-    }
-    Err(NoAnswer::Endless)
-}
-
-fn read_line(from: &mut impl BufRead) -> Option<Vec<u8>> {
+fn read_line(from: &mut impl BufRead) -> Result<Vec<u8>, NoAnswer> {
     let mut line = Vec::new();
-    let len = from.take(LINE_BYTES_MAX).read_until(b'\n', &mut line).ok()?;
-    (len > 0).then_some(line)
+    match from.take(LINE_BYTES_MAX).read_until(b'\n', &mut line) {
+        Ok(1..) => Ok(line),
+        Err(error) if error.kind() == io::ErrorKind::TimedOut => Err(NoAnswer::Late),
+        _ => Err(NoAnswer::Ended),
+    }
 }
 
 impl RecentOutput {

@@ -126,7 +126,11 @@ impl Recorder {
                 _ => (),
             }
         }
-        self.line(at_us, from, line + "}");
+        line.push('}');
+        if let source @ Value::String(_) = &message["sent_at"] {
+            let _ = write!(line, r#","source":{source}"#);
+        }
+        self.line(at_us, from, line);
     }
 }
 

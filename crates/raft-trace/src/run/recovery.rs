@@ -2,6 +2,7 @@
 //! commit its log.
 
 use super::clients::Clients;
+use super::judge::Finding;
 use super::protocol::role_name;
 use super::recorder::TracedState;
 use super::script::Group;
@@ -18,6 +19,8 @@ const TIMEOUTS_MAX: u64 = 100;
 const POSTPONED_TIMEOUTS_MAX: u64 = 4;
 /// A request can fail, so clients retry after this many checks.
 const CHECKS_PER_RETRY: u64 = 10;
+/// Without clients, a leader shows that it works by lasting for this many checks.
+const STEADY_CHECKS: u64 = 3;
 
 /// Checks the cluster once per election timeout.
 pub(super) struct Recovery {
@@ -30,8 +33,18 @@ pub(super) struct Recovery {
     campaigned: Group,
     /// The leader and its term.
     leader: Option<(usize, Option<u64>)>,
+    /// The check at which it was first seen.
+    leader_since: u64,
     /// The last index of its log after the write.
     goal: Option<u64>,
+}
+
+/// A course's solution is not judged by its log and commit index, because those are only guessed.
+#[derive(Clone, Copy)]
+pub(super) enum LabGoal<'a> {
+    SteadyLeader,
+    /// Every server applies a new write. These are the newest that each has applied.
+    Applied(&'a [u64]),
 }
 
 pub(super) enum RecoveryStep {
@@ -53,6 +66,15 @@ pub(super) struct Stuck {
     pub(super) servers: Vec<String>,
 }
 
+impl Stuck {
+    pub(super) fn finding(&self) -> Finding {
+        match self.has_leader {
+            true => Finding::NoProgress,
+            false => Finding::NoLeader,
+        }
+    }
+}
+
 impl Recovery {
     pub(super) fn new(healed_us: u64) -> Recovery {
         Recovery {
@@ -62,11 +84,18 @@ impl Recovery {
             has_had_leader: false,
             campaigned: 0,
             leader: None,
+            leader_since: 0,
             goal: None,
         }
     }
 
-    pub(super) fn check(&mut self, servers: &[TracedState], clients: &Clients, habits: Habits) -> RecoveryStep {
+    pub(super) fn check(
+        &mut self,
+        servers: &[TracedState],
+        clients: &Clients,
+        habits: Habits,
+        lab: Option<LabGoal<'_>>,
+    ) -> RecoveryStep {
         self.checks += 1;
         let present: Vec<usize> = (0..servers.len())
             .filter(|server| self.absent >> server & 1 == 0)
@@ -78,6 +107,8 @@ impl Recovery {
         let leader = leaders.next().filter(|_| leaders.next().is_none());
         let known = leader.map(|server| (server, servers[server].term));
         let is_new = std::mem::replace(&mut self.leader, known) != known;
+        self.leader_since = if is_new { self.checks } else { self.leader_since };
+        let is_steady = !matches!(lab, Some(LabGoal::SteadyLeader)) || self.checks >= self.leader_since + STEADY_CHECKS;
         let last_index = leader.and_then(|server| servers[server].last_index());
         self.goal = self.goal.or(last_index).filter(|_| !is_new);
         // A program that never reports its role shows through its replies that it works.
@@ -93,7 +124,8 @@ impl Recovery {
             && self.is_newest_waiting(servers, &present);
         let problem = match leader {
             None if reports_roles => Some(localized!("there is no single leader", "没有唯一的 Leader")),
-            Some(_) if is_new => Some(localized!("the leader keeps changing", "Leader 不断更换")),
+            Some(_) if is_new || !is_steady => Some(localized!("the leader keeps changing", "Leader 不断更换")),
+            Some(leader) if let Some(goal) = lab => self.unmet(goal, servers, &present, leader, clients),
             _ => self.lagging(servers, &present).or_else(|| {
                 let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
                 is_mute.then(|| localized!("no write gets a reply", "写入都得不到回复"))
@@ -102,7 +134,7 @@ impl Recovery {
         match (problem, leader) {
             (None, _) => RecoveryStep::Done,
             (Some(headline), _) if self.checks >= TIMEOUTS_MAX || is_postponed => RecoveryStep::Stuck(Stuck {
-                has_leader: leader.is_some() && !is_new,
+                has_leader: leader.is_some() && !is_new && is_steady,
                 headline,
                 timeouts: self.checks,
                 is_postponed,
@@ -122,6 +154,23 @@ impl Recovery {
     fn is_newest_waiting(&self, servers: &[TracedState], present: &[usize]) -> bool {
         let newest = present.iter().max_by_key(|&&server| servers[server].last_entry());
         newest.is_some_and(|server| self.campaigned >> server & 1 == 0)
+    }
+
+    fn unmet(
+        &self,
+        goal: LabGoal<'_>,
+        servers: &[TracedState],
+        present: &[usize],
+        leader: usize,
+        clients: &Clients,
+    ) -> Option<String> {
+        let first = |is_behind: &dyn Fn(usize) -> bool| present.iter().copied().find(|&it| is_behind(it)).map(name);
+        match goal {
+            LabGoal::SteadyLeader => first(&|server| servers[server].term != servers[leader].term)
+                .map(|server| localized!("{server} is not in the leader's term", "{server} 的任期与 Leader 不同")),
+            LabGoal::Applied(applied) => first(&|server| applied[server] < clients.first_after(self.healed_us))
+                .map(|server| localized!("{server} applies no new write", "{server} 没有应用任何新的写入")),
+        }
     }
 
     fn lagging(&self, servers: &[TracedState], present: &[usize]) -> Option<String> {

@@ -1,6 +1,12 @@
 //! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the trace.
 
-#[derive(Clone, Debug, PartialEq)]
+use serde::{Deserialize, Serialize};
+
+/// No time in a script is longer than this. Sums of such times cannot overflow.
+const US_MAX: u64 = 1 << 40;
+
+/// A saved script is this type as JSON.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) struct FaultScript {
     pub(super) seed: u64,
     pub(super) servers: usize,
@@ -20,9 +26,20 @@ pub(super) struct FaultScript {
     /// Whether a commit that a majority lacks is put to the test: the servers that have the entry are cut off, and no
     /// further steps follow. Such a commit is rare, and random faults would hardly ever turn it into a lost entry.
     pub(super) tests_commits: bool,
+    /// Only for a course's solution.
+    pub(super) lab: Option<LabConditions>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
+pub(super) struct LabConditions {
+    pub(super) has_clients: bool,
+    /// Whether a goroutine that holds no lock is sometimes held up, so that a message can arrive between two locks.
+    pub(super) stalls: bool,
+    /// After how many entries the service takes a snapshot; 0 for never.
+    pub(super) snapshot_interval: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(super) struct NetworkFaults {
     pub(super) latency_us: u64,
     /// The most extra delay per message, which reorders messages.
@@ -33,7 +50,7 @@ pub(super) struct NetworkFaults {
     pub(super) late_percent: u64,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) struct ScriptStep {
     pub(super) at_us: u64,
     pub(super) target: StepTarget,
@@ -44,7 +61,7 @@ pub(super) struct ScriptStep {
 pub(super) type Group = u64;
 
 /// The servers that a step affects. A role survives shrinking better than a name does.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) enum StepTarget {
     Servers(Group),
     /// Every server that claims to lead, or these servers if none does.
@@ -54,7 +71,7 @@ pub(super) enum StepTarget {
 }
 
 /// The moments at which a fault does the most harm. A random time would hardly ever hit one.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) enum Trigger {
     Elected,
     /// It grants its vote to another server.
@@ -65,7 +82,7 @@ pub(super) enum Trigger {
     Committed,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) enum StepAction {
     Write,
     Read,
@@ -89,6 +106,36 @@ pub(super) enum StepAction {
     /// Cuts the links from them to these servers, in that direction only.
     Cut(Group),
     Heal,
+}
+
+impl FaultScript {
+    /// The error says what is wrong with the text.
+    pub(super) fn read(text: &str) -> Result<FaultScript, String> {
+        let script: FaultScript = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let duration_us = |step: &ScriptStep| match step.action {
+            StepAction::Crash { down_us: us } | StepAction::Pause { us } | StepAction::Delay { us } => us,
+            StepAction::SlowDisk { write_us } => write_us,
+            _ => 0,
+        };
+        let of_steps = script.steps.iter().flat_map(|step| [step.at_us, duration_us(step)]);
+        let network = script.network;
+        let times = [
+            script.timeout_us,
+            script.end_us,
+            script.disk_us,
+            network.latency_us,
+            network.jitter_us,
+        ];
+        let has_times = script.timeout_us > 0 && network.latency_us > 0 && of_steps.chain(times).all(|us| us <= US_MAX);
+        match has_times && (2..=9).contains(&script.servers) {
+            true => Ok(script),
+            false => Err(crate::localized!("a number is out of range", "有数值超出了范围")),
+        }
+    }
+
+    pub(super) fn has_clients(&self) -> bool {
+        self.lab.is_none_or(|lab| lab.has_clients)
+    }
 }
 
 pub(super) fn members(group: Group, servers: usize) -> impl Iterator<Item = usize> {

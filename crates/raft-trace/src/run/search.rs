@@ -1,25 +1,26 @@
 //! Plays seeds until one has a finding, and shrinks that.
 
 mod interrupt;
+mod outcome;
 
-use std::fmt;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use self::interrupt::Interrupt;
-use super::cluster::{RunningCluster, ServerFactory};
-use super::judge::{Finding, judge, timed};
+pub use self::outcome::{Found, Totals};
+use super::cluster::{RunningCluster, Subject};
+use super::judge::{Judged, judge};
+use super::lab::Lab;
 use super::probe::{self, in_seed};
 use super::script::FaultScript;
 use super::server::{Error, Server};
 use super::shrink::{Case, shrink};
 use super::swarm::{Fault, Swarm};
-use super::world::{PlayedRun, play};
-use crate::describe::grouped;
-use crate::language::pick;
+use super::world::play;
 use crate::localized;
 
 /// What to try.
@@ -72,42 +73,12 @@ pub enum Outcome {
     Found(Found),
 }
 
-/// What happened in all seeds together. It shows whether they tested anything.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Totals {
-    /// The seeds that were played.
-    pub seeds: u64,
-    /// Virtual time.
-    pub us: u64,
-    /// Crashes of a server.
-    pub crashes: u64,
-    /// Elections that a server won.
-    pub elections: u64,
-    /// How often a leader's commit index rose.
-    pub commits: u64,
-    /// Replies to clients.
-    pub replies: u64,
-}
-
-/// A finding. It is displayed as a report for a person.
-#[derive(Clone, Debug)]
-pub struct Found {
-    /// The seed that failed.
-    pub seed: u64,
-    /// What is wrong.
-    pub finding: Finding,
-    /// How many faults and requests the script had, and how many are left.
-    pub steps: [usize; 2],
-    /// The trace, for the page and for [`read`](crate::read).
-    pub trace: String,
-    report: String,
-}
-
 /// A search that can report a finding before shrinking it, and can end early. [`Options::search`] creates one.
 #[must_use]
 pub struct Search<'a> {
     options: &'a Options,
-    make: ServerFactory<'a>,
+    subject: Subject<'a>,
+    warn: &'a (dyn Fn(u64, &str) + Sync),
     progress: &'a (dyn Fn(Progress) + Sync),
     before_shrinking: &'a (dyn Fn(&Found) + Sync),
     time_limit: Option<Duration>,
@@ -120,6 +91,8 @@ struct SharedState {
     seeds: Range<u64>,
     totals: Totals,
     failed: Option<Result<Case, Error>>,
+    /// The lowest seed and its text, for each kind of warning.
+    warnings: BTreeMap<String, (u64, String)>,
 }
 
 /// Tests the servers that `make` returns. Each is reused for many seeds.
@@ -138,9 +111,20 @@ pub fn search(
 impl Options {
     /// Prepares a search of the servers that `make` returns. By default, it does the same as [`search()`].
     pub fn search<'a>(&'a self, make: &'a (dyn Fn() -> Box<dyn Server> + Sync)) -> Search<'a> {
+        self.search_subject(Subject::Servers(make))
+    }
+
+    /// Prepares a search of a course's solution.
+    #[doc(hidden)]
+    pub fn search_lab<'a>(&'a self, lab: &'a Lab) -> Search<'a> {
+        self.search_subject(Subject::Lab(lab))
+    }
+
+    fn search_subject<'a>(&'a self, subject: Subject<'a>) -> Search<'a> {
         Search {
             options: self,
-            make,
+            subject,
+            warn: &|_, _| (),
             progress: &|_| (),
             before_shrinking: &|_| (),
             time_limit: None,
@@ -179,6 +163,12 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Passes the first seed and the text of each kind of harmless mistake to `warn`, once all seeds have been played.
+    #[doc(hidden)]
+    pub fn on_warning(self, warn: &'a (dyn Fn(u64, &str) + Sync)) -> Self {
+        Search { warn, ..self }
+    }
+
     /// Starts no further seed after this much wall-clock time. The first seed is always played, and none is skipped.
     pub fn time_limit(self, time_limit: Option<Duration>) -> Self {
         Search { time_limit, ..self }
@@ -200,10 +190,16 @@ impl<'a> Search<'a> {
     /// The same as for [`search()`].
     pub fn run(&self) -> Result<Outcome, Error> {
         self.options.validate()?;
+        match self.subject {
+            Subject::Servers(make) => self.run_on(Subject::Servers(&|| self.interrupt.guard(make()))),
+            lab @ Subject::Lab(_) => self.run_on(lab),
+        }
+    }
+
+    fn run_on(&self, subject: Subject<'_>) -> Result<Outcome, Error> {
         let deadline = self.time_limit.and_then(|limit| Instant::now().checked_add(limit));
-        let make = || self.interrupt.guard((self.make)());
-        let mut cluster = RunningCluster::new(&make);
-        let swarm = match self.probe(&mut cluster, &make) {
+        let mut cluster = RunningCluster::new(subject);
+        let swarm = match self.probe(&mut cluster) {
             Err(_) if self.interrupt.is_set() => return Ok(Outcome::Passed(Totals::default())),
             swarm => swarm?,
         };
@@ -211,43 +207,60 @@ impl<'a> Search<'a> {
             seeds: self.options.seeds.clone(),
             totals: Totals::default(),
             failed: None,
+            warnings: BTreeMap::new(),
         });
+        if let Subject::Lab(lab) = subject {
+            self.try_script(lab.first_script(), &mut cluster, &shared);
+        }
         thread::scope(|scope| {
             for _ in 1..self.options.jobs {
                 // If the system has no more threads, the others play these seeds.
                 let _ = thread::Builder::new().spawn_scoped(scope, || {
-                    self.work(&swarm, &mut RunningCluster::new(&make), &shared, deadline);
+                    self.work(&swarm, &mut RunningCluster::new(subject), &shared, deadline);
                 });
             }
             self.work(&swarm, &mut cluster, &shared, deadline);
         });
-        let SharedState { totals, failed, .. } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let SharedState {
+            seeds,
+            totals,
+            failed,
+            warnings,
+        } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+        // Whether a seed after the failing one was played depends on the jobs.
+        for (seed, text) in warnings.values().filter(|(seed, _)| *seed <= seeds.end) {
+            (self.warn)(*seed, text);
+        }
         let Some(case) = failed.transpose()? else {
             return Ok(Outcome::Passed(totals));
         };
-        if let Err(error) = confirm(&case, &mut cluster, &make)
+        if let Err(error) = confirm(&case, &mut cluster)
             && !self.interrupt.is_set()
         {
             return Err(error);
         }
         let (seed, steps) = (case.script.seed, case.script.steps.len());
         (self.before_shrinking)(&Found::new(&case, steps));
-        let case = shrink(case, self.options.servers.unwrap_or(3), &mut cluster, &|steps| {
-            (self.progress)(Progress::Shrinking { seed, steps });
-        });
+        let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
+        let servers = self.options.servers.unwrap_or(3);
+        let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
         Ok(Outcome::Found(Found::new(&case, steps)))
     }
 
     /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
-    fn probe(&self, cluster: &mut RunningCluster<'_>, make: ServerFactory<'_>) -> Result<Swarm<'a>, Error> {
+    fn probe(&self, cluster: &mut RunningCluster<'_>) -> Result<Swarm<'a>, Error> {
         let options = self.options;
-        let timeout_us = options.timeout_us.map_or_else(|| probe::timeout_us(cluster), Ok)?;
+        let (timeout_us, part) = match self.subject {
+            Subject::Lab(lab) => (lab.timeout_us(), Some(lab.part())),
+            Subject::Servers(_) => (options.timeout_us.map_or_else(|| probe::timeout_us(cluster), Ok)?, None),
+        };
         let swarm = Swarm {
             servers: options.servers,
             timeout_us,
             without: &options.without,
+            part,
         };
-        probe::check_determinism(&swarm.draw(options.seeds.start), cluster, make)?;
+        probe::check_determinism(&swarm.draw(options.seeds.start), cluster)?;
         Ok(swarm)
     }
 
@@ -258,46 +271,68 @@ impl<'a> Search<'a> {
         shared: &Mutex<SharedState>,
         deadline: Option<Instant>,
     ) {
-        let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
         loop {
-            let Some(seed) = lock().seeds.next() else { return };
-            let script = swarm.draw(seed);
-            let played = play(&script, cluster);
-            if self.interrupt.is_set() {
-                // The run was cut short, so it has neither passed nor failed.
-                return;
-            }
-            let verdict = judge(&played).transpose();
-            let mut shared = lock();
-            match verdict {
-                None => {
-                    shared.totals.add(&played);
-                    (self.progress)(Progress::Played(shared.totals.seeds));
-                }
-                Some(verdict) if seed < shared.seeds.end => {
-                    shared.seeds.end = seed;
-                    let case = verdict.map(|verdict| Case {
-                        script,
-                        played,
-                        verdict,
-                    });
-                    shared.failed = Some(case.map_err(|error| in_seed(seed, &error)));
-                }
-                Some(_) => (),
-            }
-            if deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+            let Some(seed) = lock(shared).seeds.next() else { return };
+            self.try_script(swarm.draw(seed), cluster, shared);
+            if self.interrupt.is_set() || deadline.is_some_and(|deadline| Instant::now() >= deadline) {
                 return;
             }
         }
     }
+
+    fn try_script(&self, script: FaultScript, cluster: &mut RunningCluster<'_>, shared: &Mutex<SharedState>) {
+        let (seed, played) = (script.seed, play(&script, cluster));
+        if self.interrupt.is_set() {
+            // The run was cut short, so it has neither passed nor failed.
+            return;
+        }
+        let judged = judge(&played);
+        let mut shared = lock(shared);
+        let failure = match judged {
+            Ok(Judged {
+                failure: None,
+                warnings,
+            }) => {
+                for warning in warnings {
+                    let first = shared.warnings.entry(warning.kind).or_insert((u64::MAX, String::new()));
+                    if seed < first.0 {
+                        *first = (seed, warning.text);
+                    }
+                }
+                if self.options.seeds.contains(&seed) {
+                    shared.totals.add(&played);
+                    (self.progress)(Progress::Played(shared.totals.seeds));
+                }
+                return;
+            }
+            Ok(Judged {
+                failure: Some(verdict), ..
+            }) => Ok(Case {
+                script,
+                played,
+                verdict,
+            }),
+            Err(error) => Err(in_seed(seed, &error)),
+        };
+        if seed < shared.seeds.end {
+            (shared.seeds.end, shared.failed) = (seed, Some(failure));
+        }
+    }
+}
+
+fn lock(shared: &Mutex<SharedState>) -> MutexGuard<'_, SharedState> {
+    shared.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Checks that fresh servers fail in the same way.
-fn confirm(case: &Case, used: &mut RunningCluster<'_>, make: ServerFactory<'_>) -> Result<(), Error> {
-    if play(&case.script, &mut RunningCluster::new(make)).trace == case.played.trace {
+fn confirm(case: &Case, used: &mut RunningCluster<'_>) -> Result<(), Error> {
+    if play(&case.script, &mut used.fresh()).trace == case.played.trace {
         return Ok(());
     }
-    probe::check_determinism(&case.script, used, make)?;
+    if case.script.lab.is_some() {
+        return Err(probe::unrepeatable_solution(case.script.seed));
+    }
+    probe::check_determinism(&case.script, used)?;
     Err(Error(localized!(
         "Seed {}: the servers are not deterministic. The following problem occurred once but did not recur with \
          fresh servers. Does `start` reset all state?\n\
@@ -306,116 +341,4 @@ fn confirm(case: &Case, used: &mut RunningCluster<'_>, make: ServerFactory<'_>) 
         case.script.seed,
         case.verdict.text
     )))
-}
-
-impl Found {
-    fn new(case: &Case, steps_before: usize) -> Found {
-        Found {
-            seed: case.script.seed,
-            finding: case.verdict.finding,
-            steps: [steps_before, case.script.steps.len()],
-            trace: case.verdict.trace(&case.played),
-            report: format!(
-                "{}\n{}\n{}\n",
-                describe_conditions(&case.script),
-                timed(&case.played.story),
-                case.verdict.text
-            ),
-        }
-    }
-
-    /// The report without its first sentence, which names the seed.
-    #[must_use]
-    pub fn details(&self) -> String {
-        let [before, after] = self.steps;
-        localized!(
-            "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{}",
-            "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{}",
-            self.report
-        )
-    }
-}
-
-/// The size of the cluster, and the faults that last for the whole script.
-fn describe_conditions(script: &FaultScript) -> String {
-    let network = script.network;
-    let share = |percent: u64, fate: &str| {
-        (
-            percent,
-            localized!("{percent}% of messages {fate}", "{percent}% 的消息{fate}"),
-        )
-    };
-    let disk_ms = script.disk_us.div_ceil(1_000);
-    let facts = [
-        share(network.loss_percent, pick("are lost", "丢失")),
-        share(network.repeat_percent, pick("arrive twice", "重复送达")),
-        share(network.late_percent, pick("are late", "迟到")),
-        (
-            network.jitter_us,
-            localized!("messages can be reordered", "消息可能乱序"),
-        ),
-        (
-            script.disk_us,
-            localized!("saving takes {disk_ms} ms", "写盘耗时 {disk_ms} ms"),
-        ),
-    ];
-    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
-    localized!("{} servers", "{} 个节点", script.servers)
-        + &facts
-            .map(|(_, fact)| localized!("; {fact}", "；{fact}"))
-            .collect::<String>()
-}
-
-impl Totals {
-    fn add(&mut self, played: &PlayedRun) {
-        self.seeds += 1;
-        self.us = self.us.saturating_add(played.end_us);
-        self.crashes += played.counts.crashes;
-        self.elections += played.counts.elections;
-        self.commits += played.counts.commits;
-        self.replies += played.clients.replies();
-    }
-}
-
-impl fmt::Display for Totals {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [seeds, seconds, crashes, elections, commits, replies] = [
-            self.seeds,
-            self.us / 1_000_000,
-            self.crashes,
-            self.elections,
-            self.commits,
-            self.replies,
-        ]
-        .map(grouped);
-        f.write_str(&localized!(
-            "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: \
-             {commits}, replies: {replies}.",
-            "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。"
-        ))?;
-        if self.commits == 0 {
-            f.write_str(pick(
-                "\nNo leader's `commit` ever advanced, so replication was not checked.",
-                "\nLeader 的 `commit` 从未前进，所以没有检查日志复制。",
-            ))?;
-        }
-        if self.replies == 0 {
-            f.write_str(pick(
-                "\nNo client request ever succeeded, so linearizability was not checked.",
-                "\n没有任何客户端请求成功，所以没有检查线性一致性。",
-            ))?;
-        }
-        Ok(())
-    }
-}
-
-impl fmt::Display for Found {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localized!(
-            "Seed {} fails. {}",
-            "种子 {} 未通过。{}",
-            self.seed,
-            self.details()
-        ))
-    }
 }

@@ -3,13 +3,15 @@
 use std::time::{Duration, Instant};
 
 use super::cluster::RunningCluster;
-use super::judge::{Finding, Judgement, judge};
+use super::judge::{Finding, Judged, Judgement, judge};
 use super::script::FaultScript;
 use super::world::{PlayedRun, play};
 
 const PLAYS_MAX: u32 = 600;
 /// For slow programs. Only this makes the result depend on the machine; the finding itself never does.
 const TIME_MAX: Duration = Duration::from_secs(30);
+/// A course's solution has a predictable speed, so its limit is a number of calls, which is the same on every machine.
+const LAB_WORK_MAX: u64 = 200_000;
 
 /// A script with a finding.
 pub(super) struct Case {
@@ -18,22 +20,39 @@ pub(super) struct Case {
     pub(super) verdict: Judgement,
 }
 
+enum Limit {
+    Time(Instant),
+    Work(u64),
+}
+
 struct Shrinker<'a, 'b> {
     best: Case,
     cluster: &'a mut RunningCluster<'b>,
     plays: u32,
-    deadline: Instant,
+    limit: Limit,
+    is_interrupted: &'a dyn Fn() -> bool,
     /// Receives the number of steps that are left.
     progress: &'a dyn Fn(usize),
 }
 
 /// `servers` is the smallest cluster size to try.
-pub(super) fn shrink(case: Case, servers: usize, cluster: &mut RunningCluster<'_>, progress: &dyn Fn(usize)) -> Case {
+pub(super) fn shrink(
+    case: Case,
+    servers: usize,
+    cluster: &mut RunningCluster<'_>,
+    progress: &dyn Fn(usize),
+    is_interrupted: &dyn Fn() -> bool,
+) -> Case {
+    let limit = match case.script.lab {
+        Some(_) => Limit::Work(cluster.work + LAB_WORK_MAX),
+        None => Limit::Time(Instant::now() + TIME_MAX),
+    };
     let mut shrinker = Shrinker {
         best: case,
         cluster,
         plays: 0,
-        deadline: Instant::now() + TIME_MAX,
+        limit,
+        is_interrupted,
         progress,
     };
     shrinker.cut_end();
@@ -44,7 +63,9 @@ pub(super) fn shrink(case: Case, servers: usize, cluster: &mut RunningCluster<'_
 impl Shrinker<'_, '_> {
     /// Returns whether anything is simpler now.
     fn simplify(&mut self) -> bool {
-        let changes: [fn(&mut FaultScript); 7] = [
+        let changes: [fn(&mut FaultScript); 9] = [
+            |script| script.lab.iter_mut().for_each(|lab| lab.snapshot_interval = 0),
+            |script| script.lab.iter_mut().for_each(|lab| lab.stalls = false),
             |script| script.loses_minority = false,
             |script| script.network.loss_percent = 0,
             |script| script.network.repeat_percent = 0,
@@ -81,7 +102,7 @@ impl Shrinker<'_, '_> {
     fn attempt(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
         let mut script = self.best.script.clone();
         change(&mut script);
-        if script == self.best.script || self.plays >= PLAYS_MAX || Instant::now() > self.deadline {
+        if script == self.best.script || self.is_exhausted() {
             return false;
         }
         // The finding may come a little later now.
@@ -93,6 +114,14 @@ impl Shrinker<'_, '_> {
             self.cut_end();
         }
         is_better
+    }
+
+    fn is_exhausted(&self) -> bool {
+        let is_over_limit = match self.limit {
+            Limit::Time(deadline) => Instant::now() > deadline,
+            Limit::Work(work) => self.cluster.work > work,
+        };
+        is_over_limit || self.plays >= PLAYS_MAX || (self.is_interrupted)()
     }
 
     /// Ends the script at its finding.
@@ -114,8 +143,13 @@ impl Shrinker<'_, '_> {
     fn adopt(&mut self, script: FaultScript) -> bool {
         self.plays += 1;
         let played = play(&script, self.cluster);
+        let best = &self.best.verdict;
         match judge(&played) {
-            Ok(Some(verdict)) if verdict.finding == self.best.verdict.finding => {
+            // A process that was killed because of an interrupt has not failed.
+            _ if (self.is_interrupted)() => false,
+            Ok(Judged {
+                failure: Some(verdict), ..
+            }) if (verdict.finding, &verdict.kind) == (best.finding, &best.kind) => {
                 self.best = Case {
                     script,
                     played,

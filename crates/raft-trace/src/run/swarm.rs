@@ -5,8 +5,9 @@
 
 use raft_core::Random;
 
-use super::plots::{self, Plot};
-use super::script::{FaultScript, Group, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
+use super::lab::Part;
+use super::plots::{self, Plot, Stop};
+use super::script::{FaultScript, Group, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
 
 /// A kind of fault that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,6 +60,8 @@ pub(super) struct Swarm<'a> {
     pub(super) servers: Option<usize>,
     pub(super) timeout_us: u64,
     pub(super) without: &'a [Fault],
+    /// For a course's solution, the last part that is tested.
+    pub(super) part: Option<Part>,
 }
 
 type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
@@ -105,8 +108,9 @@ impl Swarm<'_> {
             servers: 0,
             timeout_us: self.timeout_us,
         };
-        // An even cluster size distinguishes half from a majority.
-        rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, 4, 5, 5]));
+        // An even cluster size distinguishes half from a majority, but the course's tests have none.
+        let even = if self.part.is_some() { 3 } else { 4 };
+        rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, even, 5, 5]));
         let end_us = self.timeout_us * rng.random.between(8, 24);
         let (mut steps, request_percent) = match rng.pick([false, false, false, true]) && self.has(Fault::Partitions) {
             true => (leader_changes(&mut rng, end_us), rng.pick([300, 2_000])),
@@ -133,17 +137,27 @@ impl Swarm<'_> {
             heals: true,
             loses_minority: seed % 8 == 7 && self.has(Fault::Partitions),
             tests_commits: self.has(Fault::Partitions),
+            lab: None,
         };
-        self.with_plot(script)
+        let script = self.with_plot(script);
+        match self.part {
+            Some(part) => for_lab(script, part, &mut rng),
+            None => script,
+        }
     }
 
     /// Two seeds in sixteen follow a plot instead of their random steps.
     fn with_plot(&self, script: FaultScript) -> FaultScript {
         let has_servers = self.servers.is_none_or(|servers| servers == plots::SERVERS);
+        let stop: Stop = match (self.has(Fault::Pauses), self.has(Fault::Crashes)) {
+            (true, _) => |us| StepAction::Pause { us },
+            (false, true) => |down_us| StepAction::Crash { down_us },
+            (false, false) => return script,
+        };
         let mut plot = match script.seed % 16 {
-            _ if !has_servers || !self.has(Fault::Partitions) || !self.has(Fault::Pauses) => return script,
-            14 => Plot::second_leadership(self.timeout_us, self.has(Fault::Reordering)),
-            15 => Plot::diverging_logs(self.timeout_us, 680),
+            _ if !has_servers || !self.has(Fault::Partitions) => return script,
+            14 => Plot::second_leadership(self.timeout_us, stop, self.has(Fault::Reordering)),
+            15 => Plot::diverging_logs(self.timeout_us, stop, 680),
             _ => return script,
         };
         plot.steps.sort_by_key(|step| step.at_us);
@@ -183,6 +197,25 @@ impl Swarm<'_> {
         };
         times.into_iter().filter_map(step).collect()
     }
+}
+
+/// A course's Raft has no reads, and in part A no writes either.
+fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScript {
+    let has_clients = part > Part::A;
+    script.steps.retain_mut(|step| {
+        step.action = match step.action {
+            StepAction::Read => StepAction::Write,
+            StepAction::IsolateWithWrite if !has_clients => StepAction::Isolate,
+            other => other,
+        };
+        has_clients || step.action != StepAction::Write
+    });
+    script.lab = Some(LabConditions {
+        has_clients,
+        stalls: rng.pick([false, true]),
+        snapshot_interval: rng.pick([0, 0, 4, 10]) * u64::from(part == Part::D),
+    });
+    script
 }
 
 /// One leader after the other is cut off, before it has replicated anything or just after a commit. The logs then

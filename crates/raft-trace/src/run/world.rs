@@ -2,6 +2,7 @@
 
 mod faults;
 mod hosts;
+mod lab;
 mod network;
 
 use std::collections::BTreeMap;
@@ -10,11 +11,13 @@ use raft_core::Random;
 
 use super::clients::Clients;
 use super::cluster::RunningCluster;
+use super::lab::protocol::LabRun;
 use super::recorder::Recorder;
 use super::recovery::{Recovery, RecoveryStep, Stuck};
 use super::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
 use super::server::Error;
 use hosts::ServerHost;
+use lab::WriteSeries;
 use network::Packet;
 
 /// The result of playing a script.
@@ -31,6 +34,7 @@ pub(super) struct PlayedRun {
     /// When the faults ended, and a typical election timeout.
     pub(super) healed_us: u64,
     pub(super) timeout_us: u64,
+    pub(super) lab: Option<LabRun>,
 }
 
 /// What the servers' answers reveal, but the trace does not.
@@ -55,6 +59,8 @@ pub(super) enum Halt {
     /// A server sends messages endlessly.
     Flood(usize, String),
     Stuck(Stuck),
+    /// A course's solution has done something that [`PlayedRun::lab`] describes.
+    Harm,
     Unusable(Error),
 }
 
@@ -95,9 +101,14 @@ struct VirtualWorld<'a, 'b> {
     habits: Habits,
     /// Whether the script's remaining steps are skipped, because a commit is being tested.
     is_testing_commit: bool,
+    /// For a course's solution: the latest writes to one server, which share a line of the story.
+    write_series: Option<WriteSeries>,
+    /// The number of messages at which the servers count as flooding the network.
+    messages_max: u64,
 }
 
 pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> PlayedRun {
+    cluster.begin_run(script);
     let mut world = VirtualWorld {
         script,
         cluster,
@@ -115,10 +126,16 @@ pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         counts: Counts::default(),
         habits: Habits::default(),
         is_testing_commit: false,
+        write_series: None,
+        messages_max: network::messages_max(script),
     };
     let halt = world.run().err();
+    let lab = world.cluster.end_run(world.now_us);
     PlayedRun {
-        trace: world.recorder.text,
+        trace: match &lab {
+            Some(lab) => lab.trustworthy(world.recorder.text),
+            None => world.recorder.text,
+        },
         end_us: world.now_us,
         halt,
         clients: world.clients,
@@ -127,6 +144,7 @@ pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         habits: world.habits,
         healed_us: script.end_us,
         timeout_us: script.timeout_us,
+        lab,
     }
 }
 
@@ -140,7 +158,11 @@ impl VirtualWorld<'_, '_> {
         }
         self.schedule(self.script.end_us, ScheduledEvent::Heal);
         let mut recovery = Recovery::new(self.script.end_us);
-        while let Some(((at_us, _), event)) = self.queue.pop_first() {
+        loop {
+            self.run_timers()?;
+            let Some(((at_us, _), event)) = self.queue.pop_first() else {
+                break;
+            };
             self.now_us = at_us;
             match event {
                 ScheduledEvent::ScriptStep(_) | ScheduledEvent::TriggeredFault(..) if self.is_testing_commit => (),
@@ -158,18 +180,20 @@ impl VirtualWorld<'_, '_> {
                 ScheduledEvent::Saved(..) | ScheduledEvent::Start(..) => (),
                 ScheduledEvent::Heal if !self.script.heals => break,
                 ScheduledEvent::Heal => {
+                    self.renew_message_limit();
                     recovery.absent = self.heal()?;
                     self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
                 }
                 ScheduledEvent::CheckRecovery => {
-                    match recovery.check(&self.recorder.servers, &self.clients, self.habits) {
+                    match recovery.check(&self.recorder.servers, &self.clients, self.habits, self.lab_goal()) {
                         RecoveryStep::Done => break,
                         RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
-                        RecoveryStep::SendRequests(server) => {
-                            self.request(server, false)?;
+                        RecoveryStep::SendRequests(server) if self.script.has_clients() => {
+                            // A course's Raft has no reads.
+                            self.request(server, self.script.lab.is_some())?;
                             self.request(server, true)?;
                         }
-                        RecoveryStep::Wait => (),
+                        RecoveryStep::SendRequests(_) | RecoveryStep::Wait => (),
                     }
                     self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
                 }

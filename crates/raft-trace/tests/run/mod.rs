@@ -1,6 +1,7 @@
 //! Tests of `raft-trace run`. `cargo xtask servers` runs them with the seeds in `RAFT_SEEDS`, such as `1..10001`.
 
 mod causes;
+mod lab;
 mod planted;
 mod programs;
 mod server;

@@ -1,7 +1,7 @@
 //! The toolchains of other languages.
 //!
-//! A test that needs one is marked `#[ignore]`, and its name ends in `_in_python`, `_in_go` or `_in_java`. `cargo xtask
-//! test` runs those whose toolchain is installed, and reports the others as skipped.
+//! A test that needs one is marked `#[ignore]`, and its name ends in `_in_python`, `_in_go`, `_in_java` or, for Go 1.21,
+//! `_in_a_lab`. `cargo xtask test` runs those whose toolchain is installed, and reports the others as skipped.
 
 use std::path::Path;
 use std::process::Command;

@@ -118,7 +118,7 @@ impl VirtualWorld<'_, '_> {
         } else {
             (pick("read", "读请求"), Input::Read(id))
         };
-        if self.now_us <= self.script.end_us {
+        if self.now_us <= self.script.end_us && !self.extends_write_series(server, id) {
             self.narrate(1 << server, |target| {
                 localized!("{kind} {id} to {target}", "向 {target} 发出{kind} {id}")
             });
@@ -190,7 +190,7 @@ impl VirtualWorld<'_, '_> {
         has_changed
     }
 
-    fn servers_where(&self, predicate: impl Fn(usize) -> bool) -> Group {
+    pub(super) fn servers_where(&self, predicate: impl Fn(usize) -> bool) -> Group {
         (0..self.script.servers)
             .filter(|&server| predicate(server))
             .map(|server| 1 << server)

@@ -90,8 +90,13 @@ impl VirtualWorld<'_, '_> {
             Some(saving) if !saving.is_recorded => unread.push_front(saving.task),
             _ => (),
         }
-        for (from, id) in unread.into_iter().filter_map(|task| task.message) {
-            self.recorder.line(self.now_us, server, arrival("lose", from, id));
+        for task in unread {
+            if let (Input::Receive(message), Some((from, id))) = (task.input, task.message) {
+                self.lose(&message, [from, server], id);
+            }
+        }
+        if let Some(lab) = &mut self.cluster.lab {
+            lab.crash(server, self.now_us);
         }
         self.recorder.crash(self.now_us, server);
         self.counts.crashes += 1;
@@ -121,7 +126,7 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    fn call(&mut self, server: usize, task: HostTask) -> Result<(), Halt> {
+    pub(super) fn call(&mut self, server: usize, task: HostTask) -> Result<(), Halt> {
         let now_us = self.now_us;
         let unusable = |problem: &str| Halt::Unusable(error(server, now_us, &task.input, problem));
         let mut answer = match self.cluster.call(server, now_us, &task.input) {

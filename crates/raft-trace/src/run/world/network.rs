@@ -8,18 +8,25 @@ use crate::describe::grouped;
 use crate::localized;
 use crate::run::protocol::short;
 use crate::run::recorder::arrival;
+use crate::run::script::FaultScript;
 use crate::run::server::{Input, index_of, name};
 
 /// A typical server's run has about 1,000 messages, with 30 in flight at a time.
 const MESSAGES_MAX: u64 = 200_000;
 const IN_FLIGHT_MAX: u64 = 5_000;
+/// A course's solution gets this many before the faults end, and as many again afterwards.
+const LAB_MESSAGES_MAX: u64 = 40_000;
+
+pub(super) fn messages_max(script: &FaultScript) -> u64 {
+    script.lab.map_or(MESSAGES_MAX, |_| LAB_MESSAGES_MAX)
+}
 
 pub(super) struct Packet {
     from: usize,
     to: usize,
     id: u64,
-    /// None if it gets lost.
-    message: Option<Value>,
+    message: Value,
+    is_lost: bool,
 }
 
 impl VirtualWorld<'_, '_> {
@@ -55,8 +62,22 @@ impl VirtualWorld<'_, '_> {
         self.in_flight += 1;
         let id = self.counts.messages;
         self.recorder.send(self.now_us, [from, to], id, &message);
-        let message = (!is_lost).then_some(message);
-        self.schedule(delay_us, ScheduledEvent::Arrive(Packet { from, to, id, message }));
+        self.schedule(
+            delay_us,
+            ScheduledEvent::Arrive(Packet {
+                from,
+                to,
+                id,
+                message,
+                is_lost,
+            }),
+        );
+    }
+
+    pub(super) fn renew_message_limit(&mut self) {
+        if self.script.lab.is_some() {
+            self.messages_max = self.counts.messages + LAB_MESSAGES_MAX;
+        }
     }
 
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
@@ -66,16 +87,24 @@ impl VirtualWorld<'_, '_> {
                 "同时有 {} 条消息在途中",
                 grouped(IN_FLIGHT_MAX)
             )
-        } else if self.counts.messages >= MESSAGES_MAX {
+        } else if self.counts.messages >= self.messages_max {
             localized!(
                 "the servers have sent {} messages",
                 "各节点已经发出 {} 条消息",
-                grouped(MESSAGES_MAX)
+                grouped(self.counts.messages)
             )
         } else {
             return Ok(());
         };
-        let last = short(&message.to_string());
+        let last = short(
+            &match [&message["type"], &message["to"], &message["sent_at"]].map(Value::as_str) {
+                [Some(kind), Some(to), Some(source)] => localized!(
+                    "{kind} to {to}, sent at {source}",
+                    "发给 {to} 的 {kind}，发送位置 {source}"
+                ),
+                _ => message.to_string(),
+            },
+        );
         Err(Halt::Flood(
             from,
             localized!(
@@ -86,17 +115,19 @@ impl VirtualWorld<'_, '_> {
         ))
     }
 
-    pub(super) fn arrive(&mut self, Packet { from, to, id, message }: Packet) -> Result<(), Halt> {
+    pub(super) fn arrive(&mut self, packet: Packet) -> Result<(), Halt> {
+        let Packet { from, to, id, .. } = packet;
         self.in_flight -= 1;
-        match message.filter(|_| self.hosts[to].is_up && self.cut[from] >> to & 1 == 0) {
-            Some(message) => {
-                let (input, message) = (Input::Receive(message), Some((from, id)));
-                self.deliver(to, HostTask { input, message })
-            }
-            None => {
-                self.recorder.line(self.now_us, to, arrival("lose", from, id));
-                Ok(())
-            }
+        if packet.is_lost || !self.hosts[to].is_up || self.cut[from] >> to & 1 == 1 {
+            self.lose(&packet.message, [from, to], id);
+            return Ok(());
         }
+        let (input, message) = (Input::Receive(packet.message), Some((from, id)));
+        self.deliver(to, HostTask { input, message })
+    }
+
+    pub(super) fn lose(&mut self, message: &Value, [from, to]: [usize; 2], id: u64) {
+        self.recorder.line(self.now_us, to, arrival("lose", from, id));
+        self.fail_call(message, [from, to]);
     }
 }

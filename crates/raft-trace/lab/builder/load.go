@@ -1,0 +1,259 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/build"
+	"go/importer"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// solution is a Raft package and the packages of the same project that it imports.
+type solution struct {
+	module module
+	// home is the Raft package's folder, and folder is where the new module is written.
+	home, folder string
+	debug        bool
+	// packages come after those that they import.
+	packages                    []*pkg
+	byFolder                    map[string]*pkg
+	external                    []string
+	hasDependencies, isVendored bool
+	// selected holds the names that the kept code uses after a dot, which includes those from other packages.
+	selected  map[string]bool
+	positions *token.FileSet
+	info      *types.Info
+}
+
+type pkg struct {
+	folder string
+	// path is its import path in the new module.
+	path  string
+	files []*file
+}
+
+type file struct {
+	// name is how a report calls it: raft.go, or logger/logger.go in another package.
+	name, text string
+	syntax     *ast.File
+}
+
+var (
+	standInPattern    = regexp.MustCompile(`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
+	constraintPattern = regexp.MustCompile(`(?m)^//(go:build| \+build) .*$`)
+	debugPattern      = regexp.MustCompile(`(?m)^(\s*(?:const\s+|var\s+)?(?i:debug)(?:\s+\w+)?\s*=\s*)(false|0)\b`)
+)
+
+func newSolution(home, folder string, debug bool) *solution {
+	return &solution{
+		module: findModule(home), home: home, folder: folder, debug: debug,
+		selected: map[string]bool{}, positions: token.NewFileSet(),
+		info: &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}},
+	}
+}
+
+// loadAll starts over until no package needs anything that has been pruned from one that was read before it.
+func (s *solution) loadAll() (raft *pkg, err error) {
+	for known := -1; known != len(s.selected) && err == nil; {
+		known = len(s.selected)
+		s.packages, s.byFolder, s.external, s.hasDependencies = nil, map[string]*pkg{}, nil, false
+		raft, err = s.load(s.home)
+	}
+	return raft, err
+}
+
+// load reads a package without its tests, and points its imports at the new module.
+func (s *solution) load(folder string) (*pkg, error) {
+	if known := s.byFolder[folder]; known != nil {
+		return known, nil
+	}
+	p := &pkg{folder: folder, path: fmt.Sprintf("%s/solution/p%d", s.module.name, len(s.byFolder))}
+	s.byFolder[folder] = p
+	if err := s.readFiles(p); err != nil {
+		return nil, err
+	}
+	if err := s.prune(p); err != nil {
+		return nil, err
+	}
+	for _, f := range p.files {
+		if err := s.redirectImports(p, f); err != nil {
+			return nil, err
+		}
+	}
+	s.packages = append(s.packages, p)
+	return p, nil
+}
+
+func (s *solution) readFiles(p *pkg) error {
+	entries, err := os.ReadDir(p.folder)
+	if err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		name := entry.Name()
+		isBuilt, _ := build.Default.MatchFile(p.folder, name)
+		if !isBuilt || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		bytes, err := os.ReadFile(filepath.Join(p.folder, name))
+		if err != nil {
+			return err
+		}
+		text := constraintPattern.ReplaceAllString(strings.TrimPrefix(string(bytes), "\ufeff"), "")
+		if s.debug {
+			text = debugPattern.ReplaceAllStringFunc(text, func(declaration string) string {
+				parts := debugPattern.FindStringSubmatch(declaration)
+				return parts[1] + map[string]string{"false": "true", "0": "1"}[parts[2]]
+			})
+		}
+		f := &file{name: name}
+		if p.folder != s.home {
+			f.name = filepath.Base(p.folder) + "/" + name
+		}
+		// Without carriage returns, a raw string or a comment is as long in the syntax tree as in the text.
+		if err := s.setText(f, strings.ReplaceAll(text, "\r", "")); err != nil {
+			return err
+		}
+		p.files = append(p.files, f)
+	}
+	return nil
+}
+
+func (s *solution) setText(f *file, text string) (err error) {
+	f.text = text
+	f.syntax, err = parser.ParseFile(s.positions, f.name, text, 0)
+	return err
+}
+
+func (s *solution) offset(position token.Pos) int {
+	return s.positions.PositionFor(position, false).Offset
+}
+
+func (s *solution) redirectImports(p *pkg, f *file) error {
+	text := f.text
+	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
+		spec := f.syntax.Imports[i]
+		// A blank import is there for its side effects, such as a profiler. Another harmless one takes its place.
+		target := "errors"
+		if spec.Name == nil || spec.Name.Name != "_" {
+			imported, _ := strconv.Unquote(spec.Path.Value)
+			var err error
+			if target, err = s.resolve(p, imported); err != nil {
+				return err
+			}
+		}
+		text = text[:s.offset(spec.Path.Pos())] + strconv.Quote(target) + text[s.offset(spec.Path.End()):]
+	}
+	return s.setText(f, text)
+}
+
+// resolve returns an import's path in the new module.
+func (s *solution) resolve(importer *pkg, imported string) (string, error) {
+	if standIn := standInPattern.FindStringSubmatch(imported); standIn != nil {
+		imported = s.kit("standins/" + strings.Join(standIn[1:], ""))
+	} else if !isFolder(filepath.Join(goRoot(), "src", imported)) || build.IsLocalImport(imported) {
+		if folder := s.folderOf(importer, imported); folder != "" {
+			p, err := s.load(folder)
+			if err != nil {
+				return "", err
+			}
+			return p.path, nil
+		}
+		s.hasDependencies = true
+	}
+	s.external = append(s.external, imported)
+	return imported, nil
+}
+
+// folderOf returns an empty text for a package that is not part of the project.
+func (s *solution) folderOf(importer *pkg, imported string) string {
+	if build.IsLocalImport(imported) {
+		return filepath.Join(importer.folder, imported)
+	}
+	if rest, isInModule := strings.CutPrefix(imported+"/", s.module.name+"/"); isInModule && s.module.folder != "" {
+		return filepath.Join(s.module.folder, rest)
+	}
+	// Without a module, the project lies in a GOPATH, possibly under another name.
+	for rest := imported; s.module.folder == "" && rest != ""; _, rest, _ = strings.Cut(rest, "/") {
+		if folder := filepath.Join(filepath.Dir(s.home), rest); isFolder(folder) {
+			return folder
+		}
+	}
+	return ""
+}
+
+func (s *solution) pathOf(folderName string) string {
+	for _, p := range s.packages {
+		if filepath.Base(p.folder) == folderName {
+			return p.path
+		}
+	}
+	return folderName
+}
+
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
+}
+
+// goRoot is set by the command, because a program built with -trimpath does not know it.
+func goRoot() string { return os.Getenv("GOROOT") }
+
+type importFunc func(string) (*types.Package, error)
+
+func (f importFunc) Import(path string) (*types.Package, error) { return f(path) }
+
+// checkTypes reports errors as the compiler would, and learns which expressions are channels or maps.
+func (s *solution) checkTypes() error {
+	listed, err := s.goCommand("list", append([]string{"-export", "-deps", "-f", "{{.ImportPath}}={{.Export}}", "errors"}, s.external...)...)
+	if err != nil {
+		return err
+	}
+	exports := map[string]string{}
+	for _, line := range strings.Split(listed, "\n") {
+		name, export, _ := strings.Cut(strings.TrimSpace(line), "=")
+		exports[name] = export
+	}
+	compiled := importer.ForCompiler(s.positions, "gc", func(path string) (io.ReadCloser, error) { return os.Open(exports[path]) })
+	checked := map[string]*types.Package{}
+	var problems []error
+	config := types.Config{
+		Error: func(problem error) { problems = append(problems, problem) },
+		Importer: importFunc(func(path string) (*types.Package, error) {
+			if own := checked[path]; own != nil {
+				return own, nil
+			}
+			return compiled.Import(path)
+		}),
+	}
+	for _, p := range s.packages {
+		var syntax []*ast.File
+		for _, f := range p.files {
+			syntax = append(syntax, f.syntax)
+		}
+		checked[p.path], _ = config.Check(p.path, s.positions, syntax, s.info)
+	}
+	return errors.Join(problems[:min(len(problems), 10)]...)
+}
+
+func (s *solution) writePackages() error {
+	for _, p := range s.packages {
+		for _, f := range p.files {
+			name := filepath.Join(strings.TrimPrefix(p.path, s.module.name), path.Base(f.name))
+			if err := s.write(name, s.rewriteFile(f)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

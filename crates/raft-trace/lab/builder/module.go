@@ -1,0 +1,103 @@
+package main
+
+import (
+	"fmt"
+	"go/build"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+const (
+	kitModule = "rafttrace/lab"
+	tinyKV    = "github.com/pingcap-incubator/tinykv"
+	// The rewritten code needs generics, and a file can ask for a newer language than its module since this version.
+	goVersionMin = 21
+)
+
+// module is the solution's Go module. Solutions of 2020 have none.
+type module struct {
+	folder, name, text string
+	// goVersion is a minor version. It decides whether a loop has one variable or one per round, and how timers behave.
+	goVersion int
+}
+
+var (
+	modulePattern    = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`)
+	goPattern        = regexp.MustCompile(`(?m)^go\s+1\.(\d+).*$`)
+	toolchainPattern = regexp.MustCompile(`(?m)^toolchain .*$`)
+	replacePattern   = regexp.MustCompile(`=>\s*(\.\.?[/\\]\S*)`)
+)
+
+func findModule(folder string) module {
+	found := module{name: "solution", goVersion: goVersionMin}
+	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+		text, _ := os.ReadFile(filepath.Join(folder, "go.mod"))
+		if name := modulePattern.FindSubmatch(text); name != nil {
+			found.folder, found.name, found.text = folder, string(name[1]), string(text)
+			break
+		}
+	}
+	if version := goPattern.FindStringSubmatch(found.text); version != nil {
+		wanted, _ := strconv.Atoi(version[1])
+		// There is one tag for each release up to the installed one.
+		found.goVersion = min(max(wanted, goVersionMin), len(build.Default.ReleaseTags))
+	}
+	return found
+}
+
+// writeModule keeps the solution's requirements only if its Raft imports any, so that most builds need no network.
+func (s *solution) writeModule() error {
+	m := s.module
+	if !s.hasDependencies || m.text == "" {
+		return s.write("go.mod", fmt.Sprintf("module %q\n\ngo 1.%d\n", m.name, m.goVersion))
+	}
+	text := replacePattern.ReplaceAllStringFunc(toolchainPattern.ReplaceAllString(m.text, ""), func(directive string) string {
+		return "=> " + strconv.Quote(filepath.Join(m.folder, replacePattern.FindStringSubmatch(directive)[1]))
+	})
+	if _, err := os.Stat(filepath.Join(m.folder, "vendor", "modules.txt")); err == nil {
+		s.isVendored, text = true, m.text
+		if err := s.copyFolder(filepath.Join(m.folder, "vendor"), "vendor", func(text string) string { return text }); err != nil {
+			return err
+		}
+	}
+	sums, _ := os.ReadFile(filepath.Join(m.folder, "go.sum"))
+	if err := s.write("go.sum", string(sums)); err != nil {
+		return err
+	}
+	return s.write("go.mod", text)
+}
+
+// kit returns the import path of one of our packages in the new module.
+func (s *solution) kit(name string) string { return s.module.name + "/kit/" + name }
+
+func (s *solution) copyKit(folders []string, imports *strings.Replacer) error {
+	for _, folder := range folders {
+		err := s.copyFolder(folder, filepath.Join("kit", folder), func(text string) string {
+			if !strings.HasPrefix(text, "//go:build") {
+				text = fmt.Sprintf("//go:build go1.%d\n\n%s", goVersionMin, text)
+			}
+			return imports.Replace(text)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *solution) copyFolder(from, to string, change func(string) string) error {
+	return fs.WalkDir(os.DirFS(from), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		text, err := os.ReadFile(filepath.Join(from, name))
+		if err != nil {
+			return err
+		}
+		return s.write(filepath.Join(to, name), change(string(text)))
+	})
+}

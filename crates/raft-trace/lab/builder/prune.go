@@ -1,0 +1,165 @@
+package main
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"maps"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// The course's tester has files in the Raft package that do not end in _test.go.
+var testerFiles = []string{"config.go", "proxy.go", "server.go", "test.go"}
+
+// prune removes the declarations that the Raft does not need from the tester's files and from other packages. They would
+// pull in the rest of the course, and libraries that may not be installed.
+func (s *solution) prune(p *pkg) error {
+	isPruned := func(f *file) bool { return p.folder != s.home || slices.Contains(testerFiles, f.name) }
+	needed := map[string]bool{"Make": true, "NewRawNode": true}
+	if p.folder != s.home {
+		needed = maps.Clone(s.selected)
+		needed["init"] = true
+	}
+	var unused []ast.Decl
+	for _, f := range p.files {
+		for _, declaration := range f.syntax.Decls {
+			if isPruned(f) && !isForAdapter(f) {
+				unused = append(unused, declaration)
+			} else {
+				s.addNames(needed, declaration, f.syntax)
+			}
+		}
+	}
+	for before := -1; before != len(unused); {
+		before = len(unused)
+		unused = slices.DeleteFunc(unused, func(declaration ast.Decl) bool {
+			isNeeded := slices.ContainsFunc(declaredNames(declaration), func(name string) bool { return needed[name] })
+			if isNeeded {
+				s.addNames(needed, declaration, s.fileOf(p, declaration))
+			}
+			return isNeeded || isImport(declaration)
+		})
+	}
+	for _, f := range p.files {
+		if !isPruned(f) {
+			continue
+		}
+		if err := s.setText(f, s.blankOut(p, f, unused)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *solution) fileOf(p *pkg, declaration ast.Decl) *ast.File {
+	contains := func(f *file) bool { return slices.Contains(f.syntax.Decls, declaration) }
+	return p.files[slices.IndexFunc(p.files, contains)].syntax
+}
+
+// isForAdapter tells whether our adapter for TinyKV uses the file.
+func isForAdapter(f *file) bool { return strings.HasPrefix(f.name, "eraftpb/") }
+
+func isImport(declaration ast.Decl) bool {
+	general, ok := declaration.(*ast.GenDecl)
+	return ok && general.Tok == token.IMPORT
+}
+
+// addNames adds the package-level names that a declaration declares or uses.
+func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast.File) {
+	for _, name := range declaredNames(declaration) {
+		names[name] = true
+	}
+	for _, name := range in.Unresolved {
+		if declaration.Pos() <= name.Pos() && name.End() <= declaration.End() {
+			names[name.Name] = true
+		}
+	}
+	ast.Inspect(declaration, func(node ast.Node) bool {
+		if name, ok := node.(*ast.Ident); ok && name.Obj != nil && in.Scope.Lookup(name.Name) == name.Obj {
+			names[name.Name] = true
+		}
+		if selector, ok := node.(*ast.SelectorExpr); ok {
+			s.selected[selector.Sel.Name] = true
+		}
+		return true
+	})
+}
+
+// declaredNames returns the receiver's type for a method, which is needed whenever that type is.
+func declaredNames(declaration ast.Decl) (names []string) {
+	switch declaration := declaration.(type) {
+	case *ast.FuncDecl:
+		if declaration.Recv == nil {
+			return []string{declaration.Name.Name}
+		}
+		ast.Inspect(declaration.Recv.List[0].Type, func(node ast.Node) bool {
+			if name, ok := node.(*ast.Ident); ok {
+				names = append(names, name.Name)
+			}
+			return true
+		})
+	case *ast.GenDecl:
+		for _, spec := range declaration.Specs {
+			switch spec := spec.(type) {
+			case *ast.TypeSpec:
+				names = append(names, spec.Name.Name)
+			case *ast.ValueSpec:
+				for _, name := range spec.Names {
+					names = append(names, name.Name)
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "_" })
+}
+
+// blankOut replaces the unused declarations with spaces, and turns the imports that only they needed into blank ones.
+func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
+	text, used := []byte(f.text), map[string]bool{}
+	for _, declaration := range f.syntax.Decls {
+		if !slices.Contains(unused, declaration) {
+			s.addNames(used, declaration, f.syntax)
+			continue
+		}
+		for i := s.offset(declaration.Pos()); i < s.offset(declaration.End()); i++ {
+			if text[i] != '\n' {
+				text[i] = ' '
+			}
+		}
+	}
+	result := string(text)
+	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
+		spec := f.syntax.Imports[i]
+		imported, _ := strconv.Unquote(spec.Path.Value)
+		name := s.packageName(p, imported)
+		if spec.Name != nil {
+			name = spec.Name.Name
+		}
+		if !used[name] {
+			result = result[:s.offset(spec.Pos())] + "_ " + result[s.offset(spec.Path.Pos()):]
+		}
+	}
+	return result
+}
+
+var decorationPattern = regexp.MustCompile(`[/.]v\d+$|\bgo-|[-.]go$`)
+
+// packageName reads the name of one of the project's packages, and infers that of a library from its path.
+func (s *solution) packageName(importer *pkg, imported string) string {
+	if folder := s.folderOf(importer, imported); folder != "" {
+		files, _ := filepath.Glob(filepath.Join(folder, "*.go"))
+		for _, name := range files {
+			syntax, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.PackageClauseOnly)
+			if err == nil && !strings.HasSuffix(name, "_test.go") && syntax.Name.Name != "main" {
+				return syntax.Name.Name
+			}
+		}
+	}
+	// The package in tester1 is called tester.
+	return path.Base(decorationPattern.ReplaceAllString(strings.Replace(imported, "/tester1", "/tester", 1), ""))
+}

@@ -1,0 +1,3 @@
+module rafttrace/lab
+
+go 1.21

@@ -1,0 +1,204 @@
+// Package host runs a cluster for `raft-trace lab`. The command decides when a message arrives, a server crashes or a
+// client writes; this package carries that out, lets time pass in between, and reports what the servers do.
+package host
+
+import (
+	"bufio"
+	"encoding/json"
+	"log"
+	"os"
+	"strconv"
+	"strings"
+
+	"rafttrace/lab/sim"
+)
+
+// A wait that lasts this long, in nanoseconds, is not going to end.
+const longWait = 8_000_000_000
+
+// Adapter connects the host to one course's Raft.
+type Adapter interface {
+	// Start begins a new life of the server, from what its earlier lives have saved.
+	Start(server *Server, clusterSize int) Node
+	Summarize(summary *Summary)
+}
+
+// Node is one life of a server. Its methods run outside any task, so they start tasks to call the solution.
+type Node interface {
+	Submit(command int)
+	// Observe returns nil if the solution is in the middle of a change.
+	Observe() *State
+	// Crash is called after the server's tasks have been stopped.
+	Crash()
+}
+
+type cluster struct {
+	adapter Adapter
+	// A server that is down is nil.
+	servers [9]*Server
+	printed []printed
+}
+
+// Main answers commands until its input ends.
+func Main(adapter Adapter) {
+	// The command shows virtual times instead.
+	log.SetFlags(0)
+	c := &cluster{adapter: adapter}
+	lines, answers := bufio.NewScanner(os.Stdin), json.NewEncoder(sim.Answers)
+	for lines.Scan() {
+		words := strings.Fields(lines.Text())
+		numbers := make([]int, len(words)-1)
+		for i := range numbers {
+			numbers[i], _ = strconv.Atoi(words[i+1])
+		}
+		if answer := c.execute(words[0], numbers); answer != nil && answers.Encode(answer) != nil {
+			return
+		}
+	}
+}
+
+// execute returns nil for the commands that have no answer. The first number is always the time.
+func (c *cluster) execute(command string, numbers []int) any {
+	now := int64(numbers[0]) * 1_000
+	switch command {
+	case "start":
+		server := newServer(numbers[1], uint64(numbers[2]), now)
+		c.servers[server.Index] = server
+		return c.step(server, now, func() { server.node = c.adapter.Start(server, numbers[3]) })
+	case "receive":
+		server := c.servers[numbers[1]]
+		return c.step(server, now, func() { parcels[numbers[2]].Arrive(server.node) })
+	case "write":
+		server := c.servers[numbers[1]]
+		return c.step(server, now, func() { server.node.Submit(numbers[2]) })
+	case "wait":
+		return c.wait(now, int64(numbers[1])*1_000, numbers[2])
+	case "lose":
+		parcels[numbers[1]].Fail(now)
+	case "crash":
+		server := c.servers[numbers[1]]
+		c.servers[server.Index] = nil
+		server.Advance(now)
+		server.reportGap()
+		server.Crash()
+		server.node.Crash()
+	case "end":
+		return c.summarize(now)
+	}
+	return nil
+}
+
+func (c *cluster) step(server *Server, now int64, input func()) *answer {
+	server.Advance(now)
+	input()
+	c.settle(server.Index, now)
+	return c.report(server, now)
+}
+
+// wait fires the timers of the running servers, one bit for each, until one of them has something to report. So a
+// solution that polls costs no round trips.
+func (c *cluster) wait(now, until int64, running int) *answer {
+	for {
+		next, due := sim.Shared, until+1
+		if at, exists := sim.Shared.NextTimer(); exists {
+			due = min(due, at)
+		}
+		for index, server := range c.servers {
+			if server == nil || running>>index&1 == 0 {
+				continue
+			}
+			if server.hasNews || harm() != nil {
+				return c.report(server, now)
+			}
+			if at, exists := server.NextTimer(); exists && at < due {
+				next, due = server.Server, at
+			}
+		}
+		if due > until {
+			return c.complete(&answer{Us: until / 1_000})
+		}
+		// The command counts in whole microseconds.
+		now = max(now, (due+999)/1_000*1_000)
+		next.Advance(now)
+		c.settle(next.Index, now)
+	}
+}
+
+func (c *cluster) settle(server int, now int64) {
+	sim.Settle()
+	if text := sim.NewOutput(); text != "" {
+		c.printed = append(c.printed, printed{Server: server, Us: now / 1_000, Text: text})
+	}
+}
+
+func (c *cluster) report(server *Server, now int64) *answer {
+	reported := &answer{Server: &server.Index, Us: now / 1_000}
+	if sim.Failed == nil {
+		stalls := server.Stalls
+		server.Stalls = false
+		reported.State = server.changes(server.node.Observe())
+		server.Stalls = stalls
+		c.settle(server.Index, now)
+	}
+	reported.Send, reported.Applied = server.outbox, server.lastCommand
+	server.outbox, server.hasNews = nil, false
+	return c.complete(reported)
+}
+
+// complete adds what concerns the whole cluster.
+func (c *cluster) complete(reported *answer) *answer {
+	reported.Harm, reported.Printed, c.printed = harm(), c.printed, nil
+	consider := func(at int64, exists bool) {
+		if us := (at + 999) / 1_000; exists && (reported.NextUs == nil || us < *reported.NextUs) {
+			reported.NextUs = &us
+		}
+	}
+	consider(sim.Shared.NextTimer())
+	for _, server := range c.servers {
+		if server != nil {
+			consider(server.NextTimer())
+			consider(0, server.hasNews)
+		}
+	}
+	return reported
+}
+
+func (c *cluster) summarize(now int64) *Summary {
+	summary := &Summary{Warnings: warnings}
+	for _, server := range c.servers {
+		if server != nil && sim.Failed == nil {
+			summary.Waits = append(summary.Waits, server.LongWaits(now-longWait)...)
+		}
+	}
+	c.adapter.Summarize(summary)
+	return summary
+}
+
+var (
+	firstHarm *Harm
+	warnings  []Warning
+)
+
+// Report ends the run after this step, unless something else has already done harm.
+func Report(found Harm) {
+	if harm() == nil {
+		firstHarm = &found
+	}
+}
+
+func harm() *Harm {
+	if failed := sim.Failed; firstHarm == nil && failed != nil {
+		firstHarm = &Harm{Kind: failed.Kind, Server: max(failed.Server, 0), Text: failed.Text, At: failed.At}
+	}
+	return firstHarm
+}
+
+// Warn keeps the first warning of each kind.
+func Warn(kind, text string) {
+	for _, known := range warnings {
+		if known.Kind == kind {
+			return
+		}
+	}
+	warnings = append(warnings, Warning{kind, text})
+}

@@ -1,0 +1,92 @@
+package host
+
+import (
+	"encoding/json"
+
+	"rafttrace/lab/sim"
+)
+
+// These types mirror src/run/lab/protocol.rs, which documents the protocol.
+
+// State is what the picture shows of a server.
+type State struct {
+	Role string `json:"role"`
+	Term int    `json:"term"`
+	// Vote is a server's index, or -1.
+	Vote   int  `json:"vote"`
+	Commit int  `json:"commit"`
+	Log    *Log `json:"log,omitempty"`
+}
+
+// Log holds the entries after an index. Each is a term and a command, which is 0 if no client has sent it.
+type Log struct {
+	Snapshot int      `json:"snapshot"`
+	After    int      `json:"after"`
+	Entries  [][2]int `json:"entries"`
+}
+
+// Message is what a trace says about a message. The message itself stays in this process.
+type Message struct {
+	To        string `json:"to"`
+	Key       int    `json:"key"`
+	Type      string `json:"type"`
+	Source    string `json:"sent_at,omitempty"`
+	Term      *int   `json:"term,omitempty"`
+	OK        *bool  `json:"ok,omitempty"`
+	Index     *int   `json:"index,omitempty"`
+	IndexTerm *int   `json:"index_term,omitempty"`
+	Entries   *int   `json:"entries,omitempty"`
+	Commit    *int   `json:"commit,omitempty"`
+}
+
+// Harm is something that the course's tests would reject. It ends the run.
+type Harm struct {
+	Kind   string   `json:"kind"`
+	Server int      `json:"server"`
+	Text   string   `json:"text,omitempty"`
+	At     []string `json:"at,omitempty"`
+	// This is the delivery that does not fit, and Other is the one that it contradicts.
+	This  *Delivery `json:"this,omitempty"`
+	Other *Delivery `json:"other,omitempty"`
+	// IsOvertaken is set if what a gap has skipped arrives later.
+	IsOvertaken bool `json:"is_overtaken,omitempty"`
+	// SendersDiffer is set if This comes from another goroutine than the late delivery, or else than Other.
+	SendersDiffer bool `json:"senders_differ,omitempty"`
+}
+
+// Warning is a mistake that has done no harm so far.
+type Warning struct {
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+}
+
+type printed struct {
+	Server int    `json:"server"`
+	Us     int64  `json:"us"`
+	Text   string `json:"text"`
+}
+
+type answer struct {
+	// Server is absent if time has passed without anything to report.
+	Server  *int       `json:"server,omitempty"`
+	Us      int64      `json:"us"`
+	NextUs  *int64     `json:"next_us,omitempty"`
+	State   *State     `json:"state,omitempty"`
+	Send    []*Message `json:"send,omitempty"`
+	Applied int        `json:"applied,omitempty"`
+	Harm    *Harm      `json:"harm,omitempty"`
+	Printed []printed  `json:"printed,omitempty"`
+}
+
+// Summary is the last answer of a run.
+type Summary struct {
+	Waits    []sim.Wait `json:"waits,omitempty"`
+	Warnings []Warning  `json:"warnings,omitempty"`
+	// What the solution has shown that it implements.
+	Replicates bool `json:"replicates"`
+	Saves      bool `json:"saves"`
+	Snapshots  bool `json:"snapshots"`
+	// Guess is the outcome of a survey. IsGuessWrong is set if this run contradicts the one that it was given.
+	Guess        json.RawMessage `json:"guess,omitempty"`
+	IsGuessWrong bool            `json:"is_guess_wrong"`
+}

@@ -1,0 +1,130 @@
+package host
+
+import (
+	"fmt"
+	"reflect"
+
+	"rafttrace/lab/sim"
+)
+
+// This is longer than two stalls, in nanoseconds.
+const gapDelay = 50_000_000
+
+// service checks what a Raft hands to its state machine. None of this depends on a guess.
+type service struct {
+	// last is the most recent entry or snapshot, or the snapshot from which the server has started.
+	last Delivery
+	// lastCommand is the newest command that it has applied at the index that was promised for it.
+	lastCommand int
+	// gap is reported a moment later, because what follows shows its cause.
+	gap *Harm
+}
+
+// Delivery is an entry or a snapshot that a server hands to its state machine.
+type Delivery struct {
+	// Kind is entry, snapshot or start.
+	Kind   string `json:"kind"`
+	Server int    `json:"server"`
+	Us     int64  `json:"us"`
+	Index  int    `json:"index"`
+	// Shown is the command as a text, and Promised is the index that Start has returned for it, if any.
+	Shown    string   `json:"command,omitempty"`
+	Promised int      `json:"promised,omitempty"`
+	At       []string `json:"at,omitempty"`
+	// IsOutdated is set for a snapshot that replaces later entries.
+	IsOutdated bool `json:"is_outdated,omitempty"`
+	command    any
+	sender     *sim.Task
+}
+
+// Promise is the position at which a leader has said that it will try to commit a command.
+type Promise struct{ Index, Term int }
+
+var (
+	// Promises is indexed by command.
+	Promises = map[int]Promise{}
+	// firstApplied is indexed by the entry's index.
+	firstApplied = map[int]Delivery{}
+)
+
+// Applied returns the last index that the state machine contains.
+func (s *Server) Applied() int { return s.last.Index }
+
+// CommandAt returns the command that any server has applied at the index, or nil.
+func CommandAt(index int) any { return firstApplied[index].command }
+
+// Restore sets the state machine to a snapshot. The kind is start or snapshot.
+func (s *Server) Restore(kind string, index int, sent sim.Sent) {
+	if s.isAfterGap(index, sent) {
+		return
+	}
+	isOutdated := index < s.last.Index
+	s.last, s.hasNews = s.delivery(kind, index, sent), true
+	s.last.IsOutdated = isOutdated
+	for i := 1; i <= index; i++ {
+		s.countProgress(i, CommandAt(i))
+	}
+}
+
+// Apply checks that the entry is the next one, and that no server has applied a different one at its index.
+func (s *Server) Apply(index int, command any, sent sim.Sent) {
+	if s.isAfterGap(index, sent) {
+		return
+	}
+	this, last := s.delivery("entry", index, sent), s.last
+	this.command, s.hasNews = command, true
+	if number, isOurs := command.(int); isOurs {
+		this.Promised = Promises[number].Index
+	}
+	first, isKnown := firstApplied[index]
+	switch {
+	case index > last.Index+1:
+		s.gap = misdelivery("gap", this, last)
+		s.At(s.Clock()+gapDelay, s.reportGap)
+	case isKnown && !reflect.DeepEqual(first.command, command):
+		Report(*misdelivery("disagreement", this, first))
+	case index <= last.Index:
+		// Some solutions begin with their placeholder, which the course's tests overlook.
+		if !sim.Settings.IgnoresRepeats && last.Index > 0 {
+			Report(*misdelivery("repeat", this, last))
+		}
+	default:
+		if s.last = this; !isKnown {
+			firstApplied[index] = this
+		}
+		if this.Promised != 0 && this.Promised != index {
+			Warn("promise", fmt.Sprintf("%d %d", this.Promised, index))
+		}
+		s.countProgress(index, command)
+	}
+}
+
+// isAfterGap also notes whether something that was skipped arrives after all.
+func (s *Server) isAfterGap(index int, sent sim.Sent) bool {
+	if s.gap != nil && !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
+		s.gap.IsOvertaken, s.gap.SendersDiffer = true, sent.Task != s.gap.This.sender
+	}
+	return s.gap != nil
+}
+
+func (s *Server) reportGap() {
+	if s.gap != nil {
+		Report(*s.gap)
+	}
+}
+
+func (s *Server) countProgress(index int, command any) {
+	if number, isOurs := command.(int); isOurs && Promises[number].Index == index {
+		s.lastCommand = max(s.lastCommand, number)
+	}
+}
+
+func (s *Server) delivery(kind string, index int, sent sim.Sent) Delivery {
+	return Delivery{Kind: kind, Server: s.Index, Us: s.Clock() / 1_000, Index: index, At: sent.Site.Lines(), sender: sent.Task}
+}
+
+func misdelivery(kind string, this, other Delivery) *Harm {
+	this.Shown, other.Shown = fmt.Sprint(this.command), fmt.Sprint(other.command)
+	differ := this.sender != other.sender && other.sender != nil
+	return &Harm{Kind: kind, Server: this.Server, This: &this, Other: &other, SendersDiffer: differ}
+}

@@ -1,0 +1,172 @@
+package mit
+
+import (
+	"reflect"
+	"regexp"
+	"sort"
+	"strconv"
+	"strings"
+)
+
+// A path leads to a field, as in log.entries or log[0].Index. It can end in +1, or be just a number.
+type path struct {
+	text   string
+	names  []string
+	offset int
+	// slots remembers the position of each name in its struct, because a search by name is slow.
+	slots []slot
+}
+
+type slot struct {
+	owner reflect.Type
+	index []int
+}
+
+var pathPattern = regexp.MustCompile(`^(?:rf\.)?(.*?)\+?(-?\b\d+)?$`)
+
+// parsePath returns nil for an empty text.
+func parsePath(text string) *path {
+	if text == "" {
+		return nil
+	}
+	parts := pathPattern.FindStringSubmatch(text)
+	parsed := &path{text: text, names: strings.FieldsFunc(parts[1], func(r rune) bool { return strings.ContainsRune(".[]", r) })}
+	parsed.offset, _ = strconv.Atoi(parts[2])
+	parsed.slots = make([]slot, len(parsed.names))
+	return parsed
+}
+
+// in returns an invalid value if the path leads through a nil pointer or an empty slice, or does not exist.
+func (p *path) in(value reflect.Value) reflect.Value {
+	if p == nil {
+		return reflect.Value{}
+	}
+	for i, name := range p.names {
+		value = bare(value)
+		switch {
+		case name == "0" && value.Kind() == reflect.Slice && value.Len() > 0:
+			value = value.Index(0)
+		case value.Kind() == reflect.Struct:
+			if p.slots[i].owner != value.Type() {
+				field, _ := value.Type().FieldByName(name)
+				p.slots[i] = slot{value.Type(), field.Index}
+			}
+			if p.slots[i].index == nil {
+				return reflect.Value{}
+			}
+			value, _ = value.FieldByIndexErr(p.slots[i].index)
+		default:
+			return reflect.Value{}
+		}
+	}
+	return bare(value)
+}
+
+// number treats a missing field as 0.
+func (p *path) number(value reflect.Value) int { return number(p.in(value)) + p.offset }
+
+func (p *path) String() string {
+	if p == nil {
+		return ""
+	}
+	return p.text
+}
+
+func bare(value reflect.Value) reflect.Value {
+	for value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface {
+		value = value.Elem()
+	}
+	return value
+}
+
+func bareType(t reflect.Type) reflect.Type {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return t
+}
+
+func number(value reflect.Value) int {
+	switch {
+	case value.CanInt():
+		return int(value.Int())
+	case value.CanUint():
+		return int(value.Uint())
+	case value.IsValid() && isAtomicInt(value.Type()):
+		return number(value.FieldByName("v"))
+	}
+	return 0
+}
+
+func isTrue(value reflect.Value) bool { return value.Kind() == reflect.Bool && value.Bool() }
+
+func isInt(t reflect.Type) bool {
+	return t.Kind() >= reflect.Int && t.Kind() <= reflect.Uint64 || isAtomicInt(t)
+}
+
+func isAtomicInt(t reflect.Type) bool {
+	return t.PkgPath() == "sync/atomic" && strings.Contains(strings.ToLower(t.Name()), "int")
+}
+
+func isKind(kind reflect.Kind) func(reflect.Type) bool {
+	return func(t reflect.Type) bool { return t.Kind() == kind }
+}
+
+// field is a field of a struct, or of one of the solution's structs that it contains.
+type field struct {
+	path string
+	// name is in lowercase and has no underscores.
+	name string
+	t    reflect.Type
+}
+
+// fieldsOf lists the outer fields first.
+func fieldsOf(root reflect.Type) (fields []field) {
+	seen := map[reflect.Type]bool{}
+	for queue := []field{{t: bareType(root)}}; len(queue) > 0; queue = queue[1:] {
+		outer := queue[0]
+		if outer.t.Kind() != reflect.Struct || seen[outer.t] || !strings.Contains(outer.t.PkgPath(), "/solution/") {
+			continue
+		}
+		seen[outer.t] = true
+		for i := 0; i < outer.t.NumField(); i++ {
+			inner := outer.t.Field(i)
+			name := strings.ToLower(strings.ReplaceAll(inner.Name, "_", ""))
+			found := field{strings.TrimPrefix(outer.path+"."+inner.Name, "."), name, bareType(inner.Type)}
+			fields, queue = append(fields, found), append(queue, found)
+		}
+	}
+	return fields
+}
+
+// matching returns the fields of a fitting type whose names match a pattern, those of the first pattern first.
+func matching(fields []field, fits func(reflect.Type) bool, patterns ...string) (found []field) {
+	ranks := map[string]int{}
+	for _, candidate := range fields {
+		for rank := 0; rank < len(patterns) && fits(candidate.t); rank++ {
+			if matches(patterns[rank], candidate.name) {
+				found, ranks[candidate.path] = append(found, candidate), rank
+				break
+			}
+		}
+	}
+	sort.SliceStable(found, func(i, j int) bool { return ranks[found[i].path] < ranks[found[j].path] })
+	return found
+}
+
+// best returns nil if no field matches.
+func best(fields []field, fits func(reflect.Type) bool, patterns ...string) *path {
+	if found := matching(fields, fits, patterns...); len(found) > 0 {
+		return parsePath(found[0].path)
+	}
+	return nil
+}
+
+var compiled = map[string]*regexp.Regexp{}
+
+func matches(pattern, name string) bool {
+	if compiled[pattern] == nil {
+		compiled[pattern] = regexp.MustCompile(pattern)
+	}
+	return compiled[pattern].MatchString(name)
+}

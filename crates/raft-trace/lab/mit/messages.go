@@ -1,0 +1,124 @@
+package mit
+
+import (
+	"reflect"
+	"strings"
+
+	"rafttrace/lab/host"
+)
+
+// messageLayout says where a request or a reply has the fields that the paper gives it.
+type messageLayout struct{ term, ok, index, indexTerm, commit, entries, isPreVote *path }
+
+// sentRequest is the part of a request that the survey compares with the log.
+type sentRequest struct {
+	described *host.Message
+	// These are one more than the solution's numbers, which can be -1.
+	index, commit *int
+	entries       [][2]int
+}
+
+var messageLayouts = map[reflect.Type]messageLayout{}
+
+func messageLayoutOf(t reflect.Type) messageLayout {
+	if _, isKnown := messageLayouts[t]; !isKnown {
+		fields, isBool := fieldsOf(t), isKind(reflect.Bool)
+		messageLayouts[t] = messageLayout{
+			term:      best(fields, isInt, `^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`),
+			ok:        best(fields, isBool, `^(vote|is)?granted$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`),
+			index:     best(fields, isInt, `(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`),
+			indexTerm: best(fields, isInt, `(prev?|last)(log|included?)?term$`, `^snapshotterm$`, `^termbefore`),
+			commit:    best(fields, isInt, `commit`),
+			entries:   best(fields, isLog, ``),
+			isPreVote: best(fields, isBool, `^(is)?pre(vote)?$`),
+		}
+	}
+	return messageLayouts[t]
+}
+
+// optional returns nil if the message lacks the field.
+func (p *path) optional(message reflect.Value, shift int) *int {
+	if p == nil {
+		return nil
+	}
+	value := max(p.number(message)+shift, 0)
+	return &value
+}
+
+func kindOf(method string, isPreVote bool) string {
+	switch name := strings.ToLower(method); {
+	case strings.Contains(name, "vote") && (isPreVote || strings.Contains(name, "pre")):
+		return "PreVote"
+	case strings.Contains(name, "vote"):
+		return "RequestVote"
+	case strings.Contains(name, "snap"):
+		return "InstallSnapshot"
+	case strings.Contains(name, "append") || strings.Contains(name, "heartbeat"):
+		return "AppendEntries"
+	default:
+		return method
+	}
+}
+
+func (n *node) describeRequest(method string, args any) *host.Message {
+	value, layout := reflect.ValueOf(args), messageLayoutOf(reflect.TypeOf(args))
+	described := &host.Message{Type: kindOf(method, isTrue(layout.isPreVote.in(value))), Term: layout.term.optional(value, 0)}
+	if list := layout.entries.in(value); list.IsValid() {
+		count := list.Len()
+		described.Entries = &count
+	}
+	if g := n.guesser; g.HasIndexes {
+		described.Index, described.IndexTerm = layout.index.optional(value, g.shift()), layout.indexTerm.optional(value, 0)
+		described.Commit = layout.commit.optional(value, g.shift())
+	}
+	sent := sentRequest{described: described}
+	if n.guesser.isSurvey {
+		sent.index, sent.commit = layout.index.optional(value, 1), layout.commit.optional(value, 1)
+		sent.entries = readEntries(layout.entries.in(value))
+	}
+	n.sent = append(n.sent, sent)
+	return described
+}
+
+func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
+	request, layout := c.request, messageLayoutOf(reply.Type())
+	described := &host.Message{Type: request.Type + "Reply", Term: layout.term.optional(reply, 0)}
+	if layout.ok == nil || request.Term == nil {
+		return described
+	}
+	// A caller ignores a reply from a later term, whatever it says.
+	ok := isTrue(layout.ok.in(reply)) && (described.Term == nil || *described.Term <= *request.Term)
+	if described.OK = &ok; !ok {
+		return described
+	}
+	// Some solutions answer with the term that they had before the request.
+	described.Term = request.Term
+	switch request.Type {
+	case "RequestVote":
+		n.cast(vote{*request.Term, c.caller.server.Index})
+	case "AppendEntries":
+		n.followedIn = *request.Term
+		if request.Index != nil && request.Entries != nil {
+			last := *request.Index + *request.Entries
+			described.Index = &last
+		}
+	}
+	return described
+}
+
+// agreesWith tells whether the request's indexes mean what the paper says, given the sender's state just after it.
+func (r sentRequest) agreesWith(log *host.Log, shift int, commits []*path, raft reflect.Value) bool {
+	if r.commit != nil && len(commits) > 0 && *r.commit-1+shift > commits[0].number(raft) {
+		return false
+	}
+	if r.index == nil {
+		return true
+	}
+	index := *r.index - 1 + shift
+	for i, entry := range r.entries {
+		if promise, isKnown := host.Promises[entry[1]]; isKnown && promise.Index != index+1+i {
+			return false
+		}
+	}
+	return r.described.Type != "RequestVote" || index == lastIndex(log)
+}

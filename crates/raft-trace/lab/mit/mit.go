@@ -1,0 +1,101 @@
+// Package mit adapts a solution of MIT's 6.5840 (formerly 6.824) to the host. It plays the part of the course's tester.
+// The types differ from year to year, so it uses reflection.
+package mit
+
+import (
+	"reflect"
+
+	"rafttrace/lab/host"
+	"rafttrace/lab/sim"
+	"rafttrace/lab/standins/labgob"
+	"rafttrace/lab/standins/labrpc"
+)
+
+type adapter struct {
+	make reflect.Value
+	// A crashed server never runs again, so its next life can use the same Persister.
+	disks   map[int]disk
+	guesser *guesser
+	// granted is each server's last vote, according to its messages.
+	granted    map[int]vote
+	replicates bool
+}
+
+type raft interface {
+	Start(command any) (index, term int, isLeader bool)
+	GetState() (term int, isLeader bool)
+}
+
+type disk interface {
+	RaftStateSize() int
+	ReadSnapshot() []byte
+}
+
+type node struct {
+	*adapter
+	server *host.Server
+	raft   raft
+	disk   disk
+	// handling holds the calls that this server has received but not answered.
+	handling []*call
+	observer
+}
+
+// Main takes the solution's Make function.
+func Main(make any) {
+	host.Main(&adapter{make: reflect.ValueOf(make), disks: map[int]disk{}, granted: map[int]vote{}, guesser: newGuesser()})
+}
+
+func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
+	signature := a.make.Type()
+	if a.disks[server.Index] == nil {
+		a.disks[server.Index] = reflect.New(signature.In(2).Elem()).Interface().(disk)
+	}
+	n := &node{adapter: a, server: server, disk: a.disks[server.Index]}
+	peers := make([]*labrpc.ClientEnd, clusterSize)
+	for to := range peers {
+		to := to
+		peers[to] = labrpc.NewEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
+	}
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
+	receive := sim.Watch(applyCh.Interface())
+	n.restore()
+	server.Go("Make", func() {
+		args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(server.Index), reflect.ValueOf(n.disk), applyCh}
+		n.raft = a.make.Call(args)[0].Interface().(raft)
+		// As in the course's tester, nobody reads applyCh before Make has returned.
+		server.Go("", func() { n.serve(receive) })
+	})
+	return n
+}
+
+func (n *node) Submit(command int) {
+	if n.raft == nil {
+		return
+	}
+	n.server.Go("Start", func() {
+		// The course's skeleton returns -1.
+		if index, term, isLeader := n.raft.Start(command); isLeader && index >= 0 {
+			host.Promises[command], n.replicates = host.Promise{Index: index, Term: term}, true
+		}
+	})
+}
+
+func (n *node) Crash() {
+	for _, open := range n.handling {
+		open.fail(n.server.Clock())
+	}
+}
+
+func (a *adapter) Summarize(summary *host.Summary) {
+	// In 2020, snapshots were part of a later lab, and each solution had its own interface for them.
+	_, hasSnapshots := bareType(a.make.Type().In(3).Elem()).FieldByName("SnapshotValid")
+	summary.Replicates, summary.Snapshots = a.replicates, hasSnapshots && len(snapshotIndexes) > 0
+	for _, disk := range a.disks {
+		summary.Saves = summary.Saves || disk.RaftStateSize() > 0
+	}
+	if len(labgob.Unexported) > 0 {
+		summary.Warnings = append(summary.Warnings, host.Warning{Kind: "unexported", Text: labgob.Unexported[0]})
+	}
+	a.guesser.summarize(summary)
+}

@@ -1,0 +1,101 @@
+package mit
+
+import (
+	"reflect"
+
+	"rafttrace/lab/host"
+	"rafttrace/lab/sim"
+)
+
+// observer works out a server's state. The term and the leadership come from GetState, and votes from the messages.
+type observer struct {
+	// isAsking is set while a call to GetState has not returned.
+	isAsking bool
+	// sent holds the requests since the last observation.
+	sent []sentRequest
+	// hasNewVote is set if the server has voted since the last observation.
+	hasNewVote bool
+	// The last terms in which it has asked for votes, led, and accepted a leader.
+	campaignedIn, ledIn, followedIn int
+}
+
+type vote struct{ term, candidate int }
+
+func (n *node) cast(v vote) {
+	if v.term >= n.granted[n.server.Index].term {
+		n.granted[n.server.Index], n.hasNewVote = v, true
+	}
+}
+
+func (n *node) Observe() *host.State {
+	if n.raft == nil || n.isAsking {
+		return nil
+	}
+	n.isAsking = true
+	term, isLeader, saved := 0, false, 0
+	n.server.Go("GetState", func() {
+		term, isLeader = n.raft.GetState()
+		saved = n.savedSnapshot()
+		n.isAsking = false
+	})
+	if sim.Settle(); n.isAsking {
+		return nil
+	}
+	n.noteCandidacy(term)
+	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
+	known := evidence{raft: reflect.ValueOf(n.raft), applied: n.server.Applied(), savedSnapshot: saved, sent: n.sent, newVote: -1}
+	if last := n.granted[n.server.Index]; n.hasNewVote && last.term == term {
+		known.newVote = last.candidate
+	}
+	if isLeader {
+		state.Role, n.ledIn = "leader", term
+		known.started = n.startedIn(term)
+	} else if state.Vote == n.server.Index && term == n.campaignedIn && term > max(n.ledIn, n.followedIn) {
+		state.Role = "candidate"
+	}
+	state.Log, state.Commit = n.guesser.read(known)
+	n.sent, n.hasNewVote = nil, false
+	return state
+}
+
+// noteCandidacy tells real requests for votes from pre-votes, which are about a term that the server has not reached.
+func (n *node) noteCandidacy(term int) {
+	for _, request := range n.sent {
+		message := request.described
+		switch {
+		case message.Type != "RequestVote" || message.Term == nil:
+		case *message.Term > term:
+			message.Type = "PreVote"
+		case *message.Term > max(n.campaignedIn, n.granted[n.server.Index].term):
+			n.campaignedIn = *message.Term
+			n.cast(vote{*message.Term, n.server.Index})
+		}
+	}
+}
+
+// voteIn returns -1 if the server has not voted, or has forgotten its vote. The field alone would not do, because many
+// solutions also keep the leader in it.
+func (n *node) voteIn(term int) int {
+	last := n.granted[n.server.Index]
+	if last.term != term || term == 0 {
+		return -1
+	}
+	if fields := n.guesser.votes; len(fields) > 0 {
+		if field := fields[0].in(reflect.ValueOf(n.raft)); !field.IsValid() || number(field) < 0 {
+			return -1
+		}
+	}
+	return last.candidate
+}
+
+// startedIn is needed only by the survey.
+func (n *node) startedIn(term int) (index int) {
+	if n.guesser.isSurvey {
+		for _, promise := range host.Promises {
+			if promise.Term == term {
+				index = max(index, promise.Index)
+			}
+		}
+	}
+	return index
+}

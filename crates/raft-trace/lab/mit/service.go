@@ -1,0 +1,100 @@
+package mit
+
+import (
+	"bytes"
+	"encoding/gob"
+	"reflect"
+
+	"rafttrace/lab/host"
+	"rafttrace/lab/sim"
+)
+
+type snapshotter interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+// In 2021 and 2022, the service asks before it installs a snapshot.
+type conditionalInstaller interface {
+	CondInstallSnapshot(term, index int, snapshot []byte) bool
+}
+
+// snapshotIndexes knows every snapshot that a service has made.
+var snapshotIndexes = map[string]int{}
+
+// serve is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
+func (n *node) serve(receive func() (sim.Sent, bool)) {
+	for sent, ok := receive(); ok; sent, ok = receive() {
+		message := bare(reflect.ValueOf(sent.Value))
+		field := message.FieldByName
+		switch {
+		case isTrue(field("SnapshotValid")):
+			n.install(number(field("SnapshotTerm")), number(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
+		case isTrue(field("CommandValid")):
+			index, before := number(field("CommandIndex")), n.server.Applied()
+			n.server.Apply(index, field("Command").Interface(), sent)
+			isNew := n.server.Applied() > before
+			if interval := sim.Settings.SnapshotInterval; isNew && interval > 0 && (index+1)%interval == 0 {
+				n.takeSnapshot(index)
+			}
+		}
+	}
+}
+
+func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
+	if installer, asks := n.raft.(conditionalInstaller); asks {
+		isAccepted := false
+		within("CondInstallSnapshot", func() { isAccepted = installer.CondInstallSnapshot(term, index, snapshot) })
+		if !isAccepted {
+			return
+		}
+	}
+	actual, isKnown := snapshotIndexes[string(snapshot)]
+	switch {
+	case isKnown && actual == index:
+		n.server.Restore("snapshot", index, sent)
+	// The tester of 2021 skips an empty snapshot.
+	case len(snapshot) > 0 || !sim.Settings.IgnoresRepeats:
+		this, other := host.Delivery{Kind: "snapshot", Index: index}, host.Delivery{Kind: "snapshot", Index: actual}
+		host.Report(host.Harm{Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &this, Other: &other})
+	}
+}
+
+// restore starts the service from the snapshot on the disk.
+func (n *node) restore() { n.server.Restore("start", n.savedSnapshot(), sim.Sent{}) }
+
+// savedSnapshot returns the index of the snapshot on the disk, or 0.
+func (n *node) savedSnapshot() int {
+	if len(snapshotIndexes) == 0 {
+		return 0
+	}
+	return snapshotIndexes[string(n.disk.ReadSnapshot())]
+}
+
+// takeSnapshot uses the format of the course's tests, because some solutions look inside.
+func (n *node) takeSnapshot(index int) {
+	raft, canSnapshot := n.raft.(snapshotter)
+	if !canSnapshot {
+		return
+	}
+	commands := make([]any, index+1)
+	for i := range commands {
+		if command, isOurs := host.CommandAt(i).(int); isOurs {
+			commands[i] = command
+		}
+	}
+	var snapshot bytes.Buffer
+	encoder := gob.NewEncoder(&snapshot)
+	if encoder.Encode(index) != nil || encoder.Encode(commands) != nil {
+		panic("gob cannot encode integers")
+	}
+	snapshotIndexes[snapshot.String()] = index
+	within("Snapshot", func() { raft.Snapshot(index, snapshot.Bytes()) })
+}
+
+// within names the running task for the duration of a call, in case that the call never returns.
+func within(name string, call func()) {
+	task := sim.Current()
+	task.Name = name
+	call()
+	task.Name = ""
+}

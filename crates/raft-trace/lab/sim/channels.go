@@ -1,0 +1,268 @@
+package sim
+
+import (
+	"reflect"
+	"slices"
+	"unsafe"
+)
+
+// A real channel serves only as a name with a capacity. Its contents are kept here.
+type channel struct {
+	capacity int
+	buffer   []any
+	isClosed bool
+	waiting  []*Operation
+	// isWatched wraps each value in a Sent.
+	isWatched bool
+}
+
+// Operation is a send or a receive, alone or as a case of a select.
+type Operation struct {
+	channel *channel
+	isSend  bool
+	value   any
+	// OK is false if the channel was closed.
+	OK       bool
+	selected *selection
+}
+
+// selection is a parked select.
+type selection struct {
+	task       *Task
+	operations []*Operation
+	chosen     *Operation
+}
+
+// Sent is a value from a watched channel, together with its sender.
+type Sent struct {
+	Value any
+	Task  *Task
+	Site  Site
+}
+
+var channels = map[unsafe.Pointer]*channel{}
+
+// channelOf returns nil for a nil channel.
+func channelOf(real any) *channel {
+	value := reflect.ValueOf(real)
+	if value.IsNil() {
+		return nil
+	}
+	known := channels[value.UnsafePointer()]
+	if known == nil {
+		known = &channel{capacity: value.Cap()}
+		channels[value.UnsafePointer()] = known
+	}
+	return known
+}
+
+// Select replaces the select statement. It returns the position of the case that was chosen, or -1 for the default.
+func Select(hasDefault bool, operations ...*Operation) int {
+	Yield()
+	var possible []int
+	for position, operation := range operations {
+		if operation.isPossible() {
+			possible = append(possible, position)
+		}
+	}
+	if len(possible) > 0 {
+		position := possible[current.server.schedule.Intn(len(possible))]
+		operations[position].perform()
+		return position
+	}
+	if hasDefault {
+		return -1
+	}
+	parked := &selection{task: current, operations: operations}
+	for _, operation := range operations {
+		if operation.selected = parked; operation.channel != nil {
+			operation.channel.waiting = append(operation.channel.waiting, operation)
+		}
+	}
+	Park(waitName(operations))
+	if parked.chosen.isSend && !parked.chosen.OK {
+		panic("send on closed channel")
+	}
+	return slices.Index(operations, parked.chosen)
+}
+
+func waitName(operations []*Operation) string {
+	switch {
+	case len(operations) != 1:
+		return "select"
+	case operations[0].isSend:
+		return "send"
+	default:
+		return "receive"
+	}
+}
+
+func (o *Operation) isPossible() bool {
+	c := o.channel
+	switch {
+	case c == nil:
+		return false
+	case c.isClosed || o.partner() != nil:
+		return true
+	case o.isSend:
+		return len(c.buffer) < c.capacity
+	default:
+		return len(c.buffer) > 0
+	}
+}
+
+// partner returns the oldest parked operation in the other direction.
+func (o *Operation) partner() *Operation {
+	for _, other := range o.channel.waiting {
+		if other.isSend != o.isSend && !other.selected.task.server.isDown {
+			return other
+		}
+	}
+	return nil
+}
+
+func (o *Operation) perform() {
+	c, partner := o.channel, o.partner()
+	switch {
+	case o.isSend && c.isClosed:
+		panic("send on closed channel")
+	case o.isSend && partner != nil:
+		partner.value = o.value
+	case o.isSend:
+		c.buffer = append(c.buffer, o.value)
+	case partner != nil:
+		c.buffer = append(c.buffer, partner.value)
+		fallthrough
+	case len(c.buffer) > 0:
+		o.value, c.buffer = c.buffer[0], c.buffer[1:]
+	default:
+		return
+	}
+	o.OK = true
+	if partner != nil {
+		partner.complete(true)
+	}
+}
+
+// complete ends the select to which a parked operation belongs.
+func (o *Operation) complete(ok bool) {
+	o.OK, o.selected.chosen = ok, o
+	for _, sibling := range o.selected.operations {
+		if c := sibling.channel; c != nil {
+			slot := slices.Index(c.waiting, sibling)
+			c.waiting = slices.Delete(c.waiting, slot, slot+1)
+		}
+	}
+	o.selected.task.Wake()
+}
+
+func (c *channel) close() {
+	for c.isClosed = true; len(c.waiting) > 0; {
+		c.waiting[0].complete(false)
+	}
+}
+
+// offer sends a value if that is possible without waiting.
+func offer(real, value any) {
+	if send := (Operation{channel: channelOf(real), isSend: true, value: value}); send.isPossible() {
+		send.perform()
+	}
+}
+
+func sending(real, value any) *Operation {
+	c := channelOf(real)
+	if c != nil && c.isWatched {
+		value = Sent{Value: value, Task: current, Site: Caller(0)}
+	}
+	return &Operation{channel: c, isSend: true, value: value}
+}
+
+// Send replaces the send statement. It takes the value in a second call, where Go converts it to the element type.
+func Send[T any](c chan<- T) func(T) {
+	return func(value T) { Select(false, sending(c, value)) }
+}
+
+// SendCase is a send in a select.
+func SendCase[T any](c chan<- T) func(T) *Operation {
+	return func(value T) *Operation { return sending(c, value) }
+}
+
+// Receiving is a receive in a select.
+type Receiving[T any] struct{ *Operation }
+
+// ReceiveCase prepares a receive for Select.
+func ReceiveCase[T any](c <-chan T) Receiving[T] {
+	return Receiving[T]{&Operation{channel: channelOf(c)}}
+}
+
+// Value returns what was received.
+func (r Receiving[T]) Value() T {
+	received := r.value
+	if sent, isWrapped := received.(Sent); isWrapped {
+		received = sent.Value
+	}
+	value, _ := received.(T)
+	return value
+}
+
+// Receive replaces the receive operator.
+func Receive[T any](c <-chan T) T {
+	value, _ := ReceiveOK(c)
+	return value
+}
+
+// ReceiveOK replaces the receive operator with two results.
+func ReceiveOK[T any](c <-chan T) (T, bool) {
+	receiving := ReceiveCase(c)
+	Select(false, receiving.Operation)
+	return receiving.Value(), receiving.OK
+}
+
+// ChannelRange replaces a range over a channel.
+type ChannelRange[T any] struct{ channel <-chan T }
+
+// RangeChannel also returns the loop's variable.
+func RangeChannel[T any](c <-chan T) (loop ChannelRange[T], value T) {
+	return ChannelRange[T]{c}, value
+}
+
+// Next receives the next value.
+func (r ChannelRange[T]) Next(value *T) bool {
+	received, ok := ReceiveOK(r.channel)
+	if ok {
+		*value = received
+	}
+	return ok
+}
+
+// Len replaces len for channels.
+func Len(real any) int {
+	if c := channelOf(real); c != nil {
+		return len(c.buffer)
+	}
+	return 0
+}
+
+// Close replaces close.
+func Close(real any) {
+	c := channelOf(real)
+	if c == nil {
+		panic("close of nil channel")
+	}
+	if c.isClosed {
+		panic("close of closed channel")
+	}
+	c.close()
+}
+
+// Watch returns a function that receives from the channel and tells who has sent the value.
+func Watch(real any) func() (Sent, bool) {
+	c := channelOf(real)
+	c.isWatched = true
+	return func() (Sent, bool) {
+		receive := &Operation{channel: c}
+		Select(false, receive)
+		sent, ok := receive.value.(Sent)
+		return sent, ok
+	}
+}

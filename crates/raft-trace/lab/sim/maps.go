@@ -1,0 +1,74 @@
+package sim
+
+import (
+	"fmt"
+	"sort"
+	"sync"
+)
+
+// MapRange replaces a range over a map, whose order must come from the seed.
+type MapRange[K comparable, V any] struct {
+	entries map[K]V
+	keys    []K
+}
+
+// RangeMap also returns the loop's variables.
+func RangeMap[M ~map[K]V, K comparable, V any](entries M) (loop *MapRange[K, V], key K, value V) {
+	loop = &MapRange[K, V]{entries: entries}
+	for key := range entries {
+		loop.keys = append(loop.keys, key)
+	}
+	shuffle(loop.keys)
+	return loop, key, value
+}
+
+// Next skips the entries that have been deleted meanwhile.
+func (r *MapRange[K, V]) Next(key *K, value *V) bool {
+	for len(r.keys) > 0 {
+		next := r.keys[0]
+		r.keys = r.keys[1:]
+		if found, exists := r.entries[next]; exists {
+			*key, *value = next, found
+			return true
+		}
+	}
+	return false
+}
+
+// Map replaces sync.Map.
+type Map struct{ sync.Map }
+
+// Range visits the entries in an order that comes from the seed.
+func (m *Map) Range(visit func(key, value any) bool) {
+	var keys []any
+	m.Map.Range(func(key, _ any) bool {
+		keys = append(keys, key)
+		return true
+	})
+	shuffle(keys)
+	for _, key := range keys {
+		if value, exists := m.Load(key); exists && !visit(key, value) {
+			return
+		}
+	}
+}
+
+// shuffle first sorts the keys, to get rid of the order in which Go has listed them.
+func shuffle[K comparable](keys []K) {
+	if len(keys) < 2 {
+		return
+	}
+	switch typed := any(keys).(type) {
+	case []int:
+		sort.Ints(typed)
+	case []uint64:
+		sort.Slice(typed, func(i, j int) bool { return typed[i] < typed[j] })
+	default:
+		texts := make(map[K]string, len(keys))
+		for _, key := range keys {
+			texts[key] = fmt.Sprintf("%#v", key)
+		}
+		sort.Slice(keys, func(i, j int) bool { return texts[keys[i]] < texts[keys[j]] })
+	}
+	current.server.random.Shuffle(len(keys), func(i, j int) { keys[i], keys[j] = keys[j], keys[i] })
+}

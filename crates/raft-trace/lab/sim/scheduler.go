@@ -1,0 +1,223 @@
+// Package sim runs a solution's goroutines one at a time, in an order that a seed chooses, on a virtual clock. The
+// builder rewrites the solution so that its concurrency, clocks, random numbers and files come from this package.
+//
+// One process plays one run with all of its servers. Nothing is ever unwound or reset: the goroutines of a crashed
+// server are simply never resumed.
+package sim
+
+import (
+	"fmt"
+	"math/rand"
+	"runtime/debug"
+)
+
+const (
+	// A task that passes this many scheduling points without waiting is spinning, so time must pass.
+	spinsMax = 1_000
+	// The same goes for tasks that keep waking each other.
+	stepsMax = 5_000
+	// A task that spins with a lock keeps everyone else out. It is given up after this many rounds.
+	lockedSpinsMax = 3_000_000
+	stallsPerMille = 20
+	stallMax       = 20_000_000
+)
+
+// Server is one life of a server, from a start to the next crash. Times are in nanoseconds.
+type Server struct {
+	// Index is -1 for the goroutines that package initializers start.
+	Index int
+	// Stalls lets a goroutine without locks wait for a moment, as it might on a busy machine.
+	Stalls bool
+	isDown bool
+	// The clock also advances at each scheduling point, so that two readings with a lock in between differ.
+	clock  int64
+	steps  int
+	timers timerHeap
+	tasks  []*Task
+	marks  []Site
+	// The solution has its own generator, so that its use of random numbers does not change the schedule.
+	schedule, random *rand.Rand
+}
+
+// Task is one goroutine.
+type Task struct {
+	// Name says which function of the solution the task calls. It is empty for the solution's own goroutines.
+	Name   string
+	server *Server
+	body   func()
+	// resume belongs to the real goroutine that runs the task.
+	resume  chan struct{}
+	isDone  bool
+	spins   int
+	locks   int
+	waiting *wait
+}
+
+// Failure is a panic, an exit or an endless loop. No task runs after it.
+type Failure struct {
+	Kind   string
+	Text   string
+	Server int
+	At     []string
+}
+
+var (
+	// Shared owns the goroutines that package initializers start.
+	Shared = NewServer(-1, Settings.Seed, 0)
+	// Failed is the first failure.
+	Failed *Failure
+	// driver is the main goroutine, which runs whenever no task can.
+	driver  = &Task{server: Shared, resume: make(chan struct{}, 1)}
+	current = driver
+	ready   []*Task
+	// idle holds goroutines whose tasks have ended. Reusing them saves growing a new stack for every RPC.
+	idle []chan struct{}
+)
+
+func init() { debug.SetMaxStack(64 << 20) }
+
+// NewServer returns a server without tasks.
+func NewServer(index int, seed uint64, now int64) *Server {
+	return &Server{Index: index, clock: now, schedule: newRandom(seed), random: newRandom(^seed)}
+}
+
+// Crash stops the server's tasks and timers for good.
+func (s *Server) Crash() { s.isDown, s.timers = true, nil }
+
+// Go starts a task that calls the named function of the solution.
+func (s *Server) Go(name string, body func()) *Task {
+	task := &Task{Name: name, server: s, body: body}
+	if last := len(idle) - 1; last >= 0 {
+		task.resume, idle = idle[last], idle[:last]
+	} else {
+		task.resume = make(chan struct{}, 1)
+		go work(task.resume)
+	}
+	if len(s.tasks) == cap(s.tasks) {
+		s.forgetEndedTasks()
+	}
+	s.tasks = append(s.tasks, task)
+	task.Wake()
+	return task
+}
+
+func (s *Server) forgetEndedTasks() {
+	alive := make([]*Task, 0, 64)
+	for _, task := range s.tasks {
+		if !task.isDone {
+			alive = append(alive, task)
+		}
+	}
+	s.tasks = alive
+}
+
+// Go replaces the go statement.
+func Go(body func()) {
+	current.server.Go("", func() {
+		Yield()
+		body()
+	})
+}
+
+// Current returns the running task.
+func Current() *Task { return current }
+
+// Settle runs tasks until all of them wait.
+func Settle() { handOver() }
+
+// Wake makes a parked task ready.
+func (t *Task) Wake() { ready = append(ready, t) }
+
+// Yield is a scheduling point: any other task can run first.
+func Yield() {
+	task, server := current, current.server
+	if task == driver {
+		return
+	}
+	server.clock++
+	server.steps++
+	Loop()
+	if server.Stalls && task.locks == 0 && server.schedule.Intn(1_000) < stallsPerMille {
+		pause(server.schedule.Int63n(stallMax))
+	} else if len(ready) > 0 {
+		task.Wake()
+		handOver()
+	}
+}
+
+// Loop is called in every round of a loop. It lets time pass for a task that spins.
+func Loop() {
+	task := current
+	task.spins++
+	switch {
+	case task == driver:
+	case task.locks == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
+		pause(timerMin)
+		task.spins = min(task.spins, spinsMax-4)
+	case task.spins > lockedSpinsMax:
+		Fail("loop", "")
+	}
+}
+
+// Fail ends the run because of what the running task has done. It does not return.
+func Fail(kind, text string) {
+	if current == driver {
+		panic(text)
+	}
+	record(kind, text)
+	handOver()
+}
+
+func record(kind, text string) {
+	if Failed == nil {
+		Failed = &Failure{Kind: kind, Text: text, Server: current.server.Index, At: fullStack()}
+	}
+}
+
+// handOver lets other tasks run, and returns once this one is chosen again.
+func handOver() {
+	task := current
+	if current = choose(); current != task {
+		current.resume <- struct{}{}
+		<-task.resume
+	}
+}
+
+func choose() *Task {
+	for len(ready) > 0 && Failed == nil {
+		slot, last := 0, len(ready)-1
+		if last > 0 {
+			slot = ready[0].server.schedule.Intn(len(ready))
+		}
+		task := ready[slot]
+		ready[slot], ready = ready[last], ready[:last]
+		if !task.server.isDown {
+			return task
+		}
+	}
+	return driver
+}
+
+func work(resume chan struct{}) {
+	for range resume {
+		runTask(current)
+	}
+}
+
+func runTask(task *Task) {
+	hasReturned := false
+	defer func() {
+		if problem := recover(); problem != nil {
+			record("panic", fmt.Sprint(problem))
+		}
+		task.isDone, task.body = true, nil
+		// After runtime.Goexit, the goroutine is gone.
+		if hasReturned {
+			idle = append(idle, task.resume)
+		}
+		current = choose()
+		current.resume <- struct{}{}
+	}()
+	task.body()
+	hasReturned = true
+}

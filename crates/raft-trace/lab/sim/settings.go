@@ -1,0 +1,33 @@
+package sim
+
+import (
+	"encoding/json"
+	"os"
+)
+
+// Settings describe the run. They come from the environment, because the solution's initializers already need them.
+var Settings = readSettings()
+
+// RunSettings mirrors Settings in src/run/lab/protocol.rs.
+type RunSettings struct {
+	Seed   uint64
+	Stalls bool
+	// SnapshotInterval is the number of entries between two snapshots, or 0 for none.
+	SnapshotInterval int `json:"snapshot_interval"`
+	// GoVersion is the minor version in the solution's go.mod.
+	GoVersion int `json:"go_version"`
+	// IgnoresRepeats is set for the tester of 2021, which skips entries that it has seen before.
+	IgnoresRepeats bool `json:"ignores_repeats"`
+	// OutputFile collects what the solution prints or logs, if the user wants to see it.
+	OutputFile string `json:"output_file"`
+	// Fields are the user's corrections, and Guess is the result of the survey. The survey itself has no Guess.
+	Fields map[string]string
+	Guess  json.RawMessage
+}
+
+func readSettings() (settings RunSettings) {
+	if err := json.Unmarshal([]byte(os.Getenv("RAFT_TRACE_LAB")), &settings); err != nil {
+		panic("this program is started by `raft-trace lab`: " + err.Error())
+	}
+	return settings
+}

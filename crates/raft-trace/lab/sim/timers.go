@@ -1,0 +1,89 @@
+package sim
+
+import "container/heap"
+
+const (
+	// Real timers are hardly finer than this, and finer polling would only cost time.
+	timerMin    = 1_000_000
+	latenessMax = 200_000
+)
+
+type timer struct {
+	server *Server
+	at     int64
+	// slot is its position in the heap, or -1 once it has fired or was stopped.
+	slot int
+	fire func()
+}
+
+// At calls fire at the given time. It runs outside any task, so it must not block.
+func (s *Server) At(at int64, fire func()) { s.addTimer(at, fire) }
+
+// Clock returns the server's time.
+func (s *Server) Clock() int64 { return s.clock }
+
+// NextTimer returns when the server's next timer is due.
+func (s *Server) NextTimer() (at int64, exists bool) {
+	if len(s.timers) == 0 {
+		return 0, false
+	}
+	return s.timers[0].at, true
+}
+
+// Advance moves the server's clock, and fires the timers that are due.
+func (s *Server) Advance(now int64) {
+	s.clock, s.steps = max(s.clock, now), 0
+	driver.server = s
+	for len(s.timers) > 0 && s.timers[0].at <= now {
+		heap.Pop(&s.timers).(*timer).fire()
+	}
+}
+
+func (s *Server) addTimer(at int64, fire func()) *timer {
+	scheduled := &timer{server: s, at: at, fire: fire}
+	heap.Push(&s.timers, scheduled)
+	return scheduled
+}
+
+// after is always a little late, like a real timer.
+func after(delay int64, fire func()) *timer {
+	server := current.server
+	// Some solutions stop a timer by setting it to the longest duration.
+	delay = min(max(delay, timerMin), 1<<61)
+	return server.addTimer(server.clock+delay+1+server.schedule.Int63n(latenessMax), fire)
+}
+
+// pause lets time pass without counting as a wait that the task has asked for.
+func pause(delay int64) {
+	after(delay, current.Wake)
+	park("sleep", nil)
+}
+
+func (t *timer) stop() (wasPending bool) {
+	if t == nil || t.slot < 0 || t.server.isDown {
+		return false
+	}
+	heap.Remove(&t.server.timers, t.slot)
+	return true
+}
+
+type timerHeap []*timer
+
+func (h timerHeap) Len() int           { return len(h) }
+func (h timerHeap) Less(i, j int) bool { return h[i].at < h[j].at }
+
+func (h timerHeap) Swap(i, j int) {
+	h[i], h[j] = h[j], h[i]
+	h[i].slot, h[j].slot = i, j
+}
+
+func (h *timerHeap) Push(added any) {
+	added.(*timer).slot = len(*h)
+	*h = append(*h, added.(*timer))
+}
+
+func (h *timerHeap) Pop() any {
+	last := (*h)[len(*h)-1]
+	*h, last.slot = (*h)[:len(*h)-1], -1
+	return last
+}

@@ -1,0 +1,91 @@
+package sim
+
+// wait is the reason why a task is parked.
+type wait struct {
+	what  string
+	since int64
+	lock  *lockState
+	// The task fills in at when it is resumed only to be asked for it.
+	isAsked bool
+	at      []string
+}
+
+// Wait describes a task that has been parked for a long time, or that holds a lock for which such a task waits.
+type Wait struct {
+	Server int    `json:"server"`
+	Name   string `json:"name"`
+	// What is lock, send, receive, select, condition, group, sleep, call, or ended for a task that has returned.
+	What string   `json:"what"`
+	At   []string `json:"at"`
+	// Holder is the task that has the lock, and LockedAt is where it took it.
+	Holder   *Wait    `json:"holder,omitempty"`
+	LockedAt []string `json:"locked_at,omitempty"`
+	IsSelf   bool     `json:"is_self,omitempty"`
+}
+
+// Park blocks the running task until something wakes it.
+func Park(what string) {
+	current.spins = 0
+	park(what, nil)
+}
+
+func park(what string, lock *lockState) {
+	task := current
+	if task == driver {
+		panic("a package initializer waits for another goroutine, which `raft-trace lab` does not support")
+	}
+	reason := wait{what: what, since: task.server.clock, lock: lock}
+	task.waiting = &reason
+	for handOver(); reason.isAsked; handOver() {
+		reason.isAsked, reason.at = false, fullStack()
+	}
+	task.waiting = nil
+}
+
+// LongWaits lists the tasks that have waited since before the given time for one holder of a lock, or in a function that
+// was called from outside. The solution's own goroutines often wait that long for anything else, with good reason.
+func (s *Server) LongWaits(before int64) (waits []Wait) {
+	for _, task := range s.tasks {
+		reason := task.waiting
+		if reason == nil || reason.since > before {
+			continue
+		}
+		if reason.lock == nil && task.Name != "" || reason.lock != nil && reason.lock.isHeldSince(before) {
+			waits = append(waits, task.describe(map[*Task]bool{}))
+		}
+	}
+	return waits
+}
+
+// describe follows the chain of holders until it closes.
+func (t *Task) describe(seen map[*Task]bool) Wait {
+	described := Wait{Server: t.server.Index, Name: t.Name, What: "ended"}
+	reason := t.waiting
+	if reason == nil {
+		return described
+	}
+	reason.isAsked = true
+	t.Wake()
+	Settle()
+	described.What, described.At = reason.what, reason.at
+	seen[t] = true
+	if reason.lock != nil && len(reason.lock.holds) > 0 {
+		hold := reason.lock.holds[0]
+		described.LockedAt, described.IsSelf = hold.site.Lines(), hold.task == t
+		if !seen[hold.task] {
+			holder := hold.task.describe(seen)
+			described.Holder = &holder
+		}
+	}
+	return described
+}
+
+// waitList is a queue of parked tasks.
+type waitList []*Task
+
+func (l *waitList) wakeAll() {
+	for _, task := range *l {
+		task.Wake()
+	}
+	*l = (*l)[:0]
+}

@@ -1,0 +1,235 @@
+//! What `run` and `lab` share: shows a search's progress, and reports a finding even if the search is interrupted.
+
+use std::num::NonZero;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::time::{Duration, Instant};
+use std::{fs, thread};
+
+use clap::ArgMatches;
+use raft_trace::describe::grouped;
+use raft_trace::language::pick;
+use raft_trace::localized;
+use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals};
+
+use super::console::{Status, file_name, say};
+use super::html::HtmlReport;
+use super::signals::Signals;
+use super::{Done, page};
+
+const DEFAULT_SEEDS: u64 = 1_000;
+/// How often the progress is shown and signals are noticed.
+const TICK: Duration = Duration::from_millis(100);
+/// How long the search may take to end after a signal.
+const GRACE: Duration = Duration::from_secs(10);
+
+pub(super) struct Reporter<'a> {
+    flags: &'a ArgMatches,
+    pub(super) trace_file: &'a Path,
+    html: Option<HtmlReport>,
+    signals: &'a Signals,
+    pub(super) status: &'a Status,
+    began: Instant,
+}
+
+/// Runs a command while its progress is shown and signals are caught. After a signal, this does not return.
+pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'_>) -> Done) -> Done {
+    let trace_file = flags
+        .get_one::<PathBuf>("trace")
+        .ok_or("specify a file for the trace")?;
+    let html = HtmlReport::requested(flags, trace_file)?;
+    let signals =
+        &Signals::catch().map_err(|error| localized!("cannot handle signals: {error}", "无法处理信号：{error}"))?;
+    Program::use_process_groups();
+    let (began, status) = (Instant::now(), &Status::default());
+    let done = thread::scope(|scope| {
+        let (_running, finished) = mpsc::channel();
+        scope.spawn(move || watch(&finished, status, signals));
+        command(&Reporter {
+            flags,
+            trace_file,
+            html,
+            signals,
+            status,
+            began,
+        })
+    });
+    status.clear();
+    // An error is still printed, and has its own exit code.
+    if signals.has_arrived() && done.is_ok() {
+        signals.exit();
+    }
+    done
+}
+
+/// The options that both commands have.
+pub(super) fn options(flags: &ArgMatches) -> Options {
+    let number = |name: &str| flags.get_one::<u64>(name).copied();
+    let first = number("from").unwrap_or_default();
+    let cores = || thread::available_parallelism().map_or(1, NonZero::get);
+    Options {
+        seeds: first..first + number("seeds").unwrap_or(DEFAULT_SEEDS),
+        servers: number("servers").map(|servers| servers as usize),
+        without: named_faults(flags, "without"),
+        timeout_us: None,
+        jobs: number("jobs").map_or_else(cores, |jobs| jobs as usize),
+    }
+}
+
+pub(super) fn named_faults(flags: &ArgMatches, flag: &str) -> Vec<Fault> {
+    let named: Vec<&String> = flags.get_many(flag).into_iter().flatten().collect();
+    let is_named = |fault: &Fault| named.iter().any(|name| *name == fault.id());
+    Fault::ALL.into_iter().filter(is_named).collect()
+}
+
+impl Reporter<'_> {
+    /// Without `--seeds`, no seed starts after `time_limit`.
+    pub(super) fn search(
+        &self,
+        search: Search<'_>,
+        options: &Options,
+        time_limit: Duration,
+    ) -> Result<Outcome, String> {
+        let (status, trace_file) = (self.status, self.trace_file);
+        let show_progress = |progress| status.set(describe_progress(progress, options));
+        let warn = |seed, text: &str| {
+            status.clear();
+            say(&localized!(
+                "Warning from seed {seed}, where no harm followed:\n{text}\n",
+                "种子 {seed} 的警告（没有造成后果）：\n{text}\n"
+            ));
+        };
+        let announce = |found: &Found| {
+            status.clear();
+            announce(found, trace_file);
+            show_progress(Progress::Shrinking {
+                seed: found.seed,
+                steps: found.steps[0],
+            });
+        };
+        show_progress(Progress::Played(0));
+        let outcome = search
+            .time_limit((!self.flags.contains_id("seeds")).then_some(time_limit))
+            .interrupted_by(self.signals.flag())
+            .on_progress(&show_progress)
+            .on_warning(&warn)
+            .before_shrinking(&announce)
+            .run();
+        status.clear();
+        outcome.map_err(|error| error.to_string())
+    }
+
+    pub(super) fn is_interrupted(&self) -> bool {
+        self.signals.has_arrived()
+    }
+
+    /// `played` describes the totals.
+    pub(super) fn passed(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
+        let (seconds, passed) = (self.began.elapsed().as_secs_f64(), seeds_passed(totals.seeds, options));
+        let summary = localized!(
+            "Nothing found in {seconds:.1} s. {played}",
+            "用时 {seconds:.1} 秒，没有发现问题。{played}"
+        );
+        let next = options.seeds.start + totals.seeds;
+        say(&match options.seeds.end.saturating_sub(next) {
+            _ if self.is_interrupted() => localized!(
+                "Interrupted after {seconds:.1} s: {passed}.",
+                "运行 {seconds:.1} 秒后被中断：{passed}。"
+            ),
+            0 => summary,
+            left => localized!(
+                "{summary}\nStopped at the default time limit: {passed}. To run the rest, use --from {next} --seeds {left}",
+                "{summary}\n已到默认的时间上限：{passed}。要运行其余的种子，请用 --from {next} --seeds {left}"
+            ),
+        });
+        ExitCode::SUCCESS
+    }
+
+    /// Prints the text, saves the trace, and says how to see it.
+    pub(super) fn failed(&self, found: &Found, text: &str) -> ExitCode {
+        if self.is_interrupted() {
+            say(pick(
+                "Interrupted before shrinking was complete.",
+                "精简还没完成就被中断了。",
+            ));
+        }
+        say(text);
+        let name = file_name(self.trace_file);
+        match fs::write(self.trace_file, &found.trace) {
+            Ok(()) => say(&localized!("The trace is in {name}", "事件记录在 {name}")),
+            Err(error) => say(&localized!(
+                "The trace could not be written to {name}: {error}",
+                "事件记录无法写入 {name}：{error}"
+            )),
+        }
+        let trace = found.trace.as_bytes();
+        let written = self
+            .html
+            .as_ref()
+            .map(|html| html.write(&localized!("Seed {} fails", "种子 {} 未通过", found.seed), text, trace));
+        if let Some(Ok(sentence) | Err(sentence)) = &written {
+            say(sentence);
+        }
+        // With a report, nobody needs to be told how to start the page.
+        if page::is_known(self.flags) || !matches!(written, Some(Ok(_))) {
+            say(&page::how_to_view(self.flags, trace));
+        }
+        ExitCode::FAILURE
+    }
+}
+
+/// Shows the progress and acts on signals until `finished` is closed. The search cannot do either while it waits for a
+/// server.
+fn watch(finished: &Receiver<()>, status: &Status, signals: &Signals) {
+    let (began, mut interrupted_at) = (Instant::now(), None);
+    while finished.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
+        if !signals.has_arrived() {
+            status.show(began.elapsed());
+            continue;
+        }
+        Program::kill_all();
+        if interrupted_at.get_or_insert_with(Instant::now).elapsed() > GRACE {
+            signals.exit();
+        }
+    }
+}
+
+fn describe_progress(progress: Progress, options: &Options) -> String {
+    match progress {
+        Progress::Played(done) => seeds_passed(done, options),
+        Progress::Shrinking { seed, steps } => localized!(
+            "shrinking seed {seed}: {steps} steps",
+            "正在精简种子 {seed}：{steps} 步"
+        ),
+    }
+}
+
+fn seeds_passed(count: u64, options: &Options) -> String {
+    let all = options.seeds.end - options.seeds.start;
+    localized!(
+        "{} of {} seeds passed",
+        "{}/{} 个种子已通过",
+        grouped(count),
+        grouped(all)
+    )
+}
+
+/// Saves a finding before it is shrunk, so that it survives even if this process is killed.
+fn announce(found: &Found, trace_file: &Path) {
+    // A pipe or a device would get two traces, because the second cannot replace the first.
+    let is_replaceable = fs::metadata(trace_file).map_or(true, |file| file.is_file());
+    let seed = found.seed;
+    if is_replaceable && fs::write(trace_file, &found.trace).is_ok() {
+        say(&localized!(
+            "Seed {seed} fails. Saved its trace to {}; now shrinking it.",
+            "种子 {seed} 未通过。事件记录已保存到 {}，正在精简。",
+            file_name(trace_file)
+        ));
+    } else {
+        say(&localized!(
+            "Seed {seed} fails; now shrinking it.",
+            "种子 {seed} 未通过，正在精简。"
+        ));
+    }
+}

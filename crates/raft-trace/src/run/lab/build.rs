@@ -1,0 +1,118 @@
+//! Unpacks our Go sources into a temporary folder, and lets their builder make a program of the solution.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs, io};
+
+use serde::Deserialize;
+
+use super::work_folder::WorkFolder;
+use crate::describe::plain;
+use crate::localized;
+use crate::run::server::Error;
+
+/// The names and contents of the files in `lab/`.
+const SOURCES: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/lab_sources.rs"));
+
+/// The same as `goVersionMin` in `lab/builder/module.go`.
+const GO_MINOR_MIN: u32 = 21;
+
+pub(super) struct Built {
+    /// The program's working directory, so that files which a library writes end up here.
+    pub(super) folder: WorkFolder,
+    pub(super) program: PathBuf,
+    pub(super) description: Description,
+}
+
+/// What the builder has read from the solution's sources.
+#[derive(Deserialize)]
+pub(super) struct Description {
+    pub(super) is_tinykv: bool,
+    pub(super) go_version: u32,
+    pub(super) ignores_repeats: bool,
+    /// Whether the skeleton's function for snapshots has been filled in.
+    pub(super) has_snapshots: bool,
+}
+
+pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
+    let folder = unpack().map_err(|error| {
+        Error(localized!(
+            "cannot write to the temporary folder: {error}",
+            "无法写入临时目录：{error}"
+        ))
+    })?;
+    let (kit, program) = (
+        folder.path().join("kit"),
+        folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION),
+    );
+    let mut builder = go(&kit);
+    builder.env("GOROOT", go_root(&kit)?);
+    builder.args(["run", "-trimpath", "./builder", &format!("-debug={debug}")]);
+    builder.arg("-from").arg(package).arg("-program").arg(&program);
+    builder.arg("-to").arg(folder.path().join("module"));
+    let output = builder.output().map_err(|error| no_go(&error))?;
+    let description = serde_json::from_slice(&output.stdout).map_err(|_| {
+        let problems = String::from_utf8_lossy(&output.stderr);
+        let lines = problems.lines().filter(|line| !line.starts_with("exit status "));
+        let mut lines: Vec<String> = lines.map(|line| format!("\n  {}", plain(line.trim()))).collect();
+        lines.dedup();
+        let lines = lines.concat();
+        Error(localized!(
+            "The solution does not build:{lines}",
+            "你的代码无法编译：{lines}"
+        ))
+    })?;
+    Ok(Built {
+        folder,
+        program,
+        description,
+    })
+}
+
+fn unpack() -> io::Result<WorkFolder> {
+    let folder = WorkFolder::new()?;
+    for (name, text) in SOURCES {
+        let file = folder.path().join("kit").join(name);
+        fs::create_dir_all(file.parent().unwrap_or(folder.path()))?;
+        fs::write(file, text)?;
+    }
+    Ok(folder)
+}
+
+/// The installed Go, whatever the user has configured for other projects.
+fn go(folder: &Path) -> Command {
+    let mut command = Command::new("go");
+    command.current_dir(folder).stdin(Stdio::null());
+    command.env_remove("GOOS").env_remove("GOARCH").envs([
+        ("CGO_ENABLED", "0"),
+        ("GO111MODULE", "on"),
+        ("GOFLAGS", "-buildvcs=false"),
+        ("GOTOOLCHAIN", "local"),
+        ("GOWORK", "off"),
+    ]);
+    command
+}
+
+/// Also checks Go's version.
+fn go_root(folder: &Path) -> Result<String, Error> {
+    let output = go(folder).args(["env", "GOROOT", "GOVERSION"]).output();
+    let text = String::from_utf8_lossy(&output.map_err(|error| no_go(&error))?.stdout).into_owned();
+    let (root, version) = text.split_once('\n').unwrap_or_default();
+    let minor = version.split_once("go1.").map_or("", |(_, rest)| rest);
+    let minor: String = minor.chars().take_while(char::is_ascii_digit).collect();
+    if minor.parse().unwrap_or(0) < GO_MINOR_MIN {
+        return Err(Error(localized!(
+            "This command needs Go 1.{GO_MINOR_MIN} or later, but the installed version is older ({}). See https://go.dev/dl/",
+            "本命令需要 Go 1.{GO_MINOR_MIN} 或更高版本，但已安装的版本较旧（{}）。下载地址：https://go.dev/dl/",
+            plain(version.trim())
+        )));
+    }
+    Ok(root.trim_end().to_owned())
+}
+
+fn no_go(error: &io::Error) -> Error {
+    Error(localized!(
+        "cannot run `go`: {error}. Install Go 1.{GO_MINOR_MIN} or later, and put it on your PATH.",
+        "无法运行 `go`：{error}。请安装 Go 1.{GO_MINOR_MIN} 或更高版本，并把它加入 PATH。"
+    ))
+}

@@ -1,0 +1,154 @@
+//! Explains a cluster that is stuck because goroutines wait forever: who waits for each lock, and who holds it.
+
+use std::iter::successors;
+
+use serde::Deserialize;
+
+use crate::describe::plain;
+use crate::language::{Phrase, pick};
+use crate::localized;
+use crate::run::blame::listed;
+use crate::run::server::name;
+
+const NOT_UNLOCKED: Phrase = Phrase(
+    "a function returns without releasing the lock",
+    "某个函数返回时没有释放锁",
+);
+const LOCKS_TWICE: Phrase = Phrase(
+    "a goroutine takes a lock that it already holds",
+    "同一个 goroutine 重复获取了自己已经持有的锁",
+);
+const LOCK_ORDER: Phrase = Phrase(
+    "goroutines take the same locks in different orders, or take a read lock twice",
+    "多个 goroutine 获取锁的顺序不一致，或者重复获取了读锁",
+);
+const APPLIES_LOCKED: Phrase = Phrase(
+    "the Raft sends on applyCh while it holds its lock, and the service needs that lock to call Snapshot. Unlock before sending",
+    "Raft 持有锁时向 applyCh 发送，而上层服务调用 Snapshot 又需要这把锁。应当先解锁再发送",
+);
+const CALLS_LOCKED: Phrase = Phrase(
+    "a server waits for the reply to an RPC while it holds its lock",
+    "节点持有锁时等待 RPC 的回复",
+);
+const WAITS_LOCKED: Phrase = Phrase(
+    "a goroutine waits for another one while it holds the lock",
+    "某个 goroutine 持有锁时等待另一个 goroutine",
+);
+const NOBODY_ANSWERS: Phrase = Phrase(
+    "the goroutine that should answer is itself blocked, or has ended",
+    "本应作出响应的 goroutine 自己也被阻塞了，或者已经退出",
+);
+
+/// The functions through which the tester uses a Raft. The other names are those of RPC handlers.
+const API: [&str; 5] = ["Make", "Start", "GetState", "Snapshot", "CondInstallSnapshot"];
+/// A few handlers that never return can be harmless leftovers.
+const HANDLERS_MIN: usize = 10;
+
+/// Mirrors `Wait` in `lab/sim/waits.go`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Wait {
+    server: usize,
+    name: String,
+    what: String,
+    at: Option<Vec<String>>,
+    holder: Option<Box<Wait>>,
+    locked_at: Vec<String>,
+    is_self: bool,
+}
+
+/// The server and the explanation, if the waits amount to a deadlock.
+pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
+    // The service explains the most, because it is what a send on applyCh waits for.
+    let rank = |wait: &&Wait| (wait.what != "lock", !wait.name.ends_with("Snapshot"), !wait.is_self);
+    let counts = |wait: &&Wait| wait.what == "lock" || API.contains(&&*wait.name) || waits.len() >= HANDLERS_MIN;
+    let first = waits.iter().filter(counts).min_by_key(rank)?;
+    let chain: Vec<&Wait> = successors(Some(first), |wait| wait.holder.as_deref()).collect();
+    let last = chain[chain.len() - 1];
+    let mut lines = vec![localized!("Deadlock on {}", "{} 发生死锁", name(first.server))];
+    let mut who = match first.name.as_str() {
+        "" => pick("A goroutine", "一个 goroutine ").to_owned(),
+        function => plain(function) + pick("()", "() "),
+    };
+    for wait in &chain {
+        lines.push(localized!("  {who} {}", "  {who}{}", wait.activity()));
+        let locked_at = positions(&wait.locked_at);
+        who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
+            None | Some("") => localized!(
+                "That lock was taken at {locked_at} by a goroutine that",
+                "这把锁由一个 goroutine 在 {locked_at} 获取，它"
+            ),
+            Some(function) => localized!(
+                "That lock was taken at {locked_at} by {}(), which",
+                "这把锁由 {}() 在 {locked_at} 获取，它",
+                plain(function)
+            ),
+        };
+    }
+    if last.what == "lock" {
+        let locked_at = positions(&last.locked_at);
+        lines.push(match last.is_self {
+            true => localized!(
+                "  It has taken that lock itself, at {locked_at}",
+                "  这把锁正是它自己在 {locked_at} 获取的"
+            ),
+            false => localized!(
+                "  That lock was taken at {locked_at} by one of the goroutines above",
+                "  这把锁由上面的某个 goroutine 在 {locked_at} 获取"
+            ),
+        });
+    }
+    let is_other = |wait: &&Wait| wait.server == first.server && !std::ptr::eq(*wait, first);
+    let mut others: Vec<String> = waits.iter().filter(is_other).filter_map(Wait::position).collect();
+    others.sort();
+    others.dedup();
+    if !others.is_empty() {
+        lines.push(localized!(
+            "  Also blocked: {}",
+            "  同样被阻塞的还有：{}",
+            others.join(", ")
+        ));
+    }
+    let causes: &[Phrase] = match last.what.as_str() {
+        "ended" => &[NOT_UNLOCKED],
+        // A loop that misses an unlock on one path looks the same.
+        "lock" if last.is_self && last.at.as_ref().and_then(|at| at.first()) == last.locked_at.first() => {
+            &[LOCKS_TWICE, NOT_UNLOCKED]
+        }
+        "lock" if last.is_self => &[LOCKS_TWICE],
+        "lock" => &[LOCK_ORDER],
+        _ if chain.len() == 1 => &[NOBODY_ANSWERS],
+        "send" if first.name.ends_with("Snapshot") => &[APPLIES_LOCKED],
+        "call" => &[CALLS_LOCKED],
+        _ => &[WAITS_LOCKED, NOT_UNLOCKED],
+    };
+    lines.push(listed(causes, chain.len() > 1 || last.is_self));
+    Some((first.server, lines.join("\n")))
+}
+
+impl Wait {
+    fn position(&self) -> Option<String> {
+        self.at.as_ref()?.first().map(|line| plain(line))
+    }
+
+    fn activity(&self) -> String {
+        let what = match self.what.as_str() {
+            "ended" => return localized!("has ended", "已经结束"),
+            "lock" => pick("waits for a lock", "等待一把锁"),
+            "send" => pick("waits to send on a channel", "等待向 channel 发送"),
+            "receive" => pick("waits to receive from a channel", "等待从 channel 接收"),
+            "select" => pick("waits in a select", "等待 select"),
+            "condition" => pick("waits for a condition variable", "等待条件变量"),
+            "group" => pick("waits for a WaitGroup", "等待 WaitGroup"),
+            "call" => pick("waits for the reply to an RPC", "等待 RPC 的回复"),
+            _ => pick("sleeps", "休眠"),
+        };
+        let at = positions(self.at.as_deref().unwrap_or_default());
+        localized!("{what} at {at}", "在 {at} {what}")
+    }
+}
+
+/// The innermost position, and those that have called it.
+fn positions(lines: &[String]) -> String {
+    plain(&lines[..lines.len().min(3)].join(" ← "))
+}

@@ -1,0 +1,182 @@
+//! What a search has found or has played, in words.
+
+use std::fmt;
+
+use crate::describe::grouped;
+use crate::language::pick;
+use crate::localized;
+use crate::run::judge::{Finding, timed};
+use crate::run::script::FaultScript;
+use crate::run::shrink::Case;
+use crate::run::world::PlayedRun;
+
+/// What happened in all seeds together. It shows whether they tested anything.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// The seeds that were played.
+    pub seeds: u64,
+    /// Virtual time.
+    pub us: u64,
+    /// Crashes of a server.
+    pub crashes: u64,
+    /// Elections that a server won.
+    pub elections: u64,
+    /// How often a leader's commit index rose.
+    pub commits: u64,
+    /// Replies to clients.
+    pub replies: u64,
+}
+
+/// A finding. It is displayed as a report for a person.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The seed that failed.
+    pub seed: u64,
+    /// What is wrong.
+    pub finding: Finding,
+    /// How many faults and requests the script had, and how many are left.
+    pub steps: [usize; 2],
+    /// The trace, for the page and for [`read`](crate::read).
+    pub trace: String,
+    report: String,
+    script: FaultScript,
+}
+
+impl Found {
+    pub(in crate::run) fn new(case: &Case, steps_before: usize) -> Found {
+        Found {
+            seed: case.script.seed,
+            finding: case.verdict.finding,
+            steps: [steps_before, case.script.steps.len()],
+            trace: case.verdict.trace(&case.played),
+            script: case.script.clone(),
+            report: format!(
+                "{}\n{}\n{}\n",
+                describe_conditions(&case.script),
+                timed(&case.played.story),
+                case.verdict.text
+            ),
+        }
+    }
+
+    /// The script as JSON, for `raft-trace lab --replay`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn script(&self) -> String {
+        serde_json::json!(self.script).to_string() + "\n"
+    }
+
+    /// The faults and requests, and what they have led to.
+    #[must_use]
+    pub fn story(&self) -> &str {
+        &self.report
+    }
+
+    /// The report without its first sentence, which names the seed.
+    #[must_use]
+    pub fn details(&self) -> String {
+        let [before, after] = self.steps;
+        localized!(
+            "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{}",
+            "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{}",
+            self.report
+        )
+    }
+}
+
+/// The size of the cluster, and the faults that last for the whole script.
+fn describe_conditions(script: &FaultScript) -> String {
+    let network = script.network;
+    let share = |percent: u64, fate: &str| {
+        (
+            percent,
+            localized!("{percent}% of messages {fate}", "{percent}% 的消息{fate}"),
+        )
+    };
+    let disk_ms = script.disk_us.div_ceil(1_000);
+    let lab = script.lab.unwrap_or_default();
+    let facts = [
+        share(network.loss_percent, pick("are lost", "丢失")),
+        share(network.repeat_percent, pick("arrive twice", "重复送达")),
+        share(network.late_percent, pick("are late", "迟到")),
+        (
+            network.jitter_us,
+            localized!("messages can be reordered", "消息可能乱序"),
+        ),
+        (
+            script.disk_us,
+            localized!("saving takes {disk_ms} ms", "写盘耗时 {disk_ms} ms"),
+        ),
+        (
+            u64::from(lab.stalls),
+            localized!("goroutines can be held up for 20 ms", "goroutine 最多可能被耽搁 20 ms"),
+        ),
+        (
+            lab.snapshot_interval,
+            localized!(
+                "a snapshot every {} entries",
+                "每 {} 个条目生成一次快照",
+                lab.snapshot_interval
+            ),
+        ),
+    ];
+    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
+    localized!("{} servers", "{} 个节点", script.servers)
+        + &facts
+            .map(|(_, fact)| localized!("; {fact}", "；{fact}"))
+            .collect::<String>()
+}
+
+impl Totals {
+    pub(super) fn add(&mut self, played: &PlayedRun) {
+        self.seeds += 1;
+        self.us = self.us.saturating_add(played.end_us);
+        self.crashes += played.counts.crashes;
+        self.elections += played.counts.elections;
+        self.commits += played.counts.commits;
+        self.replies += played.clients.replies();
+    }
+}
+
+impl fmt::Display for Totals {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [seeds, seconds, crashes, elections, commits, replies] = [
+            self.seeds,
+            self.us / 1_000_000,
+            self.crashes,
+            self.elections,
+            self.commits,
+            self.replies,
+        ]
+        .map(grouped);
+        f.write_str(&localized!(
+            "Seeds: {seeds}, virtual seconds: {seconds}, crashes: {crashes}, elections: {elections}, commits: \
+             {commits}, replies: {replies}.",
+            "共 {seeds} 个种子，虚拟时间 {seconds} 秒，宕机 {crashes} 次，选举 {elections} 次，提交 {commits} 次，回复 {replies} 次。"
+        ))?;
+        if self.commits == 0 {
+            f.write_str(pick(
+                "\nNo leader's `commit` ever advanced, so replication was not checked.",
+                "\nLeader 的 `commit` 从未前进，所以没有检查日志复制。",
+            ))?;
+        }
+        if self.replies == 0 {
+            f.write_str(pick(
+                "\nNo client request ever succeeded, so linearizability was not checked.",
+                "\n没有任何客户端请求成功，所以没有检查线性一致性。",
+            ))?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Found {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&localized!(
+            "Seed {} fails. {}",
+            "种子 {} 未通过。{}",
+            self.seed,
+            self.details()
+        ))
+    }
+}

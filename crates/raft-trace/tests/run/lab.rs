@@ -1,0 +1,167 @@
+//! `raft-trace lab`, with the solutions in `tests/labs` in the layouts of the course's years.
+
+mod bugs;
+mod projects;
+
+use self::projects::{Project, Style};
+use super::seeds;
+
+fn check_correct(project: &Project, introduction: &str) {
+    let (before, seeds) = (project.files(), seeds(30));
+    let words = format!("--from {} --seeds {}", seeds.start, seeds.end - seeds.start);
+    let text = project.expect(&words, 0, "Nothing found");
+    assert!(text.contains(introduction) && !text.contains("Warning"), "{text}");
+    assert!(!text.contains("commits: 0.") && !text.contains("crashes: 0,"), "{text}");
+    assert!(project.files() == before, "the solution's files have changed");
+    println!("{text}");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn correct_solutions_pass_in_a_lab() {
+    for style in [Style::Polling, Style::Conditions, Style::Channels] {
+        check_correct(
+            &Project::new(&format!("correct-{style:?}"), style),
+            "parts A to D (elections, the log, persistence and snapshots).\n\
+             These fields agree with Start, applyCh and the messages: log=log,commit=commitIndex,offset=base\n",
+        );
+    }
+    check_correct(&Project::tinykv("correct-tinykv"), "TinyKV's projects 2A and 2C.");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn unwritten_parts_are_left_out_in_a_lab() {
+    let project = Project::new("parts", Style::Polling);
+    project.expect("--part 3a --seeds 5", 0, "commits: 0.");
+    project.edit("raft.go", "rf.persister.Save(saved.Bytes(), rf.snapshot)", "");
+    let text = project.expect("--seeds 5", 0, "because the solution saves nothing yet");
+    assert!(text.contains("crashes: 0,"), "{text}");
+    project.expect(
+        "--part C",
+        2,
+        "This part cannot be tested: the solution saves nothing yet",
+    );
+    project.edit(
+        "raft.go",
+        "isLeader = rf.last(), rf.term, rf.isLeader",
+        "isLeader = -1, -1, true",
+    );
+    project.expect(
+        "--seeds 5 --lang zh",
+        0,
+        "测试 A 部分（选举），因为你的 Start() 还不接受命令",
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_wrong_guess_accuses_nobody_in_a_lab() {
+    let project = Project::new("guesses", Style::Polling);
+    project.edit("raft.go", "commitIndex", "settled");
+    project.expect("--seeds 5", 0, "log=log,offset=base\nUnsure about: commit.");
+    project.expect(
+        "--seeds 5 --fields commit=settled",
+        0,
+        "log=log,commit=settled,offset=base\n",
+    );
+    let text = project.expect(
+        "--seeds 30 --fields offset=base+1,commit=term",
+        0,
+        "offset=base+1 was not confirmed",
+    );
+    assert!(
+        text.contains("commit=term was not confirmed") && !text.contains("Warning"),
+        "{text}"
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_failure_repeats_and_replays_in_a_lab() {
+    let (rule, project) = (
+        " && rf.termAt(index) == rf.term",
+        Project::new("replay", Style::Polling),
+    );
+    project.expect("--replay", 2, "There is no script to replay");
+    project.edit("raft.go", rule, " /* figure 8 */");
+    let search = |jobs: u32| {
+        project.expect(&format!("--seeds 1000 --jobs {jobs}"), 1, "(rule commit-own-term-only)");
+        ["raft-failure.script", "raft-failure.jsonl"].map(|name| project.read(name))
+    };
+    let saved = search(1);
+    assert!(saved == search(3), "the outcome depends on the number of jobs");
+
+    let trace = raft_trace::read(saved[1].as_bytes()).unwrap();
+    let (history, call) = (&trace.runs[0].history, project.position("Call(\"Raft.RequestVote\""));
+    assert!(trace.skipped.is_empty(), "{:?}", trace.skipped);
+    let source = history.source(history.messages()[0].sent.unwrap());
+    assert_eq!(source.unwrap().split(" ← ").next(), Some(&*call));
+
+    let text = project.expect("--debug", 1, "(rule commit-own-term-only)");
+    let is_printed = |line: &&str| line.contains(" s  S") && line.contains("  campaigns in term ");
+    let times = text
+        .lines()
+        .filter(is_printed)
+        .map(|line| line[..10].trim().parse::<f64>().unwrap());
+    let times: Vec<f64> = times.collect();
+    assert!(times.len() > 2 && times.is_sorted(), "{text}");
+
+    project.edit("raft.go", " /* figure 8 */", rule);
+    project.expect("--replay", 0, "passes now");
+    project.write(
+        "raft-failure.script",
+        &saved[0].replace("\"servers\":", "\"servers\":9"),
+    );
+    project.expect("--replay", 2, "The saved script is damaged");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_withdrawn_candidacy_is_only_a_warning_in_a_lab() {
+    let project = Project::new("warning", Style::Polling);
+    let gives_up =
+        "if rf.votedFor == rf.me && !rf.isLeader && args.Candidate < rf.me {\nrf.votedFor = -1\n}\nlastTerm :=";
+    project.edit("raft.go", "lastTerm :=", gives_up);
+    project.edit(
+        "raft.go",
+        "&& reply.Success {",
+        "&& reply.Success && rf.votedFor == rf.me {",
+    );
+    project.expect("--seeds 60", 0, "gave up its candidacy");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn errors_name_the_students_line_in_a_lab() {
+    let project = Project::new("errors", Style::Channels);
+    project.edit("raft.go", "replicas := 1", "replicas := one");
+    project.expect(
+        "",
+        2,
+        &format!("does not build:\n  {}:", project.position("replicas := one")),
+    );
+    project.write("copy/raft.go", &project.read("raft.go"));
+    project.write("../raft/raft.go", &project.read("raft.go"));
+    project.expect("..", 2, "There are several Raft packages. Choose one:");
+}
+
+/// The rewritten program must mean what the original does. The file checks that itself, when `Make` calls it.
+#[test]
+#[ignore = "needs Go 1.21"]
+fn rewriting_keeps_the_meaning_of_go_in_a_lab() {
+    let project = Project::new("language", Style::Polling);
+    project.write("language.go", include_str!("../labs/common/language.go"));
+    project.edit(
+        "raft.go",
+        "rf.run()",
+        "go func() { checkLanguage(); panic(\"all hold\") }()",
+    );
+    project.expect("--seeds 1", 1, "panics: all hold");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn our_sources_pass_the_linters_in_a_lab() {
+    projects::lint();
+}

@@ -1,0 +1,190 @@
+//! Lays out a solution as a student's folder, and runs the command there.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::toolchains;
+
+const CRATE: &str = env!("CARGO_MANIFEST_DIR");
+/// Like the course's tester, this needs packages that are not there.
+const TESTER: &str = "package raft\n\nimport \"course/missing\"\n\ntype config struct{ net *missing.Network }\n";
+const ALIASES: &str = "package raft\n\nimport (\n\t\"course/raftapi\"\n\t\"course/tester1\"\n)\n\n\
+                       type ApplyMsg = raftapi.ApplyMsg\ntype Persister = tester.Persister\n";
+
+/// Each style comes in the layout of a different year.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Style {
+    /// 2020: no module, and relative imports.
+    Polling,
+    /// 2021 to 2024, with a package of its own that has a dependency and writes a log file.
+    Conditions,
+    /// 2025 and 2026.
+    Channels,
+}
+
+pub(super) struct Project {
+    root: PathBuf,
+    package: PathBuf,
+}
+
+impl Project {
+    pub(super) fn new(name: &str, style: Style) -> Project {
+        let is_recent = matches!(style, Style::Channels);
+        let project = Project::empty(name, if is_recent { "src/raft1" } else { "src/raft" });
+        project.write("raft.go", &fixture("common/raft.go"));
+        project.write("style.go", &fixture(&format!("{style:?}/style.go").to_lowercase()));
+        project.write("raft_test.go", "not even Go");
+        project.write(if is_recent { "server.go" } else { "config.go" }, TESTER);
+        project.write("types.go", &fixture("common/types.go"));
+        match style {
+            Style::Polling => project.edit("raft.go", "\"course/", "\"../"),
+            Style::Conditions => {
+                let requires = "require example.com/prefix v1.0.0\n\nreplace example.com/prefix => ../prefix\n";
+                project.write("../go.mod", &format!("module course\n\ngo 1.15\n\n{requires}"));
+                project.write("../logger/logger.go", &fixture("common/logger.go"));
+                project.write("../../prefix/go.mod", "module example.com/prefix\n");
+                project.write("../../prefix/prefix.go", "package prefix\n\nconst Text = \"raft: \"\n");
+            }
+            Style::Channels => {
+                project.write(
+                    "../go.mod",
+                    "module course\n\ngo 1.22\n\nrequire example.com/checker v1.0.3\n",
+                );
+                let types = fixture("common/types.go").replace("package raft", "package raftapi");
+                project.write("../raftapi/raftapi.go", &types);
+                project.write("types.go", ALIASES);
+                project.write("proxy.go", &TESTER.replace("config", "proxy"));
+            }
+        }
+        project
+    }
+
+    pub(super) fn tinykv(name: &str) -> Project {
+        let project = Project::empty(name, "raft");
+        project.write("../go.mod", "module github.com/pingcap-incubator/tinykv\n\ngo 1.13\n");
+        for file in ["raft/raft.go", "proto/pkg/eraftpb/eraftpb.go"] {
+            project.write(&format!("../{file}"), &fixture(&format!("tinykv/{file}")));
+        }
+        project
+    }
+
+    fn empty(name: &str, package: &str) -> Project {
+        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("lab").join(name);
+        let _ = fs::remove_dir_all(&root);
+        let package = root.join(package);
+        fs::create_dir_all(&package).unwrap();
+        Project { root, package }
+    }
+
+    pub(super) fn write(&self, name: &str, text: &str) {
+        let file = self.package.join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        toolchains::write_source(&file, text);
+    }
+
+    pub(super) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.package.join(name)).unwrap()
+    }
+
+    pub(super) fn edit(&self, name: &str, from: &str, to: &str) {
+        let text = self.read(name);
+        assert!(text.contains(from), "{name} lacks {from}");
+        self.write(name, &text.replace(from, to));
+    }
+
+    /// The first line of `raft.go` that has this text.
+    pub(super) fn position(&self, text: &str) -> String {
+        let slot = self.read("raft.go").lines().position(|line| line.contains(text));
+        format!("raft.go:{}", slot.unwrap() + 1)
+    }
+
+    pub(super) fn files(&self) -> BTreeMap<PathBuf, String> {
+        files(&self.root)
+    }
+
+    /// Runs the command without a network, and expects an exit code and some words. Returns all of its output.
+    pub(super) fn expect(&self, words: &str, code: i32, expected: &str) -> String {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_raft-trace"));
+        command
+            .env("LC_ALL", "C")
+            .env("GOPROXY", "off")
+            .current_dir(&self.package);
+        let output = command.arg("lab").args(words.split_whitespace()).output().unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(
+            output.status.code() == Some(code) && text.contains(expected),
+            "lab {words} in {:?} should say {expected:?}: {}\n{text}",
+            self.root,
+            output.status
+        );
+        text
+    }
+}
+
+/// Runs `gofmt` and `go vet` on our Go sources and on the solutions. The adapter for TinyKV compiles only next to a
+/// solution, and the solutions only next to our stand-ins.
+pub(super) fn lint() {
+    let project = Project::tinykv("lint");
+    let lab = Path::new(CRATE).join("lab");
+    let copy = |name: &Path, text: &str| {
+        let text = text.replace("github.com/pingcap-incubator/tinykv", "rafttrace/lab");
+        let text = text.replace("github.com/golang/protobuf/proto", "course/proto");
+        let text = text
+            .replace("example.com/prefix", "course/prefix")
+            .replace("course/", "rafttrace/lab/standins/");
+        project.write(&format!("../{}", name.display()), &text);
+    };
+    for (folder, sources) in [(&project.root, project.files()), (&lab, files(&lab))] {
+        for (file, text) in sources {
+            copy(file.strip_prefix(folder).unwrap(), &text);
+        }
+    }
+    for style in ["polling", "conditions", "channels"] {
+        for file in [
+            "common/raft.go",
+            "common/types.go",
+            "common/language.go",
+            &format!("{style}/style.go"),
+        ] {
+            copy(
+                &Path::new(style).join(Path::new(file).file_name().unwrap()),
+                &fixture(file),
+            );
+        }
+    }
+    copy(Path::new("standins/logger/logger.go"), &fixture("common/logger.go"));
+    copy(
+        Path::new("standins/prefix/prefix.go"),
+        "package prefix\n\nconst Text = \"\"\n",
+    );
+    toolchains::run(&project.root, &["go", "vet", "./..."]);
+
+    // The replacements above can change the order of the imports, so this needs the originals.
+    let originals = Project::empty("format", "");
+    let sources = files(&lab)
+        .into_iter()
+        .chain(files(&Path::new(CRATE).join("tests/labs")));
+    for (file, text) in sources {
+        originals.write(&file.strip_prefix(CRATE).unwrap().to_string_lossy(), &text);
+    }
+    assert_eq!(
+        toolchains::run(&originals.root, &["gofmt", "-l", "."]),
+        "",
+        "not formatted"
+    );
+}
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(Path::new(CRATE).join("tests/labs").join(name)).unwrap()
+}
+
+fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
+    let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let read = |path: PathBuf| match path.is_dir() {
+        true => files(&path),
+        false => BTreeMap::from([(path.clone(), fs::read_to_string(path).unwrap())]),
+    };
+    entries.flat_map(read).collect()
+}
