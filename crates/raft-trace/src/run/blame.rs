@@ -94,7 +94,7 @@ pub(super) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
 pub(super) fn stuck_evidence(played: &PlayedRun, history: &History, stuck: &Stuck) -> Option<String> {
     let (scope, evidence) = match stuck.has_leader {
         true => (Scope::Logs, stall::without_progress(history)),
-        false => (Scope::Elections, None),
+        false => (Scope::Elections, stall::stuck_candidate(history, played.healed_us)),
     };
     // The last check can happen to fall between two elections.
     let evidence = evidence.or_else(|| stall::without_leader(history, played.healed_us, played.timeout_us));

@@ -1,7 +1,10 @@
 //! Looks for evidence of why a cluster does not recover. Only behavior that repeats after the faults have ended counts.
 
+mod repeats;
+
 use std::collections::BTreeMap;
 
+pub(super) use self::repeats::stuck_candidate;
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 use crate::language::Phrase;
 use crate::localized;
@@ -163,12 +166,15 @@ fn needless_refusal(history: &History, state: &State, reply: &Message) -> Option
     })
 }
 
-/// Why the leader keeps sending a request that a follower rejects.
+/// Why the leader commits nothing, or keeps sending a request that a follower rejects.
 pub(super) fn without_progress(history: &History) -> Option<Evidence> {
     let state = history.state(history.events().len());
     let ids = || (0..history.servers().len()).map(|slot| ServerId(slot as u16));
     let leaders = ids().filter(|&id| state.server(id).role == Role::Leader);
     let leader = leaders.max_by_key(|&id| state.server(id).term)?;
+    if let Some(evidence) = repeats::stuck_leader(history, &state, leader) {
+        return Some(evidence);
+    }
     let term = state.server(leader).term;
     let between = |kind: MessageKind, from: ServerId, to: ServerId| -> Vec<&Flight> {
         let is_between = |it: &Message| (it.kind, it.from, it.to, it.term) == (kind, Some(from), Some(to), term);
@@ -186,7 +192,7 @@ pub(super) fn without_progress(history: &History) -> Option<Evidence> {
         }
         let (name, leader_name) = (history.name(follower), history.name(leader));
         let accepted = replies.iter().filter(|it| it.message.accepts == Some(true));
-        if let Some(reply) = accepted.clone().find(|it| it.message.index >= Some(index)) {
+        if let Some(reply) = accepted.clone().find(|it| index > 0 && it.message.index >= Some(index)) {
             let event = reply.sent? as usize;
             let mine = history.state(event + 1).server(follower).log.get(index)?;
             // If it had the leader's entry, it has lost it since, which these messages do not explain.

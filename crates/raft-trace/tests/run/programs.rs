@@ -78,6 +78,43 @@ fn correct_server_in_go() {
 }
 
 #[test]
+#[ignore = "needs Go"]
+fn a_stuck_cluster_gets_its_cause_in_go() {
+    for (from, to, cause) in [
+        (
+            "stored[len(stored)-r.majority()]",
+            "stored[0]",
+            "The cause: a leader does not commit an entry from its own term",
+        ),
+        (
+            "r.Commit = max(r.Commit, min(m.Commit, last))",
+            "",
+            "The cause: a follower does not adopt",
+        ),
+        (
+            "IndexTerm: r.termAt(i)",
+            "IndexTerm: r.termAt(len(r.Log))",
+            "prevLogTerm is not the term of its entry",
+        ),
+        (
+            "r.Role, r.Term, r.Vote, r.votes = \"candidate\", r.Term+1,",
+            "if r.Role != \"candidate\" {\nr.Term++\n}\nr.Role, r.Vote, r.votes = \"candidate\",",
+            "The cause: a candidate that tries again does not increase",
+        ),
+        (
+            "\t}\n\tr.resetTimer()\n}\n\nfunc (r *Raft) receive",
+            "\t}\n\tr.Wake = r.now + 1000\n}\n\nfunc (r *Raft) receive",
+            "The cause: a candidate does not wait",
+        ),
+    ] {
+        let server = changed(&include_str!("../../servers/raft.go").replace('\r', ""), from, to);
+        let folder = folder("stuck", "raft.go", &server);
+        toolchains::run(&folder, &["go", "build", "raft.go"]);
+        expect(&folder, "run --seeds 100 -- ./raft", 1, cause);
+    }
+}
+
+#[test]
 fn a_forgotten_maelstrom_flag_is_pointed_out() {
     let folder = folder("forgotten", "node.cjs", "throw new Error('init_ok');");
     expect(&folder, "run -- node node.cjs", 2, "add --maelstrom");

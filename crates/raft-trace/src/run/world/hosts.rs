@@ -7,7 +7,10 @@ use serde_json::Value;
 
 use super::{Halt, ScheduledEvent, VirtualWorld};
 use crate::Role;
+use crate::describe::grouped;
+use crate::language::Phrase;
 use crate::localized;
+use crate::run::blame::listed;
 use crate::run::clients::ReplyOrigin;
 use crate::run::cluster::{USE_VIRTUAL_TIME, error};
 use crate::run::protocol::short;
@@ -18,6 +21,13 @@ use crate::run::server::{Answer, Failure, Input, index_of, name};
 /// This many alarms in a row, each less than [`BUSY_US`] after the last, count as a busy loop.
 const BUSY_ALARMS_MAX: u64 = 1_000;
 const BUSY_US: u64 = 10;
+/// A run lasts less than 150 election timeouts, so a server that waits for its timer never gets near this.
+const CAMPAIGNS_MAX: u64 = 1_000;
+
+const RESTLESS: Phrase = Phrase(
+    "a candidate does not wait for a new election timeout before it tries again",
+    "Candidate 没有等到新的选举超时就再次参选",
+);
 
 #[derive(Default)]
 pub(super) struct ServerHost {
@@ -32,6 +42,7 @@ pub(super) struct ServerHost {
     disk: Value,
     alarm_us: Option<u64>,
     busy_alarms: u64,
+    campaigns: u64,
     inbox: VecDeque<HostTask>,
     /// The answer whose `save` the disk is writing.
     saving: Option<PendingSave>,
@@ -146,6 +157,7 @@ impl VirtualWorld<'_, '_> {
         };
         self.check_names(&answer).map_err(|problem| unusable(&problem))?;
         self.note_habits(server, &task.input, &answer);
+        self.count_campaign(server, &answer)?;
         self.set_alarm(server, &task.input, answer.wake_us)
             .map_err(|problem| unusable(&problem))?;
         let early = std::mem::take(&mut answer.send_early);
@@ -221,6 +233,24 @@ impl VirtualWorld<'_, '_> {
                 self.schedule(0, ScheduledEvent::TriggeredFault(server, action));
             }
         }
+    }
+
+    /// Such a server would reach the limit on messages too, but only after many seconds.
+    fn count_campaign(&mut self, server: usize, answer: &Answer) -> Result<(), Halt> {
+        let (before, host) = (&self.recorder.servers[server], &mut self.hosts[server]);
+        host.campaigns += u64::from(answer.role.unwrap_or(before.role) == Role::Candidate && answer.term > before.term);
+        if host.campaigns < CAMPAIGNS_MAX {
+            return Ok(());
+        }
+        let text = localized!(
+            "{} has started {} elections within {} election timeouts\n{}",
+            "{0} 在 {2} 个选举超时内发起了 {1} 次选举\n{3}",
+            name(server),
+            grouped(CAMPAIGNS_MAX),
+            self.now_us.div_ceil(self.script.timeout_us),
+            listed(&[RESTLESS], true)
+        );
+        Err(Halt::Flood(server, text))
     }
 
     fn note_habits(&mut self, server: usize, input: &Input, answer: &Answer) {
