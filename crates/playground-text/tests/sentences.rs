@@ -9,6 +9,12 @@ fn check(text: &Text, en: &str, zh: &str) {
 }
 
 #[test]
+fn a_sentence_begins_with_a_capital_letter() {
+    assert_eq!(messages::no_op().sentence(Lang::En), "A no-op");
+    assert_eq!(messages::no_op().sentence(Lang::Zh), "空条目");
+}
+
+#[test]
 fn entries_are_named_by_their_content() {
     for (entries, en, zh) in [
         ("x=7".into(), "x=7", " x=7"),

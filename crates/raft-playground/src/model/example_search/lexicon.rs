@@ -151,11 +151,10 @@ pub(super) fn words(text: &str) -> Vec<Rc<str>> {
     words
 }
 
-/// English becomes lowercase, like the endings that [`stem`] knows. Other alphabets only need to be uniform, and the page
-/// has Unicode's uppercase tables anyway.
+/// English becomes lowercase, like the endings that [`stem`] knows. Other alphabets only need to be uniform, and a page
+/// that uses them has Unicode's uppercase tables anyway.
 fn fold_case(text: &str) -> String {
-    let upper = text.chars().flat_map(char::to_uppercase);
-    upper.map(|letter| letter.to_ascii_lowercase()).collect()
+    playground_text::uppercase(text).to_ascii_lowercase()
 }
 
 fn is_chinese(letter: char) -> bool {
