@@ -58,7 +58,7 @@ macro_rules! texts {
             #[must_use]
             pub fn $name( $( $( $arg: $crate::macros::texts!(@type $( $type )?) ),+ )? ) -> $crate::Text {
                 const NUMBER: u16 = $crate::Topic::$topic.start() + TextIndex::$name as u16;
-                $crate::Text::new(NUMBER, [ $( $( $crate::Arg::from($arg) ),+ )? ])
+                $crate::macros::texts!(@new NUMBER $( $( $arg )+ )?)
             }
         )*
 
@@ -73,6 +73,10 @@ macro_rules! texts {
             },
         )* ];
     };
+    (@new $number:ident $a:ident) => { $crate::Text::with_one($number, $a) };
+    (@new $number:ident $a:ident $b:ident) => { $crate::Text::with_two($number, $a, $b) };
+    (@new $number:ident $a:ident $b:ident $c:ident) => { $crate::Text::with_three($number, $a, $b, $c) };
+    (@new $number:ident $( $arg:ident )*) => { $crate::Text::new($number, [ $( $crate::Arg::from($arg) ),* ]) };
     (@chinese $topic:ident $name:ident $zh:literal) => { $zh };
     (@chinese $topic:ident $name:ident) => {
         compile_error!(concat!("the text ", stringify!($topic), "::", stringify!($name), " lacks Chinese"))
