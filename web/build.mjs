@@ -39,9 +39,9 @@ await addFrame();
 await addTutorial();
 
 async function addPlayground() {
-  const data = readdirSync(assets).filter((name) => /\.(json|txt)$/.test(name)).map((file) => {
-    const [name, content] = [file.replace(/\w+$/, "js"), readFileSync(join(assets, file), "utf8")];
-    addHashed(name, `export default ${file.endsWith(".json") ? content : JSON.stringify(content)};\n`);
+  const data = readdirSync(assets).filter((name) => /\.(json|txt|bin)$/.test(name)).map((file) => {
+    const name = file.replace(/\w+$/, "js");
+    addHashed(name, `export default ${asExpression(file)};\n`);
     return name;
   });
   // wasm-bindgen's script, minified. We never use its default WebAssembly URL, but a bundler would look for that file.
@@ -54,6 +54,18 @@ async function addPlayground() {
   const files = { imported: ["bindings.js", "web_bg.wasm", "styles.js", ...data, ...TEACHING_TOOLS], named: ["canvas-worker.js"] };
   add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files }));
   add("article.js", await bundle("page/article.js"));
+}
+
+/**
+ * A data file as a JavaScript expression: JSON becomes its value, text a string, and anything else a `Uint8Array`.
+ * @param {string} file
+ */
+function asExpression(file) {
+  const content = readFileSync(join(assets, file));
+  if (file.endsWith(".json")) return content.toString();
+  if (file.endsWith(".txt")) return JSON.stringify(content.toString());
+  // One character per byte, because Base64 would compress badly.
+  return `Uint8Array.from(${JSON.stringify(content.toString("latin1"))}, (byte) => byte.charCodeAt(0))`;
 }
 
 /**

@@ -22,7 +22,7 @@ export function withoutSolution(text: string): string | undefined;
 
 /** Grades links by their fragments, without the `#`. */
 export class Grader {
-  constructor(lang: string, examples: object);
+  constructor(lang: string, examples: Uint8Array);
   /** Whether every part of the link can be decoded. */
   isWhole(link: string): boolean;
   grade(link: string): Grade;
@@ -70,7 +70,7 @@ export class Playground {
   /** Answers the notice `texts`. */
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */
-  examplesArrived(lang: string, file: object | undefined): void;
+  examplesArrived(lang: string, file: Uint8Array | undefined): void;
   openExample(id: string, step: number, at?: number, proof?: string): void;
   /** Plays a scenario as the example `id`, from `step`. `text` is undefined if the link was corrupt. */
   playScenario(text: string | undefined, id: string, step: number, at?: number, proof?: string): void;

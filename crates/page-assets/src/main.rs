@@ -15,8 +15,8 @@ use raft_playground::view::library;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = PathBuf::from(env::args_os().nth(1).ok_or("name the folder to write to")?);
     for lang in Lang::ALL {
-        let name = format!("examples.{}.json", lang.file_tag());
-        fs::write(folder.join(name), serde_json::to_string(&library(lang))?)?;
+        let name = format!("examples.{}.bin", lang.file_tag());
+        fs::write(folder.join(name), library(lang).to_bytes())?;
     }
     let sources: BTreeMap<_, _> = raft_scenario::included::all().map(|it| (it.name, it.source)).collect();
     fs::write(folder.join("sources.json"), serde_json::to_string(&sources)?)?;

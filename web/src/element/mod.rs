@@ -5,6 +5,7 @@ mod teaching;
 use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
+use raft_playground::model::example::Library;
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT};
 use raft_playground::view::Layers;
 use wasm_bindgen::prelude::*;
@@ -301,9 +302,9 @@ impl Playground {
 
     /// Answers a request for a language's examples. `file` is undefined if they could not be loaded.
     #[wasm_bindgen(js_name = examplesArrived)]
-    pub fn examples_arrived(&self, tag: &str, file: JsValue) {
+    pub fn examples_arrived(&self, tag: &str, file: Option<Vec<u8>>) {
         if let Some(lang) = Lang::from_tag(tag) {
-            let library = serde_wasm_bindgen::from_value(file).ok();
+            let library = file.and_then(|file| Library::from_bytes(&file));
             self.send(Msg::Examples(examples::Msg::Arrived(lang, library)));
         }
     }

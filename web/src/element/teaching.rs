@@ -1,6 +1,7 @@
 //! The API that the editor and the class list in `web/teaching/` call.
 
 use playground_text::Lang;
+use raft_playground::model::example::Library;
 use raft_playground::{lesson, view};
 use wasm_bindgen::prelude::*;
 
@@ -59,8 +60,8 @@ pub struct Grader(lesson::Grader);
 impl Grader {
     /// `examples` is the file of the examples in that language.
     #[wasm_bindgen(constructor)]
-    pub fn new(tag: &str, examples: JsValue) -> Grader {
-        let library = serde_wasm_bindgen::from_value(examples).unwrap_or_default();
+    pub fn new(tag: &str, examples: &[u8]) -> Grader {
+        let library = Library::from_bytes(examples).unwrap_or_default();
         Grader(lesson::Grader::new(library, Lang::from_tag(tag).unwrap_or_default()))
     }
 

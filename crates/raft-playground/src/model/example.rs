@@ -1,5 +1,5 @@
-//! Examples: recorded histories with captions. The build generates them from the scenarios in `raft-scenario`, one JSON
-//! file per language.
+//! Examples: recorded histories with captions. The build generates them from the scenarios in `raft-scenario`, one file
+//! per language.
 
 use std::rc::Rc;
 
@@ -136,6 +136,17 @@ impl Library {
         }
     }
 
+    /// The content of the library's file. Only the same build can read it. The format is postcard, because a JSON reader's
+    /// field names and error messages would add 10 KB to the page.
+    pub fn to_bytes(&self) -> Vec<u8> {
+        postcard::to_allocvec(self).expect("a library is plain data")
+    }
+
+    /// Returns `None` if the bytes are not a library.
+    pub fn from_bytes(bytes: &[u8]) -> Option<Library> {
+        postcard::from_bytes(bytes).ok()
+    }
+
     pub fn find(&self, id: &str) -> Option<Rc<Example>> {
         let named = |id: &str| self.examples().find(|example| &*example.id == id);
         let variant = || named(id.strip_prefix(WITH)?)?.with_rule.clone();
@@ -234,5 +245,23 @@ impl OpenExample {
     /// The stop whose caption is shown.
     pub fn stop(&self) -> Option<&Stop> {
         self.example.stops.get(self.reached.checked_sub(1)?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_whole_file_is_a_library() {
+        let chapter = Chapter {
+            title: "选举".into(),
+            is_course: false,
+            examples: vec![Rc::default()],
+        };
+        let library = Library::new(vec![chapter], "leader, 领导者");
+        let bytes = library.to_bytes();
+        assert_eq!(Library::from_bytes(&bytes), Some(library));
+        assert!((0..bytes.len()).all(|len| Library::from_bytes(&bytes[..len]).is_none()));
     }
 }

@@ -34,10 +34,10 @@ mod included {
     ///
     /// If a scenario does not do what it says, or cannot be recorded.
     pub fn library(lang: Lang) -> Library {
-        // As JSON, because a library cannot be shared between threads.
-        static FILES: OnceLock<[String; Lang::ALL.len()]> = OnceLock::new();
-        let files = FILES.get_or_init(|| libraries().map(|it| serde_json::to_string(&it).expect("it is plain data")));
-        serde_json::from_str(&files[lang.index()]).expect("it was written just now")
+        // As bytes, because a library cannot be shared between threads.
+        static FILES: OnceLock<[Vec<u8>; Lang::ALL.len()]> = OnceLock::new();
+        let files = FILES.get_or_init(|| libraries().map(|it| it.to_bytes()));
+        Library::from_bytes(&files[lang.index()]).expect("it was written just now")
     }
 
     /// Plays all scenarios, once for all languages.
