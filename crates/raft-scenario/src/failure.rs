@@ -5,6 +5,7 @@ use std::fmt;
 use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
 
 use crate::allowed::Objection;
+use crate::script_of::decimal;
 use raft_sim::Property;
 
 /// A deviation from the script.
@@ -80,7 +81,7 @@ impl fmt::Display for Failure {
         if self.line > 0 {
             write!(f, "line {}, ", self.line)?;
         }
-        write!(f, "at {} ms: ", self.at.0 as f64 / 1_000.0)?;
+        write!(f, "at {} ms: ", decimal(self.at.0, 3))?;
         self.write_message(f)
     }
 }

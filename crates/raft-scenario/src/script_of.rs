@@ -206,12 +206,12 @@ fn times(us_min: u64, us_max: u64) -> String {
     }
 }
 
-fn percent(ppm: u64) -> String {
+pub(crate) fn percent(ppm: u64) -> String {
     decimal(ppm, 4) + "%"
 }
 
 /// A number whose last digits are decimal places, without trailing zeros.
-fn decimal(number: u64, places: usize) -> String {
+pub(crate) fn decimal(number: u64, places: usize) -> String {
     let mut digits = format!("{number:0width$}", width = places + 1);
     digits.insert(digits.len() - places, '.');
     digits.trim_end_matches('0').trim_end_matches('.').to_string()

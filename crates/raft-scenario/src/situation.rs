@@ -8,6 +8,7 @@ use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
 use crate::condition::{Belief, Condition, ServerState};
 use crate::evaluate::{Context, configuration};
+use crate::script_of::percent;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Config, Server, World, kv};
 
@@ -195,8 +196,8 @@ impl Aspect {
             },
             Aspect::Clocks => match server.clock().drift_ppm() {
                 0 => "has an accurate clock".to_string(),
-                fast @ 1.. => format!("has a clock that runs {}% fast", fast as f64 / 10_000.0),
-                slow => format!("has a clock that runs {}% slow", slow.unsigned_abs() as f64 / 10_000.0),
+                fast @ 1.. => format!("has a clock that runs {} fast", percent(fast.unsigned_abs())),
+                slow => format!("has a clock that runs {} slow", percent(slow.unsigned_abs())),
             },
             Aspect::KnownMembers => format!("believes {}", describe_members(&server.configuration())),
             Aspect::KnownLeaders => match node?.leader() {

@@ -92,7 +92,8 @@ impl RingText {
         let is_small = room < RingRoom::All;
         // A single server has no neighbors whose labels could be in the way.
         let room_factor = if servers == 1 { 2.0 } else { 1.0 };
-        let size = |least_px: f64, usual: f64, most: f64| (least_px / scale).clamp(usual, most * room_factor);
+        // Not `clamp`: its panic message would bring float formatting into the page.
+        let size = |least_px: f64, usual: f64, most: f64| (least_px / scale).max(usual).min(most * room_factor);
         RingText {
             // Roles are a little smaller. In a dense ring they are below the names, where there is little room.
             name: match room {

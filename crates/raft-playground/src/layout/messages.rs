@@ -136,7 +136,8 @@ impl Ring {
             let length = (dx * dx + dy * dy).sqrt().max(1.0);
             let stretch = length.min(STRETCH_MAX);
             let along = ((point.x - now.at.x) * dx + (point.y - now.at.y) * dy) / length;
-            let along = along.clamp(0.0, stretch) / length;
+            // Not `clamp`: its panic message would bring float formatting into the page.
+            let along = along.max(0.0).min(stretch) / length;
             let (x, y) = (now.at.x + dx * along - point.x, now.at.y + dy * along - point.y);
             (now.opacity > 0.0).then(|| (message, (x * x + y * y).sqrt()))
         });
