@@ -196,7 +196,7 @@ pub enum MessageFate {
 }
 
 /// A kind of event on a server.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ServerEvent {
     /// It granted its vote to another server.
     Granted,
@@ -257,7 +257,7 @@ pub enum ServerEvent {
 }
 
 /// Why a server denied its vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DenialReason {
     /// The candidate's log is behind.
     Log,

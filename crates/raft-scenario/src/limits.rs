@@ -1,6 +1,6 @@
 //! Resource limits for scripts. Any script ends within them, after a few seconds and a few hundred megabytes.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use raft_core::Body;
 
@@ -72,7 +72,7 @@ impl Limits {
 
 /// Describes the most common kind of message in flight.
 fn most_common(world: &World) -> String {
-    let mut counts: BTreeMap<String, u64> = BTreeMap::new();
+    let mut counts: HashMap<String, u64> = HashMap::new();
     for in_flight in world.in_flight() {
         let what = match &in_flight.packet {
             Packet::Raft(message) => format!("{} from S{} to S{}", name(&message.body), message.from, message.to),
@@ -81,8 +81,8 @@ fn most_common(world: &World) -> String {
         };
         *counts.entry(what).or_default() += 1;
     }
-    let most_common = counts.into_iter().max_by_key(|(_, count)| *count);
-    most_common.map_or_else(String::new, |(what, _)| what)
+    let most_common = counts.iter().map(|(what, count)| (count, what)).max();
+    most_common.map_or_else(String::new, |(_, what)| what.clone())
 }
 
 fn name<C>(body: &Body<C>) -> &'static str {

@@ -5,7 +5,7 @@
 //! separately for each pair of servers involved.
 
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use raft_core::aliases::TimeoutNowReceived;
@@ -19,7 +19,7 @@ use crate::server_selector::ServerSelector;
 use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};
 
 /// What a condition about events asks for, apart from the servers.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum CountKey {
     Server(ServerEvent),
     Told {
@@ -86,7 +86,7 @@ struct Messages {
     fate: MessageFate,
     filter: MessageFilter,
     /// Keyed by the server that sends or receives the messages, and its peer. The first message represents them all.
-    counts: BTreeMap<(NodeId, Option<NodeId>), (InFlight, Count)>,
+    counts: HashMap<(NodeId, Option<NodeId>), (InFlight, Count)>,
 }
 
 /// State that later events replace instead of adding to.
@@ -112,7 +112,7 @@ type Put = (Arc<str>, Arc<str>);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventTally {
     epoch: Epoch,
-    counts: BTreeMap<CountKey, BTreeMap<EventServers, Count>>,
+    counts: HashMap<CountKey, HashMap<EventServers, Count>>,
     messages: Vec<Messages>,
     latest: Latest,
     /// For each write that the script looks for in logs: where servers have written it. It may have been removed since.
@@ -135,7 +135,7 @@ impl EventTally {
                 Condition::Client(client, state) | Condition::ClientTimes(client, state, _) => {
                     tally
                         .counts
-                        .extend(CountKey::of_client(*client, state).map(|count_key| (count_key, BTreeMap::new())));
+                        .extend(CountKey::of_client(*client, state).map(|count_key| (count_key, HashMap::new())));
                 }
                 Condition::Server(_, ServerState::Logged(key, value)) => {
                     tally.written.entry((key.clone(), value.clone())).or_default();
@@ -154,7 +154,7 @@ impl EventTally {
                 self.messages.push(Messages {
                     fate: *fate,
                     filter: filter.clone(),
-                    counts: BTreeMap::new(),
+                    counts: HashMap::new(),
                 });
             }
             EventFilter::Message(..) => {}
@@ -196,7 +196,7 @@ impl EventTally {
 
     /// Forgets everything since the start of an epoch. `latest` is the state at that time.
     pub(crate) fn forget_since(&mut self, epoch: Epoch, latest: Latest) {
-        let counts = self.counts.values_mut().flat_map(BTreeMap::values_mut);
+        let counts = self.counts.values_mut().flat_map(HashMap::values_mut);
         let messages = self
             .messages
             .iter_mut()

@@ -3,7 +3,7 @@
 mod lexicon;
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 use self::lexicon::{Lexicon, OFF_TOPIC};
@@ -66,11 +66,11 @@ impl Library {
         }
         // The sort is stable, so ties keep the chapter order.
         // Scores are positive, and positive floats are ordered like their bits.
-        found.sort_by_cached_key(|(score, ..)| u32::MAX - score.to_bits());
+        found.sort_by_cached_key(|(score, ..)| u64::from(u32::MAX - score.to_bits()));
         let least = found.first().map_or(0.0, |(score, ..)| score * SHARE_MIN);
         let (mut named, others): (Vec<_>, Vec<_>) = found.into_iter().partition(|(_, entry, _)| is_named(entry));
         // The shorter a title, the more of it was typed.
-        named.sort_by_cached_key(|(_, entry, _)| entry.title.len());
+        named.sort_by_cached_key(|(_, entry, _)| entry.title.len() as u64);
         let named = named.into_iter().map(|(_, entry, _)| SearchHit {
             example: entry.example.clone(),
             question: None,
@@ -104,7 +104,7 @@ struct Contents {
     lexicon: Lexicon,
     entries: Vec<IndexedExample>,
     /// The number of examples that contain each term. A term that is in all of them is uninformative.
-    frequency: BTreeMap<Rc<str>, f32>,
+    frequency: HashMap<Rc<str>, f32>,
 }
 
 #[derive(Clone, Debug)]
@@ -132,7 +132,7 @@ impl Contents {
         let entries: Vec<IndexedExample> = examples
             .map(|example| IndexedExample::new(example, &mut lexicon))
             .collect();
-        let mut frequency = BTreeMap::new();
+        let mut frequency = HashMap::new();
         for entry in &entries {
             let terms = set_of(entry.phrases.iter().flat_map(|phrase| phrase.terms.iter().cloned()));
             for term in terms {

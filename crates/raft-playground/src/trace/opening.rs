@@ -180,7 +180,7 @@ impl RunCheck {
         // List the guarantees in the order in which they were broken.
         let mut guarantees = Guarantee::ALL.to_vec();
         let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
-        guarantees.sort_by_cached_key(|guarantee| index(guarantee).unwrap_or(violations.len()));
+        guarantees.sort_by_cached_key(|guarantee| index(guarantee).unwrap_or(violations.len()) as u64);
         let properties = guarantees.into_iter().map(|guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);

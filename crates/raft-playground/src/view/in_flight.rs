@@ -1,6 +1,6 @@
 //! The messages in flight, between servers and between clients and servers.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use playground_text::story;
 use raft_core::Instant;
@@ -48,7 +48,7 @@ pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     let world = timeline.world();
     let until = world.now();
     let from = Instant(until.0.saturating_sub(2 * world.settings().heartbeat_interval_us));
-    let (mut seen, mut kinds) = (BTreeSet::new(), Vec::new());
+    let (mut seen, mut kinds) = (HashSet::new(), Vec::new());
     timeline.advance_cursor(&mut timeline.cursor_before(from), until, |world, event| {
         if event.at >= from {
             for packet in world.in_flight().filter(|packet| seen.insert(packet.id.0)) {

@@ -50,7 +50,7 @@ pub fn lights(timeline: &Timeline) -> Lights {
             }
         }
     }
-    lit.sort_by_cached_key(|(light, _)| light.act.clause as usize);
+    lit.sort_by_cached_key(|(light, _)| light.act.clause as u64);
     let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
     Lights {
         quoted: most_telling.map(|(light, _)| light.clone()).or(last_lit),

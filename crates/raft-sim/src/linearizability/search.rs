@@ -1,7 +1,5 @@
 //! The search for the explanations of an answer.
 
-use std::collections::BTreeSet;
-
 use super::Linearizability;
 use super::answers::Value;
 use super::explanation::Explanation;
@@ -37,24 +35,24 @@ impl ExplanationSearch<'_> {
                 if let (Write::Put { .. }, true) = (write, state.gap) {
                     self.add(from.apply_in_gap(self.open, pos))?;
                 }
-                self.apply_until(from, |explanation| explanation.calls[pos].done)
+                self.apply_until(from, &|explanation| explanation.calls[pos].done)
             }
             (Operation::Write(Write::CompareAndSet { expected, .. }), Answer::NotAsExpected) => {
-                self.see_value(from, |value| value != expected)
+                self.see_value(from, &|value| value != expected)
             }
-            (Operation::Read { .. }, Answer::Value(value)) => self.see_value(from, |seen| seen == value),
+            (Operation::Read { .. }, Answer::Value(value)) => self.see_value(from, &|seen| seen == value),
             // The answer does not fit the kind of call.
             _ => Ok(()),
         }
     }
 
     /// Finds extensions in which the call has seen a value that `fits`, and has not changed it.
-    fn see_value(&mut self, from: &Explanation, fits: impl Fn(&Value) -> bool) -> Result<(), TooManyExplanations> {
+    fn see_value(&mut self, from: &Explanation, fits: &dyn Fn(&Value) -> bool) -> Result<(), TooManyExplanations> {
         let state = &from.calls[self.pos];
         if state.done {
             return Ok(());
         }
-        if state.seen_values.iter().any(&fits) {
+        if state.seen_values.iter().any(fits) {
             return self.add(from.clone());
         }
         if state.gap {
@@ -69,7 +67,7 @@ impl ExplanationSearch<'_> {
             }
         }
         let pos = self.pos;
-        self.apply_until(from, |explanation| {
+        self.apply_until(from, &|explanation| {
             !explanation.calls[pos].done && fits(&explanation.now)
         })
     }
@@ -78,19 +76,20 @@ impl ExplanationSearch<'_> {
     fn apply_until(
         &mut self,
         from: &Explanation,
-        is_goal: impl Fn(&Explanation) -> bool,
+        is_goal: &dyn Fn(&Explanation) -> bool,
     ) -> Result<(), TooManyExplanations> {
-        let mut reached = BTreeSet::new();
+        // Sorted. There are usually only a few, and never more than `STEPS_MAX`.
+        let mut reached = Vec::new();
         let mut unexplored = vec![from.clone()];
         while let Some(explanation) = unexplored.pop() {
             if is_goal(&explanation) {
                 self.add(explanation)?;
                 continue;
             }
-            for next in self.successors(&explanation, &is_goal) {
+            for next in self.successors(&explanation, is_goal) {
                 self.count(&next)?;
-                if !reached.contains(&next) {
-                    reached.insert(next.clone());
+                if let Err(position) = reached.binary_search(&next) {
+                    reached.insert(position, next.clone());
                     unexplored.push(next);
                 }
             }
@@ -100,7 +99,7 @@ impl ExplanationSearch<'_> {
 
     /// The explanations after one more open write. A put is better applied in hindsight. So it is only considered if it
     /// reaches the goal, or if a compare-and-set that needs its value follows immediately.
-    fn successors(&self, from: &Explanation, is_goal: impl Fn(&Explanation) -> bool) -> Vec<Explanation> {
+    fn successors(&self, from: &Explanation, is_goal: &dyn Fn(&Explanation) -> bool) -> Vec<Explanation> {
         let mut all = Vec::new();
         let is_done = |pos: usize| from.calls[pos].done;
         for (pos, call) in self.open.iter().enumerate().filter(|&(pos, _)| !is_done(pos)) {

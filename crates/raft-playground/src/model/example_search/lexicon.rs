@@ -1,6 +1,6 @@
 //! Splits texts into search terms: stems words, and maps synonyms in any language to one term.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 use std::ops::Bound::{Included, Unbounded};
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ pub(super) const OFF_TOPIC: &str = "elsewhere";
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lexicon {
     /// Maps each known phrase, by its first word, to zero or more terms.
-    meanings: BTreeMap<Rc<str>, Vec<Meaning>>,
+    meanings: HashMap<Rc<str>, Vec<Meaning>>,
     /// All English words, to recognise unfinished and misspelt ones.
     words: BTreeSet<Rc<str>>,
 }

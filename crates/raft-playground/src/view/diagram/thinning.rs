@@ -1,6 +1,6 @@
 //! Leaves out arrows and points where there are more than can be told apart.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::model::diagram::{Arrow, Point, PointKind};
 
@@ -18,7 +18,7 @@ pub(crate) fn thin_out(arrows: &mut Vec<Arrow>, from_us: u64, to_us: u64) {
     if arrows.len() <= ARROWS_MAX {
         return;
     }
-    let mut last = BTreeMap::new();
+    let mut last = HashMap::new();
     arrows.retain(|arrow| {
         let bin = arrow.sent_us.saturating_sub(from_us) * BINS / (to_us - from_us);
         arrow.is_highlighted || last.insert((arrow.from, arrow.to), bin) != Some(bin)
@@ -38,7 +38,7 @@ pub(crate) fn thin_out_points(points: &mut Vec<Point>, from_us: u64, to_us: u64)
     if points.len() <= POINTS_MAX {
         return;
     }
-    let mut last = BTreeMap::new();
+    let mut last = HashMap::new();
     points.retain(|point| {
         let frequent_kind = match point.kind {
             PointKind::Committed => 0_u8,
