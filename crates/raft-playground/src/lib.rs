@@ -24,3 +24,5 @@ pub mod palette;
 pub mod session;
 pub mod trace;
 pub mod view;
+
+pub use raft_scenario::collect;

@@ -3,6 +3,7 @@
 use raft_core::NodeId;
 use raft_sim::InitialDisk;
 
+use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 
@@ -69,7 +70,7 @@ impl DiskLines {
     }
 
     pub(crate) fn disks(&self) -> Vec<InitialDisk> {
-        self.0.iter().map(|given| given.disk.clone()).collect()
+        self.0.iter().map(|given| given.disk.clone()).collect_vec()
     }
 
     /// The line to mark if something is wrong with a server's disk: the one with its log, if there is one.

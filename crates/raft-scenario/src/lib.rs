@@ -83,6 +83,8 @@ mod advice;
 mod allowed;
 mod caption;
 mod chinese;
+#[doc(hidden)]
+pub mod collect;
 mod completion;
 mod condition;
 mod disks;
@@ -146,6 +148,7 @@ pub use setting::Setting;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
 
+use crate::collect::Collect;
 use raft_sim::{Config, Property};
 
 /// A cluster, a script of what to do to it, and what to expect.
@@ -258,17 +261,24 @@ impl Scenario {
         fn violated(condition: &Condition) -> Vec<Property> {
             match condition {
                 Condition::Violated(violated) => violated.clone(),
-                Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect(),
+                Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect_vec(),
                 _ => Vec::new(),
             }
         }
         let actions = self.script.iter().flat_map(|step| &step.actions);
         let conditions = actions.flat_map(|(_, _, action)| match action {
-            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => conditions.iter().collect(),
-            ScriptAction::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
+            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
+                conditions.iter().collect_vec()
+            }
+            ScriptAction::Say(caption) => caption
+                .task
+                .goals
+                .iter()
+                .flat_map(|goal| &goal.conditions)
+                .collect_vec(),
             ScriptAction::Do(_) => Vec::new(),
         });
-        conditions.flat_map(violated).collect()
+        conditions.flat_map(violated).collect_vec()
     }
 
     /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.

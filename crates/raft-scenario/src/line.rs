@@ -7,6 +7,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::HashMap;
 
 use crate::advice::advice;
+use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind, quoted};
 use crate::spelling::{in_ascii, is_keyword, nearest};
 
@@ -111,7 +112,7 @@ impl<'a> SourceLine<'a> {
         self.offsets.get_or_init(|| {
             let [ascii, written] =
                 [&self.ascii, self.written].map(|text| text.char_indices().map(|(offset, _)| offset));
-            ascii.zip(written).collect()
+            ascii.zip(written).collect_vec()
         })
     }
 }

@@ -5,6 +5,7 @@
 
 use raft_core::Instant;
 
+use crate::collect::Collect;
 use crate::evaluate::Context;
 use crate::tally::{Epoch, EventTally};
 use crate::task::Goal;
@@ -94,7 +95,7 @@ impl GoalProgress {
                     .map_or(100, |share| share as u8)
             }
         };
-        self.goals.iter().enumerate().map(percent).collect()
+        self.goals.iter().enumerate().map(percent).collect_vec()
     }
 
     /// Whether the part replayed so far is a prefix of this history.

@@ -4,6 +4,7 @@ use std::fmt;
 
 use raft_core::{NodeId, Role};
 
+use crate::collect::Collect;
 use crate::error::ParseError;
 use crate::evaluate::configuration;
 use crate::failure::FailureKind;
@@ -155,12 +156,12 @@ impl ServerSelector {
         };
         match self {
             ServerSelector::Server(id) => vec![*id],
-            ServerSelector::Candidate => first(is_candidate).into_iter().collect(),
-            ServerSelector::Crashed => first(is_down).into_iter().collect(),
-            ServerSelector::Leader => leader.into_iter().collect(),
-            ServerSelector::Follower => followers().take(1).collect(),
-            ServerSelector::Followers => followers().collect(),
-            ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
+            ServerSelector::Candidate => first(is_candidate).into_iter().collect_vec(),
+            ServerSelector::Crashed => first(is_down).into_iter().collect_vec(),
+            ServerSelector::Leader => leader.into_iter().collect_vec(),
+            ServerSelector::Follower => followers().take(1).collect_vec(),
+            ServerSelector::Followers => followers().collect_vec(),
+            ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect_vec(),
             ServerSelector::Majority => configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
         }
@@ -180,7 +181,7 @@ impl fmt::Display for ServerSelector {
             ServerSelector::Anybody => f.write_str("somebody"),
             ServerSelector::Majority => f.write_str("a majority"),
             ServerSelector::List(ids) => {
-                let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
+                let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect_vec();
                 f.write_str(&names.join(", "))
             }
         }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::problems;
+use raft_playground::collect::Collect;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
 use yew::platform::spawn_local;
@@ -92,5 +93,5 @@ fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
     let actions = actions.chain(position.proof.map(|code| Action::OpenProof(code.into())));
     let messages = actions.map(|action| Intent::Act(action).into());
     ctx.link()
-        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
+        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect_vec());
 }

@@ -30,6 +30,7 @@ use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, problems};
+use raft_playground::collect::Collect;
 use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
@@ -193,7 +194,7 @@ impl Component for App {
         // can be read.
         let starts_paused = opened.as_ref().is_some_and(|opened| opened.is_exact) || options.is_plain_address;
         let problem = opened.and_then(|opened| opened.problem);
-        let problems = options.problems.iter().cloned().chain(problem).collect();
+        let problems = options.problems.iter().cloned().chain(problem).collect_rc();
         // With reduced motion, nothing moves until the user presses play.
         let plays = options.autoplay && !reduced_motion && !starts_paused;
         session.update(if plays { Action::Play } else { Action::Pause });
@@ -451,7 +452,7 @@ impl App {
     /// Shows the problems and reports them to the host page.
     fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
-            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
+            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect_vec();
             ctx.props().host.error(&lines.join(" "));
         }
         self.problems = problems;

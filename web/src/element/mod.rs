@@ -5,6 +5,7 @@ mod teaching;
 use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
+use raft_playground::collect::Collect;
 use raft_playground::model::example::Library;
 use raft_playground::session::{Action, Command, Config, NodeId, Rule, SLOWDOWN_MILLI_DEFAULT};
 use raft_playground::view::Layers;
@@ -135,8 +136,8 @@ impl Playground {
         let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
         let last = groups.iter().copied().max().unwrap_or_default();
         let groups = (0..=last)
-            .map(|group| members(group).map(|(id, _)| id).collect())
-            .collect();
+            .map(|group| members(group).map(|(id, _)| id).collect_vec())
+            .collect_vec();
         self.act(Action::Do(Command::Partition { groups }));
     }
 

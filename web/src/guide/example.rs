@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
+use raft_playground::collect::Collect;
 use raft_playground::layout::{Ring, client_center, tenths};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
@@ -172,7 +173,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
         [index] if has_logs => Some(words::entry(index)),
         [index] => Some(words::entry_below(index)),
         _ => {
-            let indices = entries.iter().map(|&index| words::index(index)).collect();
+            let indices = entries.iter().map(|&index| words::index(index)).collect_vec();
             Some(if has_logs {
                 words::entries(indices)
             } else {
@@ -180,7 +181,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
             })
         }
     };
-    let what: Vec<Text> = servers.chain(clients).chain(entries).collect();
+    let what: Vec<Text> = servers.chain(clients).chain(entries).collect_vec();
     (!what.is_empty()).then(|| words::look_at(what))
 }
 
@@ -239,7 +240,7 @@ fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
         let rules = library
             .first_with_rule()
             .map(|rule| (words::what_breaks_next().text(lang), rule));
-        return tour.into_iter().chain(rules).collect();
+        return tour.into_iter().chain(rules).collect_vec();
     }
     let next = library.after(&example.id);
     Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(lang), next)))

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples, practice as words, story};
+use raft_playground::collect::Collect;
 use raft_playground::lesson::HandIn;
 use raft_playground::model::example::{Example, Library, OpenExample};
 use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Puzzle};
@@ -74,7 +75,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Moves can contain commas and "or", so they are joined here and passed on as a single item.
 fn allowed_moves(moves: &[Text], lang: Lang) -> String {
-    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect();
+    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect_vec();
     let separator = if lang != Lang::Zh {
         "; "
     } else if moves.iter().any(|it| it.contains('、')) {
@@ -151,7 +152,7 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
             let copy = button(None, words::copy_solution(), Intent::Share("link"));
             next.into_iter()
                 .chain([copy, again(None, words::start_again())])
-                .collect()
+                .collect_vec()
         }
         AttemptResult::Void(_) => vec![again(Some("primary"), words::start_again())],
         AttemptResult::Open { .. } => {
@@ -170,14 +171,14 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
                 true => button(Some("primary"), words::undo_move(), Action::Undo.into()),
                 false => again(None, words::start_again()),
             };
-            help.into_iter().chain([retry]).collect()
+            help.into_iter().chain([retry]).collect_vec()
         }
     }
 }
 
 /// The next included puzzle that is not solved, or else simply the next one.
 fn next(props: &Props) -> Option<Rc<Example>> {
-    let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
+    let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect_vec();
     let index = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
     let (before, after) = (&all[..index], &all[index + 1..]);
     let is_unsolved = |puzzle: &&&Rc<Example>| props.solved.moves(&puzzle.id).is_none();

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, first_steps, help};
+use raft_playground::collect::Collect;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
@@ -94,5 +95,5 @@ fn key_labels(control: &Control, lang: Lang) -> String {
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),
     });
-    signs.collect::<Vec<_>>().join(", ")
+    signs.collect_vec().join(", ")
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules};
+use raft_playground::collect::Collect;
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::cluster::{ClusterSettings, SNAPSHOTS, Switch, WRITES};
 use raft_playground::model::network::Setting;
@@ -42,7 +43,7 @@ pub(crate) fn settings(props: &Props) -> Html {
                 </div>
             }
         };
-    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
+    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect_vec();
     let practice = props.practice.as_deref();
     let options = html! {
         <>

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use js_sys::Reflect;
 use playground_text::{Lang, Text, problems};
+use raft_playground::collect::Collect;
 use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
 use raft_playground::view::Layers;
 use wasm_bindgen::JsValue;
@@ -124,7 +125,7 @@ impl Attributes<'_> {
         let cluster: Vec<_> = OPTIONS
             .iter()
             .filter_map(|&name| Some((name, self.text(name)?)))
-            .collect();
+            .collect_vec();
         let (config, unread) = read_options(cluster.iter().map(|(name, value)| (*name, &**value)));
         problems.extend(unread);
         let theme = parse_theme(&self.text("theme").unwrap_or_default());

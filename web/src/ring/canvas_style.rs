@@ -1,5 +1,6 @@
 //! The ring canvas's size in pixels, and the colours and sizes that it gets from the style sheet.
 
+use raft_playground::collect::Collect;
 use raft_playground::layout::{MESSAGE_REACH, Point, RING_HEIGHT, RING_WIDTH, Ring};
 use web_sys::{Element, HtmlCanvasElement};
 
@@ -90,7 +91,7 @@ impl CanvasStyle {
             shapes: larger.max(SHAPE_PX_MIN / SHAPE_LENGTH_MIN / css_unit),
             letters: number("font-size").unwrap_or(12.0),
             font: value("font-family"),
-            colours: COLOURS.iter().map(|name| value(name).trim().to_owned()).collect(),
+            colours: COLOURS.iter().map(|name| value(name).trim().to_owned()).collect_vec(),
         })
     }
 

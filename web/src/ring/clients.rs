@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, ring, story};
+use raft_playground::collect::Collect;
 use raft_playground::layout::{Point, RING_WIDTH, client_center, shortened, tenths};
 use raft_playground::model::{AnswerView, ClientView, Selection};
 use raft_playground::session::Action;
@@ -96,5 +97,5 @@ fn name(client: &ClientView, lang: Lang) -> String {
         (None, None) => None,
     };
     let facts = [story::client(client.id), whose].into_iter().chain(what);
-    facts.map(|fact| fact.text(lang)).collect::<Vec<_>>().join(lang.comma())
+    facts.map(|fact| fact.text(lang)).collect_vec().join(lang.comma())
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
+use raft_playground::collect::Collect;
 use raft_playground::model::{MessageKind, Role, Scene, Sign};
 use yew::prelude::*;
 
@@ -29,7 +30,7 @@ pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]
     let mut new = scene.signs(latest);
     new.retain(|sign| !listed.contains(sign));
     if !new.is_empty() {
-        *listed = listed.iter().copied().chain(new.iter().copied()).collect();
+        *listed = listed.iter().copied().chain(new.iter().copied()).collect_rc();
     }
     !new.is_empty()
 }

@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, cluster};
+use raft_playground::collect::Collect;
 use raft_playground::layout::{Point, RING_HEIGHT, RING_WIDTH, Ring, point_in_ring, tenths};
 use raft_playground::model::{LinkView, Selection};
 use raft_playground::session::Action;
@@ -187,10 +188,7 @@ fn name(link: &LinkView, lang: Lang) -> String {
     };
     let own = link.has_own_settings.then(cluster::link_set_alone);
     let facts = [cluster::link(a, b), state].into_iter().chain(own);
-    facts
-        .map(|words| words.text(lang))
-        .collect::<Vec<_>>()
-        .join(lang.comma())
+    facts.map(|words| words.text(lang)).collect_vec().join(lang.comma())
 }
 
 /// The ends of the link that this element shows, if it shows one.

@@ -17,6 +17,7 @@ mod sprites;
 use std::rc::Rc;
 
 use playground_text::ring as words;
+use raft_playground::collect::Collect;
 use raft_playground::layout::{RING_HEIGHT, RING_WIDTH, tenths};
 use raft_playground::model::{LinkView, Role, Selection, ServerView};
 use raft_playground::view::Layers;
@@ -44,7 +45,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let tab_stop = props.marked.unwrap_or(1);
     let leaders = servers.iter().filter(|server| server.role == Role::Leader);
-    let leaders: Vec<_> = leaders.map(|leader| leader.name.clone()).collect();
+    let leaders: Vec<_> = leaders.map(|leader| leader.name.clone()).collect_vec();
     let count = servers.len() as u64;
     let label = match &*leaders {
         _ if !props.layers.has(Layers::LEADER) => words::ring(count),

@@ -11,6 +11,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use playground_text::Lang;
+use raft_playground::collect::Collect;
 use raft_playground::layout::{Point, Ring, timer_left};
 use raft_playground::model::{MessageView, Role, Scene, ServerView, TimerKind};
 use wasm_bindgen::prelude::*;
@@ -394,7 +395,7 @@ impl Observer {
         let window = web_sys::window()?;
         let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
         let themes = themes.iter().filter_map(|query| window.match_media(query).ok()?);
-        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect();
+        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect_vec();
         for theme in &sources {
             theme.add_event_listener_with_callback("change", callback).ok()?;
         }

@@ -1,6 +1,7 @@
 //! One server of the ring: its shape, its votes, its badges, and the text beside it.
 
 use playground_text::{Lang, Text, ring as words, story as names};
+use raft_playground::collect::Collect;
 use raft_playground::layout::{NameAnchor, Point, Ring, SERVERS_MAX, ems, polygon, shortened, tenths};
 use raft_playground::model::{DiskState, Membership, Role, Selection, ServerView, TimerKind, VoteState};
 use raft_playground::palette::term_class;
@@ -473,5 +474,5 @@ fn name(server: &ServerView, layers: Layers, lang: Lang) -> String {
         .chain(server.term_is_volatile.then(words::term_not_on_disk))
         // For a candidate, the tally says this already.
         .chain((server.vote_is_volatile && voted_for.is_some()).then(words::vote_not_on_disk));
-    facts.map(|fact| fact.text(lang)).collect::<Vec<_>>().join(lang.comma())
+    facts.map(|fact| fact.text(lang)).collect_vec().join(lang.comma())
 }

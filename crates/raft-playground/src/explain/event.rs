@@ -13,6 +13,7 @@ pub(crate) use self::words::{durable, generic_text};
 use super::reason;
 use super::rule_off::rule_is_off;
 use super::story::Narrator;
+use crate::collect::Collect;
 use crate::model::details::EventDetails;
 
 impl EventDetails {
@@ -40,7 +41,7 @@ impl EventDetails {
             },
             why,
             section,
-            causes: causes.into_iter().map(EventCause::line).collect(),
+            causes: causes.into_iter().map(EventCause::line).collect_rc(),
             root,
         })
     }

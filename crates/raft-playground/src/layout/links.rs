@@ -1,6 +1,7 @@
 //! The links between the servers.
 
 use super::{Point, Ring};
+use crate::collect::Collect;
 
 impl Ring {
     /// The ends of the link between two servers, just outside their timers.
@@ -91,7 +92,7 @@ impl Ring {
     pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let side = |center: &Point| dx * (center.y - from.y) - dy * (center.x - from.x) > 0.0;
-        self.centers.iter().map(side).collect()
+        self.centers.iter().map(side).collect_vec()
     }
 }
 

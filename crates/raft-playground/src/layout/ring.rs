@@ -4,6 +4,7 @@ use std::f64::consts::TAU;
 use std::fmt::Write as _;
 
 use super::tenths;
+use crate::collect::Collect;
 
 /// The width of the ring's picture.
 pub const RING_WIDTH: f64 = 540.0;
@@ -57,7 +58,7 @@ impl Ring {
             }
         };
         Ring {
-            centers: (0..servers).map(center).collect(),
+            centers: (0..servers).map(center).collect_vec(),
             radius: match servers {
                 1 => 110.0,
                 0..7 => 38.0,

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use self::lexicon::{Lexicon, OFF_TOPIC};
 use super::example::{Example, Library};
+use crate::collect::Collect;
 
 /// A search result, with the example's best-matching question and its answer. There is no question if the title
 /// contains every word of the query: then the title describes the result best.
@@ -83,7 +84,7 @@ impl Library {
                 question: questions.get(question.unwrap_or(0)).cloned(),
             }
         });
-        named.chain(fitting).take(RESULTS_MAX).collect()
+        named.chain(fitting).take(RESULTS_MAX).collect_vec()
     }
 }
 
@@ -131,7 +132,7 @@ impl Contents {
         let examples = chapters.flat_map(|chapter| &chapter.examples);
         let entries: Vec<IndexedExample> = examples
             .map(|example| IndexedExample::new(example, &mut lexicon))
-            .collect();
+            .collect_vec();
         let mut frequency = HashMap::new();
         for entry in &entries {
             let terms = set_of(entry.phrases.iter().flat_map(|phrase| phrase.terms.iter().cloned()));

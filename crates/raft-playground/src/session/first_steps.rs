@@ -10,6 +10,7 @@ use raft_scenario::{Condition, ServerSelector, ServerState};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links};
+use crate::collect::Collect;
 use crate::model::Action;
 use crate::model::first_steps::{CutOff, FirstStep, Intervention, Stage};
 use crate::model::network::partition_of_sides;
@@ -138,7 +139,7 @@ impl Session {
         };
         Some(match step_index {
             // somebody has x=1
-            WRITE => Condition::Either(writes.map(|write| vec![has(write)]).collect()),
+            WRITE => Condition::Either(writes.map(|write| vec![has(write)]).collect_vec()),
             // the leader is past term 1
             _ => Condition::Server(
                 ServerSelector::Leader,
@@ -204,8 +205,10 @@ impl Session {
                 let has_restarted = self.restart_all();
                 let servers = self.world().servers().len() as u64;
                 let from_leader = |id: u64| (id + servers - leader.0) % servers;
-                let sides: Vec<bool> = (1..=servers).map(|id| from_leader(id) < (servers - 1) / 2).collect();
-                self.commands(partition_of_sides(&sides).into_iter().collect());
+                let sides: Vec<bool> = (1..=servers)
+                    .map(|id| from_leader(id) < (servers - 1) / 2)
+                    .collect_vec();
+                self.commands(partition_of_sides(&sides).into_iter().collect_vec());
                 self.first_steps.has_restarted = has_restarted;
             }
         }
@@ -223,7 +226,7 @@ impl Session {
     fn restart_all(&mut self) -> bool {
         let down = self.world().servers().iter().filter(|server| server.node().is_none());
         let restart = |server: &Server| Command::Restart { server: server.id() };
-        let commands: Vec<Command> = down.map(restart).collect();
+        let commands: Vec<Command> = down.map(restart).collect_vec();
         let was_down = !commands.is_empty();
         self.commands(commands);
         was_down
@@ -380,7 +383,7 @@ fn majority_repair(world: &World) -> Option<Intervention> {
         return None;
     }
     let mut running = running_nodes(world);
-    let ids: Vec<NodeId> = running.clone().map(Node::id).collect();
+    let ids: Vec<NodeId> = running.clone().map(Node::id).collect_vec();
     Some(match running.any(|node| !is_minority(node, &ids)) {
         true => Intervention::Heal,
         false => Intervention::Restart,

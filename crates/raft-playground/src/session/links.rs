@@ -3,6 +3,7 @@
 use raft_core::NodeId;
 use raft_sim::{Command, Links, NetworkConfig, World};
 
+use crate::collect::Collect;
 use crate::model::network::{Dial, cut};
 use crate::view::links::slowest_disk;
 
@@ -30,8 +31,8 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
         .cuts()
         .filter(is_together)
         .map(|(from, to)| cut(from, to))
-        .collect::<Vec<_>>();
-    std::iter::once(Command::Partition { groups }).chain(cuts).collect()
+        .collect_vec();
+    std::iter::once(Command::Partition { groups }).chain(cuts).collect_vec()
 }
 
 /// The servers that are linked with a server, also through others, by ascending number.
@@ -42,11 +43,11 @@ pub(super) fn connected(world: &World, server: NodeId, is_linked: &dyn Fn(NodeId
     while let Some(&from) = found.get(next) {
         let new: Vec<NodeId> = ids()
             .filter(|&to| !found.contains(&to) && is_linked(from, to))
-            .collect();
+            .collect_vec();
         found.extend(new);
         next += 1;
     }
-    ids().filter(|id| found.contains(id)).collect()
+    ids().filter(|id| found.contains(id)).collect_vec()
 }
 
 /// Cuts the link between two servers in both directions; if it is cut in either direction, heals it.
@@ -55,7 +56,7 @@ pub(crate) fn toggle(world: &World, a: NodeId, b: NodeId) -> Vec<Command> {
     let cuts = [(a, b), (b, a)].map(|(from, to)| (from, to, network.is_cut(from, to)));
     if cuts.iter().any(|(.., is_cut)| *is_cut) {
         let cuts = cuts.into_iter().filter(|(.., is_cut)| *is_cut);
-        cuts.map(|(from, to, _)| Command::Heal { from, to }).collect()
+        cuts.map(|(from, to, _)| Command::Heal { from, to }).collect_vec()
     } else {
         vec![cut(a, b), cut(b, a)]
     }
@@ -86,7 +87,7 @@ impl Dial {
             Some((a, b)) => {
                 let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
                 let command = |(from, to)| command(Links::One { from, to }, network.link(from, to));
-                directions.into_iter().map(command).collect()
+                directions.into_iter().map(command).collect_vec()
             }
         }
     }

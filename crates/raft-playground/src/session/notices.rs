@@ -3,6 +3,7 @@
 use playground_text::Text;
 
 use super::Session;
+use crate::collect::Collect;
 use crate::model::{Actor, MarkKind, Story, StoryKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +23,7 @@ impl Session {
             return Vec::new();
         }
         let lines = self.unannounced_lines().iter();
-        let notices = lines.filter_map(|line| notice(&line.story)).collect();
+        let notices = lines.filter_map(|line| notice(&line.story)).collect_vec();
         self.narration.last_announced = self.world().events();
         notices
     }

@@ -6,6 +6,7 @@ use raft_sim::{Config, ConfigError, Timeline};
 
 use super::cluster::workload;
 use super::{Session, WRITES_PER_SECOND_MAX};
+use crate::collect::Collect;
 use crate::model::cluster::{ClusterSettings, Switch};
 use crate::model::network::{Dial, Setting};
 use crate::view::{links, switch_refusal};
@@ -82,7 +83,7 @@ impl Session {
             };
             (switch_name(switch), value.to_owned())
         }));
-        let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect();
+        let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect_vec();
         options.push((RULES_OFF, off.join(",")));
         options.extend(links::settings(world).into_iter().map(|Setting { dial, value, .. }| {
             let is_default = value == dial.of(&default.network, &default.disk);

@@ -10,6 +10,7 @@ use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
 use super::goals::GoalAttempt;
 use super::undo::UndoStack;
 use super::{Session, sharing, speed};
+use crate::collect::Collect;
 use crate::model::example::Example;
 use crate::model::menu::ServerMenu;
 use crate::model::network::Preset;
@@ -221,7 +222,7 @@ impl Session {
                 .map(|(from, to)| (NodeId(from), NodeId(to)))
                 .into_iter()
                 .flat_map(|(from, to)| [Command::Cut { from, to }, Command::Heal { from, to }])
-                .collect(),
+                .collect_vec(),
             _ => Vec::new(),
         };
         let offered = items
@@ -233,7 +234,7 @@ impl Session {
             buttons: buttons.map(|button| self.why_not(&self.commands_of(&action_of(button)))),
             forbidden: offered
                 .filter_map(|it| self.why_not(&self.commands_of(&it)).map(|why| (it, why)))
-                .collect(),
+                .collect_vec(),
             no_dials: self.why_not(&[Command::SetLoss { on, ppm: 0 }]),
             no_switches: self.why_not(&[Command::SetRule { rule, on: false }]),
             ..Practice::default()

@@ -7,6 +7,7 @@ use raft_trace::{EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
+use crate::collect::Collect;
 use crate::layout::shortened;
 use crate::model::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, RecordedLog};
 
@@ -29,7 +30,7 @@ impl SharedLogs {
     pub(super) fn rows(&mut self, run: &PreparedRun, state: &State) -> Vec<LogRow> {
         let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1].log);
         let rows = (1..).zip(state.servers());
-        rows.map(|(id, server)| self.row(run, id, server, leader)).collect()
+        rows.map(|(id, server)| self.row(run, id, server, leader)).collect_vec()
     }
 
     fn row(&mut self, run: &PreparedRun, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
@@ -78,7 +79,7 @@ fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
         let theirs = leader.get(index)?;
         (!run.history.are_same(mine, theirs)).then_some(index)
     };
-    both.filter_map(differs).collect()
+    both.filter_map(differs).collect_rc()
 }
 
 impl RecordedLog for TraceEntries {

@@ -5,6 +5,7 @@ use raft_trace::describe::plain;
 use raft_trace::{Change, Flight, History, MessageId, MessageKind as Kind, State};
 
 use super::PreparedRun;
+use crate::collect::Collect;
 use crate::model::{MessageKind, MessageView};
 
 /// More than this cannot be told apart in the ring. The latest are shown.
@@ -14,7 +15,7 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
     let mut messages: Vec<MessageView> = state
         .in_flight(&run.history)
         .filter_map(|(id, flight)| message(run, id, flight))
-        .collect();
+        .collect_vec();
     messages.drain(..messages.len().saturating_sub(IN_FLIGHT_MAX));
     messages
 }

@@ -8,6 +8,7 @@ use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as T
 
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, Viewer, broken, names, with_violations};
+use crate::collect::Collect;
 use crate::model::property::{Property, ViolationView};
 
 /// The largest file that can be opened, in megabytes.
@@ -173,7 +174,7 @@ impl RunCheck {
             ..
         } = self;
         let names = names::short(history.servers());
-        let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect();
+        let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect_vec();
         let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = overview_builder.finish(&names, end_us);
@@ -205,9 +206,9 @@ impl RunCheck {
             broken: violations
                 .iter()
                 .map(|violation| broken::broken(&history, &names, violation, &violations))
-                .collect(),
-            doubts: doubts.iter().map(describe::doubt).collect(),
-            properties: properties.collect(),
+                .collect_rc(),
+            doubts: doubts.iter().map(describe::doubt).collect_rc(),
+            properties: properties.collect_rc(),
             marks: with_violations(&overview.marks, &history, &violations),
             violations,
             overview,

@@ -18,6 +18,7 @@ use super::marks::marks;
 use super::properties::{properties, seen};
 use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
+use crate::collect::Collect;
 use crate::explain::story::Narrator;
 use crate::model::branches::Branches;
 use crate::model::cluster::ClusterSettings;
@@ -145,7 +146,7 @@ impl SceneBuilder {
             cluster: cluster(world, &last.cluster),
             clients: shared(&last.clients, clients_with_answers(timeline, &self.answers)),
             logs: shared(&last.logs, self.logs.rows(world, &last.logs)),
-            story: shared(&last.story, story.cloned().collect()),
+            story: shared(&last.story, story.cloned().collect_vec()),
             story_before: narrator.count_before_latest(world.events()),
             properties: shared(
                 &last.properties,
@@ -187,7 +188,7 @@ fn leaders(world: &World) -> Vec<u64> {
         let index = leaders.partition_point(|&(term, _)| term >= node.current_term());
         leaders.insert(index, (node.current_term(), node.id().0));
     }
-    leaders.iter().map(|&(_, id)| id).collect()
+    leaders.iter().map(|&(_, id)| id).collect_vec()
 }
 
 fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {

@@ -2,6 +2,7 @@
 
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
 
+use crate::collect::Collect;
 use crate::model::{AnswerView, ClientView, PendingCall, label};
 use crate::view::queries::workload_clients;
 
@@ -25,7 +26,7 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
         }),
         queued: client.queued() as u64,
     };
-    world.clients().iter().map(client).collect()
+    world.clients().iter().map(client).collect_vec()
 }
 
 /// The last answer that each client received, brought up to date with each new event.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, problems, trace};
 
+use crate::collect::Collect;
 use crate::model::{DiskState, MessageKind, MessageView, Role, Scene, ServerView};
 
 /// A set of layers, one bit each.
@@ -110,10 +111,14 @@ impl Layers {
         }
         let shown = |messages: &[MessageView]| {
             let messages = messages.iter().filter(|message| self.has(layer_of(message.kind)));
-            messages.cloned().collect()
+            messages.cloned().collect_rc()
         };
         Rc::new(Scene {
-            servers: scene.servers.iter().map(|server| self.server(server, scene)).collect(),
+            servers: scene
+                .servers
+                .iter()
+                .map(|server| self.server(server, scene))
+                .collect_rc(),
             messages: shown(&scene.messages),
             requests: shown(&scene.requests),
             ..(**scene).clone()

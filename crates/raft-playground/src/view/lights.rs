@@ -5,6 +5,7 @@
 use raft_core::{ElectionStyle, Rules};
 use raft_sim::{Command, EventKind, Timeline};
 
+use crate::collect::Collect;
 use crate::explain::acts::acts;
 use crate::model::figure::{Act, Clause, Light, Lights};
 
@@ -54,7 +55,7 @@ pub fn lights(timeline: &Timeline) -> Lights {
     let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
     Lights {
         quoted: most_telling.map(|(light, _)| light.clone()).or(last_lit),
-        lit: lit.into_iter().map(|(light, _)| light).collect(),
+        lit: lit.into_iter().map(|(light, _)| light).collect_vec(),
     }
 }
 

@@ -3,6 +3,7 @@
 use raft_core::NodeId;
 use raft_sim::{Config, DiskConfig, World};
 
+use crate::collect::Collect;
 use crate::model::LinkView;
 use crate::model::network::{Dial, Setting};
 
@@ -11,7 +12,7 @@ pub(super) fn links(world: &World) -> Vec<LinkView> {
     let pairs = ids
         .clone()
         .flat_map(|a| ids.clone().filter(move |&b| a < b).map(move |b| (a, b)));
-    pairs.map(|(a, b)| link(world, a, b)).collect()
+    pairs.map(|(a, b)| link(world, a, b)).collect_vec()
 }
 
 pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> LinkView {
@@ -34,7 +35,7 @@ pub(crate) fn settings(world: &World) -> Vec<Setting> {
         value: dial.of(network, &disk),
         back: None,
     };
-    Dial::ALL.into_iter().map(setting).collect()
+    Dial::ALL.into_iter().map(setting).collect_vec()
 }
 
 pub(crate) fn slowest_disk(world: &World) -> DiskConfig {
@@ -55,5 +56,5 @@ pub(crate) fn settings_of(world: &World, a: NodeId, b: NodeId) -> Vec<Setting> {
             back: (back != value).then_some(back),
         }
     };
-    Dial::LINK.into_iter().map(setting).collect()
+    Dial::LINK.into_iter().map(setting).collect_vec()
 }

@@ -3,6 +3,7 @@
 use playground_text::{Text, practice as words, story};
 use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
 
+use crate::collect::Collect;
 use crate::model::practice::AttemptResult;
 
 pub(crate) fn outcome(verdict: Verdict) -> AttemptResult {
@@ -33,14 +34,14 @@ pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
             .fold(what, |what, max| words::limited(what, times(max)));
         match &*permit.except {
             [] => what,
-            servers => words::except(what, servers.iter().map(|server| story::server(server.0)).collect()),
+            servers => words::except(what, servers.iter().map(|server| story::server(server.0)).collect_vec()),
         }
     };
     let everything = allowed.is_everything.then(words::everything);
     everything
         .into_iter()
         .chain(allowed.permits.iter().map(permit))
-        .collect()
+        .collect_vec()
 }
 
 fn times(times: u64) -> Text {

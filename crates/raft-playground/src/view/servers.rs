@@ -8,6 +8,7 @@ use raft_sim::{World, kv};
 
 use super::shared::shared_or_new;
 use super::votes::votes;
+use crate::collect::Collect;
 use crate::explain::flight::role;
 use crate::model::{DiskState, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
 use crate::view::queries::{is_isolated, leader_node, running_nodes};
@@ -17,7 +18,7 @@ pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
     let servers = world.servers().iter().zip(last);
     servers
         .map(|(server, last)| self::server(world, server, last))
-        .collect()
+        .collect_vec()
 }
 
 /// Keeps the last counts of entries. The ring does not show them, and its labels for screen readers can wait until the

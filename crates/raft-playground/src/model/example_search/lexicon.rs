@@ -1,5 +1,6 @@
 //! Splits texts into search terms: stems words, and maps synonyms in any language to one term.
 
+use crate::collect::Collect;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Bound::{Included, Unbounded};
 use std::rc::Rc;
@@ -49,7 +50,7 @@ impl Lexicon {
                     Some(meaning) => meaning.terms.extend(terms),
                     None => meanings.push(Meaning {
                         words,
-                        terms: terms.into_iter().collect(),
+                        terms: terms.into_iter().collect_vec(),
                     }),
                 }
             }
@@ -128,7 +129,7 @@ impl Lexicon {
 fn pairs(letters: &[&str]) -> Vec<Rc<str>> {
     match letters {
         [one] => vec![Rc::from(*one)],
-        _ => letters.windows(2).map(|pair| pair.concat().into()).collect(),
+        _ => letters.windows(2).map(|pair| pair.concat().into()).collect_vec(),
     }
 }
 
