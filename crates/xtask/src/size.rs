@@ -22,8 +22,8 @@ const VISITS: [Visit; 3] = [
     Visit {
         what: "the page, until it is interactive",
         files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
-        // This only guards against growth. To load in 4.3 seconds on Slow 4G, the page would have to shrink to 740 KB.
-        budget: 780_000,
+        // This takes 4 seconds on Slow 4G, which leaves 0.3 seconds to start the program.
+        budget: 740_000,
     },
     Visit {
         what: "the tutorial text",
