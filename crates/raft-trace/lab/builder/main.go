@@ -21,6 +21,8 @@ type description struct {
 	GoVersion      int  `json:"go_version"`
 	IgnoresRepeats bool `json:"ignores_repeats"`
 	HasSnapshots   bool `json:"has_snapshots"`
+	// NeedsNewerGo is set, and nothing is built, if the installed Go would give the solution another meaning.
+	NeedsNewerGo bool `json:"needs_newer_go"`
 }
 
 func main() {
@@ -41,11 +43,14 @@ func main() {
 
 func buildProgram(from, to, program string, debug bool) (*description, error) {
 	s := newSolution(from, to, debug)
+	if m := s.module; m.goVersion < loopVariableVersion && m.wantedVersion >= loopVariableVersion {
+		return &description{GoVersion: m.wantedVersion, NeedsNewerGo: true}, nil
+	}
 	raft, err := s.loadAll()
 	if err != nil {
 		return nil, err
 	}
-	result := &description{IsTinyKV: raft.isWritten("NewRawNode"), GoVersion: s.module.goVersion}
+	result := &description{IsTinyKV: raft.isWritten("NewRawNode"), GoVersion: s.module.wantedVersion}
 	main := fmt.Sprintf("import (raft %q; %q)\n\nfunc main() { mit.Main(raft.Make) }", raft.path, s.kit("mit"))
 	folders, imports := []string{"sim", "host", "standins", "mit"}, []string{kitModule + "/", s.kit("")}
 	if result.IsTinyKV {

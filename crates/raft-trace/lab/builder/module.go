@@ -16,13 +16,16 @@ const (
 	tinyKV    = "github.com/pingcap-incubator/tinykv"
 	// The rewritten code needs generics, and a file can ask for a newer language than its module since this version.
 	goVersionMin = 21
+	// Since this version, each round of a loop has its own variable.
+	loopVariableVersion = 22
 )
 
 // module is the solution's Go module. Solutions of 2020 have none.
 type module struct {
 	folder, name, text string
 	// goVersion is a minor version. It decides whether a loop has one variable or one per round, and how timers behave.
-	goVersion int
+	// wantedVersion is higher if go.mod asks for a newer Go than the installed one.
+	goVersion, wantedVersion int
 }
 
 var (
@@ -33,7 +36,7 @@ var (
 )
 
 func findModule(folder string) module {
-	found := module{name: "solution", goVersion: goVersionMin}
+	found := module{name: "solution", goVersion: goVersionMin, wantedVersion: goVersionMin}
 	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
 		text, _ := os.ReadFile(filepath.Join(folder, "go.mod"))
 		if name := modulePattern.FindSubmatch(text); name != nil {
@@ -43,8 +46,9 @@ func findModule(folder string) module {
 	}
 	if version := goPattern.FindStringSubmatch(found.text); version != nil {
 		wanted, _ := strconv.Atoi(version[1])
+		found.wantedVersion = max(wanted, goVersionMin)
 		// There is one tag for each release up to the installed one.
-		found.goVersion = min(max(wanted, goVersionMin), len(build.Default.ReleaseTags))
+		found.goVersion = min(found.wantedVersion, len(build.Default.ReleaseTags))
 	}
 	return found
 }

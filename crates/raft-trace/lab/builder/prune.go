@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"maps"
 	"path"
 	"path/filepath"
@@ -16,11 +17,11 @@ import (
 // The course's tester has files in the Raft package that do not end in _test.go.
 var testerFiles = []string{"config.go", "proxy.go", "server.go", "test.go"}
 
-// prune removes the declarations that the Raft does not need from the tester's files and from other packages. They would
-// pull in the rest of the course, and libraries that may not be installed.
+// prune removes the declarations that the Raft does not need from the tester's files and from other packages, and the
+// functions that only tests call. They would pull in the rest of the course, and libraries that may not be installed.
 func (s *solution) prune(p *pkg) error {
 	isPruned := func(f *file) bool { return p.folder != s.home || slices.Contains(testerFiles, f.name) }
-	needed := map[string]bool{"Make": true, "NewRawNode": true}
+	needed := map[string]bool{"Make": true, "NewRawNode": true, "IsEmptySnap": true, "IsEmptyHardState": true, "init": true}
 	if p.folder != s.home {
 		needed = maps.Clone(s.selected)
 		needed["init"] = true
@@ -28,7 +29,7 @@ func (s *solution) prune(p *pkg) error {
 	var unused []ast.Decl
 	for _, f := range p.files {
 		for _, declaration := range f.syntax.Decls {
-			if isPruned(f) && !isForAdapter(f) {
+			if _, isFunction := declaration.(*ast.FuncDecl); (isFunction || isPruned(f)) && !isForAdapter(f) {
 				unused = append(unused, declaration)
 			} else {
 				s.addNames(needed, declaration, f.syntax)
@@ -46,9 +47,6 @@ func (s *solution) prune(p *pkg) error {
 		})
 	}
 	for _, f := range p.files {
-		if !isPruned(f) {
-			continue
-		}
 		if err := s.setText(f, s.blankOut(p, f, unused)); err != nil {
 			return err
 		}
@@ -85,6 +83,10 @@ func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast
 		}
 		if selector, ok := node.(*ast.SelectorExpr); ok {
 			s.selected[selector.Sel.Name] = true
+		}
+		// The parser cannot tell whether a key is a field or a constant.
+		if pair, ok := node.(*ast.KeyValueExpr); ok {
+			s.selected[types.ExprString(pair.Key)] = true
 		}
 		return true
 	})
@@ -133,6 +135,7 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		}
 	}
 	result := string(text)
+	hasLost := result != f.text
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
 		imported, _ := strconv.Unquote(spec.Path.Value)
@@ -140,7 +143,8 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
-		if !used[name] {
+		// A file that has lost nothing keeps its imports, whatever their packages are called.
+		if !used[name] && hasLost && name != "." {
 			result = result[:s.offset(spec.Pos())] + "_ " + result[s.offset(spec.Path.Pos()):]
 		}
 	}

@@ -58,10 +58,10 @@ func paths(texts ...string) (parsed []*path) {
 	return parsed
 }
 
-// candidates returns the user's choice for a role, or else the given ones.
+// candidates puts the user's choice for a role before the given ones.
 func candidates(role string, guessed []string) []string {
 	if chosen, exists := sim.Settings.Fields[role]; exists {
-		return []string{chosen}
+		return append([]string{chosen}, guessed...)
 	}
 	return guessed
 }
@@ -148,14 +148,22 @@ func (g *guesser) eliminate(known evidence) {
 	if len(g.logs) == 0 || g.IsOffsetUnsure {
 		return
 	}
-	log, _ := g.logs[0].read(known.raft, known.savedSnapshot)
+	// Until the offset is settled, the longest reading of the log gets the benefit of the doubt.
+	var lastIndexes []int
+	for _, layout := range g.logs {
+		log, _ := layout.read(known.raft, known.savedSnapshot)
+		lastIndexes = append(lastIndexes, lastIndex(log))
+	}
 	g.commits = slices.DeleteFunc(g.commits, func(field *path) bool {
 		commit := field.number(known.raft)
+		isBehindMessage := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
+			return r.commit != nil && *r.commit-1+field.offset > commit
+		})
 		// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
-		return known.started > 0 && (commit > lastIndex(log) || commit < known.applied)
+		return known.started > 0 && (commit > slices.Max(lastIndexes) || commit < known.applied || isBehindMessage)
 	})
 	for _, request := range known.sent {
-		g.HasIndexes = g.HasIndexes && request.agreesWith(log, g.shift(), g.commits, known.raft)
+		g.HasIndexes = g.HasIndexes && request.agreesWith(lastIndexes, g.shift())
 	}
 }
 
@@ -163,10 +171,11 @@ func (g *guesser) eliminate(known evidence) {
 func (known evidence) allows(layout logLayout) bool {
 	log, fitsPromises := layout.read(known.raft, known.savedSnapshot)
 	isCovered := known.applied <= known.savedSnapshot
-	if !fitsPromises || lastIndex(log) < known.started || lastIndex(log) < known.applied && !isCovered {
+	if !fitsPromises || lastIndex(log) < known.applied && !isCovered {
 		return false
 	}
-	if log.After > max(known.applied, known.savedSnapshot) && len(snapshotIndexes) == 0 {
+	// Later, a stale leader may replace its log with a snapshot.
+	if len(snapshotIndexes) == 0 && (log.After > 0 || lastIndex(log) < known.started) {
 		return false
 	}
 	slot := known.applied - log.After - 1

@@ -2,6 +2,7 @@ package mit
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 
 	"rafttrace/lab/host"
@@ -106,11 +107,8 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	return described
 }
 
-// agreesWith tells whether the request's indexes mean what the paper says, given the sender's state just after it.
-func (r sentRequest) agreesWith(log *host.Log, shift int, commits []*path, raft reflect.Value) bool {
-	if r.commit != nil && len(commits) > 0 && *r.commit-1+shift > commits[0].number(raft) {
-		return false
-	}
+// agreesWith tells whether the request's indexes mean what the paper says, given where the sender's log may end.
+func (r sentRequest) agreesWith(lastIndexes []int, shift int) bool {
 	if r.index == nil {
 		return true
 	}
@@ -120,5 +118,5 @@ func (r sentRequest) agreesWith(log *host.Log, shift int, commits []*path, raft 
 			return false
 		}
 	}
-	return r.described.Type != "RequestVote" || index == lastIndex(log)
+	return r.described.Type != "RequestVote" || slices.Contains(lastIndexes, index)
 }

@@ -22,7 +22,6 @@ type adapter struct {
 }
 
 type raft interface {
-	Start(command any) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
 }
 
@@ -38,6 +37,8 @@ type node struct {
 	disk   disk
 	// handling holds the calls that this server has received but not answered.
 	handling []*call
+	// isStartUnknown is set until the first delivery if the snapshot on the disk has an encoding of the solution's own.
+	isStartUnknown bool
 	observer
 }
 
@@ -74,9 +75,11 @@ func (n *node) Submit(command int) {
 		return
 	}
 	n.server.Go("Start", func() {
+		// Some solutions give the command's type a name of their own.
+		results := reflect.ValueOf(n.raft).MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command)})
 		// The course's skeleton returns -1.
-		if index, term, isLeader := n.raft.Start(command); isLeader && index >= 0 {
-			host.Promises[command], n.replicates = host.Promise{Index: index, Term: term}, true
+		if index := number(results[0]); isTrue(results[2]) && index >= 0 {
+			host.Promises[command], n.replicates = host.Promise{Index: index, Term: number(results[1])}, true
 		}
 	})
 }

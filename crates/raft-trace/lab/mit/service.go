@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/gob"
 	"reflect"
+	"strings"
 
 	"rafttrace/lab/host"
 	"rafttrace/lab/sim"
@@ -18,14 +19,18 @@ type conditionalInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
-// snapshotIndexes knows every snapshot that a service has made.
-var snapshotIndexes = map[string]int{}
+// These know every snapshot that a service has made, and every one that has been seen on a disk.
+var snapshotIndexes, savedIndexes = map[string]int{}, map[string]int{}
 
 // serve is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
 func (n *node) serve(receive func() (sim.Sent, bool)) {
 	for sent, ok := receive(); ok; sent, ok = receive() {
 		message := bare(reflect.ValueOf(sent.Value))
 		field := message.FieldByName
+		if n.isStartUnknown && isTrue(field("CommandValid")) {
+			n.server.Restore("start", max(number(field("CommandIndex"))-1, 0), sim.Sent{})
+		}
+		n.isStartUnknown = false
 		switch {
 		case isTrue(field("SnapshotValid")):
 			n.install(number(field("SnapshotTerm")), number(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
@@ -60,14 +65,28 @@ func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
 }
 
 // restore starts the service from the snapshot on the disk.
-func (n *node) restore() { n.server.Restore("start", n.savedSnapshot(), sim.Sent{}) }
+func (n *node) restore() {
+	index := n.savedSnapshot()
+	n.server.Restore("start", index, sim.Sent{})
+	n.isStartUnknown = index == 0 && len(n.disk.ReadSnapshot()) > 0
+}
 
 // savedSnapshot returns the index of the snapshot on the disk, or 0.
 func (n *node) savedSnapshot() int {
 	if len(snapshotIndexes) == 0 {
 		return 0
 	}
-	return snapshotIndexes[string(n.disk.ReadSnapshot())]
+	saved := string(n.disk.ReadSnapshot())
+	// Until 2021, the tester did not read the disk, so a solution could wrap the snapshot.
+	if _, isKnown := savedIndexes[saved]; !isKnown {
+		savedIndexes[saved] = 0
+		for snapshot, index := range snapshotIndexes {
+			if strings.Contains(saved, snapshot) {
+				savedIndexes[saved] = max(savedIndexes[saved], index)
+			}
+		}
+	}
+	return savedIndexes[saved]
 }
 
 // takeSnapshot uses the format of the course's tests, because some solutions look inside.

@@ -70,7 +70,14 @@ fn search(lab: &Lab, script_file: &Path, flags: &ArgMatches, reporter: &Reporter
             "脚本无法写入 {name}：{error}"
         ),
     };
-    Ok(reporter.failed(&found, &format!("{}\n{next}", found.details())))
+    let about_seed = match found.seed {
+        0 => pick(
+            "Seed 0 is a gentle run that comes before every search.\n",
+            "种子 0 是每次搜索之前都会先跑的一次温和的运行。\n",
+        ),
+        _ => "",
+    };
+    Ok(reporter.failed(&found, &format!("{}\n{about_seed}{next}", found.details())))
 }
 
 fn describe(totals: &Totals) -> String {
@@ -91,8 +98,8 @@ fn describe(totals: &Totals) -> String {
 fn read_script(file: &Path) -> Result<String, String> {
     fs::read_to_string(file).map_err(|error| {
         localized!(
-            "There is no script to replay: cannot read {}: {error}. A search writes one when it finds a failure.",
-            "没有可重放的脚本：无法读取 {}：{error}。搜索发现问题时才会写出脚本。",
+            "There is no script to replay: cannot read {}: {error}. A search that fails writes one to the current folder; --trace names a trace in another folder.",
+            "没有可重放的脚本：无法读取 {}：{error}。搜索发现问题时，脚本会写到当时所在的目录；可以用 --trace 指定其他目录里的事件记录。",
             file_name(file)
         )
     })
@@ -105,8 +112,8 @@ fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Done
     };
     if debug {
         say(replay.output.as_deref().unwrap_or(pick(
-            "The solution printed nothing. If it has a switch other than a constant called Debug, turn that on.\n",
-            "你的代码没有任何输出。如果调试开关不是名为 Debug 的常量，请手动打开它。\n",
+            "The solution printed nothing in this run, although any constant called Debug was switched on.\n",
+            "这次运行中你的代码没有任何输出（名为 Debug 的常量已自动打开）。\n",
         )));
     }
     let seed = replay.seed;

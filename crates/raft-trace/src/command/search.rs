@@ -157,7 +157,7 @@ impl Reporter<'_> {
         say(text);
         let name = file_name(self.trace_file);
         match fs::write(self.trace_file, &found.trace) {
-            Ok(()) => say(&localized!("The trace is in {name}", "事件记录在 {name}")),
+            Ok(()) => say(&localized!("The trace is in {name}", "事件记录已保存到 {name}")),
             Err(error) => say(&localized!(
                 "The trace could not be written to {name}: {error}",
                 "事件记录无法写入 {name}：{error}"

@@ -22,6 +22,8 @@ enum Excuse {
     StaleReply,
     /// An acknowledgement arrived in an earlier term.
     EarlierLeadership,
+    /// The same, but the trace does not show how much it acknowledged.
+    VagueEarlierLeadership,
     /// A rejection mentions the index.
     Rejection,
     /// An acknowledgement of earlier entries arrived when the leader already had the entry.
@@ -124,6 +126,7 @@ impl Scan<'_> {
                 (true, true, _) if flight.ended >= written => Excuse::ShorterReply,
                 (true, false, true) if flight.ended > elected => Excuse::StaleReply,
                 (true, false, true) if reply.index.is_some() => Excuse::EarlierLeadership,
+                (true, false, true) => Excuse::VagueEarlierLeadership,
                 (false, true, true) => Excuse::Rejection,
                 _ => continue,
             };
@@ -182,6 +185,9 @@ fn causes(excuses: &[Excuse], had: usize, all: usize) -> Vec<Cause> {
     }
     if fits(Excuse::ShorterReply) {
         causes.push(Cause::new(words::blame_match_too_high()));
+    }
+    if fits(Excuse::VagueEarlierLeadership) {
+        causes.push(Cause::new(words::blame_match_not_reset()));
     }
     if had == all / 2 {
         let slot = if had * 2 == all { 0 } else { causes.len() };

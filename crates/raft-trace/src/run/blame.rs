@@ -98,8 +98,16 @@ pub(super) fn stuck_evidence(played: &PlayedRun, history: &History, stuck: &Stuc
     };
     // The last check can happen to fall between two elections.
     let evidence = evidence.or_else(|| stall::without_leader(history, played.healed_us, played.timeout_us));
-    let describe = |it: stall::Evidence| step_line(history, it.event, &it.what) + "\n" + &listed(&it.causes, true);
-    first_mistake(history, u32::MAX, scope).or(evidence.map(describe))
+    first_mistake(history, u32::MAX, scope).or(evidence.map(|it| describe(history, &it)))
+}
+
+/// Why the last leader makes no progress.
+pub(super) fn stuck_on_leader(history: &History) -> Option<String> {
+    stall::without_progress(history).map(|it| describe(history, &it))
+}
+
+fn describe(history: &History, evidence: &stall::Evidence) -> String {
+    step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&evidence.causes, true)
 }
 
 /// `after_commit` is what can go wrong once a write is committed, and `other` applies in any case.

@@ -34,8 +34,12 @@ const REFUSES_UP_TO_DATE: Phrase = Phrase(
     "Candidate 的日志足够新，节点却拒绝投票",
 );
 const NEXT_NOT_LOWERED: Phrase = Phrase(
-    "a leader does not lower nextIndex after a rejection",
-    "Leader 被拒绝后没有减小 nextIndex",
+    "a leader does not lower nextIndex after a rejection, or the follower's hint leads it back to the same index",
+    "Leader 被拒绝后没有减小 nextIndex，或者 Follower 给出的提示又让它回到了同一个索引",
+);
+const BEFORE_SNAPSHOT: Phrase = Phrase(
+    "a follower rejects a request that starts inside its snapshot, and the leader never moves nextIndex past that snapshot",
+    "请求的起点落在 Follower 的快照之内，Follower 拒绝了它，而 Leader 始终没有把 nextIndex 移到快照之后",
 );
 const REJECTS_FIRST: Phrase = Phrase(
     "a follower rejects a request that starts at the beginning of the log; check prevLogTerm for index 0",
@@ -218,6 +222,7 @@ pub(super) fn without_progress(history: &History) -> Option<Evidence> {
                 "{leader_name} 反复发送 {index} 之后的条目，但 {name} 一直拒绝{most}"
             ),
             causes: match is_misread {
+                _ if index < state.server(follower).snapshot => vec![BEFORE_SNAPSHOT],
                 _ if index == 0 => vec![REJECTS_FIRST],
                 true => vec![MATCH_TOO_HIGH, NEXT_NOT_LOWERED],
                 false => vec![NEXT_NOT_LOWERED, MATCH_TOO_HIGH],

@@ -68,10 +68,10 @@ fn a_wrong_guess_accuses_nobody_in_a_lab() {
     let text = project.expect(
         "--seeds 30 --fields offset=base+1,commit=term",
         0,
-        "offset=base+1 was not confirmed",
+        "offset=base+1 is ignored",
     );
     assert!(
-        text.contains("commit=term was not confirmed") && !text.contains("Warning"),
+        text.contains("commit=term is ignored") && !text.contains("Warning"),
         "{text}"
     );
 }
@@ -129,6 +129,34 @@ fn a_withdrawn_candidacy_is_only_a_warning_in_a_lab() {
         "&& reply.Success && rf.votedFor == rf.me {",
     );
     project.expect("--seeds 60", 0, "gave up its candidacy");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn unusual_but_correct_habits_pass_in_a_lab() {
+    let project = Project::new("habits", Style::Polling);
+    project.edit("raft.go", "Start(command interface{})", "Start(command Command)");
+    // The leader takes the place of the vote, so a late request from it is granted too.
+    project.edit(
+        "raft.go",
+        "rf.postpone() // a heartbeat",
+        "rf.postpone()\nrf.votedFor = args.Leader",
+    );
+    project.edit("raft.go", "Term, PrevLogIndex,", "Leader, Term, PrevLogIndex,");
+    project.edit("raft.go", "&AppendArgs{rf.term,", "&AppendArgs{rf.me, rf.term,");
+    project.edit(
+        "raft.go",
+        "saved.Bytes(), rf.snapshot)",
+        "saved.Bytes(), append([]byte{7}, rf.snapshot...))",
+    );
+    project.edit("raft.go", "persister.ReadSnapshot()", "persister.ReadSnapshot()[1:]");
+    project.write(
+        "util.go",
+        "package raft\n\ntype Command interface{}\n\nfunc onlyForTests(*config) {}\n",
+    );
+    project.expect("--seeds 100", 0, "Nothing found");
+    project.edit("raft.go", "rf.run()", "");
+    project.expect("", 2, "There is nothing to test yet");
 }
 
 #[test]

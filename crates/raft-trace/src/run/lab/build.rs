@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 use super::work_folder::WorkFolder;
 use crate::describe::plain;
+use crate::language::pick;
 use crate::localized;
 use crate::run::server::Error;
 
@@ -32,6 +33,7 @@ pub(super) struct Description {
     pub(super) ignores_repeats: bool,
     /// Whether the skeleton's function for snapshots has been filled in.
     pub(super) has_snapshots: bool,
+    needs_newer_go: bool,
 }
 
 pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
@@ -45,23 +47,39 @@ pub(super) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
         folder.path().join("kit"),
         folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION),
     );
-    let mut builder = go(&kit);
-    builder.env("GOROOT", go_root(&kit)?);
+    let root = go_root(package, &kit)?;
+    let in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
+    let mut builder = go(if in_root.is_file() { &in_root } else { Path::new("go") }, &kit);
+    // An interrupted Go leaves its own temporary folder behind.
+    builder.env("GOROOT", root).env("GOTMPDIR", folder.path());
     builder.args(["run", "-trimpath", "./builder", &format!("-debug={debug}")]);
     builder.arg("-from").arg(package).arg("-program").arg(&program);
     builder.arg("-to").arg(folder.path().join("module"));
     let output = builder.output().map_err(|error| no_go(&error))?;
-    let description = serde_json::from_slice(&output.stdout).map_err(|_| {
+    let description: Description = serde_json::from_slice(&output.stdout).map_err(|_| {
         let problems = String::from_utf8_lossy(&output.stderr);
         let lines = problems.lines().filter(|line| !line.starts_with("exit status "));
         let mut lines: Vec<String> = lines.map(|line| format!("\n  {}", plain(line.trim()))).collect();
         lines.dedup();
         let lines = lines.concat();
-        Error(localized!(
-            "The solution does not build:{lines}",
-            "你的代码无法编译：{lines}"
-        ))
+        let is_download = problems.contains("GOPROXY") || problems.contains("dial tcp");
+        let advice = match is_download {
+            true => pick(
+                "\nIt imports a library that Go could not download. Run `go mod download` in its folder while you are online.",
+                "\n代码引用了一个 Go 无法下载的库。请联网后在代码目录里运行 `go mod download`。",
+            ),
+            false => "",
+        };
+        Error(localized!("The solution does not build:{lines}{advice}", "你的代码无法编译：{lines}{advice}"))
     })?;
+    if description.needs_newer_go {
+        let minor = description.go_version;
+        return Err(Error(localized!(
+            "The solution's go.mod asks for Go 1.{minor}, and its loops would mean something else in the older Go that is \
+             installed. See https://go.dev/dl/",
+            "go.mod 要求 Go 1.{minor}，而已安装的 Go 较旧，循环变量的语义不同。下载地址：https://go.dev/dl/"
+        )));
+    }
     Ok(Built {
         folder,
         program,
@@ -80,8 +98,8 @@ fn unpack() -> io::Result<WorkFolder> {
 }
 
 /// The installed Go, whatever the user has configured for other projects.
-fn go(folder: &Path) -> Command {
-    let mut command = Command::new("go");
+fn go(program: &Path, folder: &Path) -> Command {
+    let mut command = Command::new(program);
     command.current_dir(folder).stdin(Stdio::null());
     command.env_remove("GOOS").env_remove("GOARCH").envs([
         ("CGO_ENABLED", "0"),
@@ -93,9 +111,14 @@ fn go(folder: &Path) -> Command {
     command
 }
 
-/// Also checks Go's version.
-fn go_root(folder: &Path) -> Result<String, Error> {
-    let output = go(folder).args(["env", "GOROOT", "GOVERSION"]).output();
+/// Prefers a newer toolchain that Go has already downloaded for the solution. Also checks the version.
+fn go_root(package: &Path, kit: &Path) -> Result<PathBuf, Error> {
+    let ask = |command: &mut Command| command.args(["env", "GOROOT", "GOVERSION"]).output();
+    let own = ask(go(Path::new("go"), package)
+        .env_remove("GOTOOLCHAIN")
+        .env("GOPROXY", "off"));
+    let own = own.ok().filter(|output| output.status.success());
+    let output = own.map_or_else(|| ask(&mut go(Path::new("go"), kit)), Ok);
     let text = String::from_utf8_lossy(&output.map_err(|error| no_go(&error))?.stdout).into_owned();
     let (root, version) = text.split_once('\n').unwrap_or_default();
     let minor = version.split_once("go1.").map_or("", |(_, rest)| rest);
@@ -107,7 +130,7 @@ fn go_root(folder: &Path) -> Result<String, Error> {
             plain(version.trim())
         )));
     }
-    Ok(root.trim_end().to_owned())
+    Ok(root.trim_end().into())
 }
 
 fn no_go(error: &io::Error) -> Error {

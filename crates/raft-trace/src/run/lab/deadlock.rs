@@ -76,11 +76,11 @@ pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
         who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
             None | Some("") => localized!(
                 "That lock was taken at {locked_at} by a goroutine that",
-                "这把锁由一个 goroutine 在 {locked_at} 获取，它"
+                "这把锁由一个 goroutine 在 {locked_at} 获取，该 goroutine "
             ),
             Some(function) => localized!(
                 "That lock was taken at {locked_at} by {}(), which",
-                "这把锁由 {}() 在 {locked_at} 获取，它",
+                "这把锁由 {}() 在 {locked_at} 获取，该函数",
                 plain(function)
             ),
         };

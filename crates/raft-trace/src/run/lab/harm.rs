@@ -9,7 +9,7 @@ use crate::localized;
 use crate::run::blame::{checklist, listed};
 use crate::run::judge::timed;
 use crate::run::protocol::short;
-use crate::run::server::name;
+use crate::run::server::{Error, name};
 
 const TWO_SENDERS: Phrase = Phrase(
     "two goroutines send on applyCh, so one can overtake the other. Let a single goroutine send all entries and snapshots",
@@ -26,6 +26,10 @@ const SNAPSHOT_NOT_SAVED: Phrase = Phrase(
 const RESTART_INDEX: Phrase = Phrase(
     "after a restart, the last applied index does not begin at the index of the saved snapshot, or at 0 without one",
     "重启后，lastApplied 没有从已保存快照的索引开始（没有快照时应从 0 开始）",
+);
+const IGNORES_APPLIED: Phrase = Phrase(
+    "after a restart, the applied index does not begin at Config.Applied",
+    "重启后，applied 没有从 Config.Applied 开始",
 );
 const SNAPSHOT_INDEX: Phrase = Phrase(
     "after a snapshot is installed, the last applied index is not that of the snapshot",
@@ -105,6 +109,21 @@ struct Delivery {
     is_outdated: bool,
 }
 
+impl Harm {
+    /// Whether it is a panic outside the solution's code.
+    pub(super) fn is_ours(&self) -> bool {
+        self.kind == "panic" && self.at.is_empty()
+    }
+
+    pub(super) fn as_error(&self) -> Error {
+        Error(localized!(
+            "The solution cannot be tested, probably because a signature differs from the course's: {}",
+            "无法测试，可能是某个函数的签名与课程要求的不同：{}",
+            short(&self.text)
+        ))
+    }
+}
+
 /// `earlier` is what the logs show of a cause.
 pub(super) fn describe(harm: &Harm, run: &LabRun, earlier: Option<String>) -> String {
     let (server, text) = (name(harm.server), short(&harm.text));
@@ -137,11 +156,7 @@ pub(super) fn describe(harm: &Harm, run: &LabRun, earlier: Option<String>) -> St
                 "{headline}：应当交付条目 {}，交付的却是 {this}",
                 other + 1
             );
-            return format!(
-                "{headline}\n{}{}",
-                deliveries(harm),
-                order_cause(harm, run.has_snapshots)
-            );
+            return format!("{headline}\n{}{}", deliveries(harm), order_cause(harm, run));
         }
         "snapshot" => {
             let content = match other {
@@ -200,7 +215,8 @@ fn crash_headline(kind: &str, server: &str, text: &str) -> String {
 }
 
 /// The cause of a gap or a repeat follows from what was handed over before and after it.
-fn order_cause(harm: &Harm, has_snapshots: bool) -> String {
+fn order_cause(harm: &Harm, run: &LabRun) -> String {
+    let has_snapshots = run.has_snapshots;
     let (is_gap, before) = (harm.kind == "gap", &harm.other);
     let causes: &[Phrase] = match before.kind.as_str() {
         _ if harm.is_overtaken && harm.senders_differ => &[TWO_SENDERS],
@@ -210,6 +226,7 @@ fn order_cause(harm: &Harm, has_snapshots: bool) -> String {
         "snapshot" if !is_gap && harm.senders_differ => &[TWO_SENDERS, SNAPSHOT_INDEX],
         "snapshot" if !is_gap => &[SNAPSHOT_INDEX],
         "snapshot" => &[SNAPSHOT_INDEX, SNAPSHOT_NOT_SENT],
+        "start" if !is_gap && run.is_tinykv => &[IGNORES_APPLIED],
         "start" if !is_gap => &[RESTART_INDEX],
         "start" if has_snapshots && before.index == 0 => &[SNAPSHOT_NOT_SAVED, SNAPSHOT_NOT_SENT],
         "start" if has_snapshots => &[RESTART_INDEX, WRONG_SNAPSHOT, SNAPSHOT_NOT_SENT],
@@ -238,8 +255,8 @@ fn deliveries(harm: &Harm) -> String {
         let what = match delivery.kind.as_str() {
             "start" if index == 0 => localized!("{server} started without a snapshot", "{server} 启动，没有快照"),
             "start" => localized!(
-                "{server} started from the snapshot up to entry {index}",
-                "{server} 从截至条目 {index} 的快照启动"
+                "{server} started with a state machine that has everything up to entry {index}",
+                "{server} 启动，状态机已包含截至条目 {index} 的内容"
             ),
             "snapshot" => localized!(
                 "{server} handed over a snapshot up to entry {index}",

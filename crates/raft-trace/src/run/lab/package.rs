@@ -17,6 +17,11 @@ const DEPTH_MAX: usize = 5;
 /// If there is no such package, or more than one.
 pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
     let shown = |folder: &Path| plain(&folder.to_string_lossy());
+    // A user may well name raft.go itself.
+    let folder = match folder.parent().filter(|_| folder.is_file()) {
+        Some(parent) => &Path::new(".").join(parent),
+        None => folder,
+    };
     let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
     let absolute = absolute.map_err(|error| {
         Error(localized!(
@@ -44,7 +49,9 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
         _ => {
             let command = |package: &PathBuf| {
                 let relative = package.strip_prefix(&absolute).map(|rest| folder.join(rest));
-                format!("\n  raft-trace lab {}", shown(relative.as_ref().unwrap_or(package)))
+                let path = shown(relative.as_ref().unwrap_or(package));
+                let quote = if path.contains(' ') { "\"" } else { "" };
+                format!("\n  raft-trace lab {quote}{path}{quote}")
             };
             let commands: String = found.iter().map(command).collect();
             Err(Error(localized!(

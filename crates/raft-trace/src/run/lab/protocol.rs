@@ -48,6 +48,7 @@ pub(in crate::run) struct LabRun {
     pub(super) printed: Vec<Printed>,
     pub(super) summary: Summary,
     pub(super) is_tinykv: bool,
+    pub(super) has_clients: bool,
     pub(super) has_snapshots: bool,
 }
 
@@ -155,6 +156,7 @@ impl LabProcess {
             applied: vec![0; script.servers],
             run: LabRun {
                 is_tinykv: built.description.is_tinykv,
+                has_clients: conditions.has_clients,
                 has_snapshots: conditions.snapshot_interval > 0,
                 ..LabRun::default()
             },
@@ -279,6 +281,10 @@ impl LabRun {
         let without_guesses = |line: &str| {
             let mut fields: serde_json::Map<String, Value> = serde_json::from_str(line).unwrap_or_default();
             fields.retain(|key, _| !["log", "after", "snapshot", "commit"].contains(&key.as_str()));
+            // The reader would infer logs from these.
+            if let Some(Value::Object(message)) = fields.get_mut("send") {
+                message.retain(|key, _| !["index", "index_term", "commit"].contains(&key.as_str()));
+            }
             Value::Object(fields).to_string() + "\n"
         };
         trace.lines().map(without_guesses).collect()

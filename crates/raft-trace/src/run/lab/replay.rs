@@ -3,6 +3,7 @@
 use super::Lab;
 use super::protocol::Printed;
 use crate::describe::plain;
+use crate::language::pick;
 use crate::localized;
 use crate::run::cluster::{RunningCluster, Subject};
 use crate::run::judge::{judge, timed};
@@ -46,7 +47,11 @@ impl Lab {
                 played.story.iter().map(|(at_us, what)| (*at_us, format!("--  {what}"))),
             );
             lines.sort_by_key(|&(at_us, _)| at_us);
-            timed(&lines)
+            let numbering = match self.built.description.is_tinykv {
+                true => "",
+                false => pick("S1 is the server whose `me` is 0.\n", "S1 是 `me` 为 0 的节点。\n"),
+            };
+            numbering.to_owned() + &timed(&lines)
         });
         let (seed, steps) = (script.seed, script.steps.len());
         let found = judge(&played)?.failure.map(|verdict| {

@@ -11,7 +11,7 @@ use crate::run::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, 
 use crate::run::server::Error;
 use crate::run::world::{Halt, PlayedRun, play};
 
-/// For a solution that never starts an election. The search then says so.
+/// For a solution that fails before its first election. The search then says why.
 const USUAL_TIMEOUT_US: u64 = 400_000;
 /// How long the servers are watched while they hear nothing.
 const SILENCE_US: u64 = 10_000_000;
@@ -51,26 +51,31 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let written = if description.has_snapshots { Part::D } else { Part::C };
     let asked = match lab.settings.part {
         // TinyKV's 2A includes everything but snapshots, which are 2C.
-        Some(Part::A | Part::B) if description.is_tinykv => Some(Part::C),
-        Some(_) if description.is_tinykv => Some(Part::D),
+        Some(Part::A) if description.is_tinykv => Some(Part::C),
+        Some(Part::C) if description.is_tinykv => Some(Part::D),
+        Some(_) if description.is_tinykv => {
+            return Err(Error(localized!(
+                "TinyKV has the parts 2A and 2C. Project 2B is about the raftstore, which this command does not run.",
+                "TinyKV 只能测试 2A 和 2C。Project 2B 的内容是 raftstore，本命令不会运行它。"
+            )));
+        }
         part => part,
     };
     let played = usable(play(
         &script(timeout_us, asked.unwrap_or(written).min(written)),
         &mut cluster,
     ))?;
-    let has_ended_early = matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
+    let shows_nothing = played.counts.elections == 0 || matches!(played.halt, Some(Halt::Harm | Halt::Stopped(..)));
     let summary = played.lab.unwrap_or_default().summary;
     let implemented = match summary.abilities {
         // The search has to run into the same trouble.
-        _ if has_ended_early => written,
+        _ if shows_nothing => written,
         ref it if !it.replicates => Part::A,
         ref it if !it.saves => Part::B,
         ref it if !it.snapshots => Part::C,
         _ => written,
     };
-    // A server that never leads shows nothing, and the search says why.
-    if asked.is_some_and(|asked| asked > implemented) && played.counts.elections > 0 {
+    if asked.is_some_and(|asked| asked > implemented) {
         return Err(Error(localized!(
             "This part cannot be tested: {}. Leave out --part to test the rest.",
             "无法测试这一部分：{}。去掉 --part 即可测试其余部分。",
@@ -103,7 +108,14 @@ fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     (silence.steps, silence.end_us, silence.heals) = (Vec::new(), SILENCE_US, false);
     silence.network.loss_percent = 100;
     cluster.calls = Some(Vec::new());
-    usable(play(&silence, cluster))?;
+    let played = usable(play(&silence, cluster))?;
+    let is_blocked = played.lab.is_some_and(|run| !run.summary.waits.is_empty());
+    if played.counts.messages == 0 && played.halt.is_none() && !is_blocked {
+        return Err(Error(localized!(
+            "There is nothing to test yet: no server asks for a vote within ten seconds.",
+            "还没有可以测试的内容：十秒之内没有任何节点请求投票。"
+        )));
+    }
     let calls = cluster.calls.take().unwrap_or_default();
     let mut intervals = Vec::new();
     for server in 0..silence.servers {
@@ -215,10 +227,11 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
             known.join(",")
         );
     }
-    for (name, field) in lab.settings.fields.iter().filter(|(name, _)| is_unsure(name)) {
+    let is_rejected = |(name, field): &(&String, &String)| !known.contains(&format!("{name}={}", plain(field)));
+    for (name, field) in lab.settings.fields.iter().filter(is_rejected) {
         text += &localized!(
-            "\n{name}={} was not confirmed, so it is ignored.",
-            "\n{name}={} 未能得到验证，已忽略。",
+            "\n{name}={} is ignored, because there is no such field or it does not fit what the solution does.",
+            "\n{name}={} 不存在或与代码的行为不符，已忽略。",
             plain(field)
         );
     }

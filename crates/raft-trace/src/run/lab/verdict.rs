@@ -1,5 +1,7 @@
 //! Decides whether a run of a solution fails. A broken rule that does no harm is only a warning.
 
+use raft_core::Rule;
+
 use super::protocol::{LabRun, Note};
 use super::{deadlock, harm};
 use crate::describe::plain;
@@ -11,7 +13,7 @@ use crate::run::judge::{Finding, Judged, Judgement, Warning, read, stuck_headlin
 use crate::run::recovery::Stuck;
 use crate::run::server::Error;
 use crate::run::world::{Halt, PlayedRun};
-use crate::{Change, Fact, Guarantee, History, Role, Violation, check, localized};
+use crate::{Change, Fact, Guarantee, History, Role, ServerId, Violation, check, localized};
 
 const NOT_APPLIED: Phrase = Phrase(
     "committed entries are not sent to applyCh, because the goroutine that sends them is not woken or has ended",
@@ -20,6 +22,24 @@ const NOT_APPLIED: Phrase = Phrase(
 const NOT_HANDED_OUT: Phrase = Phrase(
     "Ready does not contain the committed entries, or HasReady does not notice them",
     "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
+);
+
+const HEARTBEAT_COMMIT: Phrase = Phrase(
+    "\n  If the commit index came in a heartbeat, which a follower cannot check, the leader is at fault instead: it sends more \
+     than the follower's Match, or Match is too high.",
+    "\n  如果这个提交位置来自心跳，Follower 无从核对，那么问题出在 Leader：它发送的值超过了该 Follower 的 Match，或者 Match 本身偏大。",
+);
+const NOT_RESTORED: Phrase = Phrase(
+    "\n  It looks the same if the state is saved, but not restored when the server starts.",
+    "\n  如果状态已经持久化，只是启动时没有恢复，现象也是一样的。",
+);
+const KEEPS_TERM: Phrase = Phrase(
+    "a server does not adopt the higher term in a request or a reply",
+    "节点没有采用请求或回复里更高的任期",
+);
+const ENDLESS_RETRY: Phrase = Phrase(
+    "a reply makes the sender try again at once, but never changes nextIndex or the follower's log",
+    "收到回复后立即重试，而 nextIndex 和 Follower 的日志始终没有变化",
 );
 
 pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
@@ -45,6 +65,7 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
         &run.harm,
     ) {
         (_, Some(Halt::Unusable(error)), _) => return Err(error.clone()),
+        (_, _, Some(harm)) if harm.is_ours() => return Err(harm.as_error()),
         (Some(violation), _, _) => Some(Judgement {
             finding: Finding::Broken(violation.guarantee),
             kind: String::new(),
@@ -53,13 +74,16 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
             noted_at: None,
         }),
         (_, _, Some(harm)) => {
-            let text = harm::describe(harm, run, earlier_cause(history, &violations));
+            let text = harm::describe(harm, run, earlier_cause(history, &violations, run.is_tinykv));
             Some(at_end(Finding::Stopped, &harm.kind, harm.server, text))
         }
         (_, Some(Halt::Stopped(server, text)), _) => Some(at_end(Finding::Stopped, "", *server, text.clone())),
         // Calls fail sooner here than in the course, which can multiply the retries of a solution that passes there.
         (_, Some(Halt::Flood(..)), _) if played.end_us <= played.healed_us => None,
-        (_, Some(Halt::Flood(server, text)), _) => Some(at_end(Finding::Flood, "", *server, text.clone())),
+        (_, Some(Halt::Flood(server, text)), _) => {
+            let cause = blame::stuck_on_leader(history).unwrap_or_else(|| blame::checklist(&[ENDLESS_RETRY]));
+            Some(at_end(Finding::Flood, "", *server, format!("{text}\n{cause}")))
+        }
         (_, Some(Halt::Stuck(stuck)), _) => Some(match deadlock::describe(&run.summary.waits) {
             Some((server, text)) => at_end(Finding::NoProgress, "deadlock", server, text),
             None => at_end(stuck.finding(), "", 0, describe_stuck(played, run, history, stuck)),
@@ -81,18 +105,24 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
 }
 
 /// Two leaders in a term, or two votes that can both count. These need no guessed field. A candidate that has given up
-/// cannot win anymore, so it does no harm by voting for another one.
+/// cannot win anymore, so it does no harm by voting for another one. Nor does a vote for a server that has already won.
 fn is_harmful(violation: &Violation, history: &History) -> bool {
     match (violation.guarantee, &violation.contradiction[..]) {
         (Guarantee::ElectionSafety, _) => true,
         (Guarantee::OneVotePerTerm, [first, second]) => {
-            let is_own =
-                |step: &crate::Step| matches!(step.fact, Fact::Voted { candidate, .. } if candidate == step.server);
-            let has_led = (first.event as usize..second.event as usize).any(|event| {
-                history.events()[event].server == first.server
-                    && history.changes(event).contains(&Change::Role(Role::Leader))
-            });
-            !is_own(second) && (!is_own(first) || has_led)
+            let (Fact::Voted { term, candidate: one }, Fact::Voted { candidate: other, .. }) =
+                (first.fact, second.fact)
+            else {
+                return false;
+            };
+            let has_won = |id: ServerId| {
+                (0..second.event as usize).any(|event| {
+                    let is_elected = history.events()[event].server == id
+                        && history.changes(event).contains(&Change::Role(Role::Leader));
+                    is_elected && history.state(event + 1).server(id).term == Some(term)
+                })
+            };
+            (one != first.server || has_won(one)) && other != first.server && !has_won(other)
         }
         _ => false,
     }
@@ -120,20 +150,34 @@ fn explain(history: &History, violation: &Violation, all: &[Violation]) -> Strin
     let is_related =
         |it: &&Violation| it.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
     let related: Vec<Violation> = all.iter().filter(is_related).cloned().collect();
-    violation_text(history, violation, &related)
+    let text = violation_text(history, violation, &related);
+    match violation.rule {
+        Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge) => text + &NOT_RESTORED.to_string(),
+        _ => text,
+    }
 }
 
 /// What the logs show of the cause of a harm.
-fn earlier_cause(history: &History, violations: &[Violation]) -> Option<String> {
+fn earlier_cause(history: &History, violations: &[Violation], is_tinykv: bool) -> Option<String> {
     let violation = violations.iter().find(|it| it.guarantee.is_about_logs());
-    let explained = violation.map(|it| explain(history, it, violations));
+    let explained = violation.map(|it| match is_tinykv && it.rule == Some(Rule::BoundCommitByMatch) {
+        true => explain(history, it, violations) + &HEARTBEAT_COMMIT.to_string(),
+        false => explain(history, it, violations),
+    });
     explained.or_else(|| blame::first_mistake(history, u32::MAX, Scope::Logs))
 }
 
 fn describe_stuck(played: &PlayedRun, run: &LabRun, history: &History, stuck: &Stuck) -> String {
     let noted = run.summary.warnings.first();
     let noted = noted.map(|note| localized!("  The usual cause: {}", "  常见原因：{}", warning(note).text));
-    let last_resort = || blame::stuck_checklist(stuck, if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED }, None);
+    let last_resort = || match stuck.has_leader && !run.has_clients {
+        true => blame::checklist(&[KEEPS_TERM]),
+        false => blame::stuck_checklist(
+            stuck,
+            if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED },
+            Some(KEEPS_TERM),
+        ),
+    };
     let cause = noted.or_else(|| blame::stuck_evidence(played, history, stuck));
     stuck_headline(stuck) + &cause.unwrap_or_else(last_resort)
 }

@@ -109,7 +109,7 @@ fn describe_conditions(script: &FaultScript) -> String {
         ),
         (
             u64::from(lab.stalls),
-            localized!("goroutines can be held up for 20 ms", "goroutine 最多可能被耽搁 20 ms"),
+            localized!("goroutines can be held up for 20 ms", "goroutine 可能被延迟最多 20 ms"),
         ),
         (
             lab.snapshot_interval,

@@ -50,7 +50,7 @@ impl Project {
             Style::Channels => {
                 project.write(
                     "../go.mod",
-                    "module course\n\ngo 1.22\n\nrequire example.com/checker v1.0.3\n",
+                    "module course\n\ngo 1.21\n\nrequire example.com/checker v1.0.3\n",
                 );
                 let types = fixture("common/types.go").replace("package raft", "package raftapi");
                 project.write("../raftapi/raftapi.go", &types);
