@@ -110,7 +110,7 @@ func (n *node) takeSnapshot(index int) {
 	within("Snapshot", func() { raft.Snapshot(index, snapshot.Bytes()) })
 }
 
-// within names the running task for the duration of a call, in case that the call never returns.
+// within names the running task for the duration of a call, in case the call never returns.
 func within(name string, call func()) {
 	task := sim.Current()
 	task.Name = name

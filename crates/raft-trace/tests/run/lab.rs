@@ -169,7 +169,6 @@ fn errors_name_the_students_line_in_a_lab() {
         2,
         &format!("does not build:\n  {}:", project.position("replicas := one")),
     );
-    project.write("copy/raft.go", &project.read("raft.go"));
     project.write("../raft/raft.go", &project.read("raft.go"));
     project.expect("..", 2, "There are several Raft packages. Choose one:");
 }

@@ -67,6 +67,7 @@ impl Found {
     }
 
     /// The faults and requests, and what they have led to.
+    #[doc(hidden)]
     #[must_use]
     pub fn story(&self) -> &str {
         &self.report
