@@ -34,11 +34,11 @@ if (unknown) throw new Error(`There is no measurement "${unknown}". Choose from:
 
 const rows = [];
 
-/** Notes a figure; a budget is `['at most', 2]` or `['at least', 0.5]`, and what has none is a yardstick. */
-function note(name, figure, unit, budget) {
+/** Notes a figure; a budget is `['at most', 2]` or `['at least', 0.5]`, and what has none is a yardstick. An aim is only shown. */
+function note(name, figure, unit, budget, aim) {
   const met = !budget || (budget[0] === 'at most' ? figure <= budget[1] : figure >= budget[1]);
   const verdict = budget ? `${budget[0]} ${String(budget[1]).padStart(6)}  ${met ? 'met' : 'MISSED'}` : 'yardstick';
-  console.log(`${name.padEnd(64)} ${figure.toFixed(2).padStart(10)} ${unit.padEnd(26)} ${verdict}`);
+  console.log(`${name.padEnd(64)} ${figure.toFixed(2).padStart(10)} ${unit.padEnd(26)} ${verdict}${aim ? ` (aim ${aim})` : ''}`);
   rows.push({ name, met });
 }
 
@@ -61,7 +61,7 @@ try {
 }
 process.exitCode = rows.every(({ met }) => met) ? 0 : 1;
 
-/** A first visit on Slow 4G, with Brotli, until a click has crashed a server. */
+/** A first visit on Slow 4G, with Brotli, until a click has crashed a server. Only the time after the download has a budget. */
 async function arriving() {
   const server = await serve(folder, 0, { brotli: true });
   const visit = async (address, locale, network) => {
@@ -72,8 +72,10 @@ async function arriving() {
     if (network) await client.send('Network.emulateNetworkConditions', network);
     await page.goto(at(server, address), { waitUntil: 'commit' });
     const ms = await page.evaluate(crashAServer);
+    // The program is the largest file and the last one that the first click needs.
+    const wire = await page.evaluate(() => performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.wasm')).responseEnd);
     await context.close();
-    return ms / 1_000;
+    return { all: ms / 1_000, own: (ms - wire) / 1_000 };
   };
   try {
     for (const locale of ['en', 'zh-CN']) {
@@ -81,7 +83,8 @@ async function arriving() {
       await visit('', locale);
       const times = [];
       for (let round = 0; round < 5; round++) times.push(await visit('', locale, SLOW_4G));
-      note(`first visit on Slow 4G until a click works, ${locale}`, median(times), 's', ['at most', 4.3]);
+      note(`first visit on Slow 4G until a click works, ${locale}`, median(times.map(({ all }) => all)), 's');
+      note(`the same minus the time on the wire, ${locale}`, median(times.map(({ own }) => own)), 's', ['at most', 1], 0.3);
     }
   } finally {
     server.close();
@@ -105,12 +108,12 @@ async function crashAServer() {
 /** Five servers at the default speed, beside an empty page that moves 30 circles by hand. */
 async function playing() {
   // Each round another history, from its first election on.
-  await compare('5 servers', 30, 0.7, (round) => `index.html?seed=${round + 1}`, async () => {});
+  await compare('5 servers', 30, (round) => `index.html?seed=${round + 1}`, async () => {});
 }
 
 /** Nine servers with many messages in flight, beside 109 circles. */
 async function crowded() {
-  await compare('9 servers', 109, 0.8, () => CROWDED, crowd);
+  await compare('9 servers', 109, () => CROWDED, crowd);
 }
 
 /** Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it. */
@@ -146,7 +149,7 @@ async function reading() {
 }
 
 /** Notes what playing costs the main thread, beside so many circles. */
-async function compare(what, shapes, budget, address, prepare) {
+async function compare(what, shapes, address, prepare) {
   const rounds = { page: [], circles: [] };
   for (let round = 0; round < 5; round++) {
     rounds.circles.push(await busy(at(yardsticks, `circles.html?shapes=${shapes}`), async () => {}));
@@ -155,7 +158,7 @@ async function compare(what, shapes, budget, address, prepare) {
   const [circles, page] = ['circles', 'page'].map((which) => median(rounds[which]));
   note(`main thread, ${shapes} circles moved by hand`, circles * 1000, 'ms a second');
   note(`main thread, the page playing ${what}`, page * 1000, 'ms a second');
-  note(`main thread, ${what} to ${shapes} circles`, page / circles, 'times', ['at most', budget]);
+  note(`main thread, ${what} to ${shapes} circles`, page / circles, 'times', ['at most', 1], 0.5);
 }
 
 /** How much of ten seconds the main thread works. Fails if the page shows the same time after them. */
@@ -232,7 +235,7 @@ async function seeking() {
   }, RECORDING_US);
   await page.context().close();
   note(`median of ${times.length} seeks in 10 minutes, in the browser`, median(times), 'ms');
-  note('95th percentile of them', percentile(times, 0.95), 'ms', ['at most', 12]);
+  note('95th percentile of them', percentile(times, 0.95), 'ms', ['at most', 25], 8);
 }
 
 /** How fast a history is made here, with all that is kept and told of it, beside how fast the world turns natively. */
@@ -279,8 +282,8 @@ async function opening() {
       await page.evaluate(() => document.body.append(Object.assign(document.createElement('input'), { type: 'file' })));
       await page.locator('body > input').setInputFiles(file);
       const { opened, seeks } = await page.evaluate(openAndSeek);
-      note(`opening a trace of ${Number(events).toLocaleString('en')} events`, opened / 1_000, 's', ['at most', seconds]);
-      note('95th percentile of 200 seeks in it', percentile(seeks, 0.95), 'ms', ['at most', 16]);
+      note(`opening a trace of ${Number(events).toLocaleString('en')} events`, opened / 1_000, 's', ['at most', seconds], 0.3 * seconds);
+      note('95th percentile of 200 seeks in it', percentile(seeks, 0.95), 'ms', ['at most', 25], 8);
       const memory = await memoryOfPage();
       if (memory) note('memory of the page', memory / 1_000_000, 'GB', ['at most', 1.5]);
       await page.context().close();

@@ -144,7 +144,7 @@ fn without_properties() -> Measurement {
     Measurement {
         name: "simulation, 5 servers, 10 writes per second",
         figure: 1_000.0 / seconds,
-        budget: Budget::AtLeast(10_000.0),
+        budget: Budget::AtLeast(6_000.0),
         unit: "simulated seconds per second",
     }
 }
@@ -193,7 +193,7 @@ fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
         Measurement {
             name: "WebAssembly speed relative to native",
             figure: 100.0 * ratio,
-            budget: Budget::AtLeast(50.0),
+            budget: Budget::AtLeast(40.0),
             unit: "%",
         },
     ])

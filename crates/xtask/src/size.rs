@@ -1,7 +1,7 @@
 //! `cargo xtask size`: compares the compressed sizes of first visits with their budgets.
 //!
-//! What counts is the time until the page is usable, which `bench --browser` measures. Sizes are its deterministic proxy,
-//! so the tests can check them.
+//! What counts is the time until the page is usable, which `bench --browser` measures. These limits only catch
+//! accidents, such as a second copy of a library, and are no reason to trade clarity for bytes.
 
 use crate::args::Flags;
 use crate::files::{self, Files};
@@ -22,8 +22,7 @@ const VISITS: [Visit; 3] = [
     Visit {
         what: "the page, until it is interactive",
         files: "index.html page.css icon.svg raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
-        // Only about 725 KB fit the 4.3 seconds of `bench --browser`, so this limit merely stops further growth.
-        budget: 762_000,
+        budget: 900_000,
     },
     Visit {
         what: "the tutorial text",

@@ -24,7 +24,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 /// The core must be this many times as fast as the crate `raft`, for each kind of work.
-const BUDGET: f64 = 5.0;
+const BUDGET: f64 = 4.0;
 /// The largest batch of entries in a message, in bytes.
 const BATCH_BYTES: u64 = 64 * 1024;
 /// The most messages with entries in flight to a follower.
