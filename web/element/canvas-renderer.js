@@ -1,8 +1,7 @@
 // Draws the ring's moving parts, either on the main thread or in `canvas-worker.js`.
 
-// The number of floats per mark; see `web/src/ring/canvas_renderer.rs`.
-const LENGTH = 7;
-const [ARC, LINE] = [-1, -2];
+// The kinds of marks other than sprites; see `web/src/ring/canvas_renderer.rs`.
+const [ARC, CURVE, TRIANGLE] = [-1, -2, -3];
 const TOP = -Math.PI / 2;
 
 export class CanvasRenderer {
@@ -34,23 +33,32 @@ export class CanvasRenderer {
     const context = this.#context;
     if (!context) return;
     context.clearRect(0, 0, context.canvas.width, context.canvas.height);
-    for (let at = 0; at < marks.length; at += LENGTH) {
-      const [what, x, y, a, b, width, colour] = marks.subarray(at, at + LENGTH);
+    context.lineCap = "round";
+    let at = 0;
+    const next = () => marks[at++];
+    while (at < marks.length) {
+      const what = next();
+      context.globalAlpha = next();
       if (what >= 0) {
-        context.globalAlpha = a;
-        context.drawImage(this.#pictures[what], x, y);
+        context.drawImage(this.#pictures[what], next(), next());
         continue;
       }
-      context.globalAlpha = 1;
-      context.lineWidth = width;
-      context.strokeStyle = this.#colours[colour];
-      context.lineCap = what === LINE ? "round" : "butt";
-      context.setLineDash(what === LINE ? [width, 2.5 * width] : []);
+      const colour = this.#colours[next()];
       context.beginPath();
-      if (what === ARC) context.arc(x, y, a, TOP, TOP + b * 2 * Math.PI);
-      else {
-        context.moveTo(x, y);
-        context.lineTo(a, b);
+      if (what === TRIANGLE) {
+        for (let corner = 0; corner < 3; corner++) context.lineTo(next(), next());
+        context.fillStyle = colour;
+        context.fill();
+        continue;
+      }
+      context.strokeStyle = colour;
+      context.lineWidth = next();
+      const dashes = [next(), next()];
+      context.setLineDash(dashes[1] ? dashes : []);
+      if (what === ARC) context.arc(next(), next(), next(), TOP, TOP + next() * 2 * Math.PI);
+      if (what === CURVE) {
+        context.moveTo(next(), next());
+        context.bezierCurveTo(next(), next(), next(), next(), next(), next());
       }
       context.stroke();
     }

@@ -8,7 +8,6 @@ import { run } from "./commands.js";
 import { Lifecycle } from "./lifecycle.js";
 import { link } from "./links.js";
 import { ask } from "./phrases.js";
-import { drawing } from "./save.js";
 import { updateTheme } from "./theme.js";
 
 // Server-side rendering runs this module without `HTMLElement`.
@@ -155,6 +154,6 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** The picture of this moment, with the logs. */
   async toSVG() {
     await this.ready;
-    return drawing(this, this.#lifecycle.running()).svg;
+    return this.#lifecycle.running().svg(false);
   }
 }

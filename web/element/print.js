@@ -1,6 +1,5 @@
 // In print, each playground is replaced by a picture of its current state.
 
-import { picture } from "./picture.js";
 import { box } from "./shadow.js";
 import { instances } from "./styles.js";
 
@@ -16,17 +15,15 @@ export function listenToPrinting() {
 }
 
 /**
- * Adds an element's picture, always in the light theme.
+ * Adds an element's picture.
  * @param {import("./lifecycle.js").Lifecycle} instance
  */
 function addSheet({ isReady, playground, mount }) {
-  const root = mount?.querySelector(".playground");
-  if (!isReady || !playground || !(root instanceof HTMLElement)) return;
-  const [sheet, { theme }] = [box("sheet"), root.dataset];
-  root.dataset.theme = "light";
-  sheet.append(picture(root, playground.snapshot().servers, playground.stillMotion()));
-  root.dataset.theme = theme;
-  root.closest(".sized-box")?.before(sheet);
+  const picture = isReady && playground?.sheet();
+  if (!picture) return;
+  const sheet = box("sheet");
+  sheet.append(picture);
+  mount?.closest(".sized-box")?.before(sheet);
   sheets.push(sheet);
 }
 

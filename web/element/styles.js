@@ -3,12 +3,13 @@
 // The height depends only on the width and the visible parts, so that the page's layout doesn't shift when the
 // playground starts. An author can override it.
 export const FRAME = `
-  :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0 }
+  :host { display: block; margin-block: 1em; --top: 1; --ring: 1; --guide: 1; --controls: 1; --logs: 0; --time: 0; --tabs: 0; --headline: 1 }
   :host([hidden]) { display: none }
-  :host([show]) { --top: 0; --ring: 0; --guide: 0; --controls: 0 }
+  :host([show]) { --top: 0; --ring: 0; --guide: 0; --controls: 0; --headline: 0 }
   :host(:is([show~="ring"], [show~="guide"])) { --top: 1 }
   :host([show~="ring"]) { --ring: 1 }
   :host([show~="guide"]) { --guide: 1 }
+  :host([show~="headline"]:not([show~="guide"])) { --headline: 1; --guide: 1 }
   :host([show~="controls"]) { --controls: 1 }
   :host([show~="logs"]) { --logs: 1 }
   :host([show~="time"]) { --time: 1 }
@@ -18,10 +19,10 @@ export const FRAME = `
   .sized-box {
     display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); min-height: 100%; max-height: 100%;
     --rest: var(--logs) * (50px + clamp(5, var(--rows, 5), 9) * 30px) + var(--time) * (128px - var(--controls) * 50px) + (1 - var(--top)) * var(--tabs) * 44px;
-    height: calc(var(--ring) * min(104cqw, 420px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest));
+    height: calc(var(--ring) * min(108cqw, 440px) + var(--guide) * 130px + var(--controls) * 96px + var(--rest));
   }
   @container (min-width: 520px) {
-    .sized-box { height: calc(var(--top) * clamp(340px, 52cqw, 420px) + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
+    .sized-box { height: calc(var(--top) * clamp(400px, 68cqw, 490px) + var(--headline) * 50px + (2 - var(--top)) * var(--controls) * 50px + var(--rest)) }
   }
   :host([show~="rules"]) .sized-box { height: calc(680px + var(--guide) * 130px + var(--controls) * 96px + var(--rest)) }
   @container (min-width: 680px) {

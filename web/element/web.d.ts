@@ -65,8 +65,10 @@ export class Playground {
   change(name: string, value: string): boolean;
   /** Shows an error and sends the `error` notice. An empty `kind` clears the error. */
   report(kind: "" | "command" | "rule" | "no-leader" | "not-loaded" | "png", detail: string): void;
-  /** The ring's moving parts, as SVG shapes. */
-  stillMotion(): Element | undefined;
+  /** The current moment as the text of an SVG file. */
+  svg(isSlide: boolean): string;
+  /** The current moment as an SVG element for printing. */
+  sheet(): Element | undefined;
   /** Answers the notice `texts`. */
   textsArrived(arrived: boolean): void;
   /** Answers the notice `examples`. */

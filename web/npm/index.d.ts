@@ -115,10 +115,11 @@ export interface RaftPlaygroundElement extends HTMLElement {
   toSVG(): Promise<string>;
 }
 
-export type Part = "ring" | "logs" | "guide" | "rules" | "guarantees" | "time" | "controls";
+export type Part = "ring" | "logs" | "headline" | "guide" | "rules" | "guarantees" | "time" | "controls";
 
 /** A kind of mark in the ring, the logs or the controls. */
 export type Layer =
+  | "logs" | "copies" | "quorum" | "effects" | "key"
   | "values" | "leader" | "roles" | "timers" | "countdowns" | "terms" | "votes" | "clients" | "links"
   | "messages" | "heartbeats" | "entries" | "replies" | "elections" | "requests"
   | "commits" | "progress" | "details" | "actions" | "timeline";

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use std::{env, fs};
 
 use playground_text::{Lang, SCRIPT_TOPICS};
-use raft_playground::palette::{Theme, custom_properties, term_rules};
+use raft_playground::palette::{Theme, custom_properties, forced_properties, term_rules};
 use raft_playground::view::library;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -46,7 +46,9 @@ fn palette() -> String {
         ".playground {{ color-scheme: light; {light} }}
          @media (prefers-color-scheme: dark) {{ .playground[data-theme=auto] {{ color-scheme: dark; {dark} }} }}
          .playground[data-theme=dark] {{ color-scheme: dark; {dark} }}
-         {}",
+         @media (forced-colors: active) {{ .picture, .legend {{ {} }} }}
+{}",
+        forced_properties(),
         term_rules(),
     )
 }

@@ -5,11 +5,12 @@
 //! before.
 
 mod markup;
-mod svg;
 
 use std::rc::Rc;
 
 use playground_text::Lang;
+use raft_playground::picture::svg::Colours;
+use raft_playground::picture::{Arrangement, Still, rules_still};
 use raft_playground::session::{Action, Session, Wait};
 use raft_playground::view::{Layers, ScenarioRun};
 
@@ -23,6 +24,8 @@ const PAGES: [(&str, Lang, &str); 2] = [
         include_str!("../../../web/learn/learn.zh.html"),
     ),
 ];
+/// The size of the ring, in pixels.
+const SIZE: (f64, f64) = (560.0, 500.0);
 const FRAME_US: u64 = 100_000;
 /// Limits how long a command can keep a reader waiting for the answer.
 const FRAMES_MAX: usize = 300;
@@ -39,7 +42,7 @@ pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
 
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
-        return Ok(svg::draw_rules(lang));
+        return Ok(rules_still(Colours::Variable, lang).to_string());
     }
     for commands in &figure.button_commands {
         check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
@@ -55,10 +58,18 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if let Some(commands) = &figure.picture {
         session = play(figure, Some(commands), lang)?;
     }
-    let now_us = session.now_us();
-    let layers = Layers::parse(&figure.layers).map_err(|why| why.text(lang))?;
-    let scene = layers.ring_of(&session.scene());
-    Ok(svg::draw(&scene, now_us, layers, figure.parts.contains("logs"), lang))
+    let still = Still {
+        size: SIZE,
+        arrangement: if figure.parts.contains("logs") {
+            Arrangement::LogsBelow
+        } else {
+            Arrangement::RingOnly
+        },
+        colours: Colours::Variable,
+        layers: Layers::parse(&figure.layers).map_err(|why| why.text(lang))?,
+        lang,
+    };
+    Ok(still.draw(&session.scene(), session.now_us()).to_string())
 }
 
 /// Readers press command buttons in any order, so each one must restart the figure, set its own speed, and run to its

@@ -68,6 +68,10 @@ crate::macros::texts! {
     // Below the ring.
     write(key: &str, value: &str) = "Write {key}={value}", "写入 {key}={value}";
     write_to_leader(leader) = "The client sends the write to the leader, S{leader}.", "客户端把写请求发给 Leader S{leader}。";
+    before_first_election = "There is no leader yet. The first server to time out will ask for votes.", "还没有 Leader。最先超时的节点会发起选举。";
+    show_countdowns = "Show countdowns", "显示倒计时";
+    hide_countdowns = "Hide countdowns", "隐藏倒计时";
+    countdowns_hint = "The milliseconds left on each timer", "每个定时器还剩多少毫秒";
     follow_write = "Follow a write", "跟踪写入";
     follow_write_hint = "Follow the latest write step by step, from request to response",
         "从请求到响应，一步步跟踪最近一次写入";

@@ -47,6 +47,7 @@ macros::topics! {
     class,
     share,
     ring,
+    picture,
     messages,
     logs,
     story,

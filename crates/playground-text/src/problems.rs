@@ -28,8 +28,8 @@ crate::macros::texts! {
     bad_theme(given: &str) = "“{given}” is not a valid theme: use auto, light or dark.", "“{given}”不是有效的主题：应为 auto、light 或 dark。";
     bad_layer(given: &str, known: &str) = "“{given}” is not a layer. The layers are: {known}.",
         "没有“{given}”这个图层，可选的有：{known}。";
-    bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, guide, rules, guarantees, time, controls or all.",
-        "演练场没有“{given}”这个部分：应为 ring、logs、guide、rules、guarantees、time、controls 或 all。";
+    bad_part(given: &str) = "“{given}” is not a part of the playground: use ring, logs, headline, guide, rules, guarantees, time, controls or all.",
+        "演练场没有“{given}”这个部分：应为 ring、logs、headline、guide、rules、guarantees、time、controls 或 all。";
 
     // The program itself.
     language_not_loaded = "The other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";

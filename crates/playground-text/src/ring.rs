@@ -25,9 +25,7 @@ crate::macros::texts! {
     /// Two-stage election: the random wait after the heartbeat timeout.
     election_in(ms) = "election in {ms} ms", "随机等待 {ms} ms";
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
-    /// A shorter form.
-    votes_in_short(votes, needed) = "{votes} of {needed} needed", "{votes} 票，需 {needed} 票";
-    writing_own_vote = "saving vote", "自己的选票正在落盘";
+    writing_own_vote = "saving vote", "选票正在落盘";
     /// What a crashed server still has.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";
@@ -41,7 +39,6 @@ crate::macros::texts! {
     clock_slow(percent) = "clock −{percent}%", "时钟慢 {percent}%";
     disk_slow = "slow disk", "磁盘慢";
     disk_stalled = "disk stalled", "磁盘卡住";
-    writing = "writing to disk", "正在写盘";
     voted_for(candidate) = "voted for S{candidate}", "投票给 S{candidate}";
     term_not_on_disk = "term not on disk", "任期未落盘";
     vote_not_on_disk = "vote not on disk", "选票未落盘";
@@ -67,7 +64,7 @@ crate::macros::texts! {
         "{servers} 个节点，{leaders} 都自认为是 Leader";
     ring_without_leader(servers) = "{servers} {servers|server|servers}, no leader", "{servers} 个节点，没有 Leader";
 
-    // Clients, in the corners.
+    // Clients.
     clients = "Clients", "客户端";
     own_client = "yours", "你的客户端";
     automatic_client = "automatic", "自动写入";
@@ -75,9 +72,8 @@ crate::macros::texts! {
     last_answer(what: &str) = "last reply {what}", "最近的响应 {what}";
 
     // The legend of the ring.
-    legend_term = "number: the term", "数字：任期";
-    legend_voted_for = "voted for this server", "投票给了该节点";
-    legend_timer = "time left", "剩余时间";
+    legend_term = "each term has its own color", "每个任期一种颜色";
+    legend_timer = "time left until a timeout, or until the next heartbeat", "距超时或下一次心跳的剩余时间";
     legend_writing = "writing to disk", "正在落盘";
     legend_transferring = "transferring leadership", "正在移交领导权";
     legend_accused = "broke a guarantee", "违反了保证";
@@ -85,14 +81,14 @@ crate::macros::texts! {
     legend_link_cut = "link cut", "链路已断开";
     legend_link_set_alone = "thick: link with its own delay or loss", "粗线：单独设置了延迟或丢包的链路";
     legend_heartbeat = "heartbeat", "心跳";
-    legend_entries = "log entries", "日志条目";
-    legend_accepted = "accepted", "接受";
+    legend_entries = "a log entry on its way; +2 means two more follow", "发送中的日志条目；+2 表示后面还有两条";
+    legend_accepted = "acknowledgment", "确认";
     legend_rejected = "rejected", "拒绝";
     legend_vote_request = "vote request", "请求投票";
     legend_vote_granted = "vote granted", "投票";
     legend_vote_denied = "vote denied", "拒绝投票";
     legend_vote_pending = "no reply yet", "等待响应";
-    legend_vote_missing = "nothing in flight", "没有在途消息";
+    legend_vote_missing = "no reply is coming", "不会有响应";
     legend_request = "client request", "客户端请求";
     legend_answer = "reply to a client", "响应客户端";
     legend_request_rejected = "client must try again", "让客户端重试";
@@ -103,7 +99,10 @@ crate::macros::texts! {
     legend_snapshot_received = "chunk received", "已收到分块";
     legend_timeout_now = "TimeoutNow: leadership transfer", "立即竞选（移交领导权）";
     legend_not_on_disk = "term or vote not on disk", "任期或选票未落盘";
-    legend_isolated = "isolated: all links cut", "已隔离：所有链路断开";
+    legend_wall = "partition: nothing gets through", "网络分区：消息无法通过";
+    legend_counted = "a vote or a copy that counts", "已计入的选票或副本";
+    legend_majority = "a tally that reaches this bar is a majority", "计数达到这条竖线即为多数派";
+    legend_kept = "faded: on a crashed server’s disk", "褪色：保存在宕机节点的磁盘上";
     legend_clock = "clock fast or slow", "时钟偏快或偏慢";
 
     // The legend of the logs.

@@ -7,6 +7,7 @@
 //! - `explain`: events become sentences, causes and details;
 //! - [`view`]: a timeline becomes a scene;
 //! - [`layout`] and [`palette`]: where things are, and in which colours;
+//! - [`picture`]: the ring as shapes, and as SVG;
 //! - [`session`]: playing, seeking, commands and sharing;
 //! - [`lesson`]: lists of moments, their links, and the keys that lead through them;
 //! - [`trace`]: a session for a trace of another program.
@@ -21,6 +22,7 @@ pub mod layout;
 pub mod lesson;
 pub mod model;
 pub mod palette;
+pub mod picture;
 pub mod session;
 pub mod trace;
 pub mod view;

@@ -3,10 +3,10 @@
 //! The colours of terms are based on the palette of Okabe and Ito, which colour-blind people can distinguish; the page
 //! also shows the number of each term. Gray and red are left out, because they mean "crashed". The tests check the contrast of every text on every background.
 
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 
 /// Red, green, blue.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum Theme {
 }
 
 /// A colour in both themes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Shade {
     /// The name of its CSS custom property, without the leading dashes.
     pub name: &'static str,
@@ -27,15 +27,13 @@ pub struct Shade {
 /// The colours of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TermColour {
-    /// For outlines, lanes, and text on a panel.
+    /// For outlines, lanes and text on a panel, and the background of leaders and committed entries.
     pub line: Shade,
-    /// The background of entries and servers.
+    /// The background of other entries and servers.
     pub fill: Shade,
-    /// For text on `fill`.
-    pub ink: Shade,
 }
 
-/// The colours repeat after this many terms. The next terms have strong fills with light text, and then it starts again.
+/// The colours repeat after this many terms. The next terms have deeper shades of them, and then it starts again.
 pub const TERM_COLOURS: usize = 8;
 
 const fn shade(name: &'static str, light: u32, dark: u32) -> Shade {
@@ -51,20 +49,23 @@ const fn rgb(hex: u32) -> Rgb {
 }
 
 const fn term(line: Shade, fill: Shade) -> TermColour {
-    TermColour { line, fill, ink: INK }
+    TermColour { line, fill }
 }
 
-/// The strong variant of a colour, in which the line becomes the fill.
-const fn strong(name: &'static str, TermColour { line, .. }: TermColour) -> TermColour {
+/// The deeper variant of a colour. Its fill stays lighter than its line, because a solid entry means "committed".
+const fn strong([line_name, fill_name]: [&'static str; 2], TermColour { line, fill }: TermColour) -> TermColour {
     TermColour {
         line: Shade {
-            name,
+            name: line_name,
             light: mix(line.light, INK.light, 50),
             // A brighter line would be white.
             dark: mix(line.dark, PANEL.dark, 20),
         },
-        fill: line,
-        ink: PANEL,
+        fill: Shade {
+            name: fill_name,
+            light: mix(fill.light, line.light, 30),
+            dark: mix(fill.dark, PANEL.dark, 60),
+        },
     }
 }
 
@@ -96,7 +97,7 @@ pub const PANEL: Shade = shade("panel", 0xffffff, 0x1b1e24);
 pub const STAGE: Shade = shade("stage", 0xf4f3ee, 0x171a1f);
 /// The outline of panels and buttons.
 pub const EDGE: Shade = shade("edge", 0xe1e0da, 0x30343c);
-/// The links of the ring: hairlines, with a contrast of 3:1.
+/// Lines that must be seen, with a contrast of 3:1. The ring draws idle links fainter.
 pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
 /// The track of a slider, empty lanes.
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
@@ -145,17 +146,26 @@ pub const TERMS: [TermColour; TERM_COLOURS] = [
 
 /// From term 9 on.
 pub const STRONG_TERMS: [TermColour; TERM_COLOURS] = [
-    strong("term-1-strong", TERMS[0]),
-    strong("term-2-strong", TERMS[1]),
-    strong("term-3-strong", TERMS[2]),
-    strong("term-4-strong", TERMS[3]),
-    strong("term-5-strong", TERMS[4]),
-    strong("term-6-strong", TERMS[5]),
-    strong("term-7-strong", TERMS[6]),
-    strong("term-8-strong", TERMS[7]),
+    strong(["term-1-strong", "term-1-strong-fill"], TERMS[0]),
+    strong(["term-2-strong", "term-2-strong-fill"], TERMS[1]),
+    strong(["term-3-strong", "term-3-strong-fill"], TERMS[2]),
+    strong(["term-4-strong", "term-4-strong-fill"], TERMS[3]),
+    strong(["term-5-strong", "term-5-strong-fill"], TERMS[4]),
+    strong(["term-6-strong", "term-6-strong-fill"], TERMS[5]),
+    strong(["term-7-strong", "term-7-strong-fill"], TERMS[6]),
+    strong(["term-8-strong", "term-8-strong-fill"], TERMS[7]),
 ];
 
-/// The CSS class that sets `--term-line`, `--term-fill` and `--term-ink` to the colours of a term.
+pub fn term_colour(term: u64) -> TermColour {
+    let nth = (term.saturating_sub(1) % (2 * TERM_COLOURS as u64)) as usize;
+    match term {
+        0 => NO_TERM,
+        _ if nth < TERM_COLOURS => TERMS[nth],
+        _ => STRONG_TERMS[nth - TERM_COLOURS],
+    }
+}
+
+/// The CSS class that sets `--term-line` and `--term-fill` to the colours of a term.
 pub fn term_class(term: u64) -> &'static str {
     const CLASSES: [&str; 2 * TERM_COLOURS] = [
         "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8", "term-9", "term-10", "term-11",
@@ -171,8 +181,7 @@ pub fn term_class(term: u64) -> &'static str {
 pub fn custom_properties(theme: Theme) -> String {
     let mut css = String::new();
     for shade in shades() {
-        let Rgb(r, g, b) = shade.of(theme);
-        let _ = write!(css, "--{}:#{r:02x}{g:02x}{b:02x};", shade.name);
+        let _ = write!(css, "--{}:{};", shade.name, shade.of(theme));
     }
     css
 }
@@ -181,14 +190,17 @@ pub fn custom_properties(theme: Theme) -> String {
 pub fn term_rules() -> String {
     let mut css = String::new();
     let colours = std::iter::once(&NO_TERM).chain(&TERMS).chain(&STRONG_TERMS);
-    for (class, TermColour { line, fill, ink }) in (0..).map(term_class).zip(colours) {
-        let (line, fill, ink) = (line.name, fill.name, ink.name);
-        let _ = write!(
-            css,
-            ".{class}{{--term-line:var(--{line});--term-fill:var(--{fill});--term-ink:var(--{ink})}}"
-        );
+    for (class, TermColour { line, fill }) in (0..).map(term_class).zip(colours) {
+        let (line, fill) = (line.name, fill.name);
+        let _ = write!(css, ".{class}{{--term-line:var(--{line});--term-fill:var(--{fill})}}");
     }
     css
+}
+
+impl fmt::Display for Rgb {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{:02x}{:02x}{:02x}", self.0, self.1, self.2)
+    }
 }
 
 impl Shade {
@@ -200,13 +212,27 @@ impl Shade {
     }
 }
 
-fn shades() -> impl Iterator<Item = Shade> {
+/// Every colour, in a fixed order.
+pub fn shades() -> impl Iterator<Item = Shade> {
     let grounds = [INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT];
-    let terms = std::iter::once(NO_TERM).chain(TERMS);
+    let terms = std::iter::once(NO_TERM).chain(TERMS).chain(STRONG_TERMS);
     grounds
         .into_iter()
         .chain(terms.flat_map(|colour| [colour.line, colour.fill]))
-        .chain(STRONG_TERMS.map(|colour| colour.line))
+}
+
+/// The declarations that replace every colour with a system colour, for forced colours.
+pub fn forced_properties() -> String {
+    let declaration = |shade: Shade| {
+        let is_ground = [PAPER, PANEL, STAGE, FAINT].contains(&shade) || shade.name.ends_with("-fill");
+        let colour = match shade {
+            LINK => "Highlight",
+            _ if is_ground => "Canvas",
+            _ => "CanvasText",
+        };
+        format!("--{}:{colour};", shade.name)
+    };
+    shades().map(declaration).collect()
 }
 
 #[cfg(test)]
@@ -270,7 +296,8 @@ mod tests {
         }
         check(PANEL, INK, 4.5);
         for colour in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-            check(colour.ink, colour.fill, 4.5);
+            check(INK, colour.fill, 4.5);
+            check(PANEL, colour.line, 4.5);
         }
     }
 
@@ -308,7 +335,7 @@ mod tests {
     fn terms_of_one_colour_differ_in_strength() {
         for (weak, strong) in TERMS.into_iter().zip(STRONG_TERMS) {
             // The fills of entries and servers, and the lines of lanes.
-            check(strong.fill, weak.fill, 3.0);
+            check(strong.fill, weak.fill, 1.25);
             check(strong.line, weak.line, 1.25);
         }
     }
@@ -322,9 +349,9 @@ mod tests {
         assert_eq!(term_class(17), "term-1");
         assert_eq!(term_class(u64::MAX), "term-15");
         assert!(term_rules().starts_with(".term-none{--term-line:var(--term-none-line);"));
-        assert!(term_rules().ends_with(
-            ".term-16{--term-line:var(--term-8-strong);--term-fill:var(--term-8-line);--term-ink:var(--panel)}"
-        ));
+        assert!(
+            term_rules().ends_with(".term-16{--term-line:var(--term-8-strong);--term-fill:var(--term-8-strong-fill)}")
+        );
         assert!(custom_properties(Theme::Light).contains("--ink:#1a1d24;"));
     }
 }

@@ -9,6 +9,7 @@ mod limit;
 mod logs;
 mod manual;
 mod motion;
+mod picture;
 mod practice;
 mod ring;
 #[path = "../../raft-core/tests/script/mod.rs"]
@@ -18,7 +19,6 @@ mod script;
 mod server;
 mod servers;
 mod session;
-mod stops;
 mod time;
 mod trace;
 mod transcripts;

@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use playground_text::{Lang, ring};
 use raft_core::{Change, ElectionStyle, NodeId, ReadMode, Settings};
-use raft_playground::layout::{Point, Ring};
+use raft_playground::layout::Point;
 use raft_playground::model::cluster::Switch;
 use raft_playground::model::details::Details;
 use raft_playground::model::network::{Dial, Preset, partition_of_sides};
 use raft_playground::model::{DiskState, LinkView, Membership, Role, Scene, Selection, ServerView, Sign, TimerKind};
+use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
+use raft_playground::view::Layers;
 use raft_sim::{Command, Config, DiskConfig, Links, Operation};
 
 const SECOND_US: u64 = 1_000_000;
@@ -163,7 +165,7 @@ fn nine_servers_in_three_groups_have_no_majority() {
 
 #[test]
 fn a_line_partitions_the_ring() {
-    let ring = Ring::new(5);
+    let ring = Picture::new(&Session::new(1).scene(), Still::SIZE, Layers::DEFAULT, Lang::En).ring;
     let (left, right) = (Point { x: 0.0, y: 330.0 }, Point { x: 540.0, y: 330.0 });
     let groups = |ids: [&[u64]; 2]| {
         let groups = ids.map(|ids| ids.iter().copied().map(NodeId).collect());

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use raft_playground::model::{Scene, ServerView};
+use raft_playground::picture::Picture;
 use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
 use yew::prelude::*;
@@ -19,6 +20,8 @@ pub(super) struct Drawing {
     pub(super) scene: Rc<Scene>,
     /// The servers as rendered, without their moving parts and hidden layers.
     pub(super) servers: Rc<[ServerView]>,
+    /// The layout of the ring. It is brought up to date before each render.
+    pub(super) picture: Picture,
     pub(super) phase: Phase,
     /// The time of the last frame or report; `None` if a different history has started since.
     pub(super) ran_to_us: Cell<Option<u64>>,
@@ -166,7 +169,9 @@ impl App {
         let (now, scene) = (self.now(), Rc::clone(&self.drawing.scene));
         let is_running = pace == Pace::Playing && scene.playing;
         let ring = self.appearance.layers.ring_of(&scene);
-        self.drawing.painter.bind(root, &ring, self.ui.lang, now, is_running);
+        self.drawing
+            .painter
+            .bind(root, &ring, &self.drawing.picture, now, is_running);
         self.drawing.settle(pace, ctx);
         if pace == Pace::CatchingUp {
             let root = root.clone();

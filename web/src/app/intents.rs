@@ -118,11 +118,12 @@ impl App {
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
             Intent::Draw(draw) => {
                 let before = self.partitioning;
-                if let Some(action) = self.partitioning.update(draw, self.drawing.scene.servers.len()) {
+                if let Some(action) = self.partitioning.update(draw, &self.drawing.picture.ring) {
                     self.ui.send(action);
                 }
                 return before != self.partitioning;
             }
+            Intent::ShowCountdowns(is_on) => self.appearance.layers = self.appearance.layers.with_countdowns(is_on),
             Intent::DrawLine => self.partitioning.is_drawing_mode ^= true,
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsFocused(index) => {

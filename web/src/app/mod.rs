@@ -22,6 +22,7 @@ mod reporting;
 mod root;
 mod script;
 pub(crate) mod snapshot;
+pub(crate) mod still;
 mod traces;
 mod viewport_observer;
 mod visits;
@@ -33,6 +34,7 @@ use playground_text::{Lang, Text, problems};
 use raft_playground::collect::Collect;
 use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
+use raft_playground::picture::{Clock, Picture};
 use raft_playground::session::{Action, Player, Session};
 use raft_playground::view::{DrawScheduler, Layers};
 use wasm_bindgen::JsValue;
@@ -57,7 +59,7 @@ use crate::page::{Page, frame};
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
-use crate::ring::ring_canvas::RingCanvas;
+use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
 use crate::ui::{Intent, Tab, Ui, dom};
 
 #[derive(Properties, Clone)]
@@ -200,7 +202,14 @@ impl Component for App {
         session.update(if plays { Action::Play } else { Action::Pause });
         let (scene, ran_to_us) = (session.scene(), Some(session.now_us()).into());
         let ring = options.layers.ring_of(&scene);
-        let canvas = RingCanvas::new(Rc::clone(&ring), ctx.props().renderer.clone());
+        let appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
+        let picture = Picture::new(&scene, appearance.ring_size, options.layers, options.lang);
+        let first_moment = CanvasMoment {
+            scene: Rc::clone(&ring),
+            picture: picture.clone(),
+            clock: Clock::at(session.now_us()),
+        };
+        let canvas = RingCanvas::new(first_moment, ctx.props().renderer.clone());
         let app = link.clone();
         let ui = Ui::new(options.lang, Callback::from(move |intent| intents::send(&app, intent)));
         App {
@@ -218,7 +227,7 @@ impl Component for App {
             editor: editor::Editor::default(),
             problems,
             is_outdated: false,
-            appearance: Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len())),
+            appearance,
             panels: Panels::new(options),
             partitioning: Partitioning::default(),
             drawing: Drawing {
@@ -226,8 +235,9 @@ impl Component for App {
                 phase: Phase::Rendering(Pace::Whole),
                 ran_to_us,
                 scheduler: (!reduced_motion).then(DrawScheduler::default),
-                painter: Painter::new(ring, Rc::clone(&canvas), reduced_motion),
+                painter: Painter::new(ring, picture.clone(), Rc::clone(&canvas), reduced_motion),
                 frames: Frames::new(link.callback(Msg::Frame)),
+                picture,
                 scene,
             },
             root: Root::new(MessageDrag::new(canvas, ui.clone())),
@@ -252,6 +262,7 @@ impl Component for App {
             ui: &self.ui,
             scene: &self.drawing.scene,
             servers: &self.drawing.servers,
+            picture: &self.drawing.picture,
             seed: self.session.borrow().seed(),
             appearance: self.appearance,
             panels: &self.panels,
@@ -290,6 +301,7 @@ impl Component for App {
         self.panels.focus.rendered(&root, &self.drawing.scene);
         if first {
             frame::measure(&root, &self.drawing.scene, self.appearance.is_lecture);
+            ctx.link().send_message(Msg::Resized);
             self.root.message_drag.start(&root);
             self.viewport.start(&root);
             ctx.props().host.notify("shown", &Locale::of(self.ui.lang));
@@ -459,10 +471,6 @@ impl App {
             ctx.props().host.error(&lines.join(" "));
         }
         self.problems = problems;
-    }
-
-    pub(crate) fn still_motion(&self) -> Option<web_sys::Element> {
-        self.drawing.painter.still()
     }
 
     pub(crate) fn now(&self) -> PaintTime {

@@ -55,6 +55,11 @@ impl App {
     }
 
     pub(super) fn before_render(&mut self) {
+        let (drawing, appearance) = (&mut self.drawing, self.appearance);
+        drawing.picture =
+            drawing
+                .picture
+                .updated(&drawing.scene, appearance.ring_size, appearance.layers, self.ui.lang);
         // A tab may have been chosen.
         self.update_lights();
         self.panels.focus.before_render(self.root.element().as_ref());

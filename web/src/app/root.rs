@@ -53,7 +53,7 @@ impl Root {
             <div class={page.classes()} ref={&self.node} lang={lang.tag()}
                 data-theme={page.appearance.theme.name()} tabindex={if is_embedded { "0" } else { "-1" }}
                 role={is_embedded.then_some("group")} aria-label={is_embedded.then(|| controls::title().text(lang))}
-                aria-description={enter.clone()} data-enter={enter} data-no-op={controls::no_op().text(lang)}
+                aria-description={enter.clone()} data-enter={enter}
                 onkeydown={on_key} onclick={on_click}
                 onmousedown={listener(origin, |origin, _| origin.on_press())} onfocusin={listener(origin, FocusOrigin::on_focus)}
                 onpointerdown={listener(long_press, LongPress::begin)} onpointermove={listener(long_press, LongPress::moved)}

@@ -20,9 +20,11 @@ use self::target::Target;
 use crate::app::host::ElementScript;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
+use crate::app::still::Purpose;
 use crate::app::{App, AppProps, AttributeChange, Msg, examples};
 use crate::menus::share::ShareStatus;
 use crate::page::options::{self, Attributes, PartSet, random_seed};
+use crate::ring::shapes::node_of;
 use crate::ui::lesson_intent::LessonIntent;
 
 pub use teaching::{Grader, completions, without_solution};
@@ -207,10 +209,15 @@ impl Playground {
         self.with_app(snapshot).unwrap_or(JsValue::NULL)
     }
 
-    /// The ring's moving parts, as SVG shapes.
-    #[wasm_bindgen(js_name = stillMotion)]
-    pub fn still_motion(&self) -> Option<Element> {
-        self.with_app(App::still_motion).flatten()
+    /// The current moment as the text of an SVG file.
+    pub fn svg(&self, is_slide: bool) -> String {
+        let purpose = if is_slide { Purpose::Slide } else { Purpose::Script };
+        self.with_app(|app| app.still(purpose).to_string()).unwrap_or_default()
+    }
+
+    /// The current moment as an SVG element for printing.
+    pub fn sheet(&self) -> Option<Element> {
+        node_of(&self.with_app(|app| app.still(Purpose::Print))?)
     }
 
     /// Shows an error from the script. An empty `kind` clears it.

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
 use raft_playground::collect::Collect;
-use raft_playground::layout::{Ring, client_center, tenths};
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
@@ -13,7 +12,6 @@ use yew::prelude::*;
 
 use super::{goals, prediction};
 use crate::logs::few_entries;
-use crate::ring::view_box;
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
 
@@ -255,32 +253,4 @@ fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
 fn without_rule(props: &Props) -> Option<Rc<Example>> {
     let example = &props.open.example;
     props.library.as_ref()?.without_rule(example)
-}
-
-#[derive(PartialEq)]
-pub(crate) struct HighlightsProps {
-    pub(crate) servers: usize,
-    /// What the caption points at: servers and clients.
-    pub(crate) at: Option<(Vec<u64>, Vec<u64>)>,
-}
-
-/// Highlights the servers and clients that the caption refers to.
-pub(crate) fn highlights(props: &HighlightsProps) -> Html {
-    let Some((servers, clients)) = &props.at else {
-        return Html::default();
-    };
-    let ring = Ring::new(props.servers);
-    let centers = servers.iter().filter_map(|&id| ring.centers.get(id as usize - 1));
-    let clients = clients.iter().map(|&client| client_center(client));
-    html! {
-        <svg class="highlights" viewBox={view_box()} aria-hidden="true">
-            { for centers.map(|at| html! {
-                <circle cx={tenths(at.x).to_string()} cy={tenths(at.y).to_string()} r={tenths(ring.radius + 17.0).to_string()} pathLength="360" />
-            }) }
-            // A circle would cross the line below a client.
-            { for clients.map(|at| html! {
-                <rect x={tenths(at.x - 22.0).to_string()} y={tenths(at.y - 18.0).to_string()} width="44" height="36" rx="11" />
-            }) }
-        </svg>
-    }
 }

@@ -8,6 +8,7 @@ pub(crate) mod first_steps;
 pub(crate) mod goals;
 pub(crate) mod guarantees;
 pub(crate) mod hand_in;
+pub(crate) mod headline;
 pub(crate) mod lesson;
 pub(crate) mod panel_focus;
 pub(crate) mod prediction;

@@ -74,6 +74,11 @@ pub(crate) fn more(state: &RowState) -> Html {
     } else {
         practice::ask_me()
     };
+    let countdowns = if state.shows_countdowns {
+        words::hide_countdowns()
+    } else {
+        words::show_countdowns()
+    };
     let on_signs = ui.on(|event: MouseEvent| {
         close_menu(&event);
         Intent::OpenLegend
@@ -85,6 +90,7 @@ pub(crate) fn more(state: &RowState) -> Html {
             { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
             { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
             { item(None, ask, practice::ask_me_hint(), Some(ui.click(Action::Reply(ExerciseInput::ToggleQuestions)))) }
+            { item(None, countdowns, words::countdowns_hint(), Some(ui.click(Intent::ShowCountdowns(!state.shows_countdowns)))) }
             { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
             <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.lang) }</button></li>
             // Shown only if the header has no room for this button.

@@ -30,6 +30,7 @@ pub(crate) struct RowState {
     pub(crate) practice: Option<Rc<Practice>>,
     /// Whether the next line across the ring splits the cluster.
     pub(crate) draws_line: bool,
+    pub(crate) shows_countdowns: bool,
     pub(crate) ui: Ui,
 }
 
@@ -227,7 +228,7 @@ pub(crate) static ALL: &[Control] = &[
 ];
 
 impl RowState {
-    pub(crate) fn of(scene: &Scene, draws_line: bool, ui: &Ui) -> RowState {
+    pub(crate) fn of(scene: &Scene, draws_line: bool, shows_countdowns: bool, ui: &Ui) -> RowState {
         RowState {
             next_write: scene.next_write.clone(),
             next_read: scene.next_read.clone(),
@@ -237,6 +238,7 @@ impl RowState {
             undo: scene.undo.clone(),
             practice: scene.practice.clone(),
             draws_line,
+            shows_countdowns,
             ui: ui.clone(),
         }
     }

@@ -1,7 +1,7 @@
 //! The header: name, examples, sharing, cluster, rules, lecture mode, language, theme and help.
 
 use playground_text::{Text, cluster, controls, examples, rules, share as words};
-use raft_playground::layout::polygon;
+use raft_playground::layout::{regular_polygon, tenths};
 use yew::prelude::*;
 
 use crate::menus::controls::{Control, HELP, LANGUAGE, LECTURE, THEME};
@@ -87,12 +87,12 @@ fn moon() -> Html {
 
 /// Five servers, one of which leads.
 fn logo() -> Html {
-    let points = polygon(5, 9.0);
+    let points = regular_polygon(5, 9.0);
     html! {
         <svg class="logo" viewBox="-12 -12 24 24" aria-hidden="true">
-            { for points.split(' ').enumerate().map(|(server, point)| {
-                let (x, y) = point.split_once(',').unwrap_or_default();
-                html! { <circle class={if server == 0 { "leader" } else { "" }} cx={x.to_owned()} cy={y.to_owned()} r="2.9" /> }
+            { for points.iter().enumerate().map(|(server, point)| {
+                let [cx, cy] = [point.x, point.y].map(|it| tenths(it).to_string());
+                html! { <circle class={if server == 0 { "leader" } else { "" }} {cx} {cy} r="2.9" /> }
             }) }
         </svg>
     }

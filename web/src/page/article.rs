@@ -6,18 +6,30 @@ use super::options::PartSet;
 use super::{Page, parts};
 use crate::ui::Tab;
 
+/// The parts that are shown. The captions of an example or a trace take the place of the headline, and need the guide.
+pub(super) fn shown_parts(page: &Page) -> PartSet {
+    let show = page.appearance.show;
+    match page.scene.example.is_some() || page.scene.trace.is_some() {
+        true if show != PartSet::ALL && show.has(PartSet::HEADLINE) => {
+            PartSet(show.0 & !PartSet::HEADLINE.0 | PartSet::GUIDE.0)
+        }
+        _ => show,
+    }
+}
+
 /// The CSS classes that arrange the parts.
 pub(crate) fn classes(show: PartSet) -> Classes {
     classes!(
         "article",
         show.has(PartSet::RING).then_some("has-ring"),
         show.has(PartSet::GUIDE).then_some("has-guide"),
+        show.has(PartSet::HEADLINE).then_some("has-headline"),
         show.has(PartSet::TIME).then_some("has-time")
     )
 }
 
 pub(crate) fn view(page: &Page) -> Html {
-    let (scene, show) = (page.scene, page.appearance.show);
+    let (scene, show) = (page.scene, shown_parts(page));
     let has_controls = show.has(PartSet::CONTROLS);
     let tab = if scene.example.is_some() || scene.trace.is_some() {
         Tab::Example
@@ -32,6 +44,7 @@ pub(crate) fn view(page: &Page) -> Html {
                 <div class="tabs">{ parts::verdict(page).html() }</div>
             }
             if show.has(PartSet::GUIDE) { { page.guide(tab).html() } }
+            if show.has(PartSet::HEADLINE) { { parts::headline(page).html() } }
             if show.has(PartSet::RULES) { { page.guide(Tab::Rules).html() } }
             { page.actions(has_controls && !page.appearance.is_readonly).html() }
             if show.has(PartSet::LOGS) { { parts::logs(page).html() } }

@@ -1,7 +1,7 @@
-//! Measures the playground (see `layout::Frame`) and scales the ring's text to stay readable.
+//! Measures the playground (see `layout::Frame`) and its ring.
 
 use js_sys::{Function, Promise, Reflect};
-use raft_playground::layout::{Frame, RingRoom, RingText, tenths};
+use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -55,33 +55,18 @@ fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
     Some(factor)
 }
 
-/// Sets the font sizes in the ring. Returns which texts fit.
-pub(crate) fn size_ring_text(root: &Element, servers: usize) -> RingRoom {
-    let Ok(Some(picture)) = root.query_selector(".picture") else {
-        return RingRoom::All;
-    };
+/// The width and height of the ring's picture, unless it is hidden.
+pub(crate) fn ring_size(root: &Element) -> Option<(f64, f64)> {
+    let picture = root.query_selector(".picture").ok()??;
     let (width, height) = (picture.client_width(), picture.client_height());
-    let text = RingText::of(width.into(), height.into(), servers);
-    for (name, size) in [
-        ("--name-size", text.name),
-        ("--line-size", text.line),
-        ("--term-size", text.term),
-        ("--client-size", text.small),
-        ("--small-size", text.small),
-    ] {
-        set_text(&picture, name, &format!("{}px", tenths(size)));
-    }
-    set(&picture, "--message", text.message);
-    text.room
+    (width > 0 && height > 0).then_some((width.into(), height.into()))
 }
 
 fn set(element: &Element, name: &str, value: f64) {
-    set_text(element, name, &digits((value * 100.0).round() / 100.0));
-}
-
-fn set_text(element: &Element, name: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
-        let _ = element.style().set_property(name, value);
+        let _ = element
+            .style()
+            .set_property(name, &digits((value * 100.0).round() / 100.0));
     }
 }
 

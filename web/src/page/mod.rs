@@ -12,9 +12,9 @@ pub(crate) mod state;
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
-use raft_playground::layout::{RingRoom, SERVERS_MAX, is_dense};
 use raft_playground::model::example::{ExampleKind, Library};
 use raft_playground::model::{Scene, ServerView};
+use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use raft_playground::view::Layers;
 use yew::prelude::*;
@@ -35,6 +35,7 @@ pub(crate) struct Page<'a> {
     pub(crate) scene: &'a Scene,
     /// The scene's servers, without their moving parts.
     pub(crate) servers: &'a Rc<[ServerView]>,
+    pub(crate) picture: &'a Picture,
     pub(crate) seed: u64,
     pub(crate) appearance: Appearance,
     pub(crate) panels: &'a Panels,
@@ -57,7 +58,7 @@ impl Page<'_> {
                 (frame.is_wide && !frame.has_logs).then_some("logs-in-tab"),
             )
         } else {
-            article::classes(show)
+            article::classes(article::shown_parts(self))
         };
         classes!(
             "playground",
@@ -94,7 +95,7 @@ impl Page<'_> {
                 { notes }
                 // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
                 // removed at once.
-                <div key={show.0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
+                <div key={article::shown_parts(self).0} class="body" role={if is_full_page { "main" } else { "group" }} aria-label={controls::title().text(self.ui.lang)}>
                     if show == PartSet::ALL { { self.whole() } } else { { article::view(self) } }
                 </div>
                 { parts::server_menu(self).html() }
@@ -176,17 +177,10 @@ impl Page<'_> {
     /// The ring, with the row of actions below it.
     fn stage(&self, actions: Html) -> Html {
         let Page { scene, ui, servers, .. } = *self;
-        let class = classes!(
-            "picture",
-            is_dense(servers.len()).then_some("dense"),
-            (servers.len() > SERVERS_MAX).then_some("many"),
-            (self.appearance.ring_room < RingRoom::All).then_some("small"),
-            (self.appearance.ring_room == RingRoom::Names).then_some("tiny"),
-            self.partitioning.is_drawing_mode.then_some("draws")
-        );
-        let layers = self.appearance.layers;
+        let class = classes!("picture", self.partitioning.is_drawing_mode.then_some("draws"));
         let ring = ring::Props {
-            layers,
+            picture: self.picture.clone(),
+            pointed: scene.pointed_at(),
             servers: servers.clone(),
             links: scene.links.clone(),
             zones: scene.zones.clone(),
@@ -199,8 +193,7 @@ impl Page<'_> {
                 <div {class}>
                     { Part::new(ring::view, ring).html() }
                     { parts::partition_line(self).html() }
-                    { parts::highlights(self).html() }
-                    { Part::new(ring::motion, (servers.clone(), layers, ui.clone())).html() }
+                    { Part::new(ring::upper_layers, (self.picture.clone(), servers.clone(), scene.zones.clone(), ui.clone())).html() }
                     { parts::clients(self).unwrap_or_default().html() }
                     if self.partitioning.is_drawing_mode { <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.lang) }</p> }
                 </div>
@@ -223,7 +216,8 @@ impl Page<'_> {
     }
 
     fn row_state(&self) -> RowState {
-        RowState::of(self.scene, self.partitioning.is_drawing_mode, self.ui)
+        let shows_countdowns = self.appearance.layers.has(Layers::COUNTDOWNS);
+        RowState::of(self.scene, self.partitioning.is_drawing_mode, shows_countdowns, self.ui)
     }
 
     /// The content of a guide tab, except for the logs.
@@ -307,10 +301,6 @@ fn hidden_layers(page: &Page) -> Classes {
     let mut classes = Classes::new();
     for (_, class) in hidden.into_iter().filter(|(layer, _)| !layers.has(*layer)) {
         classes.push(class);
-    }
-    // The countdowns would give away who times out first.
-    if !layers.has(Layers::COUNTDOWNS) || page.scene.awaits_guess() {
-        classes.push("without-countdowns");
     }
     classes
 }

@@ -63,13 +63,15 @@ impl PartSet {
     pub(crate) const TIME: PartSet = PartSet(16);
     pub(crate) const CONTROLS: PartSet = PartSet(32);
     pub(crate) const RULES: PartSet = PartSet(64);
+    pub(crate) const HEADLINE: PartSet = PartSet(128);
     /// The whole page, with its menus.
     pub(crate) const ALL: PartSet = PartSet(255);
     /// The default for an embed.
-    pub(crate) const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::GUIDE.0 | PartSet::CONTROLS.0);
-    const NAMES: [(&str, PartSet); 8] = [
+    pub(crate) const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::HEADLINE.0 | PartSet::CONTROLS.0);
+    const NAMES: [(&str, PartSet); 9] = [
         ("ring", PartSet::RING),
         ("logs", PartSet::LOGS),
+        ("headline", PartSet::HEADLINE),
         ("guide", PartSet::GUIDE),
         ("rules", PartSet::RULES),
         ("guarantees", PartSet::GUARANTEES),
@@ -88,6 +90,10 @@ impl PartSet {
         for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
             let known = PartSet::NAMES.into_iter().find(|(name, _)| *name == word);
             shown.0 |= known.ok_or_else(|| problems::bad_part(word))?.1.0;
+        }
+        // The guide replaces the headline anyway, and all eight parts together would be mistaken for `all`.
+        if shown.has(PartSet::GUIDE) && !text.split([' ', ',']).any(|word| word == "all") {
+            shown.0 &= !PartSet::HEADLINE.0;
         }
         Ok(if shown.0 == 0 { PartSet::ARTICLE } else { shown })
     }

@@ -1,7 +1,7 @@
-//! Updates everything that moves, without Yew: the canvas of the ring, the countdowns, the clock, the time cursor and the
+//! Updates everything that moves, without Yew: the canvas of the ring, the countdowns for screen readers, the clock, the time cursor and the
 //! lanes.
 //!
-//! Messages and timers are on a canvas, see [`crate::ring::ring_canvas`]. After each render the painter finds the other
+//! Logs, messages and timers are on a canvas, see [`crate::ring::ring_canvas`]. After each render the painter finds the other
 //! elements by their class, and matches them with the parts of the scene in document order. In each frame it writes
 //! only values that have visibly changed, and never reads from the DOM. Elements that move often are in separate layers
 //! above the others, so that the browser repaints only those.
@@ -10,16 +10,17 @@ use std::cell::RefCell;
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use playground_text::{Lang, controls, ring};
+use playground_text::{Lang, controls};
 use raft_playground::layout::{Tenths, share, tenths};
-use raft_playground::model::{Scene, ServerView, TimerKind};
+use raft_playground::model::{Scene, ServerView};
+use raft_playground::picture::{Clock, Picture};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use crate::page::scrubbed_animation::{AnimationProgress, Keyframe, ScrubbedAnimation};
 use crate::ring::canvas_renderer::CanvasRenderer;
-use crate::ring::ring_canvas::RingCanvas;
-use crate::ring::server::shows_countdown;
+use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
+use crate::ring::server::has_countdown;
 use crate::ui::dom;
 
 /// Timers and the cursor move slowly enough to look smooth at this interval. They all update in the same frames.
@@ -28,27 +29,22 @@ const TIMERS_EVERY_US: u64 = 60_000;
 const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
 /// From this slowdown on, the cursor only moves when the clock does, since the browser composites the page then anyway.
 const CURSOR_SLOWDOWN_MILLI_MIN: u64 = 20_000;
-/// The countdowns below the servers would be unreadable if they changed more often.
-const COUNTDOWNS_EVERY_US: u64 = 400_000;
-/// A countdown that jumps up by at least this much, because its timer was reset, is updated as often as the clock.
-const COUNTDOWN_RESET_MS_MIN: u64 = 15;
 const CLOCK_EVERY_US: u64 = 100_000;
-/// How often the time slider's value is updated for screen readers.
+/// How often the time slider's value and the countdowns are updated for screen readers.
 const SLIDER_EVERY_US: u64 = 1_000_000;
 /// If the user prefers reduced motion, everything is updated only this often, like slides.
 const SLIDES_EVERY_US: u64 = 500_000;
 
 pub(crate) struct Painter {
     scene: Rc<Scene>,
-    lang: Lang,
+    picture: Picture,
     canvas: Rc<RefCell<RingCanvas>>,
     parts: Vec<MovingElement>,
     timers: Interval,
     /// The time since the timers moved.
     since_timers_us: u64,
-    countdowns: Interval,
-    /// Whether all countdowns are due in this frame, or only those whose timer was reset.
-    countdowns_due: bool,
+    /// The time that the timers show.
+    timers_us: u64,
     clock: Interval,
     slider: Interval,
     /// Set if the user prefers reduced motion.
@@ -98,7 +94,6 @@ enum MovingKind {
 enum WrittenValue {
     Length(Tenths),
     Milliseconds(u64),
-    Countdown(TimerKind, u64),
     /// The time of an animation.
     AnimationProgress(AnimationProgress),
 }
@@ -110,20 +105,24 @@ struct Interval {
 }
 
 impl Painter {
-    pub(crate) fn new(scene: Rc<Scene>, canvas: Rc<RefCell<RingCanvas>>, reduced_motion: bool) -> Painter {
+    pub(crate) fn new(
+        scene: Rc<Scene>,
+        picture: Picture,
+        canvas: Rc<RefCell<RingCanvas>>,
+        reduced_motion: bool,
+    ) -> Painter {
         let every = |period_us| Interval {
             period_us,
             waited_us: 0,
         };
         Painter {
             scene,
-            lang: Lang::default(),
+            picture,
             canvas,
             parts: Vec::new(),
             timers: every(TIMERS_EVERY_US),
             since_timers_us: 0,
-            countdowns: every(COUNTDOWNS_EVERY_US),
-            countdowns_due: true,
+            timers_us: 0,
             clock: every(CLOCK_EVERY_US),
             slider: every(SLIDER_EVERY_US),
             slides: reduced_motion.then(|| every(SLIDES_EVERY_US)),
@@ -136,23 +135,31 @@ impl Painter {
     /// Finds and paints the moving elements after a render. While the cluster `is_running`, renders are more frequent
     /// than most elements' updates, so only new elements are painted immediately. With reduced motion, they show the
     /// last slide's time.
-    pub(crate) fn bind(&mut self, root: &Element, scene: &Rc<Scene>, lang: Lang, now: PaintTime, is_running: bool) {
+    pub(crate) fn bind(
+        &mut self,
+        root: &Element,
+        scene: &Rc<Scene>,
+        picture: &Picture,
+        now: PaintTime,
+        is_running: bool,
+    ) {
+        let is_running = is_running && *picture == self.picture;
         // Reuse each element's animation: creating one costs more than all the DOM writes together.
         let mut before = std::mem::take(&mut self.parts);
         let has_same_scale = scene.span_us == self.scene.span_us && scene.diagram == self.scene.diagram;
-        if !is_running || !has_same_scale || lang != self.lang {
+        if !is_running || !has_same_scale {
             before.iter_mut().for_each(|part| part.value = None);
         }
         self.scene = Rc::clone(scene);
-        self.lang = lang;
+        self.picture = picture.clone();
         let servers =
             |shows: fn(&ServerView) -> bool| (0..).zip(scene.servers.iter()).filter(move |(_, server)| shows(server));
-        self.canvas.borrow_mut().attach(root, lang);
+        self.canvas.borrow_mut().attach(root);
         self.find(
             &mut before,
             root,
             ".remaining",
-            servers(shows_countdown).map(|(index, _)| MovingKind::Countdown(index)),
+            servers(has_countdown).map(|(index, _)| MovingKind::Countdown(index)),
         );
         self.find(&mut before, root, ".to-come", std::iter::once(MovingKind::LanesFuture));
         self.find(&mut before, root, ".cursor", std::iter::once(MovingKind::LanesCursor));
@@ -180,11 +187,6 @@ impl Painter {
         }
     }
 
-    /// The canvas's content, as SVG shapes.
-    pub(crate) fn still(&self) -> Option<Element> {
-        self.canvas.borrow().still()
-    }
-
     /// Hands drawing of the canvas to a worker.
     pub(crate) fn render_in_worker(&mut self, worker: CanvasRenderer) {
         self.canvas.borrow_mut().move_to(worker);
@@ -200,8 +202,7 @@ impl Painter {
     }
 
     pub(crate) fn paint_all(&mut self, now: PaintTime) {
-        self.canvas.borrow_mut().show(&self.scene, now.us, true);
-        self.countdowns_due = true;
+        self.paint_canvas(now, true);
         self.painted_at = Some(now);
         self.write(now, |_| true);
     }
@@ -213,7 +214,9 @@ impl Painter {
 
     /// Whether nothing has to be painted before the next step of the timers.
     pub(crate) fn moves_only_timers(&self) -> bool {
-        self.scene.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN && self.scene.in_flight().next().is_none()
+        self.scene.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN
+            && self.scene.in_flight().next().is_none()
+            && self.scene.activity.effects_at(self.timers_us).next().is_none()
     }
 
     /// Paints the parts that are due in this frame.
@@ -234,19 +237,32 @@ impl Painter {
         } else {
             0
         };
-        let [countdowns, clock, slider] = [&mut self.countdowns, &mut self.clock, &mut self.slider]
-            .map(|interval| timers && interval.is_due(since_us));
-        self.countdowns_due = countdowns;
+        let [clock, slider] = [&mut self.clock, &mut self.slider].map(|interval| timers && interval.is_due(since_us));
         let cursor = clock || timers && self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
-        self.canvas.borrow_mut().show(&self.scene, now.us, timers);
+        self.paint_canvas(now, timers);
         self.write(now, |kind| match kind {
-            MovingKind::Countdown(_) => countdowns || clock,
             MovingKind::Clock => clock,
-            MovingKind::Slider => slider,
+            MovingKind::Slider | MovingKind::Countdown(_) => slider,
             MovingKind::LanesCursor
             | MovingKind::LanesFuture
             | MovingKind::DiagramCursor
             | MovingKind::DiagramFuture => cursor,
+        });
+    }
+
+    /// `timers` is whether the timers move as well.
+    fn paint_canvas(&mut self, now: PaintTime, timers: bool) {
+        if timers {
+            self.timers_us = now.us;
+        }
+        self.canvas.borrow_mut().show(CanvasMoment {
+            scene: Rc::clone(&self.scene),
+            picture: self.picture.clone(),
+            clock: Clock {
+                now_us: now.us,
+                timers_us: self.timers_us,
+                is_calm: self.slides.is_some(),
+            },
         });
     }
 
@@ -281,17 +297,16 @@ impl Painter {
     fn write(&mut self, now: PaintTime, is_due: impl Fn(MovingKind) -> bool) {
         let Painter {
             scene,
-            lang,
+            picture,
             parts,
             buffer,
-            countdowns_due,
             ..
         } = self;
         for part in parts
             .iter_mut()
             .filter(|part| part.value.is_none() || is_due(part.kind))
         {
-            part.write(scene, *lang, now, *countdowns_due, buffer);
+            part.write(scene, picture.lang, now, buffer);
         }
     }
 }
@@ -312,25 +327,12 @@ fn keyframes(kind: MovingKind) -> Option<[Keyframe; 2]> {
 }
 
 impl MovingElement {
-    fn write(&mut self, scene: &Scene, lang: Lang, now: PaintTime, countdowns_due: bool, buffer: &mut String) {
+    fn write(&mut self, scene: &Scene, lang: Lang, now: PaintTime, buffer: &mut String) {
         match self.kind {
             MovingKind::Countdown(index) => {
-                let Some(timer) = &scene.servers[index].timer else {
-                    return;
-                };
-                let ms = timer.deadline_us.saturating_sub(now.us) / 1_000;
-                let goes_on = matches!(self.value, Some(WrittenValue::Countdown(kind, last))
-                    if kind == timer.kind && ms <= last + COUNTDOWN_RESET_MS_MIN);
-                if !countdowns_due && goes_on {
-                    return;
-                }
-                if self.replace_value(WrittenValue::Countdown(timer.kind, ms)) {
-                    let text = match timer.kind {
-                        TimerKind::Election => ring::timeout_in(ms),
-                        TimerKind::ElectionDelay => ring::election_in(ms),
-                        TimerKind::Heartbeat => ring::heartbeat_in(ms),
-                    };
-                    dom::write_text(&self.element, &[padding(ms), &text.text(lang)].concat());
+                if let Some(text) = Picture::countdown(&scene.servers[index], now.us, 1) {
+                    self.value = Some(WrittenValue::Milliseconds(now.us / 1_000));
+                    dom::write_text(&self.element, &text.text(lang));
                 }
             }
             MovingKind::Clock => {
@@ -392,15 +394,6 @@ impl MovingElement {
         buffer.clear();
         let _ = buffer.write_fmt(value);
         let _ = self.element.set_attribute(name, buffer);
-    }
-}
-
-/// Pads a number to three digits with figure spaces, so that the text keeps its width and causes no relayout.
-fn padding(count: u64) -> &'static str {
-    match count {
-        0..=9 => "\u{2007}\u{2007}",
-        10..=99 => "\u{2007}",
-        _ => "",
     }
 }
 

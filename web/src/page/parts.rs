@@ -4,8 +4,6 @@ use std::rc::Rc;
 
 use raft_playground::lesson::LessonProgress;
 use raft_playground::model::details::Details;
-use raft_playground::model::example::Stop;
-use raft_playground::model::practice::{AttemptResult, Hint, Subject};
 use raft_playground::model::{LogRow, Role, Scene, Selection, ServerView};
 use raft_playground::view::Layers;
 
@@ -14,8 +12,8 @@ use super::options::PartSet;
 use super::state::Appearance;
 use crate::guide::panel_focus::has_details;
 use crate::guide::{
-    details, example, failures, figure, first_steps, guarantees, hand_in, lesson, prediction, progress, puzzle, story,
-    tabs,
+    details, example, failures, figure, first_steps, guarantees, hand_in, headline, lesson, prediction, progress,
+    puzzle, story, tabs,
 };
 use crate::logs;
 use crate::menus::{actions, examples, help, lesson_menu, menu, settings_panel, share, zone_bar};
@@ -40,6 +38,7 @@ pub(super) fn hand_in_form(page: &Page) -> Option<Part> {
 
 pub(super) fn clients(page: &Page) -> Option<Part> {
     let props = page.appearance.layers.has(Layers::CLIENTS).then(|| clients::Props {
+        ring: Rc::clone(&page.picture.ring),
         clients: page.scene.clients.clone(),
         selection: page.scene.selection,
         ui: page.ui.clone(),
@@ -172,7 +171,9 @@ pub(super) fn logs(page: &Page) -> Part {
         selection: page.scene.selection,
         marked: page.scene.marked,
         pointed: page.panels.pointed,
-        highlights: current_stop(page.scene)
+        highlights: page
+            .scene
+            .current_stop()
             .and_then(|stop| Some([*stop.entries.iter().min()?, *stop.entries.iter().max()?])),
         columns: page
             .panels
@@ -199,7 +200,7 @@ pub(super) fn more_actions(page: &Page) -> Part {
 
 pub(super) fn partition_line(page: &Page) -> Part {
     let props = partition_line::Props {
-        servers: page.scene.servers.len(),
+        ring: Rc::clone(&page.picture.ring),
         line: page.partitioning.line,
         lang: page.ui.lang,
     };
@@ -247,12 +248,8 @@ pub(super) fn share_menu(page: &Page) -> Part {
     Part::new(share::menu, props)
 }
 
-pub(super) fn highlights(page: &Page) -> Part {
-    let props = example::HighlightsProps {
-        servers: page.scene.servers.len(),
-        at: pointed_at(page.scene),
-    };
-    Part::new(example::highlights, props)
+pub(super) fn headline(page: &Page) -> Part {
+    Part::new(headline::view, (page.scene.headline().cloned(), page.ui.lang))
 }
 
 pub(super) fn story(page: &Page) -> Part {
@@ -349,25 +346,4 @@ fn settings(page: &Page) -> settings_panel::Props {
 /// The logs, if they are not visible beside the guide.
 fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
     (!page.appearance.shows_logs()).then(|| page.scene.logs.clone())
-}
-
-/// The servers and clients to look at. In the tour they follow from what the user has done.
-fn pointed_at(scene: &Scene) -> Option<(Vec<u64>, Vec<u64>)> {
-    let (open, stop) = (scene.example.as_ref()?, current_stop(scene)?);
-    let servers = match open.hint {
-        _ if !open.is_tour() => return Some((stop.servers.clone(), stop.clients.clone())),
-        Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) => vec![server],
-        _ if open.subject == Some(Subject::Candidate) => stop.servers.clone(),
-        _ => Vec::new(),
-    };
-    Some((servers, Vec::new()))
-}
-
-/// The open example's stop, as long as its caption still matches what is shown.
-fn current_stop(scene: &Scene) -> Option<&Stop> {
-    let open = scene.example.as_ref();
-    let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
-    let has_moved = attempt.is_some_and(|attempt| attempt.outcome != AttemptResult::Open { moves: 0 });
-    open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
-        .stop()
 }

@@ -4,11 +4,12 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::layout::{Frame, RingRoom};
+use raft_playground::layout::Frame;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
 use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::{Scene, Sign};
+use raft_playground::picture::Still;
 use raft_playground::view::Layers;
 use web_sys::Element;
 
@@ -36,7 +37,8 @@ pub(crate) struct Appearance {
     pub(crate) is_readonly: bool,
     pub(crate) is_lecture: bool,
     pub(crate) frame: Frame,
-    pub(crate) ring_room: RingRoom,
+    /// The ring's area, in pixels.
+    pub(crate) ring_size: (f64, f64),
 }
 
 impl Appearance {
@@ -50,7 +52,7 @@ impl Appearance {
             is_readonly: options.readonly,
             is_lecture: false,
             frame,
-            ring_room: RingRoom::All,
+            ring_size: Still::SIZE,
         }
     }
 
@@ -60,7 +62,7 @@ impl Appearance {
         // Escape exits full screen without a key event.
         self.is_lecture &= !frame::has_left_full_screen(root);
         self.frame = frame::measure(root, scene, self.is_lecture);
-        self.ring_room = frame::size_ring_text(root, scene.servers.len());
+        self.ring_size = frame::ring_size(root).unwrap_or(self.ring_size);
         before != *self
     }
 

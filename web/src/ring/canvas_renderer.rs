@@ -2,10 +2,12 @@
 
 use js_sys::{Array, Float32Array};
 use raft_playground::layout::Point;
+use raft_playground::palette::Shade;
+use raft_playground::picture::Pen;
 use wasm_bindgen::prelude::*;
 use web_sys::{ImageBitmap, OffscreenCanvas};
 
-use crate::ring::canvas_style::{CanvasStyle, Colour};
+use crate::ring::canvas_style::CanvasStyle;
 
 #[wasm_bindgen]
 extern "C" {
@@ -27,7 +29,7 @@ impl CanvasRenderer {
     /// Sets the canvas's size and colours, and discards all sprites.
     pub(crate) fn set_style(&self, style: &CanvasStyle) {
         let message = [style.width, style.height].into_iter().map(JsValue::from);
-        let message: Array = message.chain(style.colours().iter().map(JsValue::from)).collect();
+        let message: Array = message.chain(style.colours.iter().map(JsValue::from)).collect();
         self.post(&message, &Array::new());
     }
 
@@ -37,34 +39,65 @@ impl CanvasRenderer {
     }
 
     /// Clears the canvas and draws these marks.
-    pub(crate) fn draw(&self, marks: &Marks) {
+    pub(crate) fn draw(&self, marks: &DisplayList) {
         let marks = Float32Array::from(&marks.0[..]);
         self.post(&marks, &Array::of1(&marks.buffer()));
     }
 }
 
-/// Marks in canvas pixels, ordered back to front.
+/// Marks in canvas pixels, ordered back to front. Each starts with its kind, or its sprite's number, and its opacity.
 #[derive(Default, PartialEq)]
-pub(crate) struct Marks(Vec<f32>);
+pub(crate) struct DisplayList(Vec<f32>);
 
-impl Marks {
-    /// A sprite, given by its number and its top left corner.
-    pub(crate) fn picture(&mut self, number: usize, at: Point, opacity: f64) {
-        self.push(number as f64, at, [opacity, 0.0, 0.0], Colour::Ink);
+const ARC: f64 = -1.0;
+const CURVE: f64 = -2.0;
+const TRIANGLE: f64 = -3.0;
+
+impl DisplayList {
+    pub(crate) fn sprite(&mut self, number: usize, opacity: f64, top_left: Point) {
+        self.push(&[number as f64, opacity, top_left.x, top_left.y]);
     }
 
     /// An arc that covers `share` of a circle, clockwise from the top.
-    pub(crate) fn arc(&mut self, at: Point, [radius, share, width]: [f64; 3], colour: Colour) {
-        self.push(-1.0, at, [radius, share, width], colour);
+    pub(crate) fn arc(
+        &mut self,
+        style: &CanvasStyle,
+        (pen, opacity): (Pen, f64),
+        center: Point,
+        radius: f64,
+        share: f64,
+    ) {
+        self.push(&[ARC, opacity]);
+        self.push_pen(style, pen);
+        self.push_points(style, &[center]);
+        self.push(&[radius * style.unit, share]);
     }
 
-    /// A dotted line.
-    pub(crate) fn line(&mut self, from: Point, to: Point, width: f64, colour: Colour) {
-        self.push(-2.0, from, [to.x, to.y, width], colour);
+    pub(crate) fn curve(&mut self, style: &CanvasStyle, (pen, opacity): (Pen, f64), points: &[Point; 4]) {
+        self.push(&[CURVE, opacity]);
+        self.push_pen(style, pen);
+        self.push_points(style, points);
     }
 
-    fn push(&mut self, what: f64, at: Point, [a, b, width]: [f64; 3], colour: Colour) {
-        let numbers = [what, at.x, at.y, a, b, width, f64::from(colour as u8)];
-        self.0.extend(numbers.map(|number| number as f32));
+    pub(crate) fn triangle(&mut self, style: &CanvasStyle, (fill, opacity): (Shade, f64), corners: &[Point; 3]) {
+        self.push(&[TRIANGLE, opacity, style.position(fill) as f64]);
+        self.push_points(style, corners);
+    }
+
+    fn push_pen(&mut self, style: &CanvasStyle, pen: Pen) {
+        let [dash, gap] = pen.dashes().unwrap_or_default();
+        self.push(&[style.position(pen.colour) as f64]);
+        self.push(&[pen.width.get(), dash, gap].map(|length| length * style.unit));
+    }
+
+    fn push_points(&mut self, style: &CanvasStyle, points: &[Point]) {
+        for &point in points {
+            let Point { x, y } = style.to_pixels(point);
+            self.push(&[x, y]);
+        }
+    }
+
+    fn push(&mut self, numbers: &[f64]) {
+        self.0.extend(numbers.iter().map(|&number| number as f32));
     }
 }

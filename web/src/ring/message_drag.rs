@@ -166,7 +166,7 @@ impl DragState {
             HitTarget::Missed => return true,
             HitTarget::Elsewhere => return false,
         };
-        let (Some(from), Some(picture)) = (canvas.point(x, y), canvas.picture()) else {
+        let (Some(from), Some(picture)) = (canvas.point(x, y), canvas.area()) else {
             return false;
         };
         let _ = picture.set_pointer_capture(event.pointer_id());
@@ -201,7 +201,7 @@ impl DragState {
         let Some(pressed) = self.pressed.take_if(|it| it.pointer_id == event.pointer_id()) else {
             return;
         };
-        if let Some(picture) = self.canvas.borrow().picture() {
+        if let Some(picture) = self.canvas.borrow().area() {
             let _ = picture.remove_attribute("data-message");
         }
         let (message, by_us) = (pressed.message.id, pressed.delay_us);
@@ -225,13 +225,10 @@ impl PressedMessage {
             return 0;
         }
         // The message keeps its distance from the pointer.
-        let (ring, now_us) = canvas.moment();
-        let at = ring.message(&self.message, now_us).at;
-        let point = Point {
-            x: at.x + x,
-            y: at.y + y,
+        let Some((flight, now_us)) = canvas.flight(&self.message) else {
+            return 0;
         };
-        ring.held_back_us(&self.message, now_us, point)
+        flight.held_back_us(now_us, flight.at(now_us) + Point::new(x, y))
     }
 }
 

@@ -1,10 +1,11 @@
-//! The ring, in three layers from bottom to top: the servers and their links, the canvas with messages and timers, and
-//! the labels. When something moves in one layer, the browser does not repaint the others.
+//! The ring, in three layers from bottom to top: the servers and their links, the canvas with everything that moves, and
+//! the labels. When something changes in one layer, the browser does not repaint the others.
+//!
+//! `raft_playground::picture` decides what all of it looks like. These modules add what reacts to the user.
 
 pub(crate) mod canvas_renderer;
 mod canvas_style;
 pub(crate) mod clients;
-pub(crate) mod glyph;
 pub(crate) mod legend;
 pub(crate) mod links;
 pub(crate) mod message_drag;
@@ -12,27 +13,30 @@ pub(crate) mod partition_line;
 pub(crate) mod pointer;
 pub(crate) mod ring_canvas;
 pub(crate) mod server;
+pub(crate) mod shapes;
 mod sprites;
-mod zones;
 
 use std::rc::Rc;
 
-use playground_text::ring as words;
-use raft_playground::collect::Collect;
-use raft_playground::layout::{RING_HEIGHT, RING_WIDTH, Ring, tenths};
-use raft_playground::model::zones::ZoneView;
-use raft_playground::model::{LinkView, Role, Selection, ServerView};
+use raft_playground::layout::{Point, Rect, Ring};
+use raft_playground::model::zones::{ZoneFault, ZoneView};
+use raft_playground::model::{Actor, LinkView, Selection, ServerView};
+use raft_playground::picture::Picture;
+use raft_playground::session::Action;
 use raft_playground::view::Layers;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::{Intent, Part, PartitionGesture, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
+    pub(crate) picture: Picture,
     pub(crate) servers: Rc<[ServerView]>,
     pub(crate) links: Rc<[LinkView]>,
     pub(crate) zones: Rc<[ZoneView]>,
-    pub(crate) layers: Layers,
+    /// The servers and clients that a caption points at.
+    pub(crate) pointed: Vec<Actor>,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
@@ -41,40 +45,34 @@ pub(crate) struct Props {
 
 /// The servers and their links.
 pub(crate) fn view(props: &Props) -> Html {
-    let Props { servers, ui, .. } = props;
+    let Props {
+        picture, servers, ui, ..
+    } = props;
     let selected_link = match props.selection {
         Selection::Link(a, b) => Some((a, b)),
         _ => None,
     };
     let tab_stop = props.marked.unwrap_or(1);
-    let leaders = servers.iter().filter(|server| server.role == Role::Leader);
-    let leaders: Vec<_> = leaders.map(|leader| leader.name.clone()).collect_vec();
-    let count = servers.len() as u64;
-    let label = match &*leaders {
-        _ if !props.layers.has(Layers::LEADER) => words::ring(count),
-        [] => words::ring_without_leader(count),
-        [leader] => words::ring_with_leader(count, leader.clone()),
-        _ => words::ring_with_leaders(count, leaders),
+    let drawing = |draw: fn(&PointerEvent, &Ring) -> Option<PartitionGesture>| {
+        let ring = Rc::clone(&picture.ring);
+        ui.on_some(move |event| draw(&event, &ring).map(Intent::Draw))
     };
-    let drawing =
-        |draw: fn(&PointerEvent) -> Option<PartitionGesture>| ui.on_some(move |event| draw(&event).map(Intent::Draw));
-    let ring = Ring::new(servers.len());
+    let bands: Vec<_> = props.zones.iter().map(|zone| picture.zone_band(zone)).collect();
     html! {
-        <svg class="ring" viewBox={view_box()} role="group" aria-label={label.text(ui.lang)}
+        <svg class="ring" viewBox={shapes::view_box(picture.ring.frame)} role="group" aria-label={picture.summary(servers).text(ui.lang)}
             onpointerdown={drawing(partition_line::on_pointer_down)} onpointermove={drawing(partition_line::on_pointer_move)}
-            onpointerup={drawing(|_| Some(PartitionGesture::End))} onpointercancel={drawing(|_| Some(PartitionGesture::Cancel))}>
-            { zones::bands(&props.zones, &ring) }
+            onpointerup={drawing(|_, _| Some(PartitionGesture::End))} onpointercancel={drawing(|_, _| Some(PartitionGesture::Cancel))}>
+            { shapes::group("highlights", &picture.highlights(&props.pointed)) }
+            { shapes::group("zone-bands", &bands) }
             { Part::new(links::view, links::Props {
-                links: if props.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },
-                servers: servers.len(),
+                picture: picture.clone(),
+                links: if picture.layers.has(Layers::LINKS) { props.links.clone() } else { Rc::default() },
                 selected: selected_link,
                 ui: ui.clone(),
             }).html() }
-            { zones::names(&props.zones, &ring, ui) }
             { for servers.iter().map(|server| Part::new(server::view, server::Props {
+                picture: picture.clone(),
                 server: server.clone(),
-                servers: servers.len(),
-                layers: props.layers,
                 selected: props.marked == Some(server.id),
                 tab_stop: server.id == tab_stop,
                 ui: ui.clone(),
@@ -83,18 +81,34 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// The moving layers: the canvas (see [`crate::ring::ring_canvas`]), and above it the servers' labels and countdowns.
-pub(crate) fn motion((servers, layers, ui): &(Rc<[ServerView]>, Layers, Ui)) -> Html {
+/// The canvas (see [`crate::ring::ring_canvas`]), and the labels above it.
+pub(crate) fn upper_layers((picture, servers, zones, ui): &(Picture, Rc<[ServerView]>, Rc<[ZoneView]>, Ui)) -> Html {
+    // Like a server, a zone's name is clicked to crash or restart it. The keyboard has the buttons below the ring.
+    let zone_name = |(zone, view): (usize, &ZoneView)| {
+        let on_click = ui.click(Action::ToggleZone {
+            zone,
+            fault: ZoneFault::Down,
+        });
+        html! { <g onclick={on_click}>{ shapes::group("zone-name", &picture.zone_name(zone, view)) }</g> }
+    };
     html! {
         <>
             <div class="motion" aria-hidden="true" />
-            <svg class="words" viewBox={view_box()} aria-hidden="true">
-                { for servers.iter().map(|server| Part::new(server::words, (server.clone(), servers.len(), *layers, ui.clone())).keyed(server.id)) }
+            <svg class="words" viewBox={shapes::view_box(picture.ring.frame)} aria-hidden="true">
+                <>{ for servers.iter().map(|server| Part::new(server::words, (picture.clone(), server.clone(), ui.clone())).keyed(server.id)) }</>
+                { for zones.iter().enumerate().map(zone_name) }
             </svg>
         </>
     }
 }
 
-pub(crate) fn view_box() -> String {
-    format!("0 0 {} {}", tenths(RING_WIDTH), tenths(RING_HEIGHT))
+/// The place of an element in the window.
+fn area_of(element: &Element) -> Rect {
+    let area = element.get_bounding_client_rect();
+    Rect::new(area.left(), area.top(), area.width(), area.height())
+}
+
+/// Converts a position in the window to the ring's units. `layer` is any element that covers the picture.
+fn point_in(ring: &Ring, layer: &Element, (x, y): (f64, f64)) -> Point {
+    ring.point_in(area_of(layer), Point::new(x, y))
 }

@@ -3,13 +3,16 @@
 //!
 //! The line itself is view state; only the resulting partition is a session action.
 
+use std::rc::Rc;
+
 use playground_text::{Lang, story};
 use raft_playground::collect::Collect;
-use raft_playground::layout::{self, Point, Ring, tenths};
+use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::network;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+use crate::ring::{point_in, shapes};
 use crate::ui::PartitionGesture;
 use crate::ui::dom::{self, closest};
 
@@ -37,7 +40,7 @@ pub(crate) struct Partitioning {
 
 impl Partitioning {
     /// Updates the line. At its end, returns the action that partitions the cluster.
-    pub(crate) fn update(&mut self, gesture: PartitionGesture, servers: usize) -> Option<Action> {
+    pub(crate) fn update(&mut self, gesture: PartitionGesture, ring: &Ring) -> Option<Action> {
         let current = &mut self.line;
         self.is_drawing_mode &= !(matches!(gesture, PartitionGesture::End | PartitionGesture::Cancel)
             && current.is_some_and(|line| line.is_line));
@@ -49,18 +52,18 @@ impl Partitioning {
                     is_line: false,
                 });
             }
-            PartitionGesture::To(at, ring, pointer_id) => {
+            PartitionGesture::To(at, layer, pointer_id) => {
                 let line = current.as_mut()?;
                 let is_line = (at.x - line.from.x).hypot(at.y - line.from.y) > LENGTH_MIN;
                 if is_line && !line.is_line {
                     line.is_line = true;
-                    let _ = ring.set_pointer_capture(pointer_id);
+                    let _ = layer.set_pointer_capture(pointer_id);
                 }
                 line.to = at;
             }
             PartitionGesture::Cancel => *current = None,
             PartitionGesture::End => {
-                let sides = current.take()?.sides(servers)?.into();
+                let sides = current.take()?.sides(ring)?.into();
                 return Some(Action::PartitionAlongLine { sides });
             }
         }
@@ -70,49 +73,46 @@ impl Partitioning {
 
 impl PartitionLine {
     /// Which side of the line each server is on.
-    fn sides(&self, servers: usize) -> Option<Vec<bool>> {
-        self.is_line.then(|| Ring::new(servers).sides(self.from, self.to))
+    fn sides(&self, ring: &Ring) -> Option<Vec<bool>> {
+        self.is_line.then(|| ring.sides(self.from, self.to))
     }
 }
 
 /// Begins a line unless the press is on a server. Touch needs drawing mode, so that brushing the ring draws nothing.
-pub(crate) fn on_pointer_down(event: &PointerEvent) -> Option<PartitionGesture> {
+pub(crate) fn on_pointer_down(event: &PointerEvent, ring: &Ring) -> Option<PartitionGesture> {
     let is_intended = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
-    let is_on_server = closest(event, ".server").is_some();
+    let is_on_server = closest(event, ".shape").is_some();
     (event.is_primary() && event.button() == 0 && is_intended && !is_on_server)
-        .then_some(PartitionGesture::Begin(point_of(event)?))
+        .then_some(PartitionGesture::Begin(point_of(event, ring)?))
 }
 
-pub(crate) fn on_pointer_move(event: &PointerEvent) -> Option<PartitionGesture> {
-    let ring = closest(event, ".ring")?;
+pub(crate) fn on_pointer_move(event: &PointerEvent, ring: &Ring) -> Option<PartitionGesture> {
+    let layer = closest(event, ".ring")?;
     (event.is_primary() && event.buttons() & 1 != 0).then_some(PartitionGesture::To(
-        point_of(event)?,
-        ring,
+        point_of(event, ring)?,
+        layer,
         event.pointer_id(),
     ))
 }
 
 /// The position of the pointer in the units of the ring.
-fn point_of(event: &PointerEvent) -> Option<Point> {
-    let area = closest(event, ".ring")?.get_bounding_client_rect();
-    let (x, y) = dom::client_position(event);
-    let (x, y) = (x - area.left(), y - area.top());
-    Some(layout::point_in_ring(x, y, area.width(), area.height()))
+fn point_of(event: &PointerEvent, ring: &Ring) -> Option<Point> {
+    Some(point_in(ring, &closest(event, ".ring")?, dom::client_position(event)))
 }
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    pub(crate) servers: usize,
+    pub(crate) ring: Rc<Ring>,
     pub(crate) line: Option<PartitionLine>,
     pub(crate) lang: Lang,
 }
 
 /// The line, with the servers on its two sides highlighted.
 pub(crate) fn view(props: &Props) -> Html {
-    let Some((line, sides)) = props.line.and_then(|line| Some((line, line.sides(props.servers)?))) else {
+    let Some((line, sides)) = props.line.and_then(|line| Some((line, line.sides(&props.ring)?))) else {
         return Html::default();
     };
-    let ring = Ring::new(props.servers);
+    let ring = &props.ring;
     let is_partition = network::partition_of_sides(&sides).is_some();
     let side = |side: bool| {
         let ids = (1..).zip(&sides).filter(move |&(_, &it)| it == side);
@@ -128,11 +128,11 @@ pub(crate) fn view(props: &Props) -> Html {
         format!("M{x1} {y1}L{x2} {y2}")
     };
     html! {
-        <svg class="partition-line" viewBox={super::view_box()} aria-hidden="true">
+        <svg class="partition-line" viewBox={shapes::view_box(ring.frame)} aria-hidden="true">
             if is_partition {
-                { for ring.centers.iter().zip(&sides).map(|(Point { x, y }, side)| html! {
-                    <circle class={if *side { "one-side" } else { "other-side" }} cx={tenths(*x).to_string()}
-                        cy={tenths(*y).to_string()} r={tenths(ring.radius + 14.0).to_string()} />
+                { for ring.seats.iter().map(|seat| seat.center).zip(&sides).map(|(Point { x, y }, side)| html! {
+                    <circle class={if *side { "one-side" } else { "other-side" }} cx={tenths(x).to_string()}
+                        cy={tenths(y).to_string()} r={tenths(ring.reach + 2.0).to_string()} />
                 }) }
                 <text class="one-side" x="10" y="1.1em">{ side(true) }</text>
                 <text class="other-side" x="10" y="2.5em">{ side(false) }</text>

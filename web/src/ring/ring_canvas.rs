@@ -1,39 +1,33 @@
-//! The canvas above the ring, which shows everything that moves there: messages in flight, timers, disk writes, and the
-//! selected message's path.
+//! The canvas above the ring, which shows the picture's marks: logs, tallies, clients, messages, timers and effects.
 //!
-//! The painter passes each moment to [`RingCanvas::show`], which builds a list of marks and sends it to the renderer
-//! only if it has changed; see [`crate::ring::canvas_renderer`]. Each message shape is drawn once and then copied; see
+//! The painter passes each moment to [`RingCanvas::show`], which builds a display list and sends it to the renderer only
+//! if it has changed; see [`crate::ring::canvas_renderer`]. Each glyph is drawn once and then copied; see
 //! [`crate::ring::sprites`].
-
-mod still;
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use playground_text::Lang;
 use raft_playground::collect::Collect;
-use raft_playground::layout::{Point, Ring, timer_left};
-use raft_playground::model::{MessageView, Role, Scene, ServerView, TimerKind};
+use raft_playground::layout::Point;
+use raft_playground::model::{MessageView, Scene};
+use raft_playground::picture::{Clock, Flight, Mark, Picture};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
-use crate::ring::canvas_renderer::{CanvasRenderer, Marks};
-use crate::ring::canvas_style::{CanvasStyle, Colour};
-use crate::ring::server;
-use crate::ring::sprites::{Shape, Sprites};
+use crate::ring::canvas_renderer::{CanvasRenderer, DisplayList};
+use crate::ring::canvas_style::CanvasStyle;
+use crate::ring::point_in;
+use crate::ring::sprites::Sprites;
 
-/// The minimum hit radius of a message in CSS pixels, for rings so small that
-/// [`raft_playground::layout::MESSAGE_REACH`] is less.
-const REACH_PX_MIN: f64 = 12.0;
-/// While messages move, a press up to this many CSS pixels outside the hit radius is a near miss, and does nothing.
-const MISS_PX: f64 = 8.0;
+/// A press up to this many CSS pixels outside a message hits it.
+const REACH_PX: f64 = 10.0;
+/// While messages move, a press up to this many CSS pixels farther out is a near miss, and does nothing.
+const MISS_PX: f64 = 10.0;
 /// The user's reaction time, in real microseconds: a press may be aimed at where a message was this long ago.
 const REACTION_US: u64 = 150_000;
-/// Messages are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Slow ones would jerk, so
-/// while they move they are drawn at fractions of a pixel.
-const STEPS_PER_PIXEL: f64 = 4.0;
-/// A message is slow if it is in flight for longer than this, in real microseconds.
-const SLOW_US: u64 = 1_500_000;
+/// Sprites are drawn at whole pixels, which keeps them sharp and takes a browser half the time. Messages would jerk from
+/// this slowdown on, in thousandths, so they are then drawn at fractions of a pixel.
+const SMOOTH_SLOWDOWN_MILLI: u64 = 100_000;
 
 /// The canvas of one playground.
 pub(crate) struct RingCanvas {
@@ -50,7 +44,7 @@ pub(crate) struct RingCanvas {
     pointer: Option<(f64, f64)>,
     /// The message under the mouse.
     pointed: Option<u64>,
-    drawn: Marks,
+    drawn: DisplayList,
     /// Triggers a redraw when sizes, colours or the screen resolution may have changed.
     observer: Option<Observer>,
 }
@@ -64,21 +58,10 @@ struct Surface {
 }
 
 /// The moment that is on the canvas.
-struct CanvasMoment {
-    scene: Rc<Scene>,
-    ring: Ring,
-    lang: Lang,
-    now_us: u64,
-    /// The time shown by the timers, which update less often than messages.
-    timers_us: u64,
-}
-
-/// A frame being assembled for the renderer.
-struct Draft<'a> {
-    style: &'a CanvasStyle,
-    renderer: &'a CanvasRenderer,
-    sprites: &'a mut Sprites,
-    marks: Marks,
+pub(crate) struct CanvasMoment {
+    pub(crate) scene: Rc<Scene>,
+    pub(crate) picture: Picture,
+    pub(crate) clock: Clock,
 }
 
 /// The result of hit-testing a press.
@@ -90,23 +73,17 @@ pub(crate) enum HitTarget {
 }
 
 impl RingCanvas {
-    pub(crate) fn new(scene: Rc<Scene>, renderer: CanvasRenderer) -> Rc<RefCell<RingCanvas>> {
+    pub(crate) fn new(shown: CanvasMoment, renderer: CanvasRenderer) -> Rc<RefCell<RingCanvas>> {
         let canvas = RingCanvas {
             surface: None,
             renderer,
             style: None,
             styled_by: String::new(),
             sprites: Sprites::default(),
-            shown: CanvasMoment {
-                ring: Ring::new(scene.servers.len()),
-                scene,
-                lang: Lang::default(),
-                now_us: 0,
-                timers_us: 0,
-            },
+            shown,
             pointer: None,
             pointed: None,
-            drawn: Marks::default(),
+            drawn: DisplayList::default(),
             observer: None,
         };
         Rc::new_cyclic(|this| {
@@ -116,8 +93,7 @@ impl RingCanvas {
     }
 
     /// Finds the canvas after a render.
-    pub(crate) fn attach(&mut self, root: &Element, lang: Lang) {
-        self.shown.lang = lang;
+    pub(crate) fn attach(&mut self, root: &Element) {
         let holder = root.query_selector(".motion").ok().flatten();
         if self.surface.as_ref().map(|surface| &surface.holder) != holder.as_ref() {
             self.mount(holder);
@@ -150,20 +126,11 @@ impl RingCanvas {
         self.draw();
     }
 
-    /// Shows a moment. `timers` is whether the timers move as well.
-    pub(crate) fn show(&mut self, scene: &Rc<Scene>, now_us: u64, timers: bool) {
-        if self.shown.ring.centers.len() != scene.servers.len() {
-            self.shown.ring = Ring::new(scene.servers.len());
+    pub(crate) fn show(&mut self, moment: CanvasMoment) {
+        if !Rc::ptr_eq(&self.shown.picture.ring, &moment.picture.ring) {
             self.style = None;
         }
-        if self.shown.scene.clients.is_empty() != scene.clients.is_empty() {
-            self.style = None;
-        }
-        self.shown.scene = Rc::clone(scene);
-        self.shown.now_us = now_us;
-        if timers {
-            self.shown.timers_us = now_us;
-        }
+        self.shown = moment;
         self.draw();
     }
 
@@ -171,11 +138,9 @@ impl RingCanvas {
     pub(crate) fn draw(&mut self) {
         self.update_pointed();
         let Some(surface) = &self.surface else { return };
-        let is_new = self.style.is_none();
+        let is_new = self.style.is_none() || self.sprites.is_full();
         if is_new {
-            // Every pixel costs time per frame, so only cover the corners if there are clients, which is rare.
-            let ring = self.shown.scene.clients.is_empty().then_some(&self.shown.ring);
-            let Some(style) = CanvasStyle::read(&surface.canvas, &surface.picture, ring) else {
+            let Some(style) = CanvasStyle::read(&surface.picture, &self.shown.picture.ring) else {
                 return;
             };
             surface.resize(&style);
@@ -183,56 +148,89 @@ impl RingCanvas {
             self.sprites.clear();
             self.style = Some(style);
         }
-        let Some(style) = &self.style else { return };
-        let mut draft = Draft {
-            style,
-            renderer: &self.renderer,
-            sprites: &mut self.sprites,
-            marks: Marks::default(),
-        };
-        self.shown.draw(&mut draft, self.pointed);
-        let marks = draft.marks;
-        // Resizing clears the canvas, so redraw even if the marks are unchanged.
-        if marks != self.drawn || is_new {
-            self.renderer.draw(&marks);
-            self.drawn = marks;
+        let list = self.display_list();
+        // Resizing clears the canvas, so redraw even if the list is unchanged.
+        if list != self.drawn || is_new {
+            self.renderer.draw(&list);
+            self.drawn = list;
         }
+    }
+
+    fn display_list(&mut self) -> DisplayList {
+        let mut list = DisplayList::default();
+        let (Some(style), scene) = (&self.style, &self.shown.scene) else {
+            return list;
+        };
+        let is_smooth = scene.playing && scene.slowdown_milli >= SMOOTH_SLOWDOWN_MILLI;
+        for mark in self.shown.marks(self.pointed) {
+            match mark {
+                Mark::Stamp {
+                    glyph,
+                    at,
+                    opacity,
+                    message,
+                } => {
+                    let Some(sprite) = self.sprites.get(&glyph, style, &self.renderer) else {
+                        continue;
+                    };
+                    let exact = style.to_pixels(at) - sprite.half;
+                    let whole = Point::new(exact.x.round(), exact.y.round());
+                    list.sprite(
+                        sprite.number,
+                        opacity,
+                        if is_smooth && message.is_some() { exact } else { whole },
+                    );
+                }
+                Mark::Arc {
+                    center,
+                    radius,
+                    share,
+                    pen,
+                    opacity,
+                } => list.arc(style, (pen, opacity), center, radius, share),
+                Mark::Curve { curve, pen, opacity } => list.curve(style, (pen, opacity), &curve.0),
+                Mark::Triangle { corners, fill, opacity } => list.triangle(style, (fill, opacity), &corners),
+            }
+        }
+        list
     }
 
     /// Hit-tests a press at this window position.
     pub(crate) fn aim(&self, x: f64, y: f64) -> HitTarget {
-        let (Some(surface), Some(style)) = (&self.surface, &self.style) else {
+        let (Some(point), Some(style)) = (self.point(x, y), &self.style) else {
             return HitTarget::Elsewhere;
         };
-        let CanvasMoment {
-            scene, ring, now_us, ..
-        } = &self.shown;
-        let reach = style.reach(REACH_PX_MIN);
+        let CanvasMoment { scene, picture, clock } = &self.shown;
         let moved_us = if scene.playing {
             REACTION_US * 1_000 / scene.slowdown_milli.max(1)
         } else {
             0
         };
-        let point = surface.point(x, y);
-        match ring.nearest_message(scene.in_flight(), *now_us, moved_us, point) {
-            Some((message, distance)) if distance <= reach => HitTarget::Message(message.clone()),
-            Some((_, distance)) if scene.playing && distance <= reach + MISS_PX / style.css_unit => HitTarget::Missed,
+        let flights = picture.flights(scene);
+        let away_px = |flight: &Flight| flight.distance(point, clock.now_us, moved_us) * style.unit / style.density;
+        // Where messages overlap, the one whose middle is nearest wins.
+        let rank = |flight: &Flight| away_px(flight) + flight.at(clock.now_us).distance(point) / 1_000.0;
+        match flights.iter().min_by(|one, other| rank(one).total_cmp(&rank(other))) {
+            Some(flight) if away_px(flight) <= REACH_PX => HitTarget::Message(flight.message.clone()),
+            Some(flight) if scene.playing && away_px(flight) <= REACH_PX + MISS_PX => HitTarget::Missed,
             _ => HitTarget::Elsewhere,
         }
     }
 
     /// Converts a window position to ring units.
     pub(crate) fn point(&self, x: f64, y: f64) -> Option<Point> {
-        Some(self.surface.as_ref()?.point(x, y))
+        Some(point_in(&self.shown.picture.ring, self.area()?, (x, y)))
     }
 
-    pub(crate) fn picture(&self) -> Option<&Element> {
+    /// The element that the canvas covers.
+    pub(crate) fn area(&self) -> Option<&Element> {
         Some(&self.surface.as_ref()?.picture)
     }
 
-    /// The ring that is shown, and its time.
-    pub(crate) fn moment(&self) -> (&Ring, u64) {
-        (&self.shown.ring, self.shown.now_us)
+    /// The flight of a message in the moment that is shown, and the time of that moment.
+    pub(crate) fn flight<'a>(&self, message: &'a MessageView) -> Option<(Flight<'a>, u64)> {
+        let CanvasMoment { scene, picture, clock } = &self.shown;
+        Some((picture.flight(scene, message)?, clock.now_us))
     }
 
     /// Sets the mouse's window position, which highlights a nearby message.
@@ -254,10 +252,10 @@ impl RingCanvas {
         if std::mem::replace(&mut self.pointed, id) == id {
             return;
         }
-        let Some(picture) = self.picture() else { return };
+        let Some(picture) = self.area() else { return };
         let _ = match pointed {
             Some(message) => picture
-                .set_attribute("title", &message.text.text(self.shown.lang))
+                .set_attribute("title", &message.text.text(self.shown.picture.lang))
                 .and_then(|()| picture.set_attribute("data-message", "")),
             None => picture
                 .remove_attribute("title")
@@ -287,91 +285,26 @@ impl Surface {
             let _ = css.set_property(name, &crate::ui::numbers::px(pixels / style.density / style.zoom));
         }
     }
-
-    fn point(&self, x: f64, y: f64) -> Point {
-        let area = self.picture.get_bounding_client_rect();
-        let (x, y) = (x - area.left(), y - area.top());
-        raft_playground::layout::point_in_ring(x, y, area.width(), area.height())
-    }
 }
 
 impl CanvasMoment {
-    /// Draws everything that moves, back to front.
-    fn draw(&self, draft: &mut Draft<'_>, pointed: Option<u64>) {
-        let CanvasMoment { scene, ring, .. } = self;
-        let style = draft.style;
-        let selected = scene.selected_message();
-        if let Some(message) = selected {
-            let (from, to) = ring.path(message);
-            let [from, to] = [from, to].map(|end| style.to_pixels(end, 1.0));
-            draft.marks.line(from, to, 2.0 * style.unit, Colour::Link);
+    /// The picture's marks, and the rings around the selected message and the one under the mouse.
+    fn marks(&self, pointed: Option<u64>) -> Vec<Mark> {
+        let CanvasMoment { scene, picture, clock } = self;
+        let mut marks = picture.marks(scene, *clock);
+        let selected = scene.selected_message().map(|message| message.id);
+        for message in scene
+            .in_flight()
+            .filter(|it| [selected, pointed].contains(&Some(it.id)))
+        {
+            let flight = picture.flight(scene, message);
+            marks.extend(
+                flight
+                    .iter()
+                    .flat_map(|it| it.highlight(clock.now_us, selected == Some(message.id))),
+            );
         }
-        for message in scene.in_flight() {
-            let pose = ring.message(message, self.now_us);
-            let takes_us = message
-                .arrives_us
-                .saturating_sub(message.sent_us)
-                .saturating_mul(scene.slowdown_milli)
-                / 1_000;
-            let is_slow = scene.playing && takes_us > SLOW_US;
-            let at = style.to_pixels(pose.at, if is_slow { STEPS_PER_PIXEL } else { 1.0 });
-            let is_selected = selected.is_some_and(|selected| selected.id == message.id);
-            if is_selected || pointed == Some(message.id) {
-                let (colour, width) = if is_selected {
-                    (Colour::Link, 2.0)
-                } else {
-                    (Colour::Muted, 1.0)
-                };
-                let radius = style.reach(REACH_PX_MIN) * style.unit;
-                draft.marks.arc(at, [radius, 1.0, width * style.density], colour);
-            }
-            if pose.opacity > 0.0 {
-                for shape in Shape::of(message, ring).into_iter().flatten() {
-                    draft.shape(shape, at, pose.opacity);
-                }
-            }
-        }
-        for server in scene.servers.iter() {
-            self.draw_timer(draft, server);
-        }
-        let writing = scene.servers.iter().filter(|server| server.writing);
-        for server in writing.filter(|it| server::shows_disk_writes(it)) {
-            let at = style.to_pixels(server::disk_badge(server.id, ring), 1.0);
-            draft.shape(Shape::DiskWrite, at, 1.0);
-        }
-    }
-
-    fn draw_timer(&self, draft: &mut Draft<'_>, server: &ServerView) {
-        let Some(timer) = &server.timer else { return };
-        let style = draft.style;
-        let radius = server::timer_radius(server, &self.ring) * style.unit;
-        // Round to whole pixels, so that a timer that has barely moved is not redrawn.
-        let length = std::f64::consts::TAU * radius;
-        let left = ((timer_left(timer, self.timers_us) * length).ceil() / length).min(1.0);
-        let (width, colour) = timer_stroke(server, timer.kind);
-        let at = style.to_pixels(self.ring.center(server.id), STEPS_PER_PIXEL);
-        draft.marks.arc(at, [radius, left, width * style.unit], colour);
-    }
-}
-
-/// A timer arc's width, in ring units, and its colour.
-fn timer_stroke(server: &ServerView, kind: TimerKind) -> (f64, Colour) {
-    let colour = if kind == TimerKind::ElectionDelay {
-        Colour::Link
-    } else if server.paused {
-        Colour::Muted
-    } else {
-        Colour::Ink
-    };
-    (if server.role == Role::Leader { 2.5 } else { 4.0 }, colour)
-}
-
-impl Draft<'_> {
-    fn shape(&mut self, shape: Shape, at: Point, opacity: f64) {
-        if let Some((sprite, half)) = self.sprites.get(shape, self.style, self.renderer) {
-            let (x, y) = (at.x - half, at.y - half);
-            self.marks.picture(sprite, Point { x, y }, opacity);
-        }
+        marks
     }
 }
 

@@ -27,6 +27,7 @@ pub(crate) enum Intent {
     OpenMenu(Element, Option<(f64, f64)>),
     /// Starts or cancels drawing a partition line.
     DrawLine,
+    ShowCountdowns(bool),
     Draw(PartitionGesture),
     /// Toggles whether a server is on the chosen side of the next partition.
     ChooseSide(u64),

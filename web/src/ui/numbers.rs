@@ -1,6 +1,6 @@
-//! Number formatting and trigonometry by the browser: Rust's own code for them would add 15 KB to the download.
+//! Numbers for CSS, formatted by the browser.
 
-use js_sys::{Math, Number};
+use js_sys::Number;
 
 /// A number with all its digits.
 pub(crate) fn digits(number: f64) -> String {
@@ -11,9 +11,4 @@ pub(crate) fn digits(number: f64) -> String {
 /// A CSS length in pixels.
 pub(crate) fn px(length: f64) -> String {
     digits(length) + "px"
-}
-
-/// The sine and the cosine of an angle in radians.
-pub(crate) fn sin_cos(angle: f64) -> (f64, f64) {
-    (Math::sin(angle), Math::cos(angle))
 }

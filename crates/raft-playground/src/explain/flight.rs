@@ -5,7 +5,7 @@ use raft_core::{Body, Entry, Node, Role as CoreRole};
 use raft_sim::{InFlight, Packet, kv};
 
 use super::refusals::log_end;
-use crate::model::{MessageKind, MessageView, Role, label};
+use crate::model::{Cargo, MessageKind, MessageView, Role, label};
 
 pub(crate) fn role(server: &raft_sim::Server) -> Role {
     match server.node().map(Node::role) {
@@ -42,6 +42,7 @@ pub(crate) fn message_in_flight(
         to,
         term,
         kind,
+        cargo: Cargo::Nothing,
         sent_us: in_flight.sent_at.0,
         arrives_us: in_flight.arrives_at.0,
         lost: in_flight.lost,

@@ -1,23 +1,25 @@
 //! Where things are drawn: pure functions of the scene and the time.
 //!
-//! Lengths in the ring are in units of its `viewBox`. Shares go from 0 to 1.
+//! Lengths in the ring are in its own units, which [`Ring::scale`] converts to pixels. Shares go from 0 to 1.
 
-mod clients;
+mod barriers;
 mod diagram;
+mod font;
 mod frame;
-mod links;
-mod messages;
+mod geometry;
 mod numbers;
 mod ring;
+mod routes;
+mod seating;
 mod time;
 mod words;
-mod zones;
 
-pub use clients::client_center;
-pub use frame::{Frame, RingRoom, RingText};
-pub use messages::{MESSAGE_REACH, MessagePose};
+pub use barriers::{Barrier, Barriers};
+pub use font::{FONT_FAMILY, Font};
+pub use frame::Frame;
+pub use geometry::{Curve, Point, Rect, regular_polygon};
 pub use numbers::{Tenths, percent, tenths};
-pub use ring::{NameAnchor, Point, RING_HEIGHT, RING_WIDTH, Ring, SERVERS_MAX, is_dense, point_in_ring, polygon};
+pub use ring::{Card, Detail, Metrics, Ring, RingSpec, SERVERS_MAX, Seat, ZoneSpec, is_dense};
+pub use routes::{Destination, Route};
 pub use time::{mark_at, share, time_at, timer_left};
 pub use words::{ems, shortened};
-pub use zones::ZoneName;

@@ -4,13 +4,19 @@ use std::fmt;
 
 /// A number rounded to a tenth: smaller differences are invisible.
 ///
-/// Integers are compared and formatted much faster than floats, and save the download of the code that formats floats.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Unlike a float, it can be hashed, and it is formatted quickly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Tenths(i64);
 
 /// Rounds to the nearest tenth.
-pub fn tenths(value: f64) -> Tenths {
+pub const fn tenths(value: f64) -> Tenths {
     Tenths((value * 10.0).round() as i64)
+}
+
+impl Tenths {
+    pub fn get(self) -> f64 {
+        self.0 as f64 / 10.0
+    }
 }
 
 impl fmt::Display for Tenths {

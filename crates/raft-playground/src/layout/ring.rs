@@ -1,325 +1,404 @@
-//! The ring of servers, and the positions of their labels.
+//! The ring's layout for one size: where each server, card, zone name and client is.
+//!
+//! It depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
 
-use std::f64::consts::TAU;
-use std::fmt::Write as _;
+use super::routes::RouteCache;
+use super::{Font, Point, Rect, seating};
 
-use super::tenths;
-use crate::collect::Collect;
-
-/// The width of the ring's picture.
-pub const RING_WIDTH: f64 = 540.0;
-/// The height of the ring's picture: the ring, the label above the first server and the labels below the others.
-pub const RING_HEIGHT: f64 = 564.0;
-/// The most servers whose labels fit. A trace can have more.
+/// The most servers that have cards. A trace can have more.
 pub const SERVERS_MAX: usize = 9;
+/// More clients than this have no place of their own.
+const CLIENTS_MAX: usize = 16;
+/// The first clients have room for a line about their request.
+const CLIENTS_WITH_STATUS: usize = 2;
+/// The free space along the edge of the picture.
+pub(super) const MARGIN: f64 = 4.0;
 
-/// A point of a picture. `x` grows to the right, `y` down.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Point {
-    pub x: f64,
-    pub y: f64,
-}
-
-/// Where a server's name goes if there are more than [`SERVERS_MAX`]: outside the ring, beside its circle.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct NameAnchor {
-    /// The middle of the edge that is next to the circle, relative to the centre of the server.
-    pub at: Point,
-    /// The side of the circle: -1 left, 1 right, 0 above or below it.
-    pub side: i8,
-}
-
-/// The ring of servers: the first at the top, the others clockwise.
+/// What a ring has to make room for.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ring {
-    /// The centre of each server.
-    pub centers: Vec<Point>,
+pub struct RingSpec {
+    /// The area, in pixels.
+    pub width: f64,
+    pub height: f64,
+    pub servers: usize,
+    pub has_logs: bool,
+    pub has_footer: bool,
+    pub has_clients: bool,
+    pub zones: Vec<ZoneSpec>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ZoneSpec {
+    /// Its servers are neighbors, from `first` to `last`.
+    pub first: u64,
+    pub last: u64,
+    pub name: String,
+}
+
+/// How much a ring has room to say.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub enum Detail {
+    /// Entries are colored blocks, and cards have no notes.
+    Mini,
+    /// Short wordings, and entries without their terms.
+    Compact,
+    Full,
+}
+
+/// The sizes at one level of detail.
+#[derive(Debug, PartialEq)]
+pub struct Metrics {
     /// The radius of a follower's circle.
     pub radius: f64,
+    /// The radius within which a server's shape and timer stay.
+    pub reach: f64,
+    pub card_width: f64,
+    pub log_height: f64,
+    pub title_height: f64,
+    pub note_height: f64,
+    /// The path that a message between two neighbors needs, in a ring of up to five.
+    pub path_min: f64,
+    /// The width and height of a client with a status line.
+    pub client: (f64, f64),
+    pub name: Font,
+    pub title: Font,
+    /// For terms, notes, messages and the footer.
+    pub note: Font,
+    pub entry: Font,
+}
+
+impl Detail {
+    pub fn metrics(self) -> &'static Metrics {
+        const FULL: Metrics = Metrics {
+            radius: 33.0,
+            reach: 43.0,
+            card_width: 180.0,
+            log_height: 36.0,
+            title_height: 20.0,
+            note_height: 16.0,
+            path_min: 94.0,
+            client: (112.0, 42.0),
+            name: Font::bold(18.0),
+            title: Font::regular(14.0),
+            note: Font::regular(12.5),
+            entry: Font::bold(13.0),
+        };
+        const COMPACT: Metrics = Metrics {
+            radius: 24.0,
+            reach: 31.0,
+            card_width: 116.0,
+            log_height: 24.0,
+            title_height: 17.0,
+            note_height: 14.0,
+            path_min: 44.0,
+            client: (88.0, 36.0),
+            name: Font::bold(15.0),
+            title: Font::regular(12.5),
+            note: Font::regular(12.0),
+            entry: Font::bold(12.0),
+        };
+        const MINI: Metrics = Metrics {
+            radius: 21.0,
+            reach: 27.0,
+            card_width: 62.0,
+            log_height: 14.0,
+            title_height: 15.0,
+            note_height: 0.0,
+            path_min: 16.0,
+            client: (58.0, 22.0),
+            name: Font::bold(13.0),
+            title: Font::regular(12.0),
+            note: Font::regular(11.0),
+            entry: Font::bold(11.0),
+        };
+        match self {
+            Detail::Mini => &MINI,
+            Detail::Compact => &COMPACT,
+            Detail::Full => &FULL,
+        }
+    }
+}
+
+/// The servers, clockwise from the top, and everything around them.
+#[derive(Debug)]
+pub struct Ring {
+    pub spec: RingSpec,
+    /// Pixels per unit.
+    pub scale: f64,
+    /// The whole picture.
+    pub frame: Rect,
+    pub detail: Detail,
+    /// As in [`Metrics`], but smaller if there are more than [`SERVERS_MAX`] servers.
+    pub radius: f64,
+    pub reach: f64,
+    pub seats: Vec<Seat>,
+    /// One line for the key or a warning.
+    pub footer: Option<Rect>,
+    /// In the order of the zones, each with its name as it fits.
+    pub zone_names: Vec<(Rect, String)>,
+    /// The places of the clients, by ascending number.
+    pub clients: Vec<Rect>,
+    pub(super) routes: RouteCache,
+}
+
+impl PartialEq for Ring {
+    fn eq(&self, other: &Ring) -> bool {
+        self.spec == other.spec
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Seat {
+    pub center: Point,
+    /// Missing only if there are more than [`SERVERS_MAX`] servers and it would overlap another.
+    pub card: Option<Card>,
+}
+
+/// The rows beside a server. The log faces the middle of the ring, so that entries can fly into it. A row that is left
+/// out has no height.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Card {
+    pub bounds: Rect,
+    pub log: Rect,
+    pub title: Rect,
+    pub note: Rect,
+}
+
+impl Seat {
+    /// The place for a word about what has just happened: on the server's edge, away from its card.
+    pub fn callout(&self, reach: f64) -> Option<Rect> {
+        let center = self.center + Point::new(0.0, self.card?.open_side() * (reach - 3.0));
+        Some(Rect::around(center, 76.0, 20.0))
+    }
+}
+
+impl Card {
+    /// 1 if entries come in from below, and -1 if they come from above.
+    pub fn open_side(&self) -> f64 {
+        (self.log.center().y - self.title.center().y).signum()
+    }
 }
 
 impl Ring {
-    pub fn new(servers: usize) -> Ring {
-        let middle = RING_WIDTH / 2.0;
-        // Limited by the labels at the sides, and by those below.
-        let lowest = -direction(servers / 2, servers).1;
-        let (top, orbit) = if servers > SERVERS_MAX {
-            (RING_HEIGHT / 2.0 - 142.0, 142.0)
-        } else if servers == 1 {
-            (RING_HEIGHT / 2.0, 0.0)
-        } else {
-            (112.0, f64::min(190.0, 346.0 / (1.0 + lowest)))
-        };
-        let center = |server: usize| {
-            let (sin, cos) = direction(server, servers);
-            Point {
-                x: middle + orbit * sin,
-                y: top + orbit - orbit * cos,
-            }
-        };
-        Ring {
-            centers: (0..servers).map(center).collect_vec(),
-            radius: match servers {
-                1 => 110.0,
-                0..7 => 38.0,
-                7..=SERVERS_MAX => 31.0,
-                // A third of the circle is left free.
-                _ => (290.0 / servers as f64).max(3.0),
-            },
+    pub fn new(spec: RingSpec) -> Ring {
+        let mut ring = seating::best(spec);
+        if ring.spec.has_clients {
+            ring.place_clients(1);
         }
+        ring.place_zone_names();
+        if ring.spec.has_clients {
+            ring.place_clients(CLIENTS_MAX);
+        }
+        ring
     }
 
-    /// The centre of a server, by its number from 1.
+    pub fn metrics(&self) -> &'static Metrics {
+        self.detail.metrics()
+    }
+
+    /// The seat of a server, by its number from 1.
     ///
     /// # Panics
     /// If there is no such server.
+    pub fn seat(&self, server: u64) -> &Seat {
+        &self.seats[server as usize - 1]
+    }
+
     pub fn center(&self, server: u64) -> Point {
-        let index = server.checked_sub(1).and_then(|index| usize::try_from(index).ok());
-        index
-            .and_then(|index| self.centers.get(index).copied())
-            .expect("servers count from 1 to the size of the ring")
+        self.seat(server).center
     }
 
-    /// The horizontal and vertical extent, from the picture's centre, of everything within `around` of a server.
-    pub fn extent(&self, around: f64) -> Point {
-        let farthest = |offset: fn(&Point) -> f64| self.centers.iter().map(offset).fold(0.0, f64::max);
-        Point {
-            x: f64::min(
-                farthest(|at| (at.x - RING_WIDTH / 2.0).abs()) + around,
-                RING_WIDTH / 2.0,
-            ),
-            y: f64::min(
-                farthest(|at| (at.y - RING_HEIGHT / 2.0).abs()) + around,
-                RING_HEIGHT / 2.0,
-            ),
-        }
+    /// The length of the shortest link.
+    pub fn shortest_link(&self) -> f64 {
+        seating::spacing(&self.seats) - 2.0 * self.reach
     }
 
-    /// See [`is_dense`].
-    pub fn is_dense(&self) -> bool {
-        is_dense(self.centers.len())
+    /// The middle of the ring.
+    pub fn hub(&self) -> Point {
+        let sum = self.seats.iter().fold(Point::ORIGIN, |sum, seat| sum + seat.center);
+        sum * (1.0 / self.seats.len().max(1) as f64)
     }
 
-    /// Whether the label of a server is above it, as in the upper part of the ring, where links would run through a
-    /// label below.
-    pub fn label_above(&self, server: u64) -> bool {
-        let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
-        // In a dense ring labels are higher: below a server at the side they would reach the next server.
-        direction(server, self.centers.len()).1 > if self.is_dense() { -0.1 } else { 0.25 }
+    /// The place of a client, by its number from 1, if there is room for it.
+    pub fn client(&self, client: u64) -> Option<Rect> {
+        self.clients.get(usize::try_from(client.checked_sub(1)?).ok()?).copied()
     }
 
-    /// The horizontal offset of a server's label. Of four servers, those at the sides have their names beside the paths of
-    /// messages. In a dense ring the labels at the sides and below move outward, past the next server and its label.
-    pub fn label_aside(&self, server: u64) -> f64 {
-        let server = usize::try_from(server.saturating_sub(1)).unwrap_or(0);
-        let (right, up) = direction(server, self.centers.len());
-        let outward = match up {
-            _ if right.abs() < if self.is_dense() { 0.1 } else { 0.99 } => 0.0,
-            -0.3..0.3 => 26.0,
-            ..-0.3 => 18.0,
-            _ => 0.0,
-        };
-        f64::copysign(outward, right)
+    /// Converts a point of an area on the screen, in which the picture is centered and as large as it fits.
+    pub fn point_in(&self, area: Rect, point: Point) -> Point {
+        self.frame.center() + (point - area.center()) * (1.0 / self.scale_in(area))
     }
 
-    /// The position of a server's name in a ring of more than [`SERVERS_MAX`]. `None` if it would overlap another
-    /// server's name.
-    pub fn name_anchor(&self, server: u64) -> Option<NameAnchor> {
-        /// The room that a name needs.
-        const HEIGHT: f64 = 21.0;
-        const WIDTH: f64 = 120.0;
-        let anchor_of = |server: usize| {
-            let (right, up) = direction(server, self.centers.len());
-            let at = Point {
-                x: right * (self.radius + 11.0),
-                y: -up * (self.radius + 22.0),
-            };
-            let side = if right.abs() < 0.1 { 0 } else { right.signum() as i8 };
-            NameAnchor { at, side }
-        };
-        let left_and_middle = |server: usize| {
-            let (NameAnchor { at, side }, center) = (anchor_of(server), self.centers[server]);
-            let left = center.x + at.x - WIDTH / 2.0 * f64::from(1 - side);
-            (left, center.y + at.y)
-        };
-        let wanted = usize::try_from(server.checked_sub(1)?).ok()?;
-        let mut taken: Vec<(f64, f64)> = Vec::new();
-        for server in 0..=wanted {
-            let (left, middle) = left_and_middle(server);
-            let touches = |other: &(f64, f64)| (other.0 - left).abs() < WIDTH && (other.1 - middle).abs() < HEIGHT;
-            if !taken.iter().any(touches) {
-                taken.push((left, middle));
-            } else if server == wanted {
-                return None;
+    /// Pixels per unit in such an area.
+    pub fn scale_in(&self, area: Rect) -> f64 {
+        let scale = f64::min(area.width / self.frame.width, area.height / self.frame.height);
+        scale.max(f64::MIN_POSITIVE)
+    }
+
+    /// The ends of the link between two servers, just outside their timers.
+    pub fn link(&self, a: u64, b: u64) -> [Point; 2] {
+        let (a, b) = (self.center(a), self.center(b));
+        let inset = a.direction(b) * self.reach;
+        [a + inset, b - inset]
+    }
+
+    pub fn distance_to_link(&self, a: u64, b: u64, point: Point) -> f64 {
+        let [from, to] = self.link(a, b);
+        point.distance_to_segment(from, to)
+    }
+
+    /// The link nearest to a point; `None` if there is only one server.
+    pub fn link_at(&self, point: Point) -> Option<(u64, u64)> {
+        let distance = |(a, b): (u64, u64)| self.distance_to_link(a, b, point);
+        self.pairs()
+            .min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
+    }
+
+    /// For each server, on which side of the line through two points it is.
+    pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
+        let side = |seat: &Seat| (to - from).right().dot(seat.center - from) > 0.0;
+        self.seats.iter().map(side).collect()
+    }
+
+    /// The free place for a label that is nearest to a point, and off the links if possible.
+    pub fn free_spot(&self, near: Point, width: f64, height: f64, distance_max: f64) -> Option<Rect> {
+        const DIRECTIONS: u32 = 16;
+        const STEP: f64 = 6.0;
+        /// A spot on a link is as bad as one this much farther away.
+        const ON_LINK: f64 = 30.0;
+        let mut best: Option<(f64, Rect)> = None;
+        for distance in (0..=(distance_max / STEP) as u32).map(|step| f64::from(step) * STEP) {
+            if best.is_some_and(|(cost, _)| cost <= distance) {
+                break;
             }
-        }
-        Some(anchor_of(wanted))
-    }
-
-    /// Where a candidate shows a vote, relative to its own centre: in the direction in which the voter is on the ring.
-    pub fn vote_mark(&self, voter: u64) -> Point {
-        let voter = usize::try_from(voter.saturating_sub(1)).unwrap_or(0);
-        let (sin, cos) = direction(voter, self.centers.len());
-        let orbit = self.radius * 0.56;
-        Point {
-            x: orbit * sin,
-            y: -orbit * cos,
-        }
-    }
-}
-
-/// Whether there are so many servers that their labels must be narrow: one item per line.
-pub fn is_dense(servers: usize) -> bool {
-    servers > 6
-}
-
-/// Converts a point of an area on the screen into a point of the ring's picture, which is centred in the area and as
-/// large as it fits.
-pub fn point_in_ring(x: f64, y: f64, width: f64, height: f64) -> Point {
-    let scale = f64::min(width / RING_WIDTH, height / RING_HEIGHT).max(f64::MIN_POSITIVE);
-    Point {
-        x: (x - width / 2.0) / scale + RING_WIDTH / 2.0,
-        y: (y - height / 2.0) / scale + RING_HEIGHT / 2.0,
-    }
-}
-
-/// The `points` attribute of a regular polygon around the origin with a corner at the top.
-pub fn polygon(corners: usize, radius: f64) -> String {
-    let mut points = String::new();
-    for corner in 0..corners {
-        let (sin, cos) = direction(corner, corners);
-        let _ = write!(points, "{},{} ", tenths(radius * sin), tenths(-radius * cos));
-    }
-    points.pop();
-    points
-}
-
-/// The unit vector from the centre of the ring to a server (right, up). Servers are clockwise from the top, from 0.
-fn direction(server: usize, servers: usize) -> (f64, f64) {
-    let (right, up) = neighbour_angle(servers);
-    (0..server).fold((0.0, 1.0), |(x, y), _| (x * up + y * right, y * up - x * right))
-}
-
-/// The sine and cosine of the angle between two neighbours, as power series: the functions of the standard library would
-/// be larger than the rest of the layout.
-fn neighbour_angle(servers: usize) -> (f64, f64) {
-    let angle = TAU / servers.max(1) as f64;
-    let (mut sin, mut cos, mut term) = (0.0, 0.0, 1.0);
-    for power in 0..40 {
-        let sum = if power % 2 == 0 { &mut cos } else { &mut sin };
-        *sum += if power % 4 < 2 { term } else { -term };
-        term *= angle / f64::from(power + 1);
-    }
-    (sin, cos)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_ring_stays_inside_its_picture_and_no_two_servers_touch() {
-        for servers in 1..=SERVERS_MAX {
-            let ring = Ring::new(servers);
-            for center in &ring.centers {
-                assert!(
-                    center.x - ring.radius > 40.0 && center.x + ring.radius < RING_WIDTH - 40.0,
-                    "{servers}"
-                );
-                assert!(
-                    center.y - ring.radius > 50.0 && center.y + ring.radius < RING_HEIGHT - 60.0,
-                    "{servers}"
-                );
-            }
-            for (a, b) in ring.links() {
-                assert!((a.x - b.x).hypot(a.y - b.y) > 2.0 * ring.radius + 40.0, "{servers}");
-            }
-            assert_eq!(ring.links().count(), servers * (servers - 1) / 2);
-        }
-    }
-
-    #[test]
-    fn names_stay_next_to_their_servers() {
-        for servers in SERVERS_MAX + 1..=60 {
-            let ring = Ring::new(servers);
-            let mut shown = 0;
-            for server in 1..=servers as u64 {
-                let Some(NameAnchor { at, .. }) = ring.name_anchor(server) else {
-                    continue;
-                };
-                shown += 1;
-                let own = ring.center(server);
-                let distance = |to: &Point| (own.x + at.x - to.x).hypot(own.y + at.y - to.y);
-                let nearest = ring.centers.iter().map(distance).fold(f64::MAX, f64::min);
-                assert!(distance(&own) <= nearest + 1e-9, "S{server} of {servers}");
-            }
-            assert!(shown >= 9, "{shown} of {servers}");
-            assert!(servers > 12 || shown == servers, "{shown} of {servers}");
-        }
-    }
-
-    #[test]
-    fn messages_stay_within_the_extent_of_their_ring() {
-        for servers in 2..=SERVERS_MAX {
-            let ring = Ring::new(servers);
-            let extent = ring.extent(50.0);
-            assert!(extent.x <= RING_WIDTH / 2.0 && extent.y <= RING_HEIGHT / 2.0);
-            for (a, b) in ring.links() {
-                // Halfway, on both sides of the link, with half of its own size.
-                let (x, y) = (
-                    (a.x + b.x) / 2.0 - RING_WIDTH / 2.0,
-                    (a.y + b.y) / 2.0 - RING_HEIGHT / 2.0,
-                );
-                assert!(x.abs() + 24.0 < extent.x && y.abs() + 24.0 < extent.y, "{servers}");
-            }
-        }
-    }
-
-    #[test]
-    fn screen_points_map_to_the_picture() {
-        let middle = Point {
-            x: RING_WIDTH / 2.0,
-            y: RING_HEIGHT / 2.0,
-        };
-        assert_eq!(point_in_ring(500.0, 141.0, 1_000.0, 282.0), middle);
-        let corner = point_in_ring(365.0, 0.0, 1_000.0, 282.0);
-        assert!(corner.x.abs() < 1e-9 && corner.y.abs() < 1e-9);
-    }
-
-    #[test]
-    fn a_vote_mark_lies_in_the_direction_of_the_voter() {
-        let ring = Ring::new(5);
-        let mark = ring.vote_mark(1);
-        assert!(mark.x.abs() < 0.001 && mark.y < 0.0);
-        assert!(ring.vote_mark(2).x > 0.0 && ring.vote_mark(5).x < 0.0);
-    }
-
-    #[test]
-    fn a_hexagon_has_its_corners_at_top_and_bottom() {
-        assert_eq!(polygon(6, 10.0), "0,-10 8.7,-5 8.7,5 0,10 -8.7,5 -8.7,-5");
-    }
-
-    #[test]
-    fn directions_match_sine_and_cosine() {
-        for servers in 1..=SERVERS_MAX {
-            let ring = Ring::new(servers);
-            for server in 0..servers {
-                let (sin, cos) = (TAU * server as f64 / servers as f64).sin_cos();
-                let (x, y) = direction(server, servers);
-                assert!(
-                    (x - sin).abs() < 1e-12 && (y - cos).abs() < 1e-12,
-                    "{server} of {servers}"
-                );
-            }
-            for (from, to) in (1..=servers as u64).flat_map(|from| (1..from).map(move |to| (from, to))) {
-                for (from, to) in [(from, to), (to, from)] {
-                    let (a, b) = (ring.center(from), ring.center(to));
-                    let (sin, cos) = ring.heading(from, to).to_radians().sin_cos();
-                    let length = (b.x - a.x).hypot(b.y - a.y);
-                    assert!((b.x - a.x - length * cos).abs() < 1e-9, "{from} to {to} of {servers}");
-                    assert!((b.y - a.y - length * sin).abs() < 1e-9, "{from} to {to} of {servers}");
+            for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
+                let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
+                if self.is_free(spot) {
+                    let is_on_link = |(a, b)| spot.grown(8.0).is_crossed_by(self.center(a), self.center(b));
+                    let cost = distance + if self.pairs().any(is_on_link) { ON_LINK } else { 0.0 };
+                    best = best.filter(|(least, _)| *least <= cost).or(Some((cost, spot)));
                 }
             }
         }
+        best.map(|(_, spot)| spot)
     }
+
+    /// The cards, the zones' names, the clients and the footer.
+    pub(super) fn labels(&self) -> impl Iterator<Item = Rect> {
+        let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
+        let zones = self.zone_names.iter().map(|(place, _)| *place);
+        cards
+            .chain(zones)
+            .chain(self.clients.iter().copied())
+            .chain(self.footer)
+    }
+
+    fn is_free(&self, spot: Rect) -> bool {
+        let mut callouts = self.seats.iter().filter_map(|seat| seat.callout(self.reach));
+        self.frame.grown(0.01 - MARGIN).overhang(spot) == 0.0
+            && self
+                .seats
+                .iter()
+                .all(|seat| spot.distance(seat.center) >= self.reach + 2.0)
+            && self.labels().all(|label| !label.grown(3.0).overlaps(spot))
+            && (self.detail == Detail::Mini || !callouts.any(|callout| callout.overlaps(spot)))
+    }
+
+    /// A free place for a client of this size, preferably in the top left corner.
+    pub(super) fn free_at_edge(&self, size: (f64, f64)) -> Option<Rect> {
+        self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
+    }
+
+    /// A free place for a client from which messages have a straight way into the ring.
+    fn gateway(&self, size: (f64, f64)) -> Option<Rect> {
+        let (hub, margin) = (self.hub(), 0.55 * self.reach);
+        let is_open = |from: Point| {
+            self.seats
+                .iter()
+                .all(|seat| seat.center.distance_to_segment(from, hub) >= self.radius + margin)
+                && self.labels().all(|label| !label.grown(margin).is_crossed_by(from, hub))
+        };
+        let has_room = |spot: Rect| {
+            self.seats
+                .iter()
+                .all(|seat| spot.distance(seat.center) >= 2.1 * self.reach)
+        };
+        self.spots_along_edge(size)
+            .find(|&spot| self.is_outside(spot) && has_room(spot) && is_open(spot.center()))
+    }
+
+    /// Whether a spot is free and clear of the links.
+    fn is_outside(&self, spot: Rect) -> bool {
+        self.is_free(spot)
+            && seating::neighbors(&self.seats).all(|(from, to)| !spot.grown(10.0).is_crossed_by(from, to))
+    }
+
+    fn pairs(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
+        (1..=self.seats.len() as u64).flat_map(|b| (1..b).map(move |a| (a, b)))
+    }
+
+    /// Places along the edge of the picture, nearest to the corners first.
+    fn spots_along_edge(&self, (width, height): (f64, f64)) -> impl Iterator<Item = Rect> + use<> {
+        const STEPS: u32 = 36;
+        const STEP: f64 = 8.0;
+        let bottom = self.footer.map_or(self.frame.height, |footer| footer.top) - MARGIN - height;
+        let right = self.frame.width - MARGIN - width;
+        (0..STEPS).flat_map(move |step| {
+            let along = f64::from(step) * STEP;
+            let corners = [
+                (MARGIN, MARGIN, 1.0, 1.0),
+                (right, MARGIN, -1.0, 1.0),
+                (MARGIN, bottom, 1.0, -1.0),
+                (right, bottom, -1.0, -1.0),
+            ];
+            corners.into_iter().flat_map(move |(x, y, rightward, downward)| {
+                [(x + rightward * along, y), (x, y + downward * along)].map(|(x, y)| Rect::new(x, y, width, height))
+            })
+        })
+    }
+
+    fn place_clients(&mut self, count: usize) {
+        let small = (
+            self.metrics().note.width("C00") + 10.0,
+            self.metrics().note.size() + 9.0,
+        );
+        while self.clients.len() < count {
+            let size = self.metrics().client;
+            let large = (self.clients.len() < CLIENTS_WITH_STATUS)
+                .then(|| self.gateway(size).or_else(|| self.free_at_edge(size)));
+            let spot = large.flatten().or_else(|| self.free_at_edge(small));
+            let Some(spot) = spot else { return };
+            self.clients.push(spot);
+        }
+    }
+
+    /// A name goes as near to the middle of its zone as it can, and is shortened until it finds a place.
+    fn place_zone_names(&mut self) {
+        let font = self.metrics().title.with_weight(true);
+        for zone in self.spec.zones.clone() {
+            let halfway = zone.first + zone.last;
+            let middle = self.center(halfway / 2).toward(self.center(halfway.div_ceil(2)), 0.5);
+            let near = middle + self.hub().direction(middle) * 12.0;
+            let place = |(ems, distance_max): (f64, f64)| {
+                let name = font.abridged(&zone.name, ems * font.size());
+                let spot = self.free_spot(
+                    near,
+                    font.width(&name) + 8.0,
+                    font.size() + 5.0,
+                    distance_max * self.reach,
+                )?;
+                Some((spot, name))
+            };
+            let found = [(10.0, 2.0), (6.0, 2.0), (3.6, 2.5), (3.6, 8.0)]
+                .into_iter()
+                .find_map(place);
+            self.zone_names
+                .push(found.unwrap_or_else(|| (Rect::around(middle, 0.0, 0.0), String::new())));
+        }
+    }
+}
+
+/// Whether there are so many servers that labels must be brief.
+pub fn is_dense(servers: usize) -> bool {
+    servers > 6
 }

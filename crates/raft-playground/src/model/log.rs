@@ -197,7 +197,7 @@ impl SimulatedLog {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogEntry {
     pub term: u64,
-    /// `x=3`, a dash for a no-op, or the members as in `{1–3}`.
+    /// `x=3`, a dash for a no-op, or the members as in `{1–3}`. Empty if a trace does not report the command.
     pub label: Rc<str>,
     /// Whether this server knows that the entry is committed.
     pub committed: bool,

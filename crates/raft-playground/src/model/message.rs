@@ -1,8 +1,10 @@
 //! Messages in flight.
 
+use std::rc::Rc;
+
 use playground_text::Text;
 
-use super::Actor;
+use super::{Actor, AnswerView, EntryView};
 
 /// A message in flight, between servers or between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +17,7 @@ pub struct MessageView {
     /// The sender's term; 0 for messages from and to clients.
     pub term: u64,
     pub kind: MessageKind,
+    pub cargo: Cargo,
     /// Cluster time, as all times of a scene.
     pub sent_us: u64,
     pub arrives_us: u64,
@@ -22,6 +25,27 @@ pub struct MessageView {
     pub lost: bool,
     /// For tooltips and screen readers.
     pub text: Text,
+}
+
+/// What the ring shows of a message's content.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Cargo {
+    #[default]
+    Nothing,
+    /// The first entry of an AppendEntries request.
+    Entry {
+        entry: EntryView,
+        index: u64,
+        /// Whether the receiver would append it if it arrived now.
+        lands: bool,
+    },
+    /// An acknowledgment that is news to the leader: the index and the label of the last entry that it confirms.
+    Confirms(u64, Rc<str>),
+    /// A client's write, as in `x=3`.
+    Write(Rc<str>),
+    /// The key that a client reads.
+    Read(Rc<str>),
+    Answer(AnswerView),
 }
 
 impl MessageView {

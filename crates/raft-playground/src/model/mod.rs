@@ -4,6 +4,7 @@
 //! the cursor from the times in the scene. All times are cluster time in microseconds.
 
 mod action;
+pub(crate) mod activity;
 mod answer;
 pub mod branches;
 mod client;
@@ -30,20 +31,23 @@ mod server;
 mod signs;
 pub mod source;
 mod story;
+mod tally;
 pub mod trace;
 pub mod zones;
 
 pub use action::Action;
+pub use activity::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, LogTail, Outlook, TAIL_ENTRIES};
 pub use answer::AnswerView;
 pub use client::{ClientView, PendingCall};
 pub use condition::{DiskState, Membership};
 pub use lane::{Lane, Mark, MarkKind, Stretch};
 pub use link::LinkView;
 pub use log::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, ProgressView, RecordedLog, SimulatedLog};
-pub use message::{MessageKind, MessageView};
+pub use message::{Cargo, MessageKind, MessageView};
 pub use property::{Property, SometimesProperty, ViolationView};
 pub(crate) use scene::are_equal;
 pub use scene::{Scene, Selection, TimePanel};
 pub use server::{LogAfterCrash, Role, ServerView, Timer, TimerKind, VoteMark, VoteState};
 pub use signs::Sign;
 pub use story::{Actor, Section, Story, StoryKind};
+pub use tally::{Electorate, Tally, TallyGroup};

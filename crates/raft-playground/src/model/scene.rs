@@ -8,19 +8,23 @@ use super::branches::Branches;
 use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::diagram::Diagram;
-use super::example::OpenExample;
+use super::example::{OpenExample, Stop};
 use super::first_steps::FirstStep;
 use super::menu::ServerMenu;
 use super::network::Setting;
-use super::practice::{Practice, Prediction};
+use super::practice::{AttemptResult, Hint, Practice, Prediction, Subject};
 use super::trace::TraceHandle;
 use super::zones::{Quorum, ZoneView};
-use super::{ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty, Story};
+use super::{
+    Activity, Actor, ClientView, Lane, LinkView, LogRow, Mark, MessageView, Property, ServerView, SometimesProperty,
+    Story,
+};
 
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
     /// By ascending number.
     pub servers: Rc<[ServerView]>,
+    pub activity: Rc<Activity>,
     /// By ascending numbers of both servers.
     pub links: Rc<[LinkView]>,
     pub zones: Rc<[ZoneView]>,
@@ -98,6 +102,7 @@ impl PartialEq for Scene {
         }
         let Scene {
             servers,
+            activity,
             links,
             zones,
             quorum,
@@ -160,6 +165,7 @@ impl PartialEq for Scene {
             && are_equal(servers, &other.servers)
             && are_equal(links, &other.links)
             && are_equal(zones, &other.zones)
+            && *activity == other.activity
             && *quorum == other.quorum
             && are_equal(settings, &other.settings)
             && are_equal(messages, &other.messages)
@@ -176,6 +182,45 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
+    /// The latest line of the story that is about an important moment, or else the latest line.
+    pub fn headline(&self) -> Option<&Story> {
+        self.story
+            .iter()
+            .find(|line| line.kind.is_important())
+            .or(self.story.first())
+    }
+
+    /// The open example's stop, as long as its caption still matches what is shown.
+    pub fn current_stop(&self) -> Option<&Stop> {
+        let attempt = self.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
+        let has_moved = attempt.is_some_and(|attempt| attempt.outcome != AttemptResult::Open { moves: 0 });
+        let open = self.example.as_ref();
+        open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
+            .stop()
+    }
+
+    /// The servers and clients that a caption points at. In the tour they follow from what the user has done.
+    pub fn pointed_at(&self) -> Vec<Actor> {
+        let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
+            return Vec::new();
+        };
+        let servers = stop.servers.iter().copied().map(Actor::Server);
+        match open.hint {
+            _ if !open.is_tour() => servers.chain(stop.clients.iter().copied().map(Actor::Client)).collect(),
+            Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) => {
+                vec![Actor::Server(server)]
+            }
+            _ if open.subject == Some(Subject::Candidate) => servers.collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether a puzzle is paused while no server leads, so that the reader's next move depends on the timers.
+    pub fn needs_countdowns(&self) -> bool {
+        let is_puzzle = self.practice.as_ref().is_some_and(|it| it.attempt.is_some());
+        is_puzzle && !self.playing && self.leader.is_none()
+    }
+
     /// The open question about the running cluster.
     pub fn prediction(&self) -> Option<&Prediction> {
         self.practice.as_ref()?.prediction.as_ref()
@@ -211,7 +256,8 @@ impl Scene {
         self.in_flight().find(|message| message.id == id)
     }
 
-    /// Whether two scenes differ only in what is animated: messages in flight, timers and disk activity.
+    /// Whether two scenes differ only in what is animated: messages in flight, timers, disk writes and the
+    /// [`Activity`].
     pub fn differs_in_motion_only(&self, other: &Scene) -> bool {
         let servers = self.servers.iter().zip(other.servers.iter());
         self.servers.len() == other.servers.len()
@@ -221,6 +267,7 @@ impl Scene {
             && *other
                 == Scene {
                     servers: other.servers.clone(),
+                    activity: other.activity.clone(),
                     messages: other.messages.clone(),
                     requests: other.requests.clone(),
                     ..self.clone()

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::{Text, ring};
 
-use super::{DiskState, Membership};
+use super::{DiskState, Electorate, Membership};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
@@ -19,6 +19,8 @@ pub struct ServerView {
     pub timer: Option<Timer>,
     /// The votes for a candidate or pre-candidate: one for every voter, by ascending number. Empty in other roles.
     pub votes: Rc<[VoteMark]>,
+    /// The voters behind `votes`.
+    pub electorate: Electorate,
     /// The number of votes that make a majority.
     pub majority: u64,
     pub voted_for: Option<u64>,

@@ -13,15 +13,17 @@ const ENTRIES: usize = 12;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sign {
     Role(Role),
-    /// The number in a server, and in each entry.
+    /// The colors of terms.
     Term,
-    /// The vote of a follower, below its term.
-    VotedFor,
     Timer,
     /// A message in flight. [`MessageKind::Entries`] stands for any number of entries.
     Message(MessageKind),
+    /// One voter in a tally of votes or copies.
     Vote(VoteState),
+    /// The bar in a tally.
+    Majority,
     Client,
+    Wall,
     LinkCut,
     /// A link whose latency or faults differ from those of all links.
     LinkSetAlone,
@@ -31,7 +33,6 @@ pub enum Sign {
     Transferring,
     /// It violated a property.
     Accused,
-    Isolated,
     /// A disk write is in progress.
     Writing,
     DiskSlow,
@@ -47,6 +48,8 @@ pub enum Sign {
     Uncommitted,
     /// An entry that is not on disk yet.
     NotDurable,
+    /// An entry of a crashed server.
+    Kept,
     Applied,
     NoOp,
     MatchIndex,
@@ -63,10 +66,9 @@ impl Sign {
         match self {
             Sign::Role(role) => role.name_in_full(),
             Sign::Term => ring::legend_term(),
-            Sign::VotedFor => ring::legend_voted_for(),
             Sign::Timer => ring::legend_timer(),
             Sign::Message(kind) => message(kind),
-            Sign::Vote(VoteState::Granted) => ring::legend_vote_granted(),
+            Sign::Vote(VoteState::Granted) => ring::legend_counted(),
             Sign::Vote(VoteState::Denied) => ring::legend_vote_denied(),
             Sign::Vote(VoteState::Pending) => ring::legend_vote_pending(),
             Sign::Vote(VoteState::Missing) => ring::legend_vote_missing(),
@@ -77,7 +79,9 @@ impl Sign {
             Sign::Transferring => ring::legend_transferring(),
             Sign::Accused => ring::legend_accused(),
             Sign::Writing => ring::legend_writing(),
-            Sign::Isolated => ring::legend_isolated(),
+            Sign::Wall => ring::legend_wall(),
+            Sign::Majority => ring::legend_majority(),
+            Sign::Kept => ring::legend_kept(),
             Sign::DiskSlow => ring::disk_slow(),
             Sign::DiskStalled => ring::disk_stalled(),
             Sign::Clock => ring::legend_clock(),
@@ -139,7 +143,6 @@ impl Scene {
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
         let any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
         signs.extend(any(|server| server.role != Role::Crashed, Sign::Term));
-        signs.extend(any(|server| server.follower_vote().is_some(), Sign::VotedFor));
         signs.extend(any(|server| server.timer.is_some(), Sign::Timer));
         let kinds = latest
             .iter()
@@ -150,9 +153,13 @@ impl Scene {
             kind => Sign::Message(kind),
         }));
         let votes = self.servers.iter().flat_map(|server| server.votes.iter());
-        signs.extend(votes.map(|vote| Sign::Vote(vote.state)));
+        let groups = self.activity.copies.iter().flat_map(|copies| &copies.tally.groups);
+        for mark in votes.chain(groups.flat_map(|group| &group.marks)) {
+            signs.extend([Sign::Vote(mark.state), Sign::Majority]);
+        }
         signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
         let any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
+        signs.extend(any(|link| link.cut_a_to_b && link.cut_b_to_a, Sign::Wall));
         signs.extend(any(LinkView::is_cut, Sign::LinkCut));
         signs.extend(any(|link| link.has_own_settings && !link.is_cut(), Sign::LinkSetAlone));
         signs.extend(self.servers.iter().flat_map(unusual));
@@ -183,7 +190,6 @@ fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
         (!is_crashed && !server.paused && server.transferring_to.is_some()).then_some(Sign::Transferring),
         server.violates_property.then_some(Sign::Accused),
         (!is_crashed && server.writing && server.disk == DiskState::Normal).then_some(Sign::Writing),
-        server.is_isolated.then_some(Sign::Isolated),
         (server.disk == DiskState::Slow).then_some(Sign::DiskSlow),
         (server.disk == DiskState::Stalled).then_some(Sign::DiskStalled),
         (server.drift_ppm != 0).then_some(Sign::Clock),
@@ -203,7 +209,11 @@ fn in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
     };
     let signs = [
         any(&|_, entry| entry.committed && entry.durable, Sign::Committed),
-        any(&|_, entry| !entry.committed && entry.durable, Sign::Uncommitted),
+        any(
+            &|_, entry| !entry.committed && entry.durable && !row.crashed,
+            Sign::Uncommitted,
+        ),
+        any(&|_, _| row.crashed, Sign::Kept),
         any(&|_, entry| !entry.durable, Sign::NotDurable),
         any(&|index, _| !row.crashed && index == row.commit_index, Sign::Applied),
         any(&|_, entry| &*entry.label == NO_OP_LABEL, Sign::NoOp),
@@ -252,8 +262,8 @@ mod tests {
         session.update(Action::SeekTo { us: 2_000_000 });
         session.update(Action::Isolate { server: 1 });
         let (ring, logs) = signs(&mut session);
-        assert!(ring.contains(&Sign::Isolated) && !ring.contains(&Sign::Role(Role::Candidate)));
-        assert!(ring.contains(&Sign::VotedFor) && ring.contains(&Sign::LinkCut) && ring.contains(&Sign::Client));
+        assert!(ring.contains(&Sign::Wall) && !ring.contains(&Sign::Role(Role::Candidate)));
+        assert!(ring.contains(&Sign::Majority) && ring.contains(&Sign::LinkCut) && ring.contains(&Sign::Client));
         assert!(!ring.contains(&Sign::LinkSetAlone));
         let usual = [Sign::Committed, Sign::Applied, Sign::NoOp];
         assert!(usual.iter().all(|sign| logs.contains(sign)), "{logs:?}");

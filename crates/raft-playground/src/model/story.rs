@@ -31,11 +31,23 @@ pub enum StoryKind {
     Crashed,
     Restarted,
     Violated,
+    /// Any other important moment: a request or its answer, an overwritten entry, a leader that steps down, a link that
+    /// is cut or healed.
+    Notable,
     /// An expected consequence of another event: votes in an election, the no-op of a new leader, entries that
     /// followers apply.
     Consequence,
     #[default]
     Other,
+}
+
+impl StoryKind {
+    pub fn is_important(self) -> bool {
+        !matches!(
+            self,
+            StoryKind::LostElection | StoryKind::Consequence | StoryKind::Other
+        )
+    }
 }
 
 /// The server or client that a line is about.

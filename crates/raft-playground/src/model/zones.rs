@@ -6,6 +6,7 @@ use playground_text::{Text, trace, zones as words};
 use raft_core::Settings;
 use raft_sim::{Config, Zones, ZonesError};
 
+use super::{Tally, TallyGroup};
 use crate::collect::Collect;
 
 /// The layouts that the menu offers.
@@ -24,12 +25,13 @@ pub struct ZoneView {
     pub is_cut_off: bool,
 }
 
-/// How many voters of a cluster with zones could still decide something.
+/// How many voters could still decide something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {
     /// The most running voters that one of them can exchange messages with, including itself.
     pub connected: u64,
     pub voters: u64,
+    pub needed: u64,
     pub has_learners: bool,
     /// A server that acts as the leader, although it cannot reach a majority.
     pub stranded_leader: Option<u64>,
@@ -38,13 +40,29 @@ pub struct Quorum {
 }
 
 impl Quorum {
+    /// The best of the tallies of whom each server can reach. In joint consensus, the group that lacks more counts.
+    pub(crate) fn best_of<'a>(reaches: impl IntoIterator<Item = &'a Tally>) -> Option<Quorum> {
+        let surplus = |group: &&TallyGroup| group.count() as i64 - group.needed as i64;
+        let weakest = reaches
+            .into_iter()
+            .filter_map(|tally| tally.groups.iter().min_by_key(surplus));
+        weakest.max_by_key(surplus).map(|group| Quorum {
+            connected: group.count(),
+            voters: group.marks.len() as u64,
+            needed: group.needed,
+            has_learners: false,
+            stranded_leader: None,
+            is_timeout_short: false,
+        })
+    }
+
     pub fn is_met(self) -> bool {
-        2 * self.connected > self.voters
+        self.connected >= self.needed
     }
 
     /// Whether there is a majority, and what follows from that.
     pub fn summary(self) -> [Text; 2] {
-        let (connected, voters, needed) = (self.connected, self.voters, self.voters / 2 + 1);
+        let (connected, voters, needed) = (self.connected, self.voters, self.needed);
         let verdict = if self.is_met() {
             words::has_majority(connected, voters)
         } else {

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use playground_text::Arg;
-use raft_trace::{EntryId, History, Log, Server, State};
+use raft_trace::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
 use crate::collect::Collect;
 use crate::layout::shortened;
-use crate::model::{LogEntries, LogEntry, LogRow, NO_OP_LABEL, RecordedLog};
+use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 
 /// A longer content is shortened. The tooltip has all of it.
 const LABEL_EMS_MAX: f64 = 8.0;
@@ -71,6 +71,11 @@ impl SharedLogs {
     }
 }
 
+/// Empty if the trace does not report the entry's content.
+pub(super) fn label(entry: &Entry) -> Rc<str> {
+    shortened(&entry.value, LABEL_EMS_MAX).into()
+}
+
 /// The indexes at which the leader has another entry.
 fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
@@ -92,10 +97,7 @@ impl RecordedLog for TraceEntries {
         let entry = self.history.entry(self.log.get(index)?);
         Some(LogEntry {
             term: entry.term.unwrap_or(0),
-            label: match &*entry.value {
-                "" => NO_OP_LABEL.into(),
-                value => shortened(value, LABEL_EMS_MAX).into(),
-            },
+            label: label(entry),
             committed: index <= self.commit,
             durable: true,
             is_copy: false,

@@ -5,8 +5,9 @@ use raft_trace::describe::plain;
 use raft_trace::{Change, Flight, History, MessageId, MessageKind as Kind, State};
 
 use super::PreparedRun;
+use super::activity::{entry_state, entry_view};
 use crate::collect::Collect;
-use crate::model::{MessageKind, MessageView};
+use crate::model::{Cargo, MessageKind, MessageView};
 
 /// More than this cannot be told apart in the ring. The latest are shown.
 const IN_FLIGHT_MAX: usize = 100;
@@ -14,7 +15,12 @@ const IN_FLIGHT_MAX: usize = 100;
 pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
     let mut messages: Vec<MessageView> = state
         .in_flight(&run.history)
-        .filter_map(|(id, flight)| message(run, id, flight))
+        .filter_map(|(id, flight)| {
+            Some(MessageView {
+                cargo: cargo(run, state, flight).unwrap_or_default(),
+                ..message(run, id, flight)?
+            })
+        })
         .collect_vec();
     messages.drain(..messages.len().saturating_sub(IN_FLIGHT_MAX));
     messages
@@ -31,10 +37,30 @@ pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Opti
         to: u64::from(to.0) + 1,
         term: flight.message.term.unwrap_or(0),
         kind: kind(flight),
+        cargo: Cargo::Nothing,
         sent_us,
         arrives_us,
         lost: is_lost(run, id, flight),
         text: text(run, flight),
+    })
+}
+
+/// The first entry of a message, as far as its sender's log still tells.
+fn cargo(run: &PreparedRun, state: &State, flight: &Flight) -> Option<Cargo> {
+    let message = &flight.message;
+    let (sender, receiver) = (state.server(message.from?), state.server(message.to?));
+    let previous = message
+        .index
+        .filter(|_| message.kind == Kind::AppendEntries && message.entries > 0)?;
+    let index = previous.checked_add(1)?;
+    let entry = sender.log.get(index).filter(|_| sender.term == message.term)?;
+    let has_previous = previous <= receiver.log.base()
+        || (sender.log.get(previous).zip(receiver.log.get(previous)))
+            .is_some_and(|(one, other)| run.history.are_same(one, other));
+    Some(Cargo::Entry {
+        entry: entry_view(run, entry, entry_state(index, message.commit.or(sender.commit))),
+        index,
+        lands: flight.arrived && has_previous,
     })
 }
 

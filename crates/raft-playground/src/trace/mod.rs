@@ -1,6 +1,7 @@
 //! Traces of other programs. A [`Viewer`] is to a recorded cluster what a [`Session`](crate::session::Session) is to a
 //! simulated one, but read-only.
 
+mod activity;
 mod broken;
 mod diagram;
 mod logs;
@@ -212,6 +213,8 @@ impl Viewer {
         leaders.truncate(2);
         let mut scene = Scene {
             servers: shared(&last.servers, servers),
+            activity: shared_rc(Some(&last.activity), Some(activity::activity(run, &self.state))).unwrap_or_default(),
+            quorum: activity::quorum(run, &self.state),
             links: shared(&last.links, ring::links(run, &self.state)),
             messages: shared(&last.messages, messages::in_flight(run, &self.state)),
             leader: leaders.first().copied(),

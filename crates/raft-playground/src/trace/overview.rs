@@ -214,6 +214,7 @@ impl NoteKind {
             NoteKind::Stopped => StoryKind::Crashed,
             NoteKind::Started | NoteKind::Restarted(_) => StoryKind::Restarted,
             NoteKind::Committed(_) => StoryKind::Committed,
+            NoteKind::SteppedDown | NoteKind::Removed(..) => StoryKind::Notable,
             _ => StoryKind::Other,
         }
     }

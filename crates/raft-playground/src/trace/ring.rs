@@ -8,7 +8,7 @@ use raft_trace::{Role as TracedRole, Server as TracedServer, ServerId, State, Vo
 use super::{PreparedRun, role};
 use crate::collect::Collect;
 use crate::layout::SERVERS_MAX;
-use crate::model::{DiskState, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
+use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
 /// The servers that lead, the one with the newest term first.
 pub(super) fn leaders(state: &State) -> Vec<u64> {
@@ -40,6 +40,26 @@ pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
 fn is_cut(run: &PreparedRun, state: &State, from: usize, to: usize) -> bool {
     let cut = state.servers()[from].cut;
     cut.is_some_and(|index| run.history.cut(index).contains(&ServerId(to as u16)))
+}
+
+/// Whether a server is not down, and no cut lies between it and the server that asks. Servers count from 1.
+pub(super) fn can_answer(run: &PreparedRun, state: &State, asker: u64, asked: u64) -> bool {
+    let (asker, asked) = (asker as usize - 1, asked as usize - 1);
+    state.servers()[asked].role != TracedRole::Down
+        && !is_cut(run, state, asker, asked)
+        && !is_cut(run, state, asked, asker)
+}
+
+/// The voters that a server knows of. If the trace does not report them, all servers vote.
+pub(super) fn electorate(run: &PreparedRun, state: &State, server: &TracedServer) -> Electorate {
+    let numbers = |ids: &[ServerId]| ids.iter().map(|id| u64::from(id.0) + 1).collect();
+    Electorate::of_majorities(match server.members {
+        Some(index) => {
+            let members = &run.history.members()[index as usize];
+            [numbers(&members.old_voters), numbers(&members.voters)]
+        }
+        None => [Vec::new(), (1..=state.servers().len() as u64).collect()],
+    })
 }
 
 pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
@@ -85,6 +105,11 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             timer: None,
             value: None,
             status: Some(status(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
+            electorate: if votes.is_empty() {
+                Electorate::default()
+            } else {
+                electorate(run, state, server)
+            },
             votes: votes.into(),
             majority,
             voted_for: None,

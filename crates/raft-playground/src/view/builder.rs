@@ -10,15 +10,18 @@ use raft_sim::{Timeline, World};
 
 use super::clients::{LatestAnswers, clients_with_answers};
 use super::diagram::DiagramView;
+use super::effects::effects;
 use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::LogRowBuilder;
+use super::majorities::{copies, quorum};
 use super::marks::marks;
 use super::properties::{properties, seen};
 use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
-use super::zones::{quorum, zones};
+use super::tails::tails;
+use super::zones::zones;
 use crate::collect::Collect;
 use crate::explain::story::Narrator;
 use crate::model::branches::Branches;
@@ -29,7 +32,7 @@ use crate::model::first_steps::FirstStep;
 use crate::model::menu::ServerMenu;
 use crate::model::practice::Practice;
 use crate::model::zones::FailureTable;
-use crate::model::{Scene, Selection};
+use crate::model::{Activity, Scene, Selection};
 
 /// What the session adds to a scene.
 #[derive(Clone, Debug)]
@@ -97,7 +100,7 @@ impl SceneBuilder {
         self.last.clone()
     }
 
-    /// The parts that change with every message: the ring and the messages in flight.
+    /// The parts that change with every message: the ring with its activity, and the messages in flight.
     fn animated_parts(&mut self, timeline: &Timeline, view: &SessionView) -> Scene {
         let world = timeline.world();
         let last = &self.last;
@@ -107,8 +110,16 @@ impl SceneBuilder {
         if view.ring_only {
             keep_entry_counts(&mut servers, &last.servers);
         }
+        self.answers.update(timeline);
+        let activity = Activity {
+            tails: tails(world),
+            copies: copies(world),
+            clients: clients_with_answers(timeline, &self.answers),
+            effects: effects(timeline, known.map_or(&[], |known| &known.activity.effects)),
+        };
         Scene {
             servers: shared(&last.servers, servers),
+            activity: shared_rc(Some(&last.activity), Some(activity)).unwrap_or_default(),
             links: shared(&last.links, links(world)),
             zones: shared(&last.zones, zones(world)),
             quorum: quorum(world),
@@ -134,7 +145,6 @@ impl SceneBuilder {
         let story = narrator.latest(world.events());
         let last = self.last.clone();
         let same_history = !self.history_changed;
-        self.answers.update(timeline);
         let lanes = lanes(timeline);
         let selected = match view.selection {
             Selection::Event(event) => Some(event),
@@ -148,7 +158,7 @@ impl SceneBuilder {
         Scene {
             settings: shared(&last.settings, links::settings(world)),
             cluster: cluster(world, &last.cluster),
-            clients: shared(&last.clients, clients_with_answers(timeline, &self.answers)),
+            clients: shared(&last.clients, animated_parts.activity.clients.clone()),
             logs: shared(&last.logs, self.logs.rows(world, &last.logs)),
             story: shared(&last.story, story.cloned().collect_vec()),
             story_before: narrator.count_before_latest(world.events()),

@@ -6,6 +6,7 @@ use playground_text::story;
 use raft_core::Instant;
 use raft_sim::{InFlight, Operation, Packet, Request, RetryReason, Timeline};
 
+use super::cargo::cargo;
 use super::clients::{answer_to, operation};
 use crate::explain::flight::{between_servers, message, message_in_flight};
 use crate::model::{MessageKind, MessageView, Scene, label};
@@ -33,10 +34,11 @@ pub(crate) fn in_flight(
         let before = before.map(|index| &previous[index]).filter(|message| {
             (message.sent_us, message.arrives_us, message.lost) == (packet.sent_at.0, arrives_us, packet.lost)
         });
-        let message = before.cloned().unwrap_or_else(|| MessageView {
+        let message = MessageView {
             arrives_us,
-            ..to_message(timeline, packet)
-        });
+            cargo: cargo(timeline, packet),
+            ..before.cloned().unwrap_or_else(|| to_message(timeline, packet))
+        };
         let index = list.partition_point(|other: &MessageView| other.id < message.id);
         list.insert(index, message);
     }

@@ -23,7 +23,10 @@ impl Layers {
     pub const TIMERS: Layers = Layers(1 << 3);
     pub const COUNTDOWNS: Layers = Layers(1 << 4 | Layers::TIMERS.0);
     pub const TERMS: Layers = Layers(1 << 5);
+    /// The votes of an election that is under way.
     pub const VOTES: Layers = Layers(1 << 6);
+    /// Followers go on showing their votes once the leader is known.
+    const PAST_VOTES: Layers = Layers(1 << 19 | Layers::VOTES.0);
     pub const HEARTBEATS: Layers = Layers(1 << 7);
     pub const ENTRIES: Layers = Layers(1 << 8);
     pub const REPLIES: Layers = Layers(1 << 9);
@@ -32,7 +35,7 @@ impl Layers {
     pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
     pub const CLIENTS: Layers = Layers(1 << 12);
     pub const LINKS: Layers = Layers(1 << 13);
-    /// Dashes around the entries that are not known to be committed.
+    /// Committed entries are solid, and the others are dashed.
     pub const COMMITS: Layers = Layers(1 << 14);
     /// The leader's nextIndex and matchIndex.
     pub const PROGRESS: Layers = Layers(1 << 15);
@@ -40,20 +43,33 @@ impl Layers {
     pub const DETAILS: Layers = Layers(1 << 16);
     pub const ACTIONS: Layers = Layers(1 << 17);
     pub const TIMELINE: Layers = Layers(1 << 18);
+    /// The end of each server's log, in the ring.
+    pub const LOGS: Layers = Layers(1 << 20);
+    /// The leader's tally of copies.
+    pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0);
+    /// The warning that no majority is left.
+    pub const QUORUM: Layers = Layers(1 << 22);
+    /// Highlights of important moments.
+    pub const EFFECTS: Layers = Layers(1 << 23);
+    /// The line below the ring that explains its marks.
+    pub const KEY: Layers = Layers(1 << 24);
+
     /// Everything but the values, which would replace the terms.
-    pub const DEFAULT: Layers = Layers(((1 << 19) - 1) & !Layers::VALUES.0);
+    pub const ALL: Layers = Layers(((1 << 25) - 1) & !Layers::VALUES.0);
+    /// Everything but the values, the countdowns and the votes of past elections.
+    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19));
 
     const MESSAGES: Layers =
         Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
 
-    const NAMES: [(&str, Layers); 22] = [
+    const NAMES: [(&str, Layers); 27] = [
         ("values", Layers::VALUES),
         ("leader", Layers::LEADER),
         ("roles", Layers::ROLES),
         ("timers", Layers::TIMERS),
         ("countdowns", Layers::COUNTDOWNS),
         ("terms", Layers::TERMS),
-        ("votes", Layers::VOTES),
+        ("votes", Layers::PAST_VOTES),
         ("messages", Layers::MESSAGES),
         ("heartbeats", Layers::HEARTBEATS),
         ("entries", Layers::ENTRIES),
@@ -67,7 +83,12 @@ impl Layers {
         ("details", Layers::DETAILS),
         ("actions", Layers::ACTIONS),
         ("timeline", Layers::TIMELINE),
-        ("all", Layers::DEFAULT),
+        ("logs", Layers::LOGS),
+        ("copies", Layers::COPIES),
+        ("quorum", Layers::QUORUM),
+        ("effects", Layers::EFFECTS),
+        ("key", Layers::KEY),
+        ("all", Layers::ALL),
         ("none", Layers(0)),
     ];
 
@@ -90,6 +111,21 @@ impl Layers {
         self.0 & layer.0 == layer.0
     }
 
+    /// Shows or hides the countdowns, and leaves the timers on.
+    #[must_use]
+    pub fn with_countdowns(self, is_on: bool) -> Layers {
+        Layers(match is_on {
+            true => self.0 | Layers::COUNTDOWNS.0,
+            false => self.0 & !Layers::COUNTDOWNS.0 | Layers::TIMERS.0,
+        })
+    }
+
+    /// The candidate that a follower has voted for, if the ring says so.
+    pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
+        let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
+        server.follower_vote().filter(|_| is_shown)
+    }
+
     /// Whether the title of a role is written beside a server. A crash is always shown.
     pub fn shows_title(self, role: Role) -> bool {
         match role {
@@ -99,14 +135,9 @@ impl Layers {
         }
     }
 
-    /// The term whose color a server has. Without terms, all servers have the first color.
-    pub fn color_term(self, server: &ServerView) -> u64 {
-        if self.has(Layers::TERMS) { server.term } else { 1 }
-    }
-
     /// The scene for the ring to draw: without the servers' marks and the messages that are hidden.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
-        if self == Layers::DEFAULT {
+        if self.has(Layers::DEFAULT) && !self.has(Layers::VALUES) {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
@@ -136,7 +167,7 @@ impl Layers {
         if !self.has(Layers::TIMERS) {
             server.timer = None;
         }
-        // The marks of votes are inside a candidate's shape.
+        // The tally of votes follows the candidate's title, so it needs the "roles" layer.
         if !self.has(Layers::VOTES) || server.role != whole.role {
             (server.votes, server.voted_for) = (Rc::default(), None);
         }
@@ -201,11 +232,14 @@ mod tests {
     }
 
     #[test]
-    fn all_layers_are_the_default_and_hide_nothing() {
-        let every = "roles countdowns terms votes messages links commits progress details actions timeline";
-        for layers in ["", " all ", every] {
-            assert_eq!(Layers::parse(layers), Ok(Layers::DEFAULT), "{layers}");
+    fn all_includes_every_layer_but_the_values() {
+        let every = "roles countdowns terms votes messages links commits progress details actions timeline \
+            logs copies quorum effects key";
+        for layers in [" all ", every] {
+            assert_eq!(Layers::parse(layers), Ok(Layers::ALL), "{layers}");
         }
+        assert_eq!(Layers::parse(""), Ok(Layers::DEFAULT));
+        assert!(!Layers::DEFAULT.has(Layers::COUNTDOWNS) && Layers::DEFAULT.has(Layers::TIMERS));
         assert!(scenes().iter().all(|scene| Rc::ptr_eq(&ring("", scene), scene)));
     }
 

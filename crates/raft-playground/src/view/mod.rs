@@ -2,6 +2,7 @@
 
 mod branches;
 mod builder;
+mod cargo;
 mod changes;
 mod clients;
 mod cluster;
@@ -10,6 +11,7 @@ pub(crate) mod diagram;
 mod differences;
 mod draw_scheduler;
 mod editing;
+mod effects;
 pub(crate) mod failure_table;
 mod file;
 mod in_flight;
@@ -19,6 +21,7 @@ mod library;
 mod lights;
 pub(crate) mod links;
 mod logs;
+pub(crate) mod majorities;
 mod marks;
 pub(crate) mod menu;
 pub(crate) mod objections;
@@ -31,6 +34,7 @@ pub mod report;
 mod script;
 mod servers;
 pub(crate) mod shared;
+mod tails;
 mod votes;
 pub(crate) mod zones;
 

@@ -13,6 +13,11 @@ pub(crate) fn workload_clients(world: &World) -> u64 {
     world.config().workload.as_ref().map_or(0, |workload| workload.clients)
 }
 
+/// Whether the servers started with given logs, as in the paper's figures.
+pub(super) fn has_initial_logs(world: &World) -> bool {
+    world.config().initial_disks.iter().any(|disk| !disk.log.is_empty())
+}
+
 pub(crate) fn disabled_rules(rules: Rules) -> impl Iterator<Item = Rule> {
     Rule::ALL.iter().copied().filter(move |&rule| !rules.has(rule))
 }

@@ -6,11 +6,12 @@ use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole};
 use raft_sim::{World, kv};
 
+use super::majorities::electorate;
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::collect::Collect;
 use crate::explain::flight::role;
-use crate::model::{DiskState, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
+use crate::model::{DiskState, Electorate, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
 use crate::view::queries::{is_isolated, leader_node, running_nodes};
 
 pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
@@ -21,8 +22,8 @@ pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
         .collect_vec()
 }
 
-/// Keeps the last counts of entries. The ring does not show them, and its labels for screen readers can wait until the
-/// logs are drawn again.
+/// Keeps the last counts of entries. Only screen readers get them from here, and they can wait until the log table is
+/// drawn again.
 pub(super) fn keep_entry_counts(servers: &mut [ServerView], last: &[ServerView]) {
     for (server, last) in servers.iter_mut().zip(last) {
         if server.role == last.role {
@@ -58,19 +59,25 @@ fn running(
         CoreRole::Leader(leader) => (Some((TimerKind::Heartbeat, leader.heartbeat_timer)), None),
     };
     let votes = known.map(|known| votes(world, node, known)).unwrap_or_default();
+    let can_campaign = node.configuration().is_voter(node.id());
     let (lost_term, lost_vote) = server.volatile_state();
     ServerView {
         id: node.id().0,
         role: role(server),
         term: node.current_term().0,
         leader: node.leader().map(|leader| leader.0),
-        timer: timer.map(|(kind, timer)| Timer {
-            kind,
-            // A node's timers use its server's clock; the scene uses cluster time.
-            deadline_us: server.clock().time_of(timer.deadline).0,
-            scale_us: longest_timeout_us(world),
-        }),
+        timer: timer
+            .filter(|_| can_campaign || node.leader_state().is_some())
+            .map(|(kind, timer)| Timer {
+                kind,
+                // A node's timers use its server's clock; the scene uses cluster time.
+                deadline_us: server.clock().time_of(timer.deadline).0,
+                scale_us: longest_timeout_us(world),
+            }),
         votes: shared_or_new(last.map(|last| &last.votes), votes),
+        electorate: known
+            .map(|_| electorate(node.configuration(), node.settings().rules))
+            .unwrap_or_default(),
         majority: node.configuration().majority() as u64,
         voted_for: node.voted_for().map(|id| id.0),
         term_is_volatile: lost_term.is_some(),
@@ -99,6 +106,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         leader: None,
         timer: None,
         votes: Rc::default(),
+        electorate: Electorate::default(),
         majority: 0,
         voted_for: None,
         term_is_volatile: false,

@@ -1,10 +1,10 @@
-//! The state of each zone, and of their quorum.
+//! The state of each zone.
 
-use raft_core::{NodeId, Rules};
-use raft_sim::{Config, Server, World};
+use raft_core::NodeId;
+use raft_sim::{Server, World};
 
 use crate::collect::Collect;
-use crate::model::zones::{Quorum, ZoneView};
+use crate::model::zones::ZoneView;
 
 pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
     let zones = &world.config().zones;
@@ -21,44 +21,6 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
         }
     };
     (0..zones.list.len()).map(view).collect_vec()
-}
-
-/// `None` without zones, and whenever counting connected voters could mislead.
-pub(crate) fn quorum(world: &World) -> Option<Quorum> {
-    let zones = &world.config().zones;
-    if zones.is_empty() || has_other_members(world) || world.settings().rules != Rules::ALL {
-        return None;
-    }
-    let voters = (0..zones.list.len())
-        .flat_map(|zone| zones.voters_of(zone))
-        .collect_vec();
-    let is_running = |id: &NodeId| world.node_of(*id).is_some() && !world.is_paused(*id);
-    let running = || voters.iter().copied().filter(is_running);
-    let network = world.network();
-    let delivers =
-        |from, to| from == to || !network.is_cut(from, to) && network.link(from, to).loss_ppm < Config::PPM_MAX;
-    // With these faults, a connected majority can still be stuck behind a leader that is heard but cannot commit.
-    let is_half_broken = |id| {
-        world.server(id).is_some_and(|server| server.disk().is_stalled())
-            || running().any(|other| delivers(id, other) != delivers(other, id))
-    };
-    if running().any(is_half_broken) {
-        return None;
-    }
-    let reached_by = |id| running().filter(|&other| delivers(id, other)).count();
-    let leads = |id| world.node_of(id).is_some_and(|node| node.leader_state().is_some());
-    let stranded_leader = running().find(|&id| leads(id) && 2 * reached_by(id) <= voters.len());
-    let is_slow = |from, to| {
-        let round_trip_us = network.link(from, to).latency_us_max + network.link(to, from).latency_us_max;
-        from != to && delivers(from, to) && round_trip_us >= world.settings().election_timeout_us_min
-    };
-    Some(Quorum {
-        connected: running().map(reached_by).max().unwrap_or(0) as u64,
-        voters: voters.len() as u64,
-        has_learners: zones.list.iter().any(|zone| zone.learners > 0),
-        stranded_leader: stranded_leader.map(|id| id.0),
-        is_timeout_short: running().any(|from| running().any(|to| is_slow(from, to))),
-    })
 }
 
 /// Whether some server knows of other members than those that the cluster started with.

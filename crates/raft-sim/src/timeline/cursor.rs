@@ -10,6 +10,14 @@ use crate::{Event, World};
 #[derive(Clone, Debug)]
 pub struct Cursor(Replayer);
 
+impl Cursor {
+    /// The world at this cursor.
+    #[must_use]
+    pub fn world(&self) -> &World {
+        &self.0.world
+    }
+}
+
 impl Timeline {
     /// A second cursor, somewhere before a time.
     #[must_use]

@@ -2,12 +2,12 @@
 
 use playground_text::{Text, controls, details as words};
 use raft_playground::model::details::MessageDetails;
-use raft_playground::model::{Actor, MessageView, Selection};
+use raft_playground::model::{Actor, MessageView, Selection, Sign};
 use raft_playground::session::{Action, Command, MessageId};
 use yew::prelude::*;
 
 use super::Props;
-use crate::ring::glyph;
+use crate::ring::legend;
 use crate::ui::Intent;
 use crate::ui::limited::limited;
 
@@ -51,7 +51,7 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
                         { title }<span class="way-of">{ " " }{ name(from) }{ " → " }{ name(to) }</span>
                     </>
                 },
-                html! { <svg class="legend" viewBox="-12 -12 24 24" aria-hidden="true">{ glyph::message(message.kind) }</svg> }) }
+                legend::picture(Sign::Message(message.kind), lang)) }
             // Above the text, so that the buttons can be reached without scrolling.
             { limited(props.why_not(Command::Drop { message: id }), lang, html! { <div class="deeds">
                 { button("", words::drop().text(lang), Action::Do(Command::Drop { message: id })) }

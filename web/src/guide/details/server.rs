@@ -2,6 +2,7 @@
 
 use playground_text::{Lang, controls, logs, ring, server as words, story as names};
 use raft_playground::collect::Collect;
+use raft_playground::model::Sign;
 use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -9,7 +10,7 @@ use yew::prelude::*;
 use super::Props;
 use crate::guide::role_diagram;
 use crate::menus::menu;
-use crate::ring::glyph;
+use crate::ring::legend;
 use crate::ui::dom;
 
 pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
@@ -85,7 +86,7 @@ fn votes(details: &ServerDetails, props: &Props) -> Html {
                 let on_click = props.ui.click(Action::SelectVote { candidate, voter });
                 html! {
                     <li key={voter}>
-                        <svg class="legend" viewBox="-6 -6 12 12" aria-hidden="true">{ glyph::vote(mark.state) }</svg>
+                        { legend::picture(Sign::Vote(mark.state), lang) }
                         { &words }
                         <button class="ask" aria-label={format!("{words}: {ask}")} onclick={on_click}>{ ask }</button>
                     </li>

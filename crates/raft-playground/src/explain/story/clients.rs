@@ -7,6 +7,7 @@ use raft_sim::{ClientId, Event, EventKind, Operation, RetryReason, Serial, kv};
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
 use crate::model::Section::{self, Dissertation, Paper};
+use crate::model::StoryKind::Notable;
 use crate::model::{Actor, AnswerView, Role, Story, label};
 
 impl StepContext<'_> {
@@ -38,7 +39,7 @@ impl StepContext<'_> {
             Operation::Read { .. } => reasons::leader_takes_reads(),
         };
         let what = label::request_text(client.0, to.0, operation);
-        let story = Story::new(event, Actor::Client(client.0), what);
+        let story = Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
         let rule = self
             .if_disabled(Rule::ConfirmLeadershipForReads)
             .filter(|_| why == reasons::leader_takes_reads());
@@ -153,7 +154,7 @@ impl StepContext<'_> {
         answer: &AnswerView,
         is_outdated: bool,
     ) -> Option<Story> {
-        let story = |what: Text| Story::new(event, Actor::Client(client.0), what);
+        let story = |what: Text| Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
         if is_outdated {
             let story = story(story::client_read_outdated(client.0, answer.text()));
             return Some(story.because(reasons::server_behind(from.0)).see(Paper("8")));

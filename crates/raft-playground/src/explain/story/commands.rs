@@ -7,6 +7,7 @@ use raft_core::{NodeId, Rule, Settings};
 use raft_sim::{Command, DiskConfig, Event, Links};
 
 use super::step::StepContext;
+use crate::model::StoryKind::Notable;
 use crate::model::cluster::Switch;
 use crate::model::rules::rule_texts;
 use crate::model::{Actor, Role, Story, label};
@@ -56,17 +57,21 @@ impl StepContext<'_> {
             // A link can be changed before its servers are added.
             Command::Cut { from, to } if from != to => {
                 let what = story::cut_link(from.0, to.0);
-                Some(Story::new(event, self.who(*from), what).because(reasons::cut_one_way()))
+                Some(
+                    Story::new(event, self.who(*from), what)
+                        .because(reasons::cut_one_way())
+                        .of_kind(Notable),
+                )
             }
             Command::Heal { from, to } if from != to => {
-                Some(Story::new(event, self.who(*from), story::healed_link(from.0, to.0)))
+                Some(Story::new(event, self.who(*from), story::healed_link(from.0, to.0)).of_kind(Notable))
             }
             Command::Cut { .. } | Command::Heal { .. } => None,
             Command::Partition { groups } => {
                 let what = story::partitioned(&label::groups(groups));
-                Some(of_cluster(what).because(reasons::only_within_groups()))
+                Some(of_cluster(what).because(reasons::only_within_groups()).of_kind(Notable))
             }
-            Command::HealAll => Some(of_cluster(story::healed_all())),
+            Command::HealAll => Some(of_cluster(story::healed_all()).of_kind(Notable)),
             Command::SetLatency { on, us_min, us_max } if us_min <= us_max => {
                 self.network_set(event, *on, story::latency(time(*us_min, *us_max)))
             }

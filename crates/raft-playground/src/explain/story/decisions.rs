@@ -9,7 +9,7 @@ use super::step::{StepContext, is_made_to_time_out};
 use crate::collect::Collect;
 use crate::explain::decision::Decision;
 use crate::model::Section::{Dissertation, Paper};
-use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, StartedElection};
+use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, Notable, StartedElection};
 use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
@@ -85,7 +85,8 @@ impl StepContext<'_> {
                     line = line.and(reasons::entries_restart_timer(ms));
                 }
                 match self.payload(id, first, matched) {
-                    Some(Payload::NoOp) if truncated == 0 => line.of_kind(Consequence),
+                    _ if truncated > 0 => line.of_kind(Notable),
+                    Some(Payload::NoOp) => line.of_kind(Consequence),
                     _ => line,
                 }
             }
@@ -107,7 +108,7 @@ impl StepContext<'_> {
             }
             Reason::Appended { index, .. } => {
                 let what = story::appended(server, self.entries(id, index, index));
-                let line = Story { what, ..line };
+                let line = Story { what, ..line }.of_kind(Notable);
                 match self.payload(id, index, index)? {
                     Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
                     Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
@@ -183,7 +184,10 @@ impl StepContext<'_> {
         let server = id.0;
         let voted = |reason: &Reason| matches!(reason, Reason::VoteGranted { .. });
         let what = match self.role_before(id) {
-            Role::Leader => story::stepped_down(server, term),
+            Role::Leader => {
+                let what = story::stepped_down(server, term);
+                return Some(Story { what, ..line }.of_kind(Notable));
+            }
             Role::Candidate => story::ended_candidacy(server, term),
             _ => return (!self.reasons(id).any(voted)).then(|| line.of_kind(Consequence)),
         };

@@ -1,0 +1,114 @@
+//! Writes a contact sheet: the same moments at the sizes of a laptop, an embed and a phone, as one HTML page each.
+//!
+//! `cargo run -p raft-playground --example contact_sheet -- FOLDER [zh] [dark]`
+
+use std::error::Error;
+use std::fmt::Write as _;
+use std::path::PathBuf;
+use std::rc::Rc;
+use std::{env, fs};
+
+use playground_text::Lang;
+use raft_playground::palette::Theme;
+use raft_playground::picture::svg::Colours;
+use raft_playground::picture::{Arrangement, Still};
+use raft_playground::session::{Action, Session};
+use raft_playground::view::{Layers, ScenarioRun};
+
+const SIZES: [(&str, (f64, f64)); 3] = [
+    ("laptop", (632.0, 580.0)),
+    ("embed", (712.0, 420.0)),
+    ("phone", (352.0, 371.0)),
+];
+
+const START: &str = "at 0 ms: time out S2
+at 100 ms: write x=3 by c1 to S2
+at 200 ms: write y=1 by c1 to S2
+";
+const SPLIT: &str = "at 300 ms: partition S1, S2 | S3, S4, S5
+at 310 ms: write z=9 by c1 to S2
+at 330 ms: time out S4
+at 420 ms: write x=5 by c2 to S4
+";
+
+/// Each moment's name, its scenario, and its time in milliseconds.
+fn moments() -> Vec<(&'static str, String, u64)> {
+    let after_start = |rest: &str| format!("{START}{rest}");
+    let write = after_start("at 320 ms: write z=9 by c1 to S2");
+    let election = after_start("at 300 ms: crash S2\nat 340 ms: time out S4");
+    vec![
+        ("request", write.clone(), 324),
+        ("replication", write.clone(), 340),
+        ("commit", write, 364),
+        ("vote requests", election.clone(), 347),
+        ("votes", election, 364),
+        ("partition", after_start(SPLIT), 443),
+        ("repair", after_start(&format!("{SPLIT}at 500 ms: heal")), 565),
+        (
+            "no majority",
+            format!("servers: 6\n{START}at 300 ms: crash S4, S5, S6\nat 310 ms: write z=9 by c1 to S2"),
+            330,
+        ),
+        (
+            "nine servers",
+            format!("servers: 9\n{START}at 250 ms: crash S9\nat 320 ms: write z=9 by c1 to S2"),
+            342,
+        ),
+        (
+            "zones",
+            format!("zones: 2+2+1\n{START}at 400 ms: write z=9 by c1 to S2"),
+            412,
+        ),
+        (
+            "joint consensus",
+            format!("servers: 3\n{START}at 300 ms: replace S3 by S4"),
+            306,
+        ),
+        ("far behind", after_start(&behind()), 1_650),
+    ]
+}
+
+fn behind() -> String {
+    let writes = (0..12).map(|nth| format!("at {} ms: write name=Ada-Lovelace-{nth} by c1 to S2\n", 320 + 100 * nth));
+    format!(
+        "at 300 ms: cut S2 <-> S5\nat 300 ms: crash S3\nat 301 ms: pause S5\n{}at 1600 ms: take a snapshot on S1",
+        writes.collect::<String>()
+    )
+}
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<String> = env::args().skip(1).collect();
+    let folder = PathBuf::from(arguments.first().ok_or("name the folder to write to")?);
+    let has = |word: &str| arguments.iter().any(|argument| argument == word);
+    let lang = if has("zh") { Lang::Zh } else { Lang::En };
+    let theme = if has("dark") { Theme::Dark } else { Theme::Light };
+    let mut pages = SIZES
+        .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
+    for (name, scenario, ms) in moments() {
+        let played = ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal"), lang)
+            .and_then(|run| run.finish(lang));
+        let example = Rc::new(played.map_err(|why| format!("{name}: {}", why.text(lang)))?.example);
+        let mut session = Session::new(0);
+        session.update(Action::OpenExample { example, stop: 0 });
+        session.update(Action::SeekTo { us: ms * 1_000 });
+        for (page, (_, size)) in pages.iter_mut().zip(SIZES) {
+            let still = Still {
+                size,
+                arrangement: Arrangement::RingOnly,
+                colours: Colours::Fixed(theme),
+                layers: Layers::DEFAULT,
+                lang,
+            };
+            write!(
+                page,
+                "<div title='{name}'>{}</div>",
+                still.draw(&session.scene(), session.now_us())
+            )?;
+        }
+    }
+    fs::create_dir_all(&folder)?;
+    for (page, (name, _)) in pages.iter().zip(SIZES) {
+        fs::write(folder.join(format!("{name}.html")), page)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,128 @@
+//! Where the network is broken: walls between adjacent groups of servers, and a barrier on every other cut link.
+
+use super::geometry::crossing;
+use super::{Curve, Point, Rect, Ring};
+use crate::model::LinkView;
+
+/// The number of straight pieces by which a wall is approximated when a link is intersected with it.
+const PIECES: u32 = 12;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Barriers {
+    /// Each is a curve through the ring, with straight ends that stick out of it.
+    pub walls: Vec<Curve>,
+    pub on_links: Vec<Barrier>,
+}
+
+/// A bar across a link.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Barrier {
+    pub from: u64,
+    pub to: u64,
+    pub at: Point,
+    /// Whether messages still get through from `to` to `from`.
+    pub is_one_way: bool,
+}
+
+impl Barriers {
+    pub fn new(ring: &Ring, links: &[LinkView]) -> Barriers {
+        if !links.iter().any(LinkView::is_cut) {
+            return Barriers::default();
+        }
+        let group = groups(ring.seats.len(), links);
+        let walls = walls(ring, &group);
+        let is_walled =
+            |link: &&LinkView| !walls.is_empty() && group[link.a as usize - 1] != group[link.b as usize - 1];
+        let open = links.iter().filter(|link| link.is_cut() && !is_walled(link));
+        Barriers {
+            on_links: open.map(|link| barrier(ring, link)).collect(),
+            walls,
+        }
+    }
+
+    /// Where a message from one server to another is stopped, if it is.
+    pub fn stop(&self, ring: &Ring, from: u64, to: u64) -> Option<Point> {
+        let blocks = |it: &&Barrier| (it.from, it.to) == (from, to) || !it.is_one_way && (it.to, it.from) == (from, to);
+        if let Some(barrier) = self.on_links.iter().find(blocks) {
+            return Some(barrier.at);
+        }
+        let link = [ring.center(from), ring.center(to)];
+        let pieces = self.walls.iter().flat_map(|wall| {
+            (0..PIECES).map(|nth| [nth, nth + 1].map(|end| wall.at(f64::from(end) / f64::from(PIECES))))
+        });
+        let crossings = pieces.filter_map(|piece| crossing(piece, link));
+        crossings.min_by(|one, other| one.distance(link[0]).total_cmp(&other.distance(link[0])))
+    }
+}
+
+/// For each server, the lowest index among the servers that it is connected to, directly or not.
+fn groups(servers: usize, links: &[LinkView]) -> Vec<usize> {
+    let mut group: Vec<usize> = (0..servers).collect();
+    for link in links.iter().filter(|link| !(link.cut_a_to_b && link.cut_b_to_a)) {
+        let (a, b) = (group[link.a as usize - 1], group[link.b as usize - 1]);
+        for member in group.iter_mut().filter(|member| **member == a.max(b)) {
+            *member = a.min(b);
+        }
+    }
+    group
+}
+
+/// No walls unless the servers of each group are neighbors.
+fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
+    let (servers, hub) = (group.len(), ring.hub());
+    let borders = (0..servers).filter(|&nth| group[nth] != group[(nth + 1) % servers]);
+    let gap = |nth: usize| {
+        ring.seats[nth]
+            .center
+            .toward(ring.seats[(nth + 1) % servers].center, 0.5)
+    };
+    let gaps: Vec<Point> = borders.map(gap).collect();
+    if gaps.len() != (0..servers).filter(|&nth| group[nth] == nth).count() {
+        return Vec::new();
+    }
+    let outside = |gap: Point| extended(ring, gap, hub.direction(gap));
+    match gaps[..] {
+        [gap, _] if servers == 2 => {
+            let across = ring.center(1).direction(ring.center(2)).right();
+            vec![Curve::straight(
+                extended(ring, gap, across),
+                extended(ring, gap, across * -1.0),
+            )]
+        }
+        [one, other] => {
+            // It bends toward the hub, so that it clears a server that is alone on its side.
+            let bend = |gap: Point| gap.toward(hub, 0.7);
+            vec![Curve([outside(one), bend(one), bend(other), outside(other)])]
+        }
+        _ => gaps.iter().map(|&gap| Curve::straight(hub, outside(gap))).collect(),
+    }
+}
+
+/// Moves a point outward for a little more than a server's reach, or until a label or the frame is in the way.
+fn extended(ring: &Ring, from: Point, direction: Point) -> Point {
+    let is_free = |point: &Point| {
+        let spot = Rect::around(*point, 10.0, 10.0);
+        ring.frame.overhang(spot) == 0.0 && ring.labels().all(|label| !label.overlaps(spot))
+    };
+    let steps = (1..=12).map(|step| from + direction * (f64::from(step) * 0.12 * ring.reach));
+    steps.take_while(is_free).last().unwrap_or(from + direction * 4.0)
+}
+
+fn barrier(ring: &Ring, link: &LinkView) -> Barrier {
+    let (from, to) = if link.cut_a_to_b {
+        (link.a, link.b)
+    } else {
+        (link.b, link.a)
+    };
+    let is_one_way = link.cut_a_to_b != link.cut_b_to_a;
+    let [start, end] = ring.link(from, to);
+    // Opposite servers' links all cross at the hub, where a barrier would seem to belong to all of them.
+    let is_diameter = ring.seats.len() > 2 && start.toward(end, 0.5).distance(ring.hub()) < 1.0;
+    let share = if is_one_way || is_diameter { 0.66 } else { 0.5 };
+    Barrier {
+        from,
+        to,
+        at: start.toward(end, share),
+        is_one_way,
+    }
+}

@@ -1,0 +1,136 @@
+//! The ring's typeface and the widths of its letters.
+//!
+//! Labels are laid out without a browser, so the ring uses typefaces that share Helvetica's widths instead of the
+//! system's own, whose widths differ by a quarter between platforms.
+
+/// Where none of these is installed, the picture squeezes the fallback to the same widths.
+pub const FONT_FAMILY: &str =
+    "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
+
+/// The widths of the printable ASCII characters, in hundredths of an em.
+#[rustfmt::skip]
+const REGULAR: [u8; 95] = [
+    28, 28, 35, 56, 56, 89, 67, 19, 33, 33, 39, 58, 28, 33, 28, 28, 56, 56, 56, 56, 56, 56, 56, 56, 56, 56, 28, 28, 58, 58, 58, 56,
+    102, 67, 67, 72, 72, 67, 61, 78, 72, 28, 50, 67, 56, 83, 72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 28, 28, 28, 47, 56,
+    33, 56, 56, 50, 56, 56, 28, 56, 56, 22, 22, 50, 22, 83, 56, 56, 56, 56, 33, 50, 28, 56, 50, 72, 50, 50, 50, 33, 26, 33, 58,
+];
+#[rustfmt::skip]
+const BOLD: [u8; 95] = [
+    28, 33, 47, 56, 56, 89, 72, 24, 33, 33, 39, 58, 28, 33, 28, 28, 56, 56, 56, 56, 56, 56, 56, 56, 56, 56, 33, 33, 58, 58, 58, 61,
+    98, 72, 72, 72, 72, 67, 61, 78, 72, 28, 56, 72, 61, 83, 72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 33, 28, 33, 58, 56,
+    33, 56, 61, 56, 61, 56, 33, 61, 61, 28, 28, 56, 28, 89, 61, 61, 61, 61, 39, 56, 33, 61, 56, 78, 56, 56, 50, 39, 28, 39, 58,
+];
+/// Room for a letter of any other script.
+const UNKNOWN: u8 = 115;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Font {
+    size_tenths: u16,
+    pub is_bold: bool,
+}
+
+impl Font {
+    pub const fn regular(size: f64) -> Font {
+        Font {
+            size_tenths: (size * 10.0) as u16,
+            is_bold: false,
+        }
+    }
+
+    pub const fn bold(size: f64) -> Font {
+        Font {
+            is_bold: true,
+            ..Font::regular(size)
+        }
+    }
+
+    pub fn size(self) -> f64 {
+        f64::from(self.size_tenths) / 10.0
+    }
+
+    pub fn with_weight(self, is_bold: bool) -> Font {
+        Font { is_bold, ..self }
+    }
+
+    pub fn width(self, text: &str) -> f64 {
+        let hundredths = text
+            .chars()
+            .map(|letter| f64::from(self.advance(letter).unwrap_or(UNKNOWN)));
+        hundredths.sum::<f64>() * self.size() / 100.0
+    }
+
+    /// Whether [`Font::width`] is exact for a text, and not just an upper bound.
+    pub fn knows(self, text: &str) -> bool {
+        text.chars().all(|letter| self.advance(letter).is_some())
+    }
+
+    /// Truncates a text to a width, with an ellipsis.
+    pub fn shortened(self, text: &str, width_max: f64) -> String {
+        if self.width(text) <= width_max {
+            return text.to_owned();
+        }
+        let mut width = self.width("…");
+        let fits = |letter: &char| {
+            width += self.width(letter.encode_utf8(&mut [0; 4]));
+            width <= width_max
+        };
+        text.chars().take_while(fits).chain(['…']).collect()
+    }
+
+    /// Shortens a text in the middle, because values and the names of zones often differ only at the end.
+    pub fn abridged(self, text: &str, width_max: f64) -> String {
+        if self.width(text) <= width_max {
+            return text.to_owned();
+        }
+        let mut ends = (1..=2)
+            .rev()
+            .filter_map(|letters| text.char_indices().nth_back(letters - 1));
+        let at = ends.find(|&(at, _)| self.width(&text[at..]) <= width_max / 3.0);
+        let (start, end) = text.split_at(at.map_or(text.len(), |(at, _)| at));
+        self.shortened(&format!("{start}…"), width_max - self.width(end)) + end
+    }
+
+    /// The first wording that fits, or else the last one, truncated.
+    pub fn fitting(self, wordings: impl IntoIterator<Item = String>, width_max: f64) -> String {
+        let mut last = String::new();
+        for wording in wordings {
+            if self.width(&wording) <= width_max {
+                return wording;
+            }
+            last = wording;
+        }
+        self.shortened(&last, width_max)
+    }
+
+    /// This font, or a smaller one down to `size_min` if a text needs that to fit.
+    pub fn shrunk_for(self, text: &str, width_max: f64, size_min: f64) -> Font {
+        let size = (self.size() * width_max / self.width(text).max(1.0)).max(size_min);
+        Font::regular(size.min(self.size())).with_weight(self.is_bold)
+    }
+
+    fn advance(self, letter: char) -> Option<u8> {
+        let widths = if self.is_bold { &BOLD } else { &REGULAR };
+        match letter {
+            ' '..='~' => Some(widths[letter as usize - ' ' as usize]),
+            '·' | '’' => Some(28),
+            '–' | '−' => Some(57),
+            '…' | '→' | '←' | '\u{3000}'..='\u{9fff}' | '\u{ff01}'..='\u{ff5e}' => Some(100),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_text_fits() {
+        let font = Font::bold(12.0);
+        for text in ["name=Wolfgang Amadeus", "键=一个很长很长的值", "ключ=значение"] {
+            let short = font.shortened(text, 60.0);
+            assert!(font.width(&short) <= 60.0 && short.ends_with('…'), "{short}");
+        }
+        assert_eq!(font.shortened("x=1", 60.0), "x=1");
+    }
+}

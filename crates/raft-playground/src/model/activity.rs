@@ -1,0 +1,172 @@
+//! The part of the ring that changes with every write: the ends of the logs, the leaders' tallies, the clients and the
+//! effects. The page draws it on the canvas, so a change costs no render.
+
+use std::rc::Rc;
+
+use super::{ClientView, Tally};
+
+/// The most entries of each log that the ring can show.
+pub const TAIL_ENTRIES: u64 = 8;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Activity {
+    /// One per server, in the order of [`Scene::servers`](super::Scene::servers).
+    pub tails: Vec<LogTail>,
+    /// One per server that acts as a leader and has entries.
+    pub copies: Vec<Copies>,
+    pub clients: Vec<ClientView>,
+    /// Oldest first. Some may have ended already.
+    pub effects: Vec<Effect>,
+}
+
+impl Activity {
+    /// The last index of the longest log.
+    pub fn last_index(&self) -> u64 {
+        self.tails.iter().map(|tail| tail.last_index).max().unwrap_or(0)
+    }
+
+    /// The effects at a time, each with its progress from 0 to 1.
+    pub fn effects_at(&self, now_us: u64) -> impl Iterator<Item = (&Effect, f64)> {
+        let effects = self.effects.iter();
+        effects
+            .filter(move |effect| (effect.at_us..effect.at_us + effect.lasts_us).contains(&now_us))
+            .map(move |effect| (effect, (now_us - effect.at_us) as f64 / effect.lasts_us as f64))
+    }
+}
+
+/// What one log holds at the last [`TAIL_ENTRIES`] indexes of the longest log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LogTail {
+    pub last_index: u64,
+    /// The last index that a snapshot has replaced; 0 if the log is not compacted.
+    pub compacted_index: u64,
+    /// They end at `last_index`. A log that is far behind has none.
+    pub entries: Vec<EntryView>,
+}
+
+impl LogTail {
+    /// Collects the tail of a log. `longest` is the last index of the longest log.
+    pub(crate) fn new(
+        compacted_index: u64,
+        last_index: u64,
+        longest: u64,
+        entry: impl Fn(u64) -> Option<EntryView>,
+    ) -> LogTail {
+        let first = longest.saturating_sub(TAIL_ENTRIES).max(compacted_index) + 1;
+        LogTail {
+            last_index,
+            compacted_index,
+            entries: (first..=last_index).filter_map(entry).collect(),
+        }
+    }
+
+    pub fn get(&self, index: u64) -> Option<&EntryView> {
+        let from_end = usize::try_from(self.last_index.checked_sub(index)?).ok()?;
+        self.entries.iter().nth_back(from_end)
+    }
+}
+
+/// An entry in a log or in a message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct EntryView {
+    /// 0 if a trace does not report it.
+    pub term: u64,
+    /// As in [`LogEntry::label`](super::LogEntry::label). Empty if a trace does not report the command.
+    pub label: Rc<str>,
+    pub state: EntryState,
+    /// Whether the leader has a different entry at this index.
+    pub differs: bool,
+}
+
+/// What the holder of an entry knows about it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum EntryState {
+    Committed,
+    Uncommitted,
+    /// Only in memory so far.
+    NotDurable,
+    /// On the disk of a crashed server, which has no commit index.
+    Kept,
+    /// The trace or the chosen layers do not say whether it is committed.
+    Unknown,
+}
+
+/// The copies of a leader's oldest uncommitted entry, or of its last entry if all are committed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Copies {
+    pub leader: u64,
+    pub index: u64,
+    /// Empty if the entry is compacted, or if a trace does not report the command.
+    pub label: Rc<str>,
+    pub tally: Tally,
+    pub outlook: Outlook,
+    /// Whether the leader cannot reach a majority.
+    pub is_stranded: bool,
+}
+
+/// What keeps an entry from being committed, if anything does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outlook {
+    Committed,
+    /// The leader is waiting for acknowledgments.
+    Waiting,
+    /// A majority has the entry, but it is from an earlier term (§5.4.2).
+    OldTerm,
+}
+
+/// A brief highlight of an important moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Effect {
+    pub at_us: u64,
+    pub lasts_us: u64,
+    pub server: u64,
+    pub kind: EffectKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EffectKind {
+    TimedOut,
+    Elected,
+    Crashed,
+    /// The leader committed the entries up to this index.
+    Committed {
+        index: u64,
+    },
+    /// The server deleted `count` entries, starting at `first`. `old` holds the last few of them, if they are known.
+    Overwritten {
+        first: u64,
+        count: u64,
+        old: Vec<EntryView>,
+    },
+    /// A message to the server was lost.
+    Lost {
+        from: u64,
+    },
+}
+
+/// Keeps a busy cluster calm: of the effects of one kind in one place, only the latest remains, and a steady stream of
+/// commits has none. `effects` are oldest first.
+pub(crate) fn calmed(effects: &[Effect]) -> Vec<Effect> {
+    /// This many commits in quick succession are routine.
+    const COMMITS_ROUTINE: usize = 3;
+    let is_alike = |one: &Effect, other: &Effect| match (&one.kind, &other.kind) {
+        _ if one.server != other.server => false,
+        (EffectKind::Lost { from }, EffectKind::Lost { from: other }) => from == other,
+        (one, other) => std::mem::discriminant(one) == std::mem::discriminant(other),
+    };
+    let mut kept: Vec<Effect> = Vec::new();
+    for (nth, effect) in effects.iter().enumerate() {
+        let is_recent = |earlier: &&Effect| earlier.at_us + ROUTINE_EFFECTS * effect.lasts_us > effect.at_us;
+        let recent = effects[..=nth].iter().rev().take_while(is_recent);
+        let is_routine = matches!(effect.kind, EffectKind::Committed { .. })
+            && recent.filter(|it| is_alike(it, effect)).count() >= COMMITS_ROUTINE;
+        if !is_routine {
+            kept.retain(|earlier| !is_alike(earlier, effect));
+            kept.push(effect.clone());
+        }
+    }
+    kept
+}
+
+/// How far [`calmed`] looks back from an effect, in multiples of its duration.
+pub(crate) const ROUTINE_EFFECTS: u64 = 3;

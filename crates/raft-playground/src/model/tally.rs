@@ -1,0 +1,90 @@
+//! Progress toward a majority: a candidate's votes, or the copies of an entry.
+
+use super::{ServerView, VoteMark, VoteState};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tally {
+    /// One group of voters; in joint consensus the old group and then the new one (§6).
+    pub groups: Vec<TallyGroup>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TallyGroup {
+    /// One per voter. Those that count come first, so that the tally fills from the left.
+    pub marks: Vec<VoteMark>,
+    pub needed: u64,
+}
+
+/// The servers whose votes and copies count.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Electorate {
+    /// The voters of each group of a [`Tally`], and how many of them are needed.
+    pub groups: Vec<(Vec<u64>, u64)>,
+}
+
+impl Electorate {
+    /// Needs a majority of each group that is not empty.
+    pub(crate) fn of_majorities(groups: [Vec<u64>; 2]) -> Electorate {
+        let with_majority = |voters: Vec<u64>| {
+            let needed = voters.len() as u64 / 2 + 1;
+            (voters, needed)
+        };
+        let groups = groups.into_iter().filter(|voters| !voters.is_empty());
+        Electorate {
+            groups: groups.map(with_majority).collect(),
+        }
+    }
+
+    /// A tally in which every voter counts that passes a test.
+    pub(crate) fn count(&self, counts: impl Fn(u64) -> bool) -> Tally {
+        self.tally(|voter| {
+            if counts(voter) {
+                VoteState::Granted
+            } else {
+                VoteState::Missing
+            }
+        })
+    }
+
+    pub(crate) fn tally(&self, state_of: impl Fn(u64) -> VoteState) -> Tally {
+        let group = |(voters, needed): &(Vec<u64>, u64)| {
+            let mark = |&from: &u64| VoteMark {
+                from,
+                state: state_of(from),
+            };
+            let mut marks: Vec<VoteMark> = voters.iter().map(mark).collect();
+            marks.sort_by_key(|mark| match mark.state {
+                VoteState::Granted => 0,
+                VoteState::Pending => 1,
+                VoteState::Missing => 2,
+                VoteState::Denied => 3,
+            });
+            TallyGroup { marks, needed: *needed }
+        };
+        Tally {
+            groups: self.groups.iter().map(group).collect(),
+        }
+    }
+}
+
+impl Tally {
+    /// The votes of a candidate or pre-candidate.
+    pub fn of_votes(server: &ServerView) -> Option<Tally> {
+        let state_of = |voter| {
+            let mark = server.votes.iter().find(|mark| mark.from == voter);
+            mark.map_or(VoteState::Missing, |mark| mark.state)
+        };
+        (!server.votes.is_empty()).then(|| server.electorate.tally(state_of))
+    }
+
+    pub fn is_met(&self) -> bool {
+        self.groups.iter().all(|group| group.count() >= group.needed)
+    }
+}
+
+impl TallyGroup {
+    pub fn count(&self) -> u64 {
+        let granted = self.marks.iter().filter(|mark| mark.state == VoteState::Granted);
+        granted.count() as u64
+    }
+}

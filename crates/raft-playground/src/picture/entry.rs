@@ -1,0 +1,173 @@
+//! One log entry. It looks the same in a server's log, in a message and in the table below a still, and the page's own
+//! table repeats this look in `logs/entry.css`.
+
+use playground_text::{controls, picture as words, ring};
+
+use super::Picture;
+use super::shape::{self, Dash, Pen, Shape};
+use crate::layout::{Detail, Font, Point, Rect, Tenths, tenths};
+use crate::model::{EntryState, EntryView, NO_OP_LABEL};
+use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade};
+use crate::view::Layers;
+
+/// The free space on both sides of a label, together.
+const PADDING: f64 = 6.0;
+const TERM_FONT: Font = Font::regular(11.0);
+/// How far the next entry of a batch peeks out from behind the first.
+const STACK_OFFSET: f64 = 3.0;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Chip {
+    /// No line, the command, or the command above its term.
+    pub(super) lines: Vec<(String, Font)>,
+    pub(super) size: [Tenths; 2],
+    /// The term's line and fill.
+    pub(super) colours: [Shade; 2],
+    pub(super) state: EntryState,
+    pub(super) differs: bool,
+    /// Whether more entries follow it in the same message.
+    pub(super) is_stack: bool,
+}
+
+impl Picture {
+    /// An entry at its natural width, but no wider than `width_max`.
+    pub(super) fn chip(&self, entry: &EntryView, detail: Detail, names_term: bool, width_max: f64) -> Chip {
+        let (metrics, colour) = (detail.metrics(), self.colour(entry.term));
+        let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
+        let mut lines = match (&*entry.label, detail) {
+            (_, Detail::Mini) => Vec::new(),
+            ("", Detail::Full) if has_term => {
+                vec![
+                    (self.words(&words::term_word()), TERM_FONT),
+                    (entry.term.to_string(), metrics.entry),
+                ]
+            }
+            ("", _) if has_term => vec![(self.words(&words::term_in_short(entry.term)), metrics.entry)],
+            ("", _) => Vec::new(),
+            (NO_OP_LABEL, _) => vec![(self.words(&controls::no_op()), metrics.entry.with_weight(false))],
+            (label, _) => vec![(label.to_owned(), metrics.entry)],
+        };
+        let is_configuration = entry.label.starts_with('{') && !entry.label.contains('=') && !self.is_trace;
+        if let Some((text, font)) = lines.first_mut().filter(|_| is_configuration) {
+            // Of a joint configuration, the new members matter most.
+            *font = font.shrunk_for(text, width_max - PADDING, TERM_FONT.size());
+            let new = text.find('→').map(|at| text[at..].to_owned());
+            *text = font.fitting([text.clone()].into_iter().chain(new), width_max - PADDING);
+        }
+        if names_term && has_term && detail == Detail::Full && !entry.label.is_empty() {
+            lines.push((self.words(&ring::term(entry.term)), TERM_FONT));
+        } else if is_configuration && detail == Detail::Full {
+            lines.push((self.words(&words::members()), TERM_FONT));
+        }
+        for (text, font) in &mut lines {
+            *text = font.abridged(text, width_max - PADDING);
+        }
+        let height = metrics.log_height - if detail == Detail::Full { 6.0 } else { 4.0 };
+        let widest = lines
+            .iter()
+            .map(|(text, font)| font.width(text) + PADDING)
+            .fold(0.0, f64::max);
+        Chip {
+            lines,
+            size: [
+                widest.max(if detail == Detail::Mini { 9.0 } else { height + 1.0 }),
+                height,
+            ]
+            .map(tenths),
+            colours: [colour.line, colour.fill],
+            state: self.shown_state(entry.state),
+            differs: entry.differs && self.layers.has(Layers::DETAILS),
+            is_stack: false,
+        }
+    }
+
+    /// An entry's name within a phrase.
+    pub(super) fn entry_name(&self, label: &str, index: u64) -> String {
+        match label {
+            "" => self.words(&words::entry(index)),
+            NO_OP_LABEL => self.words(&controls::no_op()),
+            label => self.ring.metrics().note.abridged(label, 64.0),
+        }
+    }
+
+    /// Without the layer for commits, an entry looks neither committed nor uncommitted.
+    fn shown_state(&self, state: EntryState) -> EntryState {
+        match state {
+            EntryState::Kept => state,
+            _ if !self.layers.has(Layers::COMMITS) => EntryState::Unknown,
+            EntryState::NotDurable if !self.layers.has(Layers::DETAILS) => EntryState::Uncommitted,
+            _ => state,
+        }
+    }
+}
+
+impl Chip {
+    /// An entry of no particular term, for a key.
+    pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
+        Chip {
+            lines: Vec::new(),
+            size: [width, height].map(tenths),
+            colours: [NO_TERM.line, NO_TERM.fill],
+            state,
+            differs: false,
+            is_stack: false,
+        }
+    }
+
+    pub(super) fn size(&self) -> (f64, f64) {
+        (self.size[0].get(), self.size[1].get())
+    }
+
+    pub(super) fn widened(self, width: f64) -> Chip {
+        Chip {
+            size: [tenths(width), self.size[1]],
+            ..self
+        }
+    }
+
+    pub(super) fn shapes(&self) -> Vec<Shape> {
+        let ((width, height), [line, fill]) = (self.size(), self.colours);
+        let bounds = Rect::around(Point::ORIGIN, width, height);
+        let outline = |offset: f64| shape::rounded(bounds.grown(-0.6).moved(Point::new(offset, -offset)), height / 6.0);
+        let pen = Pen::new(line, 1.3);
+        let (ground, pen, ink) = match self.state {
+            EntryState::Committed => (line, Some(pen), PANEL),
+            EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
+            EntryState::NotDurable => (fill, Some(pen.with(Dash::Dotted)), MUTED),
+            EntryState::Kept => (fill, None, MUTED),
+            EntryState::Unknown => (fill, None, INK),
+        };
+        let mut shapes = Vec::new();
+        if self.is_stack {
+            shapes.push(Shape::path(
+                outline(STACK_OFFSET),
+                Some(PANEL),
+                Some(Pen::new(line, 1.0)),
+            ));
+        }
+        shapes.push(Shape::path(outline(0.0), Some(ground), pen));
+        if pen.is_none() {
+            // A hairline keeps it visible in forced colors, where every fill is the background.
+            shapes.push(Shape::stroked(outline(0.0), Pen::new(line, 1.0)).faded(0.35));
+        }
+        if self.differs {
+            let (corner, side) = (
+                Point::new(bounds.right() + 1.0, bounds.top - 1.0),
+                (height * 0.32).max(6.0),
+            );
+            let corners = [corner, corner - Point::new(side, 0.0), corner + Point::new(0.0, side)];
+            shapes.push(Shape::filled(shape::polygon(corners), BAD));
+        }
+        let mut top = -self.lines.iter().map(|(_, font)| font.size()).sum::<f64>() / 2.0;
+        for (text, font) in &self.lines {
+            shapes.push(Shape::text(
+                text.clone(),
+                Point::new(0.0, top + font.size() / 2.0),
+                *font,
+                ink,
+            ));
+            top += font.size();
+        }
+        shapes
+    }
+}

@@ -1,0 +1,270 @@
+//! Small pictures that look the same wherever they are. The page draws each one once and then copies it.
+
+use super::entry::Chip;
+use super::shape::{self, Dash, Label, Pen, Shape};
+use crate::layout::{Font, Point, Rect, Tenths, tenths};
+use crate::model::VoteState;
+use crate::palette::{BAD, MUTED, PANEL, STAGE, Shade, WIRE};
+
+/// Centered on the origin.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Glyph {
+    Text {
+        text: String,
+        font: Font,
+        colour: Shade,
+        halo: Option<Shade>,
+    },
+    Plate(Plate),
+    Entry(Chip),
+    Pill(Pill),
+    Icon {
+        icon: Icon,
+        size: Tenths,
+        colour: Shade,
+    },
+    /// One voter in a tally.
+    Pip {
+        state: VoteState,
+        size: Tenths,
+        colour: Shade,
+    },
+}
+
+/// A rectangle with round corners.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Plate {
+    pub(super) size: [Tenths; 2],
+    pub(super) radius: Tenths,
+    pub(super) fill: Option<Shade>,
+    pub(super) pen: Option<Pen>,
+}
+
+/// An icon or a few words in a capsule: a message that carries no entry, or a callout.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Pill {
+    pub(super) icon: Option<Icon>,
+    pub(super) text: String,
+    pub(super) font: Font,
+    pub(super) colour: Shade,
+    pub(super) is_filled: bool,
+    pub(super) dash: Dash,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Icon {
+    Tick,
+    Cross,
+    Heart,
+    Crown,
+    Disk,
+    StalledDisk,
+    Pause,
+    Handoff,
+    FastClock,
+    SlowClock,
+    /// Where a message is lost.
+    Burst,
+}
+
+impl Glyph {
+    pub(super) fn text(text: String, font: Font, colour: Shade) -> Glyph {
+        Glyph::Text {
+            text,
+            font,
+            colour,
+            halo: Some(STAGE),
+        }
+    }
+
+    /// Text on a plate, which needs no halo.
+    pub(super) fn plain_text(text: String, font: Font, colour: Shade) -> Glyph {
+        Glyph::Text {
+            text,
+            font,
+            colour,
+            halo: None,
+        }
+    }
+
+    pub(super) fn icon(icon: Icon, size: f64, colour: Shade) -> Glyph {
+        let size = tenths(size);
+        Glyph::Icon { icon, size, colour }
+    }
+
+    /// The width and the height, without the outlines and halos, which stick out by up to [`Glyph::BLEED`].
+    pub fn size(&self) -> (f64, f64) {
+        match self {
+            Glyph::Text { text, font, .. } => (font.width(text), font.size()),
+            Glyph::Plate(Plate { size, .. }) => (size[0].get(), size[1].get()),
+            Glyph::Entry(chip) => chip.size(),
+            Glyph::Pill(pill) => pill.size(),
+            Glyph::Icon { size, .. } | Glyph::Pip { size, .. } => (size.get(), size.get()),
+        }
+    }
+
+    pub const BLEED: f64 = 4.0;
+
+    pub fn bounds(&self, center: Point) -> Rect {
+        let (width, height) = self.size();
+        Rect::around(center, width, height)
+    }
+
+    pub fn shapes(&self) -> Vec<Shape> {
+        match *self {
+            Glyph::Text {
+                ref text,
+                font,
+                colour,
+                halo,
+            } => vec![Shape::Label(Label {
+                halo,
+                ..Label::new(text.clone(), Point::ORIGIN, font, colour)
+            })],
+            Glyph::Plate(Plate { radius, fill, pen, .. }) => {
+                vec![Shape::path(
+                    shape::rounded(self.bounds(Point::ORIGIN), radius.get()),
+                    fill,
+                    pen,
+                )]
+            }
+            Glyph::Entry(ref chip) => chip.shapes(),
+            Glyph::Pill(ref pill) => pill.shapes(),
+            Glyph::Icon { icon, size, colour } => vec![icon.shape(Point::ORIGIN, size.get(), colour)],
+            Glyph::Pip { state, size, colour } => pip(state, size.get(), colour),
+        }
+    }
+}
+
+impl Pill {
+    pub(super) fn new(icon: Option<Icon>, text: String, font: Font, colour: Shade) -> Pill {
+        Pill {
+            icon,
+            text,
+            font: font.with_weight(true),
+            colour,
+            is_filled: false,
+            dash: Dash::Solid,
+        }
+    }
+
+    pub(super) fn filled(self) -> Pill {
+        Pill {
+            is_filled: true,
+            ..self
+        }
+    }
+
+    fn icon_size(&self) -> f64 {
+        self.icon.map_or(0.0, |_| self.font.size() - 2.0)
+    }
+
+    fn content_width(&self) -> f64 {
+        let gap = if self.icon.is_some() && !self.text.is_empty() {
+            3.0
+        } else {
+            0.0
+        };
+        self.icon_size() + gap + self.font.width(&self.text)
+    }
+
+    fn size(&self) -> (f64, f64) {
+        let height = self.font.size() + 7.0;
+        let padding = if self.text.chars().count() > 1 { 12.0 } else { 0.0 };
+        ((self.content_width() + padding).max(height), height)
+    }
+
+    fn shapes(&self) -> Vec<Shape> {
+        let (width, height) = self.size();
+        let (ground, ink) = if self.is_filled {
+            (self.colour, PANEL)
+        } else {
+            (PANEL, self.colour)
+        };
+        let outline = shape::rounded(Rect::around(Point::ORIGIN, width, height), height);
+        let half = self.content_width() / 2.0;
+        let icon_at = Point::new(self.icon_size() / 2.0 - half, 0.0);
+        let text_at = Point::new(half - self.font.width(&self.text) / 2.0, 0.0);
+        let mut shapes = vec![Shape::path(
+            outline,
+            Some(ground),
+            Some(Pen::new(self.colour, 1.3).with(self.dash)),
+        )];
+        shapes.extend(self.icon.map(|icon| icon.shape(icon_at, self.icon_size(), ink)));
+        shapes.extend((!self.text.is_empty()).then(|| Shape::text(self.text.clone(), text_at, self.font, ink)));
+        shapes
+    }
+}
+
+impl Icon {
+    /// The icon within a square of this size.
+    pub(super) fn shape(self, center: Point, size: f64, colour: Shade) -> Shape {
+        // The coordinates below go from -5 to 5.
+        let at = |(x, y): (f64, f64)| center + Point::new(x, y) * (size / 10.0);
+        let line = |points: &[(f64, f64)]| shape::polyline(points.iter().copied().map(at));
+        let bow = |points: [(f64, f64); 4]| shape::curve(crate::layout::Curve(points.map(at)));
+        let disk = || {
+            let rim = |y: f64, bulge: f64| bow([(-4.5, y), (-4.5, y + bulge), (4.5, y + bulge), (4.5, y)]);
+            let sides = line(&[(-4.5, -3.0), (-4.5, 3.0)]) + &line(&[(4.5, -3.0), (4.5, 3.0)]);
+            [rim(-3.0, -2.4), rim(-3.0, 2.4), rim(3.0, 2.4), sides].concat()
+        };
+        let clock = |hand| shape::circle(center, size * 0.55) + &line(&[(0.0, -3.4), (0.0, 0.0), hand]);
+        let (thin, thick) = (Pen::new(colour, size * 0.13), Pen::new(colour, size * 0.21));
+        match self {
+            Icon::Tick => Shape::stroked(line(&[(-4.0, 0.4), (-1.2, 3.4), (4.0, -3.4)]), thick),
+            Icon::Cross => Shape::stroked(shape::cross(center, size * 0.34), thick),
+            Icon::Heart => {
+                let lobe = |side: f64| bow([(0.0, -2.2), (side * 2.6, -7.4), (side * 10.4, -1.6), (0.0, 4.8)]) + "Z";
+                Shape::path(lobe(1.0) + &lobe(-1.0), Some(colour), Some(Pen::new(colour, 0.6)))
+            }
+            Icon::Crown => {
+                let corners = [
+                    (-4.2, 3.0),
+                    (-5.0, -2.2),
+                    (-2.2, 0.0),
+                    (0.0, -3.4),
+                    (2.2, 0.0),
+                    (5.0, -2.2),
+                    (4.2, 3.0),
+                ];
+                Shape::path(line(&corners) + "Z", Some(colour), Some(Pen::new(colour, 1.0)))
+            }
+            Icon::Disk => Shape::stroked(disk(), thin),
+            Icon::StalledDisk => Shape::stroked(disk() + &line(&[(-5.0, 5.0), (5.0, -5.0)]), thin),
+            Icon::Pause => Shape::stroked(
+                line(&[(-2.4, -3.6), (-2.4, 3.6)]) + &line(&[(2.4, -3.6), (2.4, 3.6)]),
+                thick,
+            ),
+            Icon::Handoff => Shape::stroked(
+                line(&[(-4.5, 0.0), (4.0, 0.0)]) + &line(&[(1.0, -3.4), (4.4, 0.0), (1.0, 3.4)]),
+                thick,
+            ),
+            Icon::FastClock => Shape::stroked(clock((3.0, -1.2)), thin),
+            Icon::SlowClock => Shape::stroked(clock((-3.0, 1.2)), thin),
+            Icon::Burst => {
+                let ray = |nth: u8| {
+                    let direction = Point::at_turn((f64::from(nth) + 0.5) / 8.0);
+                    shape::polyline([0.27, 0.5].map(|share| center + direction * (share * size)))
+                };
+                Shape::stroked((0..8).map(ray).collect::<String>(), Pen::new(colour, 2.0))
+            }
+        }
+    }
+}
+
+fn pip(state: VoteState, size: f64, colour: Shade) -> Vec<Shape> {
+    let disc = |radius| shape::circle(Point::ORIGIN, radius);
+    match state {
+        VoteState::Granted => vec![
+            Shape::filled(disc(size / 2.0), colour),
+            Icon::Tick.shape(Point::ORIGIN, size * 0.6, PANEL),
+        ],
+        VoteState::Pending => vec![Shape::path(
+            disc(size / 2.0 - 0.7),
+            Some(PANEL),
+            Some(Pen::new(MUTED, 1.3)),
+        )],
+        VoteState::Missing => vec![Shape::filled(disc(size * 0.18), WIRE)],
+        VoteState::Denied => vec![Icon::Cross.shape(Point::ORIGIN, size * 0.9, BAD)],
+    }
+}

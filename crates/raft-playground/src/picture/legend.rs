@@ -1,0 +1,146 @@
+//! Samples of the ring's marks, for the legend and the details. They are drawn by the same code as the ring.
+
+use playground_text::{Lang, Text, controls, ring};
+
+use super::entry::Chip;
+use super::glyph::{Glyph, Icon, Pill};
+use super::messages::kind_glyph;
+use super::network::{barrier, wall};
+use super::servers::{body, disk_write, not_on_disk};
+use super::shape::{self, Dash, Pen, Shape};
+use crate::layout::{Curve, Font, Point, Rect, tenths};
+use crate::model::{EntryState, Membership, MessageKind, Role, Sign};
+use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, WIRE, term_colour};
+
+/// The height of a sample.
+const SIZE: f64 = 22.0;
+const FONT: Font = Font::regular(13.0);
+
+/// A few shapes around the origin, in pixels.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sample {
+    pub shapes: Vec<Shape>,
+    pub bounds: Rect,
+}
+
+impl Sample {
+    fn square(shapes: impl Into<Vec<Shape>>) -> Sample {
+        Sample {
+            shapes: shapes.into(),
+            bounds: Rect::around(Point::ORIGIN, SIZE, SIZE),
+        }
+    }
+
+    fn of(glyph: &Glyph) -> Sample {
+        Sample {
+            shapes: glyph.shapes(),
+            bounds: Rect::around(Point::ORIGIN, (glyph.size().0 + 2.0).max(SIZE), SIZE),
+        }
+    }
+}
+
+/// What a sign looks like.
+pub fn sample(sign: Sign, lang: Lang) -> Sample {
+    let origin = Point::ORIGIN;
+    let server = |role, membership| body(role, membership, NO_TERM, 8.5, 11.0);
+    let badge = |icon, colour| Sample::of(&Glyph::Pill(Pill::new(Some(icon), String::new(), FONT, colour)));
+    let text = |text: Text| Glyph::plain_text(text.text(lang), FONT, INK);
+    let blank = |state| Chip::blank(state, 20.0, 16.0);
+    let entry = |chip| Sample::of(&Glyph::Entry(chip));
+    let across = shape::polyline([Point::new(-10.0, 0.0), Point::new(10.0, 0.0)]);
+    let with = |mut sample: Sample, shape| {
+        sample.shapes.push(shape);
+        sample
+    };
+    let line = |points: &[(f64, f64)]| shape::polyline(points.iter().map(|&(x, y)| Point::new(x, y)));
+    match sign {
+        Sign::Role(Role::Crashed) => Sample::square([
+            server(Role::Crashed, Membership::Voter),
+            Icon::Cross.shape(origin, 9.0, BAD),
+        ]),
+        Sign::Role(role) => Sample::square([server(role, Membership::Voter)]),
+        Sign::Learner => Sample::square([server(Role::Follower, Membership::Learner)]),
+        Sign::NotAMember => Sample::square([server(Role::Follower, Membership::NotAMember)]),
+        Sign::Accused => Sample::square([Shape::stroked(shape::circle(origin, 9.0), Pen::new(BAD, 3.0))]),
+        Sign::Term => {
+            let patch = |term: u8| {
+                let place = Rect::new(7.0 * f64::from(term) - 17.5, -8.0, 7.0, 16.0);
+                Shape::filled(shape::rounded(place, 1.0), term_colour(term.into()).line)
+            };
+            Sample::square([1, 2, 3].map(patch))
+        }
+        Sign::Timer => Sample::square([Shape::stroked(
+            shape::arc(origin, 8.5, 0.7),
+            Pen::new(NO_TERM.line, 3.0),
+        )]),
+        Sign::Message(MessageKind::Entries(_)) => entry_sample("x=1".to_owned(), true, EntryState::Uncommitted),
+        Sign::Message(kind) => Sample::of(&kind_glyph(kind, None, NO_TERM.line, FONT, lang).0),
+        Sign::Vote(state) => Sample::of(&Glyph::Pip {
+            state,
+            size: tenths(14.0),
+            colour: NO_TERM.line,
+        }),
+        Sign::Majority => Sample::square([Shape::stroked(line(&[(0.0, -8.0), (0.0, 8.0)]), Pen::new(INK, 1.5))]),
+        Sign::Client => {
+            let outline = shape::rounded(Rect::around(origin, 20.0, 15.0), 5.0);
+            Sample::square([Shape::path(
+                outline,
+                Some(PANEL),
+                Some(Pen::new(INK, 1.3).with(Dash::Dashed)),
+            )])
+        }
+        Sign::Wall => Sample::square(wall(Curve::straight(Point::new(-8.0, 7.0), Point::new(8.0, -7.0)), 5.0)),
+        Sign::LinkCut => {
+            let link = Shape::stroked(across, Pen::new(BAD, 1.3).with(Dash::Dotted));
+            with(Sample::square(barrier(origin, Point::new(1.0, 0.0), false, 24.0)), link)
+        }
+        Sign::LinkSetAlone => Sample::square([Shape::stroked(across, Pen::new(WIRE, 2.8))]),
+        Sign::Paused => badge(Icon::Pause, INK),
+        Sign::Transferring => badge(Icon::Handoff, INK),
+        Sign::Writing => Sample::of(&disk_write(FONT)),
+        Sign::DiskSlow => badge(Icon::Disk, INK),
+        Sign::DiskStalled => badge(Icon::StalledDisk, BAD),
+        Sign::Clock => badge(Icon::FastClock, INK),
+        Sign::NotOnDisk => {
+            let term = text(ring::term(2));
+            let sample = with(Sample::of(&term), not_on_disk(term.bounds(origin), INK));
+            Sample {
+                bounds: Rect::around(origin, sample.bounds.width + 6.0, SIZE),
+                ..sample
+            }
+        }
+        Sign::Committed => entry(blank(EntryState::Committed)),
+        Sign::Uncommitted => entry(blank(EntryState::Uncommitted)),
+        Sign::NotDurable => entry(blank(EntryState::NotDurable)),
+        Sign::Kept => entry(blank(EntryState::Kept)),
+        Sign::Differs => entry(Chip {
+            differs: true,
+            ..blank(EntryState::Uncommitted)
+        }),
+        Sign::NoOp => entry_sample(controls::no_op().text(lang), false, EntryState::Committed),
+        // The rest appear only in the page's log table.
+        Sign::Copy => Sample::of(&Glyph::plain_text("𝑥".to_owned(), FONT, INK)),
+        Sign::Applied => Sample::square([Shape::stroked(line(&[(0.0, -7.0), (0.0, 7.0)]), Pen::new(INK, 3.0))]),
+        Sign::MatchIndex => Sample::square([Shape::filled(shape::circle(origin, 4.5), INK)]),
+        Sign::NextIndex => {
+            let triangle = line(&[(0.0, -5.0), (5.5, 4.5), (-5.5, 4.5)]) + "Z";
+            Sample::square([Shape::path(triangle, Some(PANEL), Some(Pen::new(INK, 1.5)))])
+        }
+        Sign::InSnapshot => {
+            let bracket = Shape::stroked(
+                line(&[(-11.0, -10.0), (10.0, -10.0), (10.0, -7.0)]),
+                Pen::new(MUTED, 2.0),
+            );
+            with(entry(Chip::blank(EntryState::Committed, 18.0, 13.0)), bracket)
+        }
+    }
+}
+
+fn entry_sample(text: String, is_bold: bool, state: EntryState) -> Sample {
+    let font = FONT.with_weight(is_bold);
+    let chip = Chip::blank(state, font.width(&text) + 8.0, 20.0);
+    Sample::of(&Glyph::Entry(Chip {
+        lines: vec![(text, font)],
+        ..chip
+    }))
+}

@@ -1,0 +1,196 @@
+//! The logs in the ring: a tray beside each server, with the same indexes in the same columns on every server.
+
+use playground_text::{logs, picture as words, ring};
+
+use super::glyph::{Glyph, Icon};
+use super::shape::Pen;
+use super::{Mark, Picture};
+use crate::layout::{Detail, Font, Point, Rect};
+use crate::model::{Activity, EntryView, LogTail, Scene, TAIL_ENTRIES};
+use crate::palette::{EDGE, GOOD, MUTED, PANEL, WIRE};
+
+/// The space between two entries, and between an entry and the edge of its tray.
+const GAP: f64 = 2.0;
+/// The room for the dots that stand for earlier entries.
+const DOTS_WIDTH: f64 = 7.0;
+/// One entry takes at most this share of a tray, so that there are always two.
+pub(super) const COLUMN_SHARE_MAX: f64 = 0.45;
+
+/// The indexes that the trays show.
+#[derive(Debug, Default)]
+pub(super) struct Columns {
+    /// The index in the first column.
+    pub(super) first: u64,
+    /// The left edge and the width of each column, measured from the tray's left edge.
+    spans: Vec<(f64, f64)>,
+    /// Whether entries name their terms. Their colors are enough while all are from the servers' current term.
+    pub(super) names_terms: bool,
+}
+
+impl Columns {
+    pub(super) fn last(&self) -> u64 {
+        self.first + self.spans.len() as u64 - 1
+    }
+
+    /// The place of an index in a tray, if it is shown.
+    pub(super) fn slot(&self, tray: Rect, index: u64) -> Option<Rect> {
+        let &(left, width) = self.spans.get(usize::try_from(index.checked_sub(self.first)?).ok()?)?;
+        Some(Rect::new(
+            tray.left + left,
+            tray.top + GAP,
+            width,
+            tray.height - 2.0 * GAP,
+        ))
+    }
+
+    /// The middle of an index's column, or of the nearest column if the index is not shown.
+    pub(super) fn x(&self, index: u64) -> Option<f64> {
+        let tray = Rect::default();
+        Some(self.slot(tray, index.min(self.last()).max(self.first))?.center().x)
+    }
+}
+
+impl Picture {
+    /// As many of the last indexes as fit. Each column is as wide as its widest entry on any server.
+    pub(super) fn columns(&self, activity: &Activity) -> Columns {
+        let (last, room) = (activity.last_index(), self.ring.metrics().card_width - 2.0 * GAP - 2.0);
+        let entries = |index| activity.tails.iter().filter_map(move |tail| tail.get(index));
+        let indexes = || (last.saturating_sub(TAIL_ENTRIES) + 1..=last).rev();
+        let mut terms = indexes().take(5).flat_map(entries).map(|entry| entry.term);
+        let names_terms = terms.next().is_some_and(|first| terms.any(|term| term != first));
+        let width_at = |index| {
+            // Most servers have the same entry.
+            let mut distinct: Vec<&EntryView> = entries(index).collect();
+            distinct.dedup_by_key(|entry| (entry.term, &entry.label));
+            let width = |entry| {
+                self.chip(entry, self.ring.detail, names_terms, room * COLUMN_SHARE_MAX)
+                    .size()
+                    .0
+            };
+            let widest = distinct.into_iter().map(width).reduce(f64::max);
+            widest.unwrap_or(room / 3.0).ceil()
+        };
+        let (mut widths, mut used) = (Vec::new(), -GAP);
+        for index in indexes() {
+            let width = width_at(index);
+            used += width + GAP;
+            if used + if index > 1 { DOTS_WIDTH } else { 0.0 } > room {
+                break;
+            }
+            widths.push(width);
+        }
+        let first = last + 1 - widths.len() as u64;
+        let mut left = GAP + 1.0 + if first > 1 { DOTS_WIDTH } else { 0.0 };
+        let span = |width: f64| {
+            left += width + GAP;
+            (left - width - GAP, width)
+        };
+        Columns {
+            first,
+            spans: widths.into_iter().rev().map(span).collect(),
+            names_terms,
+        }
+    }
+
+    /// The tray of a server, if the ring shows logs.
+    pub(super) fn tray(&self, server: u64) -> Option<Rect> {
+        self.ring
+            .seat(server)
+            .card
+            .map(|card| card.log)
+            .filter(|log| log.height > 0.0)
+    }
+
+    pub(super) fn draw_trays(&self, marks: &mut Vec<Mark>) {
+        let trays = (1..=self.ring.seats.len() as u64).filter_map(|server| self.tray(server));
+        marks.extend(trays.map(|tray| Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(Pen::new(EDGE, 1.0)))));
+    }
+
+    pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+        let pointed = scene.current_stop().map_or(&[][..], |stop| &stop.entries);
+        for (server, tail) in (1..).zip(&scene.activity.tails) {
+            let Some(tray) = self.tray(server) else { continue };
+            if tail.last_index + 1 < columns.first || tail.last_index == 0 && columns.spans.is_empty() {
+                marks.extend(self.instead_of_entries(tray, columns.last() - tail.last_index));
+                continue;
+            }
+            if columns.first > 1 {
+                let dots = Glyph::plain_text("…".to_owned(), Font::bold(7.0), MUTED);
+                marks.push(Mark::stamp(
+                    dots,
+                    Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y - 1.5),
+                ));
+            }
+            marks.extend(self.snapshot(tray, tail, columns));
+            for index in columns.first.max(tail.compacted_index + 1)..=columns.last() {
+                let Some(slot) = columns.slot(tray, index) else {
+                    continue;
+                };
+                marks.push(match tail.get(index) {
+                    Some(entry) => Mark::stamp(self.entry_in(slot, entry, columns), slot.center()),
+                    None => gap(slot),
+                });
+                if pointed.contains(&index) {
+                    marks.push(Mark::plate(slot.grown(1.0), 5.0, None, Some(Pen::new(GOOD, 2.0))));
+                }
+            }
+        }
+    }
+
+    pub(super) fn entry_in(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Glyph {
+        let chip = self.chip(entry, self.ring.detail, columns.names_terms, slot.width + 0.1);
+        Glyph::Entry(chip.widened(slot.width))
+    }
+
+    /// What the tray of a log says that ends before the first column.
+    fn instead_of_entries(&self, tray: Rect, behind: u64) -> Option<Mark> {
+        let wordings = match behind {
+            0 if self.ring.detail == Detail::Mini => return None,
+            0 => vec![ring::empty_log()],
+            _ => vec![
+                words::behind(behind),
+                words::behind_in_short(behind),
+                words::behind_in_brief(behind),
+            ],
+        };
+        let font = self.ring.metrics().note;
+        let text = font.fitting(wordings.iter().map(|it| self.words(it)), tray.width - 2.0 * GAP);
+        Some(Mark::stamp(Glyph::plain_text(text, font, MUTED), tray.center()))
+    }
+
+    /// One block for all the columns that a snapshot has replaced.
+    fn snapshot(&self, tray: Rect, tail: &LogTail, columns: &Columns) -> Vec<Mark> {
+        let ends = columns
+            .slot(tray, columns.first)
+            .zip(columns.slot(tray, tail.compacted_index));
+        let Some((first, last)) = ends else { return Vec::new() };
+        let block = Rect {
+            width: last.right() - first.left,
+            ..first
+        };
+        self.snapshot_block(block.grown(-1.0), self.ring.metrics().note)
+    }
+
+    pub(super) fn snapshot_block(&self, block: Rect, font: Font) -> Vec<Mark> {
+        let word = self.words(&logs::snapshot());
+        let content = match font.width(&word) + 4.0 <= block.width && font.size() <= block.height {
+            true => Glyph::plain_text(word, font, MUTED),
+            false => Glyph::icon(Icon::Disk, block.height * 0.6, MUTED),
+        };
+        vec![
+            Mark::plate(block, 1.0, Some(PANEL), Some(Pen::new(MUTED, 1.3))),
+            Mark::stamp(content, block.center()),
+        ]
+    }
+}
+
+/// The place of an entry that this server does not have.
+fn gap(slot: Rect) -> Mark {
+    let line = Rect::new(
+        slot.left + 2.0,
+        slot.bottom() - slot.height / 6.0,
+        slot.width - 4.0,
+        0.1,
+    );
+    Mark::plate(line, 0.0, None, Some(Pen::new(WIRE, 1.2))).faded(0.7)
+}

@@ -1,0 +1,102 @@
+//! The things that move. Apart from glyphs, there are only three kinds, so a canvas can draw them from a few numbers.
+
+use super::glyph::{Glyph, Plate};
+use super::shape::{self, Pen, Shape};
+use crate::layout::{Curve, Point, Rect, tenths};
+use crate::palette::Shade;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Mark {
+    Stamp {
+        glyph: Glyph,
+        at: Point,
+        opacity: f64,
+        /// The message in flight that it shows, if any.
+        message: Option<u64>,
+    },
+    /// A share of a circle, clockwise from the top.
+    Arc {
+        center: Point,
+        radius: f64,
+        share: f64,
+        pen: Pen,
+        opacity: f64,
+    },
+    Curve {
+        curve: Curve,
+        pen: Pen,
+        opacity: f64,
+    },
+    Triangle {
+        corners: [Point; 3],
+        fill: Shade,
+        opacity: f64,
+    },
+}
+
+impl Mark {
+    pub(super) fn stamp(glyph: Glyph, at: Point) -> Mark {
+        Mark::Stamp {
+            glyph,
+            at,
+            opacity: 1.0,
+            message: None,
+        }
+    }
+
+    pub(super) fn plate(rect: Rect, radius: f64, fill: Option<Shade>, pen: Option<Pen>) -> Mark {
+        let plate = Plate {
+            size: [rect.width, rect.height].map(tenths),
+            radius: tenths(radius),
+            fill,
+            pen,
+        };
+        Mark::stamp(Glyph::Plate(plate), rect.center())
+    }
+
+    pub(super) fn arc(center: Point, radius: f64, share: f64, pen: Pen) -> Mark {
+        Mark::Arc {
+            center,
+            radius,
+            share,
+            pen,
+            opacity: 1.0,
+        }
+    }
+
+    pub(super) fn curve(curve: Curve, pen: Pen) -> Mark {
+        Mark::Curve {
+            curve,
+            pen,
+            opacity: 1.0,
+        }
+    }
+
+    pub(super) fn faded(mut self, to: f64) -> Mark {
+        let (Mark::Stamp { opacity, .. }
+        | Mark::Arc { opacity, .. }
+        | Mark::Curve { opacity, .. }
+        | Mark::Triangle { opacity, .. }) = &mut self;
+        *opacity *= to;
+        self
+    }
+
+    /// Its shapes, their origin and their opacity.
+    pub(super) fn shapes(&self) -> (Vec<Shape>, Point, f64) {
+        let (shape, opacity) = match *self {
+            Mark::Stamp {
+                ref glyph, at, opacity, ..
+            } => return (glyph.shapes(), at, opacity),
+            Mark::Arc {
+                center,
+                radius,
+                share,
+                pen,
+                opacity,
+            } => (Shape::stroked(shape::arc(center, radius, share), pen), opacity),
+            Mark::Curve { curve, pen, opacity } => (Shape::stroked(shape::curve(curve), pen), opacity),
+            Mark::Triangle { corners, fill, opacity } => (Shape::filled(shape::polygon(corners), fill), opacity),
+        };
+        (vec![shape.faded(opacity)], Point::ORIGIN, 1.0)
+    }
+}

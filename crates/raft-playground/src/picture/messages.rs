@@ -1,0 +1,341 @@
+//! Messages in flight: what each looks like, where it is, and which one the pointer is on.
+
+use playground_text::{Lang, Text, logs, picture as words};
+
+use super::glyph::{Glyph, Icon, Pill};
+use super::logs::{COLUMN_SHARE_MAX, Columns};
+use super::shape::{self, Dash, Pen};
+use super::{Clock, Mark, Picture};
+use crate::layout::{Barriers, Destination, Detail, Font, Point, Route, is_dense, share};
+use crate::model::{AnswerView, Cargo, MessageKind, MessageView, Scene};
+use crate::palette::{BAD, GOOD, INK, LINK, MUTED, Shade};
+
+/// From this many automatic writes per second on, messages go without words.
+const BUSY_WRITES: u64 = 50;
+/// On links of this length, messages have room for their longer wordings.
+const ROOMY_LINK: f64 = 90.0;
+/// The length of the line behind a message, and of the arrowhead in front of it.
+const TAIL: f64 = 26.0;
+const ARROWHEAD: f64 = 9.0;
+/// The widest text of a client's request or answer.
+const REQUEST_WIDTH_MAX: f64 = 60.0;
+/// How far a message may have moved since the user aimed at it.
+const STRETCH_MAX: f64 = 36.0;
+/// Dragging can make a message take at most this many times as long.
+const HELD_BACK_TIMES_MAX: f64 = 20.0;
+
+/// How much a message says.
+#[derive(Clone, Copy, PartialEq)]
+enum Wording {
+    /// Only its icon, if it has one.
+    Icon,
+    /// Where the long wording would not get past the labels.
+    Short,
+    Long,
+}
+
+/// A message on its route.
+#[derive(Clone, Debug)]
+pub struct Flight<'a> {
+    pub message: &'a MessageView,
+    pub glyph: Glyph,
+    pub route: Route,
+    /// The color of its line and arrowhead.
+    colour: Shade,
+    /// How many more entries follow the one that it shows.
+    more: u64,
+}
+
+impl Flight<'_> {
+    pub fn at(&self, now_us: u64) -> Point {
+        self.route.curve.at(self.parameter(now_us))
+    }
+
+    /// The distance from the message's edge to a point. Users aim at where a message was a moment ago, so the stretch
+    /// that it covered in the last `moved_us` counts too, up to a limit.
+    pub fn distance(&self, point: Point, now_us: u64, moved_us: u64) -> f64 {
+        let (now, before) = (self.at(now_us), self.at(now_us.saturating_sub(moved_us)));
+        let stretch = now.direction(before) * now.distance(before).min(STRETCH_MAX);
+        let distances = [0.0, 0.33, 0.67, 1.0].map(|share| self.glyph.bounds(now + stretch * share).distance(point));
+        distances.into_iter().fold(f64::INFINITY, f64::min)
+    }
+
+    /// The delay with which the message would now be nearest to a point; 0 if that is ahead of it.
+    pub fn held_back_us(&self, now_us: u64, point: Point) -> u64 {
+        const STEPS: u32 = 200;
+        let MessageView {
+            sent_us, arrives_us, ..
+        } = *self.message;
+        let gone = share(now_us, sent_us, self.message.ends_us());
+        let distance = |share: f64| self.route.curve.at(self.route.parameter(share)).distance(point);
+        let shares = (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
+        let along = shares
+            .min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
+            .unwrap_or(gone);
+        let times = (gone / along.max(1e-9)).clamp(1.0, HELD_BACK_TIMES_MAX);
+        ((arrives_us - sent_us) as f64 * (times - 1.0)) as u64
+    }
+
+    /// A ring around the message, and its whole route.
+    pub fn highlight(&self, now_us: u64, is_selected: bool) -> Vec<Mark> {
+        let pen = if is_selected {
+            Pen::new(LINK, 2.0)
+        } else {
+            Pen::new(MUTED, 1.2)
+        };
+        let [from, to] = self.route.line;
+        let route = is_selected.then(|| Mark::curve(self.route.curve.between(from, to), pen.with(Dash::Dotted)));
+        let ring = Mark::plate(self.glyph.bounds(self.at(now_us)).grown(4.0), 10.0, None, Some(pen));
+        route.into_iter().chain([ring]).collect()
+    }
+
+    fn parameter(&self, now_us: u64) -> f64 {
+        self.route
+            .parameter(share(now_us, self.message.sent_us, self.message.ends_us()))
+    }
+
+    /// The line of its route, a darker tail, and an arrowhead in front of it.
+    fn draw_trail(&self, now_us: u64, has_line: bool, marks: &mut Vec<Mark>) {
+        let (
+            Route {
+                curve,
+                line: [start, end],
+                ..
+            },
+            t,
+        ) = (self.route, self.parameter(now_us));
+        let is_routine = matches!(self.glyph, Glyph::Icon { .. }) || self.colour == MUTED;
+        let (width, strength) = if is_routine { (1.4, 0.6) } else { (2.0, 1.0) };
+        let (at, direction, (glyph_width, glyph_height)) = (curve.at(t), curve.direction(t), self.glyph.size());
+        let to_edge = f64::min(
+            (glyph_width + 2.0) / direction.x.abs(),
+            (glyph_height + 7.0) / direction.y.abs(),
+        ) / 2.0;
+        let per_unit = 0.01 / curve.at(t + 0.01).distance(at).max(0.01);
+        let pen = Pen::new(self.colour, width);
+        if has_line {
+            marks.push(Mark::curve(curve.between(start, end), Pen::new(self.colour, 1.2)).faded(0.42 * strength));
+        }
+        let behind = (t - (to_edge + TAIL) * per_unit).max(start);
+        if behind < t.min(end) {
+            marks.push(Mark::curve(curve.between(behind, t.min(end)), pen).faded(0.8 * strength));
+        }
+        // An entry that is sliding into a log needs no arrowhead.
+        if t <= end {
+            let ahead = (t + (to_edge + 2.0 + ARROWHEAD) * per_unit).min(1.0);
+            marks.push(Mark::Triangle {
+                corners: shape::arrowhead(curve.at(ahead), curve.direction(ahead), ARROWHEAD),
+                fill: self.colour,
+                opacity: strength.max(0.8),
+            });
+        }
+    }
+}
+
+impl Picture {
+    pub fn flights<'a>(&self, scene: &'a Scene) -> Vec<Flight<'a>> {
+        self.flights_of(scene, scene.in_flight(), &self.columns(&scene.activity))
+    }
+
+    /// The flight of a message that may differ from the one in the scene, as while it is being dragged.
+    pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Option<Flight<'a>> {
+        self.flights_of(scene, [message], &self.columns(&scene.activity)).pop()
+    }
+
+    pub(super) fn flights_of<'a>(
+        &self,
+        scene: &Scene,
+        messages: impl IntoIterator<Item = &'a MessageView>,
+        columns: &Columns,
+    ) -> Vec<Flight<'a>> {
+        let barriers = Barriers::new(&self.ring, &scene.links);
+        let wording = if self.is_crowded(scene) {
+            Wording::Icon
+        } else {
+            Wording::Long
+        };
+        let flight = |message: &'a MessageView| {
+            let worded = |wording| {
+                let (glyph, colour) = self.message_glyph(message, wording, columns.names_terms);
+                let more = match (message.kind, &glyph) {
+                    (MessageKind::Entries(count), Glyph::Entry(_)) => count.saturating_sub(1),
+                    _ => 0,
+                };
+                Flight {
+                    message,
+                    route: self.route(message, &glyph, columns, &barriers),
+                    glyph,
+                    colour,
+                    more,
+                }
+            };
+            let flight = worded(wording);
+            if flight.route.is_clear || wording != Wording::Long {
+                flight
+            } else {
+                worded(Wording::Short)
+            }
+        };
+        messages.into_iter().map(flight).collect()
+    }
+
+    fn route(&self, message: &MessageView, glyph: &Glyph, columns: &Columns, barriers: &Barriers) -> Route {
+        let ((from, to), size) = (message.ends(), glyph.size());
+        if message.lost && from.server().and(to.server()).is_some() {
+            return self
+                .ring
+                .route_until(from, self.loss_point(barriers, message.from, message.to), size);
+        }
+        let slot = match message.cargo {
+            Cargo::Entry { index, lands: true, .. } => self.tray(message.to).and(columns.x(index)),
+            _ => None,
+        };
+        let in_log = |x: f64| Destination::Log {
+            server: message.to,
+            x: x.round() as u16,
+        };
+        let mut route = self.ring.route(from, slot.map_or(Destination::Actor(to), in_log), size);
+        if message.lost {
+            route.travel[1] = route.parameter(0.5);
+        }
+        route
+    }
+
+    /// Where a message between two servers is lost: at a barrier, or else halfway.
+    pub(super) fn loss_point(&self, barriers: &Barriers, from: u64, to: u64) -> Point {
+        let halfway = self.ring.center(from).toward(self.ring.center(to), 0.5);
+        barriers.stop(&self.ring, from, to).unwrap_or(halfway)
+    }
+
+    pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
+        let is_busy = scene.cluster.writes_per_second >= BUSY_WRITES;
+        for flight in flights {
+            let is_worth_a_line = !self.is_crowded(scene) || !is_busy && flight.colour != MUTED;
+            flight.draw_trail(clock.now_us, is_worth_a_line, marks);
+        }
+        // What matters most is drawn last.
+        let (routine, others): (Vec<&Flight>, Vec<&Flight>) = flights
+            .iter()
+            .partition(|it| matches!(it.message.kind, MessageKind::Heartbeat | MessageKind::Accepted));
+        for flight in routine.into_iter().chain(others) {
+            let at = flight.at(clock.now_us);
+            marks.push(Mark::Stamp {
+                glyph: flight.glyph.clone(),
+                at,
+                opacity: 1.0,
+                message: Some(flight.message.id),
+            });
+            if flight.more > 0 {
+                let bounds = flight.glyph.bounds(at);
+                let count = Pill::new(None, format!("+{}", flight.more), Font::bold(11.0), INK);
+                marks.push(Mark::stamp(
+                    Glyph::Pill(count),
+                    Point::new(bounds.right() + 8.0, bounds.top - 2.0),
+                ));
+            }
+        }
+    }
+
+    /// It depends only on the settings, so that a message never changes its look in flight.
+    fn is_crowded(&self, scene: &Scene) -> bool {
+        self.ring.detail == Detail::Mini
+            || is_dense(scene.servers.len())
+            || scene.cluster.writes_per_second >= BUSY_WRITES
+    }
+
+    fn message_glyph(&self, message: &MessageView, wording: Wording, names_terms: bool) -> (Glyph, Shade) {
+        let (colour, metrics) = (self.colour(message.term).line, self.ring.metrics());
+        let (is_long, is_terse) = (wording == Wording::Long, wording == Wording::Icon);
+        let is_roomy = is_long && self.ring.shortest_link() >= ROOMY_LINK;
+        let shortened = |text: &str| metrics.note.abridged(text, REQUEST_WIDTH_MAX);
+        let text = match (&message.cargo, message.kind) {
+            (Cargo::Entry { entry, .. }, kind) => {
+                let detail = self.ring.detail.max(Detail::Compact);
+                let names_term = names_terms || entry.term != message.term;
+                let mut chip = self.chip(
+                    entry,
+                    detail,
+                    names_term,
+                    detail.metrics().card_width * COLUMN_SHARE_MAX,
+                );
+                chip.is_stack = kind != MessageKind::Entries(1);
+                return (Glyph::Entry(chip), colour);
+            }
+            (Cargo::Confirms(index, label), _) if !is_terse => {
+                let name = self.entry_name(label, *index);
+                let text = if is_roomy { self.words(&words::has(&name)) } else { name };
+                return (
+                    Glyph::Pill(Pill::new(Some(Icon::Tick), text, metrics.note, colour)),
+                    colour,
+                );
+            }
+            (Cargo::Write(write), _) if is_long => Some(self.words(&words::write(&shortened(write)))),
+            (Cargo::Write(write), _) => Some(shortened(write)),
+            (Cargo::Read(key), _) => Some(self.words(&words::read(&shortened(key)))),
+            (Cargo::Answer(answer), _) => Some(self.answer_words(answer, is_long, REQUEST_WIDTH_MAX)),
+            // A trace has its own names for servers.
+            (_, MessageKind::VoteRequest) if is_roomy && !self.is_trace => {
+                Some(self.words(&words::vote_for(message.from)))
+            }
+            (_, MessageKind::VoteRequest | MessageKind::PreVoteRequest) => {
+                (self.ring.detail == Detail::Mini).then(|| "?".to_owned())
+            }
+            (_, MessageKind::Entries(_)) => None,
+            // The icon is enough.
+            _ => is_terse.then(String::new),
+        };
+        kind_glyph(message.kind, text, colour, metrics.note, self.lang)
+    }
+
+    /// An answer in words. Each key and value is shortened to `width_max`.
+    pub(super) fn answer_words(&self, answer: &AnswerView, is_roomy: bool, width_max: f64) -> String {
+        let short = |text: &str| self.ring.metrics().note.abridged(text, width_max);
+        self.words(&match answer {
+            AnswerView::Written(write) if !is_roomy => return short(write),
+            AnswerView::Written(write) => words::written(&short(write)),
+            AnswerView::NotWritten(write) => words::not_written(&short(write)),
+            AnswerView::Value {
+                key,
+                value: Some(value),
+            } => words::value(&short(key), &short(value)),
+            AnswerView::Value { key, value: None } => words::no_value(&short(key)),
+        })
+    }
+}
+
+/// The look of a kind of message, and the color of its line. `text` replaces the usual word.
+pub(super) fn kind_glyph(
+    kind: MessageKind,
+    text: Option<String>,
+    term: Shade,
+    font: Font,
+    lang: Lang,
+) -> (Glyph, Shade) {
+    use MessageKind as M;
+    let (icon, word, colour): (_, Text, _) = match kind {
+        M::Heartbeat => return (Glyph::icon(Icon::Heart, font.size() + 5.0, term), term),
+        M::Entries(count) => (None, words::entries(count), term),
+        M::Accepted | M::SnapshotReceived => (Some(Icon::Tick), words::ack(), MUTED),
+        M::Rejected => (Some(Icon::Cross), words::rejected(), BAD),
+        M::VoteRequest => (None, words::vote_request(), term),
+        M::VoteGranted => (Some(Icon::Tick), words::vote(), GOOD),
+        M::VoteDenied => (Some(Icon::Cross), words::no_vote(), BAD),
+        M::PreVoteRequest => (None, words::pre_vote_request(), term),
+        M::PreVoteGranted => (Some(Icon::Tick), words::would_vote(), GOOD),
+        M::PreVoteDenied => (Some(Icon::Cross), words::would_not_vote(), BAD),
+        M::Snapshot => (Some(Icon::Disk), logs::snapshot(), term),
+        M::TimeoutNow => (Some(Icon::Handoff), words::take_over(), term),
+        M::Request => (None, words::request(), INK),
+        M::Answer => (Some(Icon::Tick), words::reply(), INK),
+        M::RequestRejected => (Some(Icon::Cross), words::retry(), INK),
+    };
+    let text = text.unwrap_or_else(|| word.text(lang));
+    let is_pre_vote = matches!(kind, M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied);
+    let pill = Pill {
+        is_filled: matches!(kind, M::VoteGranted | M::VoteDenied | M::Request),
+        dash: if is_pre_vote { Dash::Dashed } else { Dash::Solid },
+        font: font.with_weight(colour != MUTED),
+        ..Pill::new(icon, text, font, colour)
+    };
+    (Glyph::Pill(pill), colour)
+}

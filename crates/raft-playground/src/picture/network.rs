@@ -1,0 +1,128 @@
+//! What lies behind the servers: zones, links, and the walls and barriers that cut them.
+
+use playground_text::picture as words;
+
+use super::Picture;
+use super::shape::{self, Dash, Label, Pen, Shape};
+use crate::layout::{Barrier, Barriers, Curve, Detail, Point};
+use crate::model::LinkView;
+use crate::model::zones::ZoneView;
+use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
+
+impl Picture {
+    /// An idle link is barely there. It stands out once it is cut or has settings of its own.
+    pub fn link(&self, link: &LinkView) -> Shape {
+        let line = shape::polyline(self.ring.link(link.a, link.b));
+        if link.cut_a_to_b && link.cut_b_to_a {
+            Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dotted)).faded(0.45)
+        } else if link.has_own_settings {
+            Shape::stroked(line, Pen::new(WIRE, 2.8))
+        } else {
+            Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(if self.ring.seats.len() > 6 { 0.14 } else { 0.22 })
+        }
+    }
+
+    pub fn barriers(&self, links: &[LinkView]) -> Vec<Shape> {
+        let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
+        let thickness = self.ring.radius * 0.2;
+        let mut shapes: Vec<Shape> = walls.iter().flat_map(|&it| wall(it, thickness)).collect();
+        for &Barrier {
+            from,
+            to,
+            at,
+            is_one_way,
+        } in &on_links
+        {
+            let direction = self.ring.center(from).direction(self.ring.center(to));
+            shapes.extend(barrier(at, direction, is_one_way, self.ring.radius));
+        }
+        shapes.extend(self.wall_label(&walls).map(Shape::Label));
+        shapes
+    }
+
+    /// The band behind a zone's servers.
+    pub fn zone_band(&self, zone: &ZoneView) -> Shape {
+        // A path needs a line to be drawn, even if the line has no length.
+        let servers = std::iter::once(zone.first).chain(zone.first..=zone.last);
+        let band = shape::polyline(servers.map(|server| self.ring.center(server)));
+        Shape::stroked(
+            band,
+            Pen::new(if zone.is_down { BAD } else { MUTED }, 2.0 * self.ring.reach + 4.0),
+        )
+        .faded(0.13)
+    }
+
+    /// The name of the zone at this position.
+    pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Option<Shape> {
+        let (place, name) = self.ring.zone_names.get(nth)?;
+        let font = self.ring.metrics().title.with_weight(true);
+        Some(Shape::text(
+            name.clone(),
+            place.center(),
+            font,
+            if zone.is_down { BAD } else { INK },
+        ))
+    }
+
+    /// The word "partition", beyond one end of a wall.
+    fn wall_label(&self, walls: &[Curve]) -> Option<Label> {
+        let (text, font) = (
+            self.words(&words::partition()),
+            self.ring.metrics().note.with_weight(true),
+        );
+        let (width, height) = (font.width(&text), font.size());
+        let ends = walls.iter().flat_map(|wall| {
+            [
+                (wall.at(1.0), wall.direction(1.0)),
+                (wall.at(0.0), wall.direction(0.0) * -1.0),
+            ]
+        });
+        let outer = ends.filter(|(end, _)| *end != self.ring.hub() && self.ring.detail > Detail::Mini);
+        let mut spots = outer.filter_map(|(end, direction)| {
+            let near = end + Point::new(direction.x * (width / 2.0 + 9.0), direction.y * (height / 2.0 + 9.0));
+            self.ring
+                .free_spot(near, width, height, 12.0)
+                .filter(|spot| spot.distance(end) > 4.0)
+        });
+        Some(Label::new(text, spots.next()?.center(), font, BAD))
+    }
+}
+
+/// A wall with a row of bricks.
+pub(super) fn wall(curve: Curve, thickness: f64) -> [Shape; 2] {
+    const STEPS: u32 = 240;
+    let (mut joints, mut last) = (String::new(), curve.at(0.0));
+    for t in (1..STEPS).map(|step| f64::from(step) / f64::from(STEPS)) {
+        let at = curve.at(t);
+        if at.distance(last) >= 1.7 * thickness && at.distance(curve.at(1.0)) >= thickness {
+            let half = curve.direction(t).right() * (thickness / 2.0);
+            joints += &shape::polyline([at - half, at + half]);
+            last = at;
+        }
+    }
+    [
+        Shape::stroked(shape::curve(curve), Pen::new(BAD, thickness)).faded(0.8),
+        Shape::stroked(joints, Pen::new(STAGE, 1.3)),
+    ]
+}
+
+/// A piece of wall across one link. If only one direction is cut, an arrow runs into it.
+pub(super) fn barrier(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
+    let half = direction.right() * (radius * 0.3);
+    let mut shapes = vec![Shape::stroked(
+        shape::polyline([at - half, at + half]),
+        Pen::new(BAD, radius * 0.17),
+    )];
+    if is_one_way {
+        let tip = at - direction * (radius * 0.16);
+        shapes.push(Shape::stroked(
+            shape::polyline([tip - direction * radius * 0.8, tip - direction * 4.0]),
+            Pen::new(BAD, 1.6),
+        ));
+        shapes.push(Shape::filled(
+            shape::polygon(shape::arrowhead(tip, direction, 8.0)),
+            BAD,
+        ));
+    }
+    shapes
+}

@@ -1,0 +1,245 @@
+//! A server: its shape, its badges, its timer, and the words inside it.
+
+use playground_text::{picture, ring as words};
+
+use super::glyph::{Glyph, Icon, Pill};
+use super::shape::{self, Dash, Pen, Shape};
+use super::{Clock, Mark, Picture};
+use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
+use crate::model::{Actor, DiskState, Membership, Role, Scene, ServerView, TimerKind};
+use crate::palette::{BAD, GOOD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColour};
+use crate::view::Layers;
+
+/// The smallest font size to which a name or a value is reduced to fit.
+const SIZE_MIN: f64 = 11.0;
+/// The positions of the badges, as shares of a turn from the top.
+const ACTIVITY_BADGE: f64 = 0.15;
+const DISK_BADGE: f64 = 0.28;
+const CLOCK_BADGE: f64 = 0.85;
+
+impl Picture {
+    /// A server's shape, around the origin.
+    pub fn server(&self, server: &ServerView) -> Vec<Shape> {
+        let (radius, reach) = (self.ring.radius, self.ring.reach);
+        let mut shapes = vec![body(
+            server.role,
+            server.membership,
+            self.server_colour(server),
+            radius,
+            reach,
+        )];
+        if server.violates_property {
+            shapes.push(Shape::stroked(shape::circle(Point::ORIGIN, reach), Pen::new(BAD, 3.0)));
+        }
+        shapes
+    }
+
+    /// What is written inside a server and on its edge, around the origin. The page draws it above the messages.
+    pub fn server_face(&self, server: &ServerView) -> Vec<Shape> {
+        let (metrics, radius) = (self.ring.metrics(), self.ring.radius);
+        if radius < metrics.radius {
+            return Vec::new();
+        }
+        let ink = match server.role {
+            Role::Leader if !server.paused => PANEL,
+            Role::Crashed => MUTED,
+            _ => INK,
+        };
+        let (name, detail) = (self.name_inside(server), self.term_or_value(server));
+        let has_crown = server.role == Role::Leader && self.ring.detail == Detail::Full && server.value.is_none();
+        let cross = (server.role == Role::Crashed).then_some(radius * 0.62);
+        let heights = [
+            name.as_ref().map(|it| it.1.size()),
+            detail.as_ref().map(|it| it.1.size()),
+            cross,
+        ];
+        let mut top = -heights.into_iter().flatten().sum::<f64>() / 2.0 + if has_crown { 5.0 } else { 0.0 };
+        let mut shapes = Vec::from_iter(has_crown.then(|| Icon::Crown.shape(Point::new(0.0, top - 7.0), 17.0, ink)));
+        let mut next_row = |height: f64| {
+            top += height;
+            Point::new(0.0, top - height / 2.0)
+        };
+        shapes.extend(name.map(|(name, font)| Shape::text(name, next_row(font.size()), font, ink)));
+        if let Some((text, font)) = detail {
+            let center = next_row(font.size());
+            if server.term_is_volatile && server.value.is_none() {
+                shapes.push(not_on_disk(Rect::around(center, font.width(&text), font.size()), ink));
+            }
+            shapes.push(Shape::text(text, center, font, ink));
+        }
+        shapes.extend(cross.map(|size| Icon::Cross.shape(next_row(size), size, BAD)));
+        for (turn, icon, colour) in badges(server) {
+            let (at, size) = (Point::at_turn(turn) * (radius + 5.0), metrics.note.size());
+            shapes.push(Shape::path(
+                shape::circle(at, size * 0.75),
+                Some(PANEL),
+                Some(Pen::new(colour, 1.3)),
+            ));
+            shapes.push(icon.shape(at, size * 0.8, colour));
+        }
+        shapes
+    }
+
+    /// The rings around the servers and clients that a caption points at.
+    pub fn highlights(&self, actors: &[Actor]) -> Vec<Shape> {
+        let outline = |actor: &Actor| match *actor {
+            Actor::Server(server) => {
+                let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
+                Some(shape::circle(seat.center, self.ring.reach + 2.0))
+            }
+            Actor::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(2.5), 10.0)),
+            Actor::Cluster => None,
+        };
+        let highlight = |d: String| {
+            [
+                Shape::filled(d.clone(), GOOD).faded(0.14),
+                Shape::stroked(d, Pen::new(GOOD, 2.0)),
+            ]
+        };
+        actors.iter().filter_map(outline).flat_map(highlight).collect()
+    }
+
+    /// The timers, and the badges of the disks that are being written to.
+    pub(super) fn draw_timers(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
+        let (radius, reach) = (self.ring.radius, self.ring.reach);
+        for server in scene.servers.iter() {
+            let center = self.ring.center(server.id);
+            if let Some(timer) = &server.timer {
+                let line = self.server_colour(server).line;
+                let (width, colour, opacity) = match timer.kind {
+                    TimerKind::Heartbeat => (1.5, line, 0.55),
+                    TimerKind::ElectionDelay => (radius / 9.0, LINK, 1.0),
+                    TimerKind::Election => (radius / 9.0, line, 0.55),
+                };
+                let orbit = if server.role == Role::Follower {
+                    radius * 1.14
+                } else {
+                    reach - width / 2.0
+                };
+                if timer.kind == TimerKind::ElectionDelay {
+                    // The heartbeat timeout has expired, and stays visible as a full circle.
+                    marks.push(Mark::arc(center, reach - 1.0, 1.0, Pen::new(MUTED, 1.0)).faded(0.5));
+                }
+                // Whole units are fine enough, and a timer that has barely moved then needs no redraw.
+                let length = std::f64::consts::TAU * orbit;
+                let left = ((timer_left(timer, clock.timers_us) * length).ceil() / length).min(1.0);
+                marks.push(Mark::arc(center, orbit, left, Pen::new(colour, width)).faded(opacity));
+            }
+            if server.writing && server.role != Role::Crashed && server.disk == DiskState::Normal {
+                let at = center + Point::at_turn(DISK_BADGE) * (radius + 5.0);
+                marks.push(Mark::stamp(disk_write(self.ring.metrics().note), at));
+            }
+        }
+    }
+
+    /// A server's name and font, if it fits inside the shape. Otherwise the title has it.
+    pub(super) fn name_inside(&self, server: &ServerView) -> Option<(String, Font)> {
+        let (metrics, name) = (self.ring.metrics(), self.words(&server.name));
+        let font = if server.value.is_some() {
+            metrics.title
+        } else {
+            metrics.name
+        };
+        let width_max = 1.6 * self.ring.radius;
+        let font = font.shrunk_for(&name, width_max, SIZE_MIN);
+        (font.width(&name) <= width_max && self.ring.radius == metrics.radius).then_some((name, font))
+    }
+
+    fn term_or_value(&self, server: &ServerView) -> Option<(String, Font)> {
+        let (metrics, width_max) = (self.ring.metrics(), 1.7 * self.ring.radius);
+        // A trace may not report the server's term.
+        if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
+            return None;
+        }
+        let wordings = match &server.value {
+            Some(pair) => vec![
+                pair.to_string(),
+                pair.split_once('=').map_or(&**pair, |(_, value)| value).to_owned(),
+            ],
+            None if self.layers.has(Layers::TERMS) && !self.layers.has(Layers::VALUES) => {
+                [words::term(server.term), picture::term_in_short(server.term)]
+                    .map(|it| self.words(&it))
+                    .into()
+            }
+            None => return None,
+        };
+        let font = if server.value.is_some() {
+            metrics.name
+        } else {
+            metrics.note
+        };
+        let font = font.shrunk_for(&wordings[0], width_max, SIZE_MIN);
+        Some((font.fitting(wordings, width_max), font))
+    }
+
+    fn server_colour(&self, server: &ServerView) -> TermColour {
+        match server.paused {
+            true => TermColour {
+                line: MUTED,
+                fill: PANEL,
+            },
+            false => self.colour(server.term),
+        }
+    }
+}
+
+/// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
+pub(super) fn body(role: Role, membership: Membership, colour: TermColour, radius: f64, reach: f64) -> Shape {
+    let (circle, pen) = (shape::circle(Point::ORIGIN, radius), Pen::new(colour.line, 1.8));
+    let diamond = || shape::rounded_polygon(&regular_polygon(4, reach * 1.04), reach * 0.4);
+    let (outline, fill, pen) = match (role, membership) {
+        (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
+        (Role::Leader, _) => {
+            let hexagon = shape::rounded_polygon(&regular_polygon(6, reach * 0.93), reach * 0.14);
+            (hexagon, if colour.fill == PANEL { PANEL } else { colour.line }, pen)
+        }
+        (Role::Candidate, _) => (diamond(), colour.fill, Pen::new(colour.line, 2.4)),
+        (Role::PreCandidate, _) => (diamond(), colour.fill, pen.with(Dash::Dashed)),
+        (Role::Follower, Membership::Voter) => (circle, colour.fill, pen),
+        (Role::Follower, Membership::Learner) => (circle, colour.fill, pen.with(Dash::Dotted)),
+        (Role::Follower, Membership::NotAMember | Membership::Unknown) => {
+            (circle, STAGE, Pen::new(MUTED, 1.4).with(Dash::Dotted))
+        }
+    };
+    Shape::path(outline, Some(fill), Some(pen))
+}
+
+/// The frame around a value that a crash would lose. It is dotted like an entry that is not on disk.
+pub(super) fn not_on_disk(text: Rect, colour: Shade) -> Shape {
+    let frame = Rect::around(text.center(), text.width + 5.0, text.height + 2.0);
+    Shape::stroked(shape::rounded(frame, 3.0), Pen::new(colour, 1.2).with(Dash::Dotted))
+}
+
+pub(super) fn disk_write(font: Font) -> Glyph {
+    Glyph::Pill(Pill::new(
+        Some(Icon::Disk),
+        String::new(),
+        Font::regular(font.size() - 2.0),
+        MUTED,
+    ))
+}
+
+/// The position, icon and color of each badge.
+fn badges(server: &ServerView) -> impl Iterator<Item = (f64, Icon, Shade)> {
+    let activity = match server.transferring_to {
+        _ if server.paused => Some((ACTIVITY_BADGE, Icon::Pause, INK)),
+        Some(_) => Some((ACTIVITY_BADGE, Icon::Handoff, INK)),
+        None => None,
+    };
+    let hands = if server.drift_ppm > 0 {
+        Icon::FastClock
+    } else {
+        Icon::SlowClock
+    };
+    let disk = match server.disk {
+        DiskState::Normal => None,
+        DiskState::Slow => Some((DISK_BADGE, Icon::Disk, INK)),
+        DiskState::Stalled => Some((DISK_BADGE, Icon::StalledDisk, BAD)),
+    };
+    let all = [
+        activity,
+        (server.drift_ppm != 0).then_some((CLOCK_BADGE, hands, INK)),
+        disk,
+    ];
+    all.into_iter().flatten().filter(|_| server.role != Role::Crashed)
+}

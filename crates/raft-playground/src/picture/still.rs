@@ -1,0 +1,214 @@
+//! A moment as one SVG image: for `toSVG()`, printing, saved images and the tutorial's stills.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Text, ring as words};
+
+use super::shape::Shape;
+use super::svg::{self, Colours, Element};
+use super::{Clock, Mark, Picture, table};
+use crate::layout::{Font, Point, Rect, tenths};
+use crate::model::figure::FIGURE;
+use crate::model::{Role, Scene, ServerView};
+use crate::palette::{INK, MUTED, PANEL, STAGE, Shade, Theme, custom_properties};
+use crate::view::Layers;
+
+/// What a still shows, and where.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    RingOnly,
+    LogsBelow,
+    /// The logs are beside the ring, in the proportions of a slide.
+    Slide,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Still {
+    /// The width and height of the ring's area, in pixels.
+    pub size: (f64, f64),
+    pub arrangement: Arrangement,
+    pub colours: Colours,
+    pub layers: Layers,
+    pub lang: Lang,
+}
+
+impl Still {
+    /// A size at which the ring shows all its details.
+    pub const SIZE: (f64, f64) = (680.0, 630.0);
+
+    /// Draws a complete scene; the layers are applied here.
+    pub fn draw(&self, scene: &Rc<Scene>, now_us: u64) -> Element {
+        let scene = &self.layers.ring_of(scene);
+        let picture = Picture::new(scene, self.size, self.layers, self.lang);
+        let (ring, colours) = (picture.ring.frame, self.colours);
+        let table_height = table::height(scene);
+        let (frame, table) = match self.arrangement {
+            Arrangement::RingOnly => (ring, None),
+            Arrangement::LogsBelow => {
+                let table = Rect::new(0.0, ring.height, ring.width, table_height);
+                (
+                    Rect {
+                        height: table.bottom(),
+                        ..ring
+                    },
+                    Some(table),
+                )
+            }
+            Arrangement::Slide => {
+                let height = ring.height.max(table_height);
+                let frame = Rect::new(0.0, 0.0, height * 16.0 / 9.0, height);
+                (
+                    frame,
+                    Some(Rect::new(
+                        ring.width,
+                        (height - table_height) / 2.0,
+                        frame.width - ring.width,
+                        table_height,
+                    )),
+                )
+            }
+        };
+        let stage = Rect {
+            height: if self.arrangement == Arrangement::Slide {
+                frame.height
+            } else {
+                ring.height
+            },
+            ..ring
+        };
+        let table = table.map(|place| {
+            let marks = picture.table(scene, place.width);
+            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colours)))
+        });
+        let title = Element::new("title").with_text(picture.summary(&scene.servers).text(self.lang));
+        let content = [
+            title,
+            ground(frame, PANEL, colours),
+            ground(stage, STAGE, colours),
+            picture.element(scene, now_us, colours),
+        ];
+        image(frame, picture.ring.scale, colours, self.lang).containing(content.into_iter().chain(table))
+    }
+}
+
+impl Picture {
+    /// The number of servers and who leads, for screen readers.
+    pub fn summary(&self, servers: &[ServerView]) -> Text {
+        let leaders = servers.iter().filter(|server| server.role == Role::Leader);
+        let leaders: Vec<Text> = leaders.map(|leader| leader.name.clone()).collect();
+        let count = servers.len() as u64;
+        match &*leaders {
+            _ if !self.layers.has(Layers::LEADER) => words::ring(count),
+            [] => words::ring_without_leader(count),
+            [leader] => words::ring_with_leader(count, leader.clone()),
+            _ => words::ring_with_leaders(count, leaders),
+        }
+    }
+
+    /// The whole ring, in the order of the page's layers.
+    fn element(&self, scene: &Scene, now_us: u64, colours: Colours) -> Element {
+        let group = |origin, shapes: Vec<Shape>| {
+            Element::group_at(origin).containing(shapes.iter().map(|it| Element::of(it, colours)))
+        };
+        let links = if self.layers.has(Layers::LINKS) {
+            &scene.links[..]
+        } else {
+            &[]
+        };
+        let mut behind = self.highlights(&scene.pointed_at());
+        behind.extend(scene.zones.iter().map(|zone| self.zone_band(zone)));
+        behind.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
+        let mut above: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();
+        above.extend(
+            scene
+                .zones
+                .iter()
+                .enumerate()
+                .filter_map(|(nth, zone)| self.zone_name(nth, zone)),
+        );
+        let each_server = |draw: fn(&Picture, &ServerView) -> Vec<Shape>| {
+            scene
+                .servers
+                .iter()
+                .map(move |server| group(self.ring.center(server.id), draw(self, server)))
+        };
+        Element::new("g")
+            .containing([group(Point::ORIGIN, behind)])
+            .containing(each_server(Picture::server))
+            .containing(self.marks(scene, Clock::at(now_us)).iter().map(|it| mark(it, colours)))
+            .containing(each_server(Picture::server_face))
+            .containing([group(Point::ORIGIN, above)])
+    }
+}
+
+/// The rules for servers, in two columns.
+pub fn rules_still(colours: Colours, lang: Lang) -> Element {
+    const COLUMN: f64 = 480.0;
+    const LINE: f64 = 28.0;
+    const MARGIN: f64 = 20.0;
+    let (mut labels, mut bottom) = (Vec::new(), 0.0_f64);
+    let mut write = |text: Text, left: f64, y: f64, font: Font, colour: Shade| {
+        let text = text.text(lang);
+        let width = font.width(&text);
+        labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, colour));
+        left + width
+    };
+    for (groups, left) in [(&FIGURE[..4], MARGIN), (&FIGURE[4..], COLUMN)] {
+        let mut y = 0.0;
+        for (heading, clauses) in groups {
+            y += LINE + 8.0;
+            write(heading(), left, y, Font::bold(18.0), INK);
+            for clause in *clauses {
+                y += LINE;
+                let end = write(clause.text(), left, y, Font::regular(18.0), INK);
+                write(clause.section(), end + 8.0, y, Font::regular(15.0), MUTED);
+            }
+        }
+        bottom = bottom.max(y);
+    }
+    let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
+    let labels = labels.iter().map(|label| Element::of(label, colours));
+    image(frame, 1.0, colours, lang)
+        .containing([ground(frame, STAGE, colours)])
+        .containing(labels)
+}
+
+/// The root of an image. `scale` is in pixels per unit.
+fn image(frame: Rect, scale: f64, colours: Colours, lang: Lang) -> Element {
+    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
+    let themes = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
+    let root = Element::new("svg")
+        .with("xmlns", svg::NAMESPACE)
+        .with(
+            "viewBox",
+            format!("0 0 {} {}", tenths(frame.width), tenths(frame.height)),
+        )
+        .with("width", tenths((frame.width * scale).round()))
+        .with("height", tenths((frame.height * scale).round()))
+        .with("lang", lang.tag())
+        .with("direction", "ltr")
+        .with("role", "img");
+    let root = svg::INHERITED
+        .into_iter()
+        .fold(root, |root, (name, value)| root.with(name, value));
+    root.containing((colours == Colours::Variable).then(|| Element::new("style").with_text(themes)))
+}
+
+fn ground(area: Rect, colour: Shade, colours: Colours) -> Element {
+    let rect = Element::new("rect")
+        .with("width", tenths(area.width))
+        .with("height", tenths(area.height));
+    rect.with("fill", colours.of(colour))
+}
+
+fn mark(mark: &Mark, colours: Colours) -> Element {
+    let (shapes, origin, opacity) = mark.shapes();
+    let mut elements = shapes.iter().map(|shape| Element::of(shape, colours));
+    match mark {
+        Mark::Stamp { message, .. } => Element::group_at(origin)
+            .with_some("opacity", svg::fraction(opacity))
+            .with_some("data-message", *message)
+            .containing(elements),
+        _ => elements.next().unwrap_or_else(|| Element::new("g")),
+    }
+}

@@ -1,0 +1,160 @@
+//! The SVG writer. It turns shapes into elements, which the page renders, and elements into the text of an image file.
+
+use std::fmt::{self, Display};
+
+use super::shape::{Label, Shape};
+use crate::layout::{Point, tenths};
+use crate::palette::{Shade, Theme};
+
+pub const NAMESPACE: &str = "http://www.w3.org/2000/svg";
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Element {
+    pub name: &'static str,
+    pub attributes: Vec<(&'static str, String)>,
+    pub text: String,
+    pub children: Vec<Element>,
+}
+
+/// How colors are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Colours {
+    /// As numbers, which every program understands.
+    Fixed(Theme),
+    /// As CSS custom properties, which follow the reader's theme.
+    Variable,
+}
+
+impl Colours {
+    pub(super) fn of(self, shade: Shade) -> String {
+        match self {
+            Colours::Fixed(theme) => shade.of(theme).to_string(),
+            Colours::Variable => format!("var(--{})", shade.name),
+        }
+    }
+}
+
+impl Element {
+    pub(super) fn new(name: &'static str) -> Element {
+        Element {
+            name,
+            attributes: Vec::new(),
+            text: String::new(),
+            children: Vec::new(),
+        }
+    }
+
+    pub(super) fn with(mut self, name: &'static str, value: impl Display) -> Element {
+        self.attributes.push((name, value.to_string()));
+        self
+    }
+
+    pub(super) fn with_some(self, name: &'static str, value: Option<impl Display>) -> Element {
+        match value {
+            Some(value) => self.with(name, value),
+            None => self,
+        }
+    }
+
+    pub(super) fn with_text(self, text: String) -> Element {
+        Element { text, ..self }
+    }
+
+    pub(super) fn containing(mut self, children: impl IntoIterator<Item = Element>) -> Element {
+        self.children.extend(children);
+        self
+    }
+
+    /// A group whose origin is at a point.
+    pub(super) fn group_at(origin: Point) -> Element {
+        Element::new("g").with_some("transform", (origin != Point::ORIGIN).then(|| translate(origin)))
+    }
+
+    pub fn of(shape: &Shape, colours: Colours) -> Element {
+        match shape {
+            Shape::Path { d, fill, pen, opacity } => {
+                let path = Element::new("path")
+                    .with("d", d)
+                    .with("fill", fill.map_or_else(|| "none".to_owned(), |fill| colours.of(fill)))
+                    .with_some("opacity", fraction(*opacity));
+                let Some(pen) = pen else { return path };
+                let dashes = pen
+                    .dashes()
+                    .map(|[dash, gap]| format!("{} {}", tenths(dash), tenths(gap)));
+                path.with("stroke", colours.of(pen.colour))
+                    .with("stroke-width", pen.width)
+                    .with_some("stroke-dasharray", dashes)
+            }
+            Shape::Label(label) => text(label, colours),
+        }
+    }
+}
+
+/// The attributes that every shape relies on, for the element around them all.
+pub const INHERITED: [(&str, &str); 4] = [
+    ("font-family", crate::layout::FONT_FAMILY),
+    ("text-anchor", "middle"),
+    ("stroke-linecap", "round"),
+    ("stroke-linejoin", "round"),
+];
+
+/// The value of a `transform` attribute.
+pub fn translate(to: Point) -> String {
+    format!("translate({} {})", tenths(to.x), tenths(to.y))
+}
+
+/// An opacity, unless it is the default.
+pub(super) fn fraction(opacity: f64) -> Option<String> {
+    (opacity < 0.995).then(|| format!("{opacity:.2}"))
+}
+
+fn text(label: &Label, colours: Colours) -> Element {
+    // A fallback typeface is squeezed to the width that the layout has reserved.
+    let width = (label.font.knows(&label.text) && label.text.chars().count() > 1).then(|| tenths(label.width()));
+    Element::new("text")
+        .with("x", tenths(label.center.x))
+        .with("y", tenths(label.baseline()))
+        .with("font-size", tenths(label.font.size()))
+        .with("font-weight", if label.font.is_bold { "700" } else { "400" })
+        .with("fill", colours.of(label.colour))
+        .with_some("textLength", width)
+        .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
+        .with_some("stroke", label.halo.map(|halo| colours.of(halo)))
+        .with_some("stroke-width", label.halo.map(|_| tenths(Label::HALO_WIDTH)))
+        .with_some("paint-order", label.halo.map(|_| "stroke"))
+        .with_text(label.text.clone())
+}
+
+/// Writes XML.
+impl Display for Element {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "<{}", self.name)?;
+        for (name, value) in &self.attributes {
+            write!(f, " {name}=\"{}\"", Escaped(value))?;
+        }
+        if self.text.is_empty() && self.children.is_empty() {
+            return f.write_str("/>");
+        }
+        write!(f, ">{}", Escaped(&self.text))?;
+        for child in &self.children {
+            child.fmt(f)?;
+        }
+        write!(f, "</{}>", self.name)
+    }
+}
+
+struct Escaped<'a>(&'a str);
+
+impl Display for Escaped<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.chars().try_for_each(|letter| match letter {
+            '<' => f.write_str("&lt;"),
+            '>' => f.write_str("&gt;"),
+            '&' => f.write_str("&amp;"),
+            '"' => f.write_str("&quot;"),
+            // XML cannot represent these at all.
+            '\0'..='\x08' | '\x0b' | '\x0c' | '\x0e'..='\x1f' | '\u{fffe}' | '\u{ffff}' => f.write_str("\u{fffd}"),
+            letter => write!(f, "{letter}"),
+        })
+    }
+}

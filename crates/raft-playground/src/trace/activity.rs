@@ -1,0 +1,147 @@
+//! The logs, tallies and effects in the ring of a trace.
+
+use raft_trace::{EntryId, Role as TracedRole, Server, ServerId, State};
+
+use super::PreparedRun;
+use super::logs::label;
+use super::overview::{Note, NoteKind};
+use super::ring::{can_answer, electorate, leaders};
+use crate::model::activity::{ROUTINE_EFFECTS, calmed};
+use crate::model::zones::Quorum;
+use crate::model::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, LogTail, Outlook, Tally, VoteState};
+
+/// An effect lasts for this fraction of the run, which is three quarters of a second at the default speed.
+const EFFECTS_PER_RUN: u64 = 133;
+/// Effects are at most this long, so that they do not pile up in a long run that is played slowly.
+const EFFECT_US_MAX: u64 = 100_000;
+/// In a busy run, only this many of the latest notes count.
+const NOTES_MAX: usize = 100;
+
+pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
+    let leaders = leaders(state);
+    Activity {
+        tails: tails(run, state, leaders.first().map(|&id| server(state, id))),
+        copies: leaders.iter().filter_map(|&id| copies(run, state, id)).collect(),
+        clients: Vec::new(),
+        effects: effects(run, state),
+    }
+}
+
+/// `Some` only if the crashes and cuts that the trace reports leave no majority.
+pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
+    let reaches: Vec<_> = (1..=state.servers().len() as u64)
+        .map(|asker| reach(run, state, asker))
+        .collect();
+    Quorum::best_of(&reaches).filter(|quorum| !quorum.is_met())
+}
+
+pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> EntryView {
+    let entry = run.history.entry(id);
+    EntryView {
+        term: entry.term.unwrap_or(0),
+        label: label(entry),
+        state,
+        differs: false,
+    }
+}
+
+/// The state of the entry at an index, given the commit index that the trace reports.
+pub(super) fn entry_state(index: u64, commit: Option<u64>) -> EntryState {
+    match commit {
+        Some(commit) if index <= commit => EntryState::Committed,
+        Some(_) => EntryState::Uncommitted,
+        None => EntryState::Unknown,
+    }
+}
+
+/// The voters that a server can reach.
+fn reach(run: &PreparedRun, state: &State, asker: u64) -> Tally {
+    electorate(run, state, server(state, asker)).count(|voter| can_answer(run, state, asker, voter))
+}
+
+fn server(state: &State, id: u64) -> &Server {
+    state.server(ServerId(id as u16 - 1))
+}
+
+fn tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTail> {
+    let longest = state.servers().iter().map(|it| it.log.last_index()).max().unwrap_or(0);
+    let tail = |server: &Server| {
+        LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
+            let entry = server.log.get(index)?;
+            let leaders_entry = leader.and_then(|leader| leader.log.get(index));
+            let state = match server.role {
+                TracedRole::Down => EntryState::Kept,
+                _ => entry_state(index, server.commit),
+            };
+            Some(EntryView {
+                differs: leaders_entry.is_some_and(|other| !run.history.are_same(entry, other)),
+                ..entry_view(run, entry, state)
+            })
+        })
+    };
+    state.servers().iter().map(tail).collect()
+}
+
+/// A trace does not say what a leader knows, so this counts the copies that exist.
+fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
+    let leader = server(state, id);
+    let commit = leader.commit?;
+    let index = commit.saturating_add(1).min(leader.log.last_index());
+    let entry = leader.log.get(index)?;
+    let state_of = |voter: u64| {
+        let log = &server(state, voter).log;
+        if index <= log.base() || log.get(index).is_some_and(|other| run.history.are_same(entry, other)) {
+            VoteState::Granted
+        } else if can_answer(run, state, id, voter) {
+            VoteState::Pending
+        } else {
+            VoteState::Missing
+        }
+    };
+    Some(Copies {
+        leader: id,
+        is_stranded: !reach(run, state, id).is_met(),
+        index,
+        label: label(run.history.entry(entry)),
+        tally: electorate(run, state, leader).tally(state_of),
+        outlook: if index <= commit {
+            Outlook::Committed
+        } else {
+            Outlook::Waiting
+        },
+    })
+}
+
+fn effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
+    let lasts_us = (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX);
+    let notes = &run.overview.notes;
+    let end = notes.partition_point(|note| (note.event as usize) < state.position());
+    let effect = |note: &Note| {
+        let event = &run.history.events()[note.event as usize];
+        let kind = match note.what {
+            NoteKind::BecameCandidate(_) | NoteKind::BeganPreVote => EffectKind::TimedOut,
+            NoteKind::Elected(_) => EffectKind::Elected,
+            NoteKind::Stopped => EffectKind::Crashed,
+            NoteKind::Committed(index) => EffectKind::Committed { index },
+            NoteKind::Removed(first, last) => EffectKind::Overwritten {
+                first,
+                count: last.checked_sub(first)? + 1,
+                old: Vec::new(),
+            },
+            _ => return None,
+        };
+        Some(Effect {
+            at_us: event.at_us,
+            lasts_us,
+            server: u64::from(event.server.0) + 1,
+            kind,
+        })
+    };
+    let mut recent: Vec<Effect> = notes[end.saturating_sub(NOTES_MAX)..end]
+        .iter()
+        .filter_map(effect)
+        .collect();
+    let latest_us = recent.last().map_or(0, |effect| effect.at_us);
+    recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < (ROUTINE_EFFECTS + 1) * lasts_us);
+    calmed(&recent)
+}

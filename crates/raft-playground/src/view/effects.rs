@@ -1,0 +1,97 @@
+//! The important moments just before the cursor, which the ring highlights.
+//!
+//! They are read from the events that a timeline always remembers, so they do not depend on how the cursor got there.
+
+use raft_core::{Log, NodeId, Reason};
+use raft_sim::{Event, EventKind, Timeline, kv};
+
+use super::tails::entry_view;
+use crate::model::activity::{ROUTINE_EFFECTS, calmed};
+use crate::model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
+
+/// Three quarters of a second at the default speed, and shorter than the time between two heartbeats.
+const EFFECT_US: u64 = 30_000;
+/// An overwritten entry leaves no other trace in the picture, so it stays longer.
+const OVERWRITTEN_US: u64 = 2 * EFFECT_US;
+/// In a busy cluster, only this many recent steps count.
+const STEPS_MAX: u64 = 1_000;
+
+/// `known` are the effects of an earlier scene of the same history.
+pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
+    let events = timeline.events();
+    // Ages count from the last event and not from the cursor, so that the scene does not change while time passes.
+    let Some(latest) = events.last() else {
+        return Vec::new();
+    };
+    let is_old = |event: &Event| {
+        latest.at.since_us(event.at) >= (ROUTINE_EFFECTS + 1) * EFFECT_US || event.step + STEPS_MAX < latest.step
+    };
+    let recent = &events[events.partition_point(is_old)..];
+    let all: Vec<Effect> = recent
+        .iter()
+        .filter_map(|event| effect(timeline, event, known))
+        .collect();
+    let mut effects = calmed(&all);
+    effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0);
+    effects
+}
+
+fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
+    let server = event.server?;
+    let kind = match event.kind {
+        EventKind::Crashed { .. } => EffectKind::Crashed,
+        EventKind::Lost { from, .. } => EffectKind::Lost { from: from.0 },
+        EventKind::Because(
+            Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. },
+        ) => EffectKind::TimedOut,
+        EventKind::Because(Reason::Elected { .. }) => EffectKind::Elected,
+        EventKind::Because(Reason::MajorityMatched { index, .. }) => EffectKind::Committed { index: index.0 },
+        EventKind::Because(Reason::EntriesAccepted {
+            truncated: count @ 1.., ..
+        }) => {
+            if timeline.events().last()?.at.since_us(event.at) >= OVERWRITTEN_US {
+                return None;
+            }
+            let is_same = |effect: &&Effect| {
+                (effect.at_us, effect.server) == (event.at.0, server.0)
+                    && matches!(effect.kind, EffectKind::Overwritten { .. })
+            };
+            match known.iter().find(is_same) {
+                Some(effect) => effect.kind.clone(),
+                None => overwritten(timeline, event, server, count)?,
+            }
+        }
+        _ => return None,
+    };
+    Some(Effect {
+        at_us: event.at.0,
+        lasts_us: match kind {
+            EffectKind::Overwritten { .. } => OVERWRITTEN_US,
+            _ => EFFECT_US,
+        },
+        server: server.0,
+        kind,
+    })
+}
+
+/// Replays the history up to the event, because the deleted entries are gone from the world.
+fn overwritten(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
+    let mut cursor = timeline.cursor_before(event.at);
+    let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();
+    timeline.advance_cursor(&mut cursor, event.at, |world, passed| {
+        if let Some(found) = world
+            .server(server)
+            .filter(|_| passed.step < event.step && passed.server == Some(server))
+        {
+            before = found.log().clone();
+        }
+    });
+    let last = before.last_index().0;
+    let shown = before.iter_from(raft_core::Index((last + 1).saturating_sub(count.min(TAIL_ENTRIES))));
+    let old = shown.map(|(_, entry)| entry_view(timeline.world(), entry, EntryState::Uncommitted));
+    Some(EffectKind::Overwritten {
+        first: (last + 1).saturating_sub(count),
+        count,
+        old: old.collect(),
+    })
+}

@@ -1,0 +1,138 @@
+//! Majorities: whose votes count, how many copies a leader knows of, and whether any majority is left.
+
+use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules};
+use raft_sim::{Config, World, kv};
+
+use super::queries::running_nodes;
+use super::tails::entry_view;
+use crate::model::zones::Quorum;
+use crate::model::{Copies, Electorate, EntryState, Outlook, Tally, VoteState};
+
+/// The groups whose agreement a server needs under the given rules.
+pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Electorate {
+    let mut voters = configuration.voters().to_vec();
+    if !rules.has(Rule::OnlyVotersCount) {
+        voters.extend(configuration.learners());
+    }
+    let outgoing = match rules.has(Rule::OverlappingMajorities) {
+        true => configuration.outgoing(),
+        false => &[],
+    };
+    let group = |voters: &[NodeId]| {
+        // Asks the core, because a switched-off rule can lower the bar.
+        let alone = Configuration::new(voters.iter().copied());
+        let is_enough = |&count: &usize| alone.is_quorum(rules, |id| voters[..count].contains(&id));
+        let needed = (1..=voters.len()).find(is_enough)?;
+        Some((voters.iter().map(|id| id.0).collect(), needed as u64))
+    };
+    Electorate {
+        groups: [outgoing, &voters].into_iter().filter_map(group).collect(),
+    }
+}
+
+pub(super) fn copies(world: &World) -> Vec<Copies> {
+    running_nodes(world).filter_map(|node| copies_of(world, node)).collect()
+}
+
+fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
+    let (leader, last) = (node.leader_state()?, node.log().last_index());
+    let index = Index(node.commit_index().0 + 1).min(last);
+    let state_of = |voter: u64| {
+        let voter = NodeId(voter);
+        let matched = match voter == node.id() {
+            true => Some(node.durable_index()),
+            false => leader.progress.get(voter).map(|progress| progress.match_index),
+        };
+        if matched.is_some_and(|matched| matched >= index) {
+            VoteState::Granted
+        } else if can_answer(world, node.id(), voter) {
+            VoteState::Pending
+        } else {
+            VoteState::Missing
+        }
+    };
+    let tally = electorate(node.configuration(), node.settings().rules).tally(state_of);
+    let entry = node.log().get(index);
+    let outlook = if index <= node.commit_index() {
+        Outlook::Committed
+    } else if tally.is_met() && entry.is_some_and(|entry| entry.term < node.current_term()) {
+        Outlook::OldTerm
+    } else {
+        Outlook::Waiting
+    };
+    Some(Copies {
+        leader: node.id().0,
+        index: index.0,
+        label: entry.map_or_else(Default::default, |it| entry_view(world, it, EntryState::Unknown).label),
+        tally,
+        outlook,
+        is_stranded: !reach(world, node).is_met(),
+    })
+}
+
+/// The state of the quorum: always for a cluster with zones, and otherwise only while no majority is left. `None`
+/// whenever counting connected voters could mislead.
+pub(crate) fn quorum(world: &World) -> Option<Quorum> {
+    let rules = world.settings().rules;
+    let running: Vec<_> = running_nodes(world)
+        .filter(|node| !world.is_paused(node.id()))
+        .collect();
+    // Each server judges by its own configuration. Any running server that can gather a majority is enough.
+    let members = running.iter().filter(|node| !node.configuration().voters().is_empty());
+    let reaches: Vec<_> = members.map(|node| (node, reach(world, node))).collect();
+    let mut quorum = match Quorum::best_of(reaches.iter().map(|(_, tally)| tally)) {
+        Some(quorum) => quorum,
+        None => {
+            let newest = world.servers().iter().max_by_key(|server| server.log().last_index())?;
+            Quorum::best_of([&electorate(&newest.configuration(), rules).count(|_| false)])?
+        }
+    };
+    let pairs = || {
+        running
+            .iter()
+            .flat_map(|from| running.iter().map(|to| (from.id(), to.id())))
+    };
+    // With these faults, a connected majority can still be stuck behind a leader that is heard but cannot commit.
+    let is_half_broken = |(from, to)| {
+        world.server(from).is_some_and(|server| server.disk().is_stalled())
+            || delivers(world, from, to) != delivers(world, to, from)
+    };
+    let is_reassuring = !world.config().zones.is_empty() && rules == Rules::ALL && !pairs().any(is_half_broken);
+    if quorum.is_met() && !is_reassuring {
+        return None;
+    }
+    let network = world.network();
+    let is_voter = |id| {
+        running
+            .iter()
+            .any(|node| node.id() == id && node.configuration().is_voter(id))
+    };
+    let is_slow = |(from, to)| {
+        let round_trip_us = network.link(from, to).latency_us_max + network.link(to, from).latency_us_max;
+        let is_used = from != to && is_voter(from) && is_voter(to) && delivers(world, from, to);
+        is_used && round_trip_us >= world.settings().election_timeout_us_min
+    };
+    let mut stranded = reaches
+        .iter()
+        .filter(|(node, tally)| node.leader_state().is_some() && !tally.is_met());
+    quorum.stranded_leader = stranded.next().map(|(node, _)| node.id().0);
+    quorum.has_learners = running.iter().any(|node| !node.configuration().learners().is_empty());
+    quorum.is_timeout_short = pairs().any(is_slow);
+    Some(quorum)
+}
+
+/// The voters that a server can reach.
+fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
+    electorate(node.configuration(), node.settings().rules).count(|voter| can_answer(world, node.id(), NodeId(voter)))
+}
+
+/// Whether a server is running, and messages get through to it and back.
+fn can_answer(world: &World, asker: NodeId, asked: NodeId) -> bool {
+    let is_running = world.node_of(asked).is_some() && !world.is_paused(asked);
+    is_running && delivers(world, asker, asked) && delivers(world, asked, asker)
+}
+
+fn delivers(world: &World, from: NodeId, to: NodeId) -> bool {
+    let network = world.network();
+    from == to || !network.is_cut(from, to) && network.link(from, to).loss_ppm < Config::PPM_MAX
+}

@@ -1,0 +1,47 @@
+//! The ends of the logs, for the ring.
+
+use raft_core::{Entry, Index, Node};
+use raft_sim::{Server, World, kv};
+
+use super::queries::{has_initial_logs, leader_node};
+use crate::model::{EntryState, EntryView, LogTail, label};
+
+pub(super) fn tails(world: &World) -> Vec<LogTail> {
+    let last_index = |server: &Server| server.log().last_index().0;
+    let longest = world.servers().iter().map(last_index).max().unwrap_or(0);
+    let leader = leader_node(world);
+    let tail = |server: &Server| {
+        let log = server.log();
+        LogTail::new(log.base().index.0, last_index(server), longest, |index| {
+            let (entry, index) = (log.get(Index(index))?, Index(index));
+            let leaders_entry = leader.and_then(|leader| leader.log().get(index));
+            Some(EntryView {
+                differs: leaders_entry.is_some_and(|other| other != entry),
+                ..entry_view(world, entry, state(server.node(), index))
+            })
+        })
+    };
+    world.servers().iter().map(tail).collect()
+}
+
+fn state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
+    match node {
+        None => EntryState::Kept,
+        Some(node) if index > node.durable_index() => EntryState::NotDurable,
+        Some(node) if index > node.commit_index() => EntryState::Uncommitted,
+        Some(_) => EntryState::Committed,
+    }
+}
+
+/// A cluster that starts from given logs shows only terms, as the paper's figures do.
+pub(super) fn entry_view(world: &World, entry: &Entry<kv::Command>, state: EntryState) -> EntryView {
+    EntryView {
+        term: entry.term.0,
+        label: match has_initial_logs(world) {
+            true => "".into(),
+            false => label::entry(entry),
+        },
+        state,
+        differs: false,
+    }
+}

@@ -1,0 +1,285 @@
+//! What a still says.
+
+use playground_text::Lang;
+use raft_playground::layout::{Barriers, Rect};
+use raft_playground::model::{EffectKind, MessageKind};
+use raft_playground::picture::{Clock, Picture, Still};
+use raft_playground::session::{Action, Session};
+use raft_playground::view::Layers;
+
+use super::{draw, session_at, still, words};
+
+/// S2 leads term 1, and x=3 is committed everywhere by 200 ms.
+const START: &str = "at 0 ms: time out S2\nat 100 ms: write x=3 by c1 to S2\n";
+const REPAIR: &str = "at 300 ms: partition S1, S2 | S3, S4, S5
+at 310 ms: write z=9 by c1 to S2
+at 330 ms: time out S4
+at 500 ms: heal";
+
+fn after_start(rest: &str, ms: u64) -> Session {
+    session_at(&format!("{START}{rest}"), ms)
+}
+
+fn picture(session: &mut Session) -> Picture {
+    Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En)
+}
+
+fn texts_with(session: &mut Session, layers: &str) -> Vec<String> {
+    let layers = Layers::parse(layers).unwrap();
+    let svg = draw(
+        session,
+        Still {
+            layers,
+            ..still(Still::SIZE, Lang::En)
+        },
+    );
+    words(&svg).into_iter().map(|word| word.text).collect()
+}
+
+fn texts(session: &mut Session) -> Vec<String> {
+    texts_with(session, "")
+}
+
+#[track_caller]
+fn assert_says(session: &mut Session, wanted: &[&str]) {
+    let texts = texts(session);
+    for text in wanted {
+        assert!(texts.iter().any(|it| it == text), "no “{text}” in {texts:?}");
+    }
+}
+
+/// Steps forward until the picture has a text.
+#[track_caller]
+fn step_until(session: &mut Session, wanted: &str) {
+    for _ in 0..400 {
+        if texts(session).iter().any(|text| text == wanted) {
+            return;
+        }
+        session.update(Action::StepForward);
+    }
+    panic!("the picture never says “{wanted}”");
+}
+
+#[test]
+fn a_write_can_be_followed_from_the_client_and_back() {
+    let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 321);
+    assert_says(
+        &mut session,
+        &["write z=9", "waiting for z=9", "leader", "term 1", "x=3 is committed"],
+    );
+    for text in [
+        "z=9: knows of 1 copy, needs 3",
+        "has z=9",
+        "z=9: knows of 2 copies, needs 3",
+        "z=9 is committed",
+        "z=9 written",
+    ] {
+        step_until(&mut session, text);
+    }
+}
+
+#[test]
+fn an_entry_lands_where_it_then_stands_in_the_log() {
+    let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 338);
+    let (scene, picture) = (session.scene(), picture(&mut session));
+    let mut flights = picture.flights(&scene);
+    flights.retain(|flight| flight.message.kind == MessageKind::Entries(1));
+    assert_eq!(flights.len(), 4);
+    for flight in flights {
+        let us = flight.message.arrives_us;
+        session.update(Action::SeekTo { us });
+        let stored = words(&draw(&mut session, still(Still::SIZE, Lang::En)));
+        let is_there = |word: &super::Word| word.text == "z=9" && word.bounds.center().distance(flight.at(us)) < 1.5;
+        assert!(stored.iter().any(is_there), "S{}", flight.message.to);
+    }
+}
+
+#[test]
+fn an_index_has_the_same_column_in_every_log() {
+    let mut session = after_start("at 210 ms: crash S3\nat 220 ms: write name=Ada by c1 to S2", 400);
+    let (ring, words) = (
+        picture(&mut session).ring,
+        words(&draw(&mut session, still(Still::SIZE, Lang::En))),
+    );
+    let column = |log: Rect| {
+        let word = words
+            .iter()
+            .find(|word| word.text == "x=3" && log.overlaps(word.bounds));
+        (word.unwrap().bounds.left - log.left).round()
+    };
+    let columns: Vec<f64> = ring.seats.iter().map(|seat| column(seat.card.unwrap().log)).collect();
+    assert_eq!(columns, [columns[0]; 5]);
+}
+
+#[test]
+fn an_election_shows_its_requests_votes_and_tally() {
+    let mut session = after_start("at 300 ms: crash S2\nat 340 ms: time out S4", 347);
+    assert_says(
+        &mut session,
+        &[
+            "crashed",
+            "candidate",
+            "timed out",
+            "vote for S4?",
+            "has 1 vote, needs 3",
+        ],
+    );
+    for text in ["follower · voted for S4", "vote", "has 2 votes, needs 3", "elected"] {
+        step_until(&mut session, text);
+    }
+}
+
+#[test]
+fn joint_consensus_has_two_tallies() {
+    let mut session = session_at(&format!("servers: 3\n{START}at 300 ms: replace S3 by S4"), 306);
+    assert_says(&mut session, &["copies: 1/2 old, 1/2 new"]);
+}
+
+#[test]
+fn a_log_that_is_far_behind_says_how_far() {
+    let writes = (0..1_000).map(|nth| format!("at {} ms: write x={nth} by c1 to S2\n", 300 + 55 * nth));
+    let mut session = after_start(&format!("at 250 ms: crash S3\n{}", writes.collect::<String>()), 59_000);
+    assert_says(&mut session, &["← 1000 entries behind", "x=999"]);
+}
+
+#[test]
+fn a_cluster_without_a_majority_says_so() {
+    let warning = "No majority: 3 of 6 voters connected, 4 needed";
+    let scenario = format!("servers: 6\n{START}at 300 ms: crash S4, S5, S6\nat 400 ms: restart S4");
+    assert_says(&mut session_at(&scenario, 310), &[warning, "cannot reach a majority"]);
+    assert!(
+        !texts(&mut session_at(&scenario, 410))
+            .iter()
+            .any(|text| text.contains("majority"))
+    );
+    let all_down = "No majority: 0 of 5 voters connected, 3 needed";
+    assert_says(
+        &mut after_start("at 300 ms: crash S1, S2, S3, S4, S5", 310),
+        &[all_down],
+    );
+}
+
+#[test]
+fn a_stranded_leader_says_so_and_loses_its_entry() {
+    let mut session = after_start(REPAIR, 450);
+    assert_says(&mut session, &["partition", "z=9 is stuck: no majority"]);
+    assert!(!texts(&mut session).iter().any(|text| text.starts_with("No majority")));
+    step_until(&mut session, "z=9 overwritten");
+}
+
+#[test]
+fn only_adjacent_groups_get_a_wall() {
+    let count = |fault: &str| {
+        let mut session = after_start(&format!("at 300 ms: {fault}"), 301);
+        let barriers = Barriers::new(&picture(&mut session).ring, &session.scene().links);
+        (barriers.walls.len(), barriers.on_links.len())
+    };
+    assert_eq!(count("partition S1, S2 | S3, S4, S5"), (1, 0));
+    assert_eq!(count("partition S1, S5 | S2 | S3, S4"), (3, 0));
+    assert_eq!(count("partition S1, S3 | S2, S4, S5"), (0, 6));
+    assert_eq!(count("cut S1 -> S3"), (0, 1));
+}
+
+#[test]
+fn a_moment_looks_the_same_however_it_was_reached() {
+    let (mut forward, mut rewound) = (after_start(REPAIR, 0), after_start(REPAIR, 0));
+    let mut effects = 0;
+    for us in (0..700_000).step_by(9_000) {
+        rewound.update(Action::SeekTo { us: 5_000_000 });
+        rewound.scene();
+        let [one, other] = [&mut forward, &mut rewound].map(|session| {
+            session.update(Action::SeekTo { us });
+            draw(session, still(Still::SIZE, Lang::En))
+        });
+        assert!(one == other, "at {us} µs");
+        effects += forward.scene().activity.effects_at(us).count();
+    }
+    assert!(effects > 10, "{effects}");
+}
+
+#[test]
+fn effects_stand_still_under_reduced_motion() {
+    let mut session = after_start("at 300 ms: crash S1, S2, S3, S4, S5", 325);
+    let (scene, picture) = (session.scene(), picture(&mut session));
+    let marks = |now_us, is_calm| {
+        picture.marks(
+            &scene,
+            Clock {
+                is_calm,
+                ..Clock::at(now_us)
+            },
+        )
+    };
+    assert_ne!(marks(325_000, false), marks(329_000, false));
+    assert_eq!(marks(325_000, true), marks(329_000, true));
+    assert_ne!(marks(325_000, true), marks(340_000, true), "the effect ends");
+}
+
+#[test]
+fn a_stream_of_commits_has_no_effects() {
+    let (config, _) = raft_playground::session::read_options([("writes-per-second", "100")].into_iter());
+    let mut session = Session::with_config(config, 7);
+    let mut with_effect = 0;
+    for us in (2_000_000..3_000_000).step_by(10_000) {
+        session.update(Action::SeekTo { us });
+        let scene = session.scene();
+        with_effect += scene
+            .activity
+            .effects_at(us)
+            .filter(|(it, _)| matches!(it.kind, EffectKind::Committed { .. }))
+            .count();
+    }
+    assert!(session.scene().activity.last_index() > 100);
+    assert!(with_effect <= 5, "{with_effect} of 100 frames");
+}
+
+#[test]
+fn countdowns_and_past_votes_appear_only_on_request() {
+    let mut session = after_start("at 210 ms: add learner S6", 400);
+    let count = |texts: Vec<String>, part: &str| texts.iter().filter(|text| text.contains(part)).count();
+    assert_eq!(
+        count(texts(&mut session), " ms") + count(texts(&mut session), "voted for"),
+        0
+    );
+    assert_eq!(count(texts_with(&mut session, "all"), "voted for"), 4);
+    // The learner has none.
+    assert_eq!(count(texts_with(&mut session, "countdowns"), "timeout in"), 4);
+}
+
+#[test]
+fn an_explicit_list_of_layers_gets_no_new_marks() {
+    let mut session = after_start("", 200);
+    let mut texts = texts_with(&mut session, "roles terms commits");
+    texts.sort();
+    texts.dedup();
+    assert_eq!(texts, ["S1", "S2", "S3", "S4", "S5", "follower", "leader", "term 1"]);
+}
+
+#[test]
+fn without_the_commits_layer_no_entry_looks_committed() {
+    let mut session = after_start("", 200);
+    let mut solid_entries = |layers| {
+        let layers = Layers::parse(layers).unwrap();
+        let svg = draw(
+            &mut session,
+            Still {
+                layers,
+                ..still(Still::SIZE, Lang::En)
+            },
+        );
+        svg.to_string().matches("Z\" fill=\"#1f6fb0\"").count()
+    };
+    assert_eq!([solid_entries("logs commits"), solid_entries("logs")], [10, 0]);
+}
+
+#[test]
+fn a_value_stays_text() {
+    let mut session = after_start("", 200);
+    let write = Action::Write {
+        key: "<b>".into(),
+        value: "&\u{1}".into(),
+    };
+    session.update(write);
+    let svg = draw(&mut session, still(Still::SIZE, Lang::En)).to_string();
+    assert!(svg.contains("&lt;b&gt;=&amp;\u{fffd}") && !svg.contains("<b>"), "{svg}");
+}

@@ -1,0 +1,39 @@
+//! The current moment as an SVG image.
+
+use raft_playground::palette::Theme;
+use raft_playground::picture::svg::{Colours, Element};
+use raft_playground::picture::{Arrangement, Still};
+
+use super::App;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Purpose {
+    /// The ring as it is on screen, with the logs below.
+    Script,
+    Slide,
+    /// Always in the light theme.
+    Print,
+}
+
+impl App {
+    pub(crate) fn still(&self, purpose: Purpose) -> Element {
+        let is_dark = self.appearance.is_dark() && purpose != Purpose::Print;
+        let still = Still {
+            size: if purpose == Purpose::Script {
+                self.appearance.ring_size
+            } else {
+                Still::SIZE
+            },
+            arrangement: if purpose == Purpose::Slide {
+                Arrangement::Slide
+            } else {
+                Arrangement::LogsBelow
+            },
+            colours: Colours::Fixed(if is_dark { Theme::Dark } else { Theme::Light }),
+            layers: self.appearance.layers,
+            lang: self.ui.lang,
+        };
+        let scene = self.player().scene();
+        still.draw(&scene, self.now().us)
+    }
+}

@@ -1,0 +1,59 @@
+//! Puts the picture's shapes into the document. What they look like is decided in `raft_playground::picture`.
+
+use raft_playground::layout::{Rect, tenths};
+use raft_playground::picture::Shape;
+use raft_playground::picture::svg::{self, Colours, Element};
+use yew::prelude::*;
+use yew::virtual_dom::VTag;
+
+/// The shapes in a group that sets the attributes they inherit.
+pub(crate) fn group<'a>(class: &'static str, shapes: impl IntoIterator<Item = &'a Shape>) -> Html {
+    let mut group = VTag::new("g");
+    group.add_attribute("class", class);
+    for (name, value) in svg::INHERITED {
+        group.add_attribute(name, value);
+    }
+    group.add_children(
+        shapes
+            .into_iter()
+            .map(|shape| html_of(Element::of(shape, Colours::Variable))),
+    );
+    group.into()
+}
+
+/// An invisible rectangle that takes pointer events.
+pub(super) fn hit_area(area: Rect) -> Html {
+    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(|it| tenths(it).to_string());
+    html! { <rect class="hit" {x} {y} {width} {height} rx="8" /> }
+}
+
+pub(crate) fn view_box(area: Rect) -> String {
+    [area.left, area.top, area.width, area.height]
+        .map(|it| tenths(it).to_string())
+        .join(" ")
+}
+
+/// Builds an image node by node, because Trusted Types forbid parsing it from text.
+pub(crate) fn node_of(element: &Element) -> Option<web_sys::Element> {
+    let document = web_sys::window()?.document()?;
+    let node = document.create_element_ns(Some(svg::NAMESPACE), element.name).ok()?;
+    for (name, value) in &element.attributes {
+        node.set_attribute(name, value).ok()?;
+    }
+    node.set_text_content(Some(&element.text));
+    for child in &element.children {
+        node.append_child(&node_of(child)?.into()).ok()?;
+    }
+    Some(node)
+}
+
+fn html_of(element: Element) -> Html {
+    let mut tag = VTag::new(element.name);
+    for (name, value) in element.attributes {
+        tag.add_attribute(name, value);
+    }
+    if !element.text.is_empty() {
+        tag.add_child(element.text.into());
+    }
+    tag.into()
+}
