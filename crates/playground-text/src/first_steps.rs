@@ -15,7 +15,7 @@ crate::macros::texts! {
     /// Follows the heading once there is a leader.
     heading_led(leader) = "S{leader} leads. The others copy its log.", "S{leader} 是 Leader，其他节点复制它的日志。";
     // What follows a heading fits into one line of a phone.
-    about_terms = "Each server shows its term, an election counter.", "节点里的数字是任期，每次选举都会进入新的任期。";
+    about_terms = "Each server shows its term, an election counter.", "节点里写着任期，每次选举都会进入新的任期。";
     /// After that, where there is room.
     now_break_things = " Now try to break things.", "现在来制造点故障。";
     write = "Write a value and watch it reach every log", "写入一个值，看它进入每一份日志";

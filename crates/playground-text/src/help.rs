@@ -10,7 +10,7 @@ crate::macros::texts! {
     by_hand = "Mouse and touch", "鼠标或手指";
     click_server = "click a server", "点击节点";
     crash_or_restart = "crash or restart it", "让它宕机或重启";
-    click_name = "click its name", "点击节点名称";
+    click_name = "click its role or log", "点击它的角色或日志";
     open_server = "show its full state", "查看它的全部状态";
     hold_server = "right-click or hold it", "右键点击或长按节点";
     open_menu = "open its menu", "打开它的菜单";
@@ -24,7 +24,7 @@ crate::macros::texts! {
     open_link = "set its directions, latency and loss", "设置它的两个方向、延迟和丢包";
     draw_line = "draw a line across the ring", "在节点之间划一条线";
     split = "split the cluster; on a touchscreen, first choose Partition → Draw a line", "制造网络分区；触屏上先点“网络分区 → 划一条线”";
-    click_entry = "click an entry", "点击日志条目";
+    click_entry = "click an entry in the table", "点击日志表里的条目";
     open_entry = "see where it is stored, whether it is committed, and why", "查看它在哪些节点上、是否已提交、为什么";
 
     // Keys.
