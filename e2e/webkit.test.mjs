@@ -10,6 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 import { serve } from './server.mjs';
+import { timersIn } from './tests/timers.mjs';
 
 const LIBRARIES = '/usr/lib';
 const BROWSER = 'webkit2gtk-4.1/MiniBrowser';
@@ -174,7 +175,7 @@ test('in WebKit a paused ring and its SVG export show the timers', async () => {
   }, 'the timers are on the screen');
   await run((playground) => void playground.toSVG().then((svg) => (globalThis.svg = svg)));
   const svg = await wait(() => globalThis.svg);
-  assert.equal(svg.match(/rotate\(-90\)/g).length, 5);
+  assert.equal(timersIn(svg).length, 5);
   assert.match(svg, />S5</);
 });
 

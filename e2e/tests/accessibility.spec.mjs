@@ -61,6 +61,9 @@ test('axe finds nothing serious in an embedding page or an error message @chromi
   expect(await findings(page, '.problem')).toEqual([]);
   const playground = await Playground.openPaused(page, 'example.html');
   await playground.host.evaluate(goToLivelyMoment);
+  await expect(playground.host.locator('.headline b')).not.toBeEmpty();
+  expect(await findings(page)).toEqual([]);
+  await playground.set('show', 'ring guide controls');
   await expect(playground.story().nth(5)).toBeAttached();
   expect(await findings(page)).toEqual([]);
 });
@@ -73,7 +76,9 @@ test('the accessible name of a server describes its full state @chromium', async
     const facts = `S${id}, ${role}, term ${term}, ${log.length} entries, ${commitIndex} committed`;
     const tally = votes.includes(id) ? `${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, 3 needed` : 'saving vote';
     const gave = role === 'follower' && votedFor && votedFor !== id ? `${facts}, voted for S${votedFor}` : facts;
-    const name = role === 'candidate' ? `${facts}, ${tally}` : gave;
+    // The crashed leader had not saved its last entry.
+    const kept = `kept ${log.length} of ${log.length + 1} entries`;
+    const name = { candidate: `${facts}, ${tally}`, crashed: `${facts}, ${kept}` }[role] ?? gave;
     await expect(playground.shape(id)).toHaveAccessibleName(name);
     await expect(playground.shape(id)).toHaveRole('button');
   }
@@ -133,9 +138,12 @@ test('nothing overflows, overlaps or is too small in an embedding page of any wi
   for (const lang of ['en', 'zh-CN']) {
     await playground.set('lang', lang);
     await expect(playground.host.locator('.playground')).toHaveAttribute('lang', lang);
-    for (const width of [320, 375, 640, 768, 1280]) {
-      await page.setViewportSize({ width, height: 900 });
-      await expect.poll(() => playground.host.evaluate(faults), `${width} px, ${lang}`).toEqual([]);
+    for (const show of ['ring headline controls', 'ring guide controls']) {
+      await playground.set('show', show);
+      for (const width of [320, 375, 640, 768, 1280]) {
+        await page.setViewportSize({ width, height: 900 });
+        await expect.poll(() => playground.host.evaluate(faults), `${width} px, ${lang}, ${show}`).toEqual([]);
+      }
     }
   }
 });
@@ -163,7 +171,7 @@ async function faults(element) {
   const isArticle = root.querySelector('.article') !== null;
   for (const [part, width, height] of [
     ['.ring', 200, 150], ['.actions', 200, 24], isArticle ? ['.full', 12, 24] : ['.tabs', 200, 24], ['.play', 24, 24], ['.clock', 24, 10],
-    ['.first-steps, .story, .figure, .logs, .diagram', 200, 60],
+    all('.headline').length > 0 ? ['.headline', 200, 40] : ['.first-steps, .story, .figure, .logs, .diagram', 200, 60],
   ]) {
     const box = all(part)[0]?.getBoundingClientRect();
     if (!box || !isInside(box, frame) || box.width < width || box.height < height) {
@@ -188,12 +196,12 @@ async function faults(element) {
 
   // No ring label overlaps another label or a server, or overflows. A text's box is taller than its letters,
   // especially for Chinese in Firefox.
-  const letters = ({ left, right, top, bottom }) => ({ left, right, top: top + 8, bottom: bottom - 5 });
+  const letters = ({ left, right, top, bottom }) => ({ left, right, top: top + (bottom - top) / 5, bottom: bottom - (bottom - top) / 5 });
   const picture = root.querySelector('.picture').getBoundingClientRect();
-  const labels = all('.words .label');
+  const labels = root.querySelectorAll('.words .label');
   const parts = all('.ring .server').flatMap((server, index) =>
-    [labels[index], server.querySelector('.rim') ?? server.querySelector('.outline')].map((part) => ({
-      name: `${part.getAttribute('class')} of ${labels[index].textContent}`,
+    [...labels[index].querySelectorAll('text'), server.querySelector('.outline')].map((part) => ({
+      name: `${part.getAttribute('class') ?? 'title'} of S${index + 1}`,
       box: part.localName === 'text' ? letters(part.getBoundingClientRect()) : part.getBoundingClientRect(),
     })),
   );

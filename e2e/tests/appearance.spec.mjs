@@ -37,7 +37,7 @@ test('a crash in Chinese is narrated in Chinese @chromium', async ({ page }) => 
   const playground = await Playground.openPaused(page);
   await playground.set('lang', 'zh-CN');
   await playground.shape(3).click();
-  await expect(playground.label(3)).toContainText('S3已宕机');
+  await expect(playground.label(3)).toHaveText('已宕机');
   await expect(playground.state(3)).toHaveText('已宕机');
   await expect(playground.story().first()).toContainText('S3 宕机');
 });

@@ -27,7 +27,7 @@ async function add(page, attributes, above = 0) {
   return new Playground(page.locator('#added'));
 }
 
-test('the element is at most 500 px high and shows Play, the ring and the story', async ({ page }) => {
+test('the element is at most 600 px high and shows Play, the ring and the headline', async ({ page }) => {
   await page.setViewportSize({ width: 760, height: 900 });
   await page.goto('example.html');
   const element = page.locator('#first');
@@ -36,8 +36,8 @@ test('the element is at most 500 px high and shows Play, the ring and the story'
   await first.ready();
   const area = await element.boundingBox();
   expect(area).toEqual(reserved);
-  expect(area.height).toBeLessThanOrEqual(500);
-  for (const part of [first.button('Play'), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.story')]) {
+  expect(area.height).toBeLessThanOrEqual(600);
+  for (const part of [first.button('Play'), first.shape(1), first.shape(3), first.writeButton(), first.host.locator('.headline')]) {
     const box = await part.boundingBox();
     expect(box.y).toBeGreaterThanOrEqual(area.y);
     expect(box.y + box.height).toBeLessThanOrEqual(area.y + area.height);
@@ -47,12 +47,13 @@ test('the element is at most 500 px high and shows Play, the ring and the story'
 test('`show` selects the visible parts, even at run time @chromium', async ({ page }) => {
   const first = await openFirst(page);
   const shown = async () => {
-    const parts = ['.picture', '.logs', '.story', '.verdict', '.lane-names', '.play', 'header'];
+    const parts = ['.picture', '.logs', '.headline', '.story', '.verdict', '.lane-names', '.play', 'header'];
     const seen = await Promise.all(parts.map((part) => first.host.locator(part).isVisible()));
     return parts.filter((_, index) => seen[index]);
   };
-  expect(await shown()).toEqual(['.picture', '.story', '.play']);
+  expect(await shown()).toEqual(['.picture', '.headline', '.play']);
   for (const [show, parts] of [
+    ['ring guide controls', ['.picture', '.story', '.play']],
     ['ring logs', ['.picture', '.logs']],
     ['guide guarantees time', ['.story', '.verdict', '.lane-names', '.play']],
     ['logs', ['.logs']],
@@ -62,7 +63,7 @@ test('`show` selects the visible parts, even at run time @chromium', async ({ pa
     await expect.poll(shown).toEqual(parts);
   }
   await first.host.evaluate((element) => element.removeAttribute('show'));
-  await expect.poll(shown).toEqual(['.picture', '.story', '.play']);
+  await expect.poll(shown).toEqual(['.picture', '.headline', '.play']);
 });
 
 test('the example is already open when `ready` resolves @chromium', async ({ page }) => {

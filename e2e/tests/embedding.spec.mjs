@@ -278,7 +278,7 @@ test('methods have the same effect as the controls @chromium', async ({ page }) 
   await first.call('crash', leader);
   await expect(first.label(leader)).toContainText('crashed');
   await first.call('restart', leader);
-  await expect(first.label(leader)).toContainText('follower');
+  await expect(first.shape(leader)).toHaveAccessibleName(/follower/);
   await first.call('play');
   await expect(first.button('Pause')).toBeVisible();
   await first.call('pause');

@@ -19,7 +19,7 @@ test('a question leads to an example, which plays in steps @chromium', async ({ 
   await page.keyboard.press('Enter');
   await expect(guide(playground)).toContainText('A client sends it x=1');
   await expect(playground.button('Play')).toBeVisible();
-  await expect(playground.host.locator('.highlights > *')).toHaveCount(2);
+  await expect(playground.host.locator('.highlights > [stroke]')).toHaveCount(2);
   await guide(playground).getByRole('button', { name: 'Next' }).click();
   await expect(guide(playground)).toContainText('which entry will stay in the log');
   const { nowUs, servers } = await playground.snapshot();
@@ -138,7 +138,7 @@ isolated('a moment can be shared as a link, a picture and a file @chromium', asy
     const [download] = await Promise.all([page.waitForEvent('download'), share(name)]);
     return readFile(await download.path());
   };
-  expect((await saved('Save as SVG')).toString()).toMatch(/^<svg .*<circle .*S5.*<\/svg>$/s);
+  expect((await saved('Save as SVG')).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
   expect((await saved('Save as PNG')).subarray(1, 4).toString()).toBe('PNG');
   const file = await saved('Save to a file');
 

@@ -68,25 +68,28 @@ isolated('a figure draws only its layers, and a restarted server gets its value 
   await openTutorial(page, 'learn.html');
   const playground = await figure(page, 'three');
   const { host } = playground;
-  const marks = host.locator('.link, .timer-track, .remaining, .term, .rim, .given, .client, .transport');
-  await expect(host.locator('.ring .value')).toHaveText(['x=7', 'x=7', 'x=7']);
-  await expect(marks).toHaveCount(0);
+  const values = host.locator('.face').getByText('x=7');
+  await expect(values).toHaveCount(3);
+  await expect(host.locator('.link, .remaining, .tray .hit, .client, .transport')).toHaveCount(0);
+  expect(await playground.texts()).toEqual(['S1', 'x=7', 'S2', 'x=7', 'S3', 'x=7']);
+  expect(await playground.timers()).toEqual([]);
   await expect(playground.shape(2)).toHaveAccessibleName('S2, x=7');
   await playground.shape(1).click();
-  await expect(host.locator('.ring .value')).toHaveCount(2);
+  await expect(values).toHaveCount(2);
   await playground.shape(1).click();
-  await expect(host.locator('.ring .value')).toHaveCount(3);
+  await expect(values).toHaveCount(3);
 
   await playground.call('pause');
   const { traceHash } = await playground.snapshot();
   await playground.set('layers', 'terms links');
-  await expect(host.locator('.ring .term')).toHaveCount(3);
+  await expect(host.locator('.face').getByText(/^term \d+$/)).toHaveCount(3);
   await expect(host.locator('.link')).toHaveCount(3);
-  await expect(host.locator('.ring .value, .timer-track')).toHaveCount(0);
+  await expect(values).toHaveCount(0);
+  expect(await playground.timers()).toEqual([]);
   await playground.set('layers', 'vots');
   await expect(host.getByRole('alert')).toContainText('“vots” is not a layer');
   await host.evaluate((element) => (element.layers = null));
-  await expect(host.locator('.timer-track')).toHaveCount(3);
+  await expect.poll(() => playground.timers()).toHaveLength(3);
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
@@ -100,7 +103,7 @@ isolated('layers also apply to the log table and to the saved picture, and a mis
   const bare = await figure(page, 'bare');
   await expect(bare.host.locator('.logs .entry')).toHaveCount(5);
   await expect(bare.host.locator('.logs .role')).toHaveText(['', '', '', '', '']);
-  expect(await bare.call('toSVG')).not.toMatch(/>T1<|follower/);
+  expect(await bare.call('toSVG')).not.toMatch(/>T1<|term 1|follower/);
   const typo = new Playground(page.locator('#typo'));
   await typo.ready();
   await expect(typo.host.locator('.logs .entry')).toHaveCount(5);

@@ -49,7 +49,7 @@ isolated('the button and `ready` both retry a failed load', async ({ page, watch
   await expect.poll(isReady).toBe(true);
   await first.button('Try again').click();
   await first.button('Play').click();
-  await expect(first.host.locator('.story')).toContainText('S5');
+  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
 });
 
 isolated('an example link hides the cluster until the example has loaded @chromium', async ({ page }) => {
@@ -127,7 +127,7 @@ test('a cached script whose files are gone offers a reload, which loads the new 
   await expect(first.host.getByRole('alert')).toContainText('The playground has been updated.');
   await first.button('Reload').click();
   await first.button('Play').click();
-  await expect(first.host.locator('.story')).toContainText('S5');
+  await expect(first.host.locator('.headline')).toContainText(/S\d is the leader/);
 });
 
 test('an open page survives a new build, and offers a reload when a file is missing', async ({ page, site }) => {

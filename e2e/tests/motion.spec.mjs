@@ -8,7 +8,8 @@ async function open(page) {
   await playground.call('seek', 1_000_000);
   await playground.host.locator('button.write').click();
   await expect.poll(async () => (await playground.snapshot()).clients.length).toBe(1);
-  await playground.call('seek', 1_024_000);
+  // About halfway: later, the entries are above the followers' logs, where the canvas is painted anyway.
+  await playground.call('seek', 1_020_000);
   await playground.host.locator('.ring').scrollIntoViewIfNeeded();
   return playground;
 }
@@ -37,6 +38,7 @@ test('the canvas draws every message in flight and none that has arrived @chromi
   const after = await playground.messages();
   for (const message of after) await expectInk(playground, message);
   const left = before.filter((one) => after.every((other) => Math.hypot(one.x - other.x, one.y - other.y) > 24));
+  expect(left.length).toBeGreaterThan(0);
   for (const message of left) {
     await expect.poll(() => playground.inkAt(message), `${message.text}, which has arrived`).toBeLessThan(0.1);
   }
@@ -107,20 +109,20 @@ test('the arc around a server shows the time left on its timer, on one scale for
       [...shadowRoot.querySelectorAll('.remaining')].map(({ textContent }) => Number(/\d+/.exec(textContent))),
     );
   const LONGEST_TIMEOUT_MS = 300;
-  const tracks = await playground.host.locator('.timer-track').all();
   for (const us of [12_000, 111_000]) {
     await playground.call('seek', us);
     const shares = (await left()).map((ms) => ms / LONGEST_TIMEOUT_MS);
     expect(shares).toHaveLength(5);
+    const timers = await playground.timers();
     for (const [server, share] of shares.entries()) {
-      const { x, y, width, height } = await tracks[server].boundingBox();
-      const radius = (await tracks[server].evaluate((track) => track.r.baseVal.value * track.getScreenCTM().a));
+      const { x, y, radius } = timers[server];
       const ink = (share) => {
         const turn = 2 * Math.PI * share;
-        const at = { x: x + width / 2 + radius * Math.sin(turn), y: y + height / 2 - radius * Math.cos(turn) };
+        const at = { x: x + radius * Math.sin(turn), y: y - radius * Math.cos(turn) };
         return () => playground.inkAt(at, 2);
       };
-      await expect.poll(ink(share - 0.03), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.5);
+      // The arc is translucent.
+      await expect.poll(ink(share - 0.03), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.3);
       await expect.poll(ink(share + 0.03), `S${server + 1} after ${us} µs`).toBeLessThan(0.1);
     }
   }
@@ -195,18 +197,24 @@ test('every message can be clicked without cutting a link @chromium', async ({ p
 test('a click that just misses a moving message does nothing @chromium', async ({ page }) => {
   const playground = await open(page);
   await playground.set('speed', '1000');
-  const reach = await playground.host.locator('.ring').evaluate((ring) => {
-    const { width, height } = ring.getBoundingClientRect();
-    return Math.max(12, 24 * Math.min(width / 540, height / 564));
-  });
-  // To the side of a message's path, outside the hit area of every message.
+  // A message can be hit up to 10 px from its edge. The next 10 px are a near miss.
+  const MISS_PX = 15;
   const messages = await playground.messages();
-  const points = messages.flatMap(({ x, y, start }) => {
-    const length = Math.hypot(x - start.x, y - start.y);
-    const across = [(y - start.y) / length, (start.x - x) / length].map((share) => share * (reach + 4));
-    return [[x + across[0], y + across[1]], [x - across[0], y - across[1]]];
-  });
-  const beside = points.find(([x, y]) => messages.every((message) => Math.hypot(message.x - x, message.y - y) > reach + 3));
+  const gap = ([x, y]) =>
+    Math.min(...messages.map((it) => Math.hypot(Math.max(0, Math.abs(x - it.x) - it.width / 2), Math.max(0, Math.abs(y - it.y) - it.height / 2))));
+  const points = messages.flatMap(({ x, y, width, height }) =>
+    Array.from({ length: 120 }, (_, step) => {
+      const [across, down] = [Math.cos(step), Math.sin(step)];
+      const reach = Math.min((width / 2 + MISS_PX) / Math.abs(across), (height / 2 + MISS_PX) / Math.abs(down));
+      return [x + across * reach, y + down * reach];
+    }),
+  );
+  // Without the message, this click would cut a link.
+  const beside = await playground.host.evaluate(
+    ({ shadowRoot }, points) => points.find(([x, y]) => shadowRoot.elementFromPoint(x, y).matches('.link-hit')),
+    points.filter((point) => Math.abs(gap(point) - MISS_PX) < 1),
+  );
+  expect(beside, 'a point on a link, just beside a message').toBeDefined();
   await playground.call('play');
   await page.mouse.click(...beside);
   await expect(playground.button('Pause')).toBeVisible();
@@ -250,17 +258,21 @@ test('Duplicate adds a message and Drop removes one @chromium', async ({ page })
 
 test('a message is delayed by dragging it back along its way', async ({ page }) => {
   const playground = await open(page);
-  const { id, arrivesUs, sentUs, x, y, start } = await playground.entries();
+  const { id, arrivesUs, sentUs } = await playground.entries();
+  const placeAt = async (share) => {
+    await playground.call('seek', sentUs + Math.round((arrivesUs - sentUs) * share));
+    return (await playground.messages()).find((message) => message.id === id);
+  };
+  const [back, { x, y }] = [await placeAt(0.1), await placeAt(0.5)];
   await page.mouse.move(x, y);
   await page.mouse.down();
-  const back = { x: (x + start.x) / 2, y: (y + start.y) / 2 };
   await page.mouse.move(back.x, back.y, { steps: 4 });
   // The message follows the pointer, but is not delayed until it is released.
   await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(0.9);
   await expect.poll(() => playground.inkAt({ x, y })).toBeLessThan(0.5);
   await page.mouse.up();
   const delayed = (await playground.snapshot()).messages.find((message) => message.id === id);
-  expect(delayed.arrivesUs).toBeGreaterThan(arrivesUs + (1_024_000 - sentUs) / 2);
+  expect(delayed.arrivesUs).toBeGreaterThan(arrivesUs + (arrivesUs - sentUs));
   await expectUntouched(playground);
 });
 
@@ -283,9 +295,11 @@ test('N and B step through the messages in flight @chromium', async ({ page }) =
 test('a client shows its pending request and its answer, and opens by keyboard @chromium', async ({ page }) => {
   const playground = await open(page);
   const client = playground.host.getByRole('button', { name: /^Client 1, / });
-  await expect(client).toContainText('x=1 …');
+  await expect(client).toHaveAccessibleName(/x=1 …/);
+  expect(await playground.texts()).toContain('waiting for x=1');
   await playground.call('seek', 1_150_000);
-  await expect(client).toContainText('✓ x=1');
+  await expect(client).toHaveAccessibleName(/✓ x=1/);
+  expect(await playground.texts()).toContain('x=1 written');
   await client.focus();
   await page.keyboard.press('Enter');
   const panel = playground.host.locator('.client-details');

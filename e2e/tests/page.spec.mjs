@@ -107,7 +107,7 @@ isolated('everything works under a strict policy', async ({ page, watch }) => {
   await expect(playground.label(leader)).toContainText('crashed');
   await expect.poll(async () => Math.max(...(await playground.sketch()))).toBeGreaterThan(200);
   // The stylesheet has loaded too: without it, the details would not cover the guide.
-  await playground.label(leader).locator('.name').click();
+  await playground.label(leader).click();
   await expect(playground.host.locator('.details')).toHaveCSS('z-index', '1');
 });
 

@@ -4,6 +4,7 @@
 import { test as base, expect } from '@playwright/test';
 
 import { port } from '../playwright.config.mjs';
+import { timersIn } from './timers.mjs';
 
 export { expect };
 
@@ -103,9 +104,6 @@ class Watch {
   }
 }
 
-/** The size of the ring, in its own units. */
-const RING = { width: 540, height: 564 };
-
 export class Playground {
   /** The element itself. */
   host;
@@ -165,7 +163,12 @@ export class Playground {
     return this.host.locator('[data-server]');
   }
 
-  /** The text beside a server. */
+  /** The name and the term inside a server. */
+  face(server) {
+    return this.host.locator('.words .face').nth(server - 1);
+  }
+
+  /** The title beside a server: its role and its vote. */
   label(server) {
     return this.host.locator('.words .label').nth(server - 1);
   }
@@ -185,35 +188,30 @@ export class Playground {
     return this.row(server).locator('td.state');
   }
 
-  /** The messages in flight, each with its screen position. */
-  async messages() {
-    const { messages, nowUs, servers } = await this.snapshot();
-    const area = await this.host.locator('.ring').boundingBox();
-    const scale = Math.min(area.width / RING.width, area.height / RING.height);
-    const middles = await this.host.locator('.ring > .server').evaluateAll((groups) =>
-      groups.map((group) => {
-        const { e, f } = group.transform.baseVal.consolidate().matrix;
-        return { x: e, y: f };
-      }),
-    );
-    // Messages start 35% of the way from edge to edge and end just short of it, on the right of the line between two servers.
-    const edge = servers.length > 6 ? 45 : 52;
-    return messages.map((message) => {
-      const [from, to] = [middles[message.from - 1], middles[message.to - 1]];
-      const length = Math.hypot(to.x - from.x, to.y - from.y);
-      const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-      const share = (nowUs - message.sentUs) / (message.arrivesUs - message.sentUs);
-      const at = (share) => {
-        const [start, end] = [edge + 0.35 * (length - 2 * edge), length - edge - 8];
-        const along = start + share * (end - start);
-        const [x, y] = [from.x + dx * along - dy * 8, from.y + dy * along + dx * 8];
-        return {
-          x: area.x + area.width / 2 + (x - RING.width / 2) * scale,
-          y: area.y + area.height / 2 + (y - RING.height / 2) * scale,
-        };
-      };
-      return { ...message, ...at(share), start: at(0) };
+  /** The texts and messages of the ring, including those on the canvas. See `readPicture`. */
+  picture() {
+    return this.host.evaluate(readPicture);
+  }
+
+  /** All texts of the ring, including those on the canvas. */
+  async texts() {
+    return (await this.picture()).texts.map(({ text }) => text);
+  }
+
+  /** The timers around the servers, each with its center and its radius on the screen. */
+  async timers() {
+    const { a: scale, e, f } = await this.host.locator('.ring').evaluate((ring) => {
+      const { a, e, f } = ring.getScreenCTM();
+      return { a, e, f };
     });
+    return timersIn(await this.call('toSVG')).map(({ x, y, radius }) => ({ x: e + x * scale, y: f + y * scale, radius: radius * scale }));
+  }
+
+  /** The messages in flight, each with its center and its size on the screen. */
+  async messages() {
+    const { messages } = await this.snapshot();
+    const places = (await this.picture()).messages;
+    return messages.map((message) => ({ ...message, ...places[message.id] }));
   }
 
   /** The first message that carries entries, with its screen position. */
@@ -327,16 +325,15 @@ export class Playground {
   }
 
   async #leaderships() {
-    const servers = await this.host.locator('.picture').evaluate((picture) => {
-      const labels = picture.querySelectorAll('.words .label');
-      return [...picture.querySelectorAll('.ring .server')].map((server, index) => ({
-        label: labels[index].textContent,
-        term: Number(server.querySelector('.term')?.textContent),
+    const servers = await this.host.locator('.words').evaluate((words) => {
+      const labels = words.querySelectorAll('.label');
+      return [...words.querySelectorAll('.face')].map((face, index) => ({
+        server: index + 1,
+        title: labels[index].textContent,
+        term: Number(/(?:term |T)(\d+)/.exec(face.textContent)?.[1]),
       }));
     });
-    return servers
-      .map(({ label, term }) => ({ server: Number(/^S(\d)leader/.exec(label)?.[1]), term }))
-      .filter(({ server }) => server);
+    return servers.filter(({ title }) => /\bleader\b/.test(title)).map(({ server, term }) => ({ server, term }));
   }
 
   /** How often the slider's cursor moves during the given number of frames. */
@@ -357,6 +354,30 @@ export class Playground {
     const { x, y, width, height } = await this.slider().boundingBox();
     return { x: x + width * share, y: y + height / 2 };
   }
+}
+
+/**
+ * Reads the ring from `toSVG()`, which has the same layout as the screen. Returns the `texts`, and the `messages` by
+ * their ids, each with its center and its size on the screen. Runs in the page.
+ */
+async function readPicture(element) {
+  const image = new DOMParser().parseFromString(await element.toSVG(), 'image/svg+xml').documentElement;
+  const toScreen = element.shadowRoot.querySelector('.ring').getScreenCTM();
+  // Only an image in the document can be measured.
+  image.style.cssText = 'position: fixed; top: 0; left: 0; visibility: hidden';
+  document.body.append(image);
+  const place = (part, center) => {
+    const matrix = [image.getScreenCTM().inverse(), part.getScreenCTM()].reduce((all, next) => all.multiply(next), toScreen);
+    const box = part.getBBox();
+    const { x, y } = new DOMPoint(...(center ?? [box.x + box.width / 2, box.y + box.height / 2])).matrixTransform(matrix);
+    return { x, y, width: box.width * matrix.a, height: box.height * matrix.d };
+  };
+  // The second group is the table of logs.
+  const all = (parts) => [...image.querySelector('g').querySelectorAll(parts)];
+  const texts = all('text').map((text) => ({ text: text.textContent, isInMessage: Boolean(text.closest('[data-message]')), ...place(text) }));
+  const messages = Object.fromEntries(all('[data-message]').map((message) => [message.dataset.message, place(message, [0, 0])]));
+  image.remove();
+  return { texts, messages };
 }
 
 const isFullPage = (page) => /\/index\.html([?#]|$)/.test(page.url());
@@ -406,7 +427,8 @@ export async function finger(page) {
 }
 
 /** The size of the smallest letters that are shown, as a share of the height of the window. Runs in the page. */
-export function smallestLetter({ shadowRoot }) {
+export async function smallestLetter(element) {
+  const { shadowRoot } = element;
   const texts = document.createTreeWalker(shadowRoot.querySelector('.playground'), NodeFilter.SHOW_TEXT);
   const sizes = [];
   while (texts.nextNode()) {
@@ -416,6 +438,13 @@ export function smallestLetter({ shadowRoot }) {
     const scale = parentElement.ownerSVGElement ? parentElement.getScreenCTM().a : parentElement.currentCSSZoom ?? 1;
     const size = Number.parseFloat(getComputedStyle(parentElement).fontSize) * scale;
     if (width > 1 && size > 0) sizes.push(size);
+  }
+  // The exported picture also has the texts of the canvas.
+  const ring = shadowRoot.querySelector('.ring');
+  if (ring?.checkVisibility({ visibilityProperty: true })) {
+    const image = new DOMParser().parseFromString(await element.toSVG(), 'image/svg+xml');
+    const scale = ring.getScreenCTM().a;
+    for (const text of image.querySelector('g').querySelectorAll('text')) sizes.push(Number(text.getAttribute('font-size')) * scale);
   }
   return Math.min(...sizes) / innerHeight;
 }

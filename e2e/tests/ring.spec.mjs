@@ -7,7 +7,7 @@ const cut = (playground) => playground.host.locator('.link.cut');
 
 /** The screen position of a link's midpoint. */
 async function middle(playground, a, b) {
-  const { x, y, width, height } = await link(playground, a, b).locator('.link-line').boundingBox();
+  const { x, y, width, height } = await link(playground, a, b).locator('.link-line path').boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }
 
@@ -31,7 +31,7 @@ test('clicking a link cuts or heals it, and its details control each direction',
   await expect(details.getByRole('heading', { name: 'Link S1 – S2' })).toBeVisible();
   await details.getByRole('button', { name: 'Heal S1 → S2' }).click();
   await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, no messages from S2 to S1');
-  await expect(playground.host.locator('.cut-arrow')).toHaveCount(1);
+  await expect(playground.host.locator('.barriers path'), 'a bar, and the shaft and head of an arrow').toHaveCount(3);
   await page.mouse.click(x, y);
   await expect(link(playground, 1, 2)).toHaveAccessibleName('Link S1 – S2, works');
   await details.getByRole('button', { name: 'Close' }).click();
@@ -114,13 +114,13 @@ for (const [width, height, only] of [[390, 844, ' @chromium'], [1024, 640, ' @ch
       await playground.set('nodes', String(servers));
       await expect(playground.shapes()).toHaveCount(servers);
       await playground.call('seek', 1_000_000);
-      await expect.poll(() => playground.host.evaluate(overlaps), `${servers} servers`).toEqual([]);
+      await expect.poll(() => overlaps(playground), `${servers} servers`).toEqual([]);
       // Crashed servers with entries have the longest labels.
       for (const key of ['x', 'y']) await playground.call('write', key, '1');
       await playground.call('seek', 1_500_000);
       for (let server = 1; server <= servers; server += 1) await playground.call('crash', server);
       await expect(playground.host.locator('.ring .server.crashed')).toHaveCount(servers);
-      expect(await playground.host.evaluate(overlaps), `${servers} servers that have crashed`).toEqual([]);
+      expect(await overlaps(playground), `${servers} servers that have crashed`).toEqual([]);
     }
   });
 }
@@ -138,7 +138,7 @@ test('the mouse hits nothing beside a link or a server, and on a phone an open m
     expect(await hit({ x, y: y + down }), `${down} px below the link`).toBe(expected);
   }
   // S3 has its name below it.
-  const server = await playground.shape(3).locator('.timer-track').boundingBox();
+  const server = await playground.shape(3).locator('.hit').boundingBox();
   const name = await playground.label(3).boundingBox();
   const edge = server.y + server.height;
   expect(name.y - edge).toBeGreaterThan(1);
@@ -272,7 +272,7 @@ test.describe('touch', () => {
     await expect(hint).toHaveCount(0);
 
     const crashed = async () => (await playground.snapshot()).servers.filter(({ role }) => role === 'crashed').length;
-    const shape = await playground.shape(3).locator('.timer-track').boundingBox();
+    const shape = await playground.shape(3).locator('.hit').boundingBox();
     const below = (distance) => ({ x: shape.x + shape.width / 2, y: shape.y + shape.height + distance });
     await touch(below(5), below(5), 0);
     await touch(below(-shape.height / 2), below(-shape.height / 2), 0);
@@ -291,9 +291,9 @@ test('clicking a link cuts that link, even where other links cross above it @chr
   for (const ends of ['1 5', '1 6', '2 4', '3 8']) {
     // A point where another link is on top, but this link is nearer.
     const at = await playground.host.evaluate(({ shadowRoot }, ends) => {
-      const line = shadowRoot.querySelector(`[data-link="${ends}"] .link-line`);
+      const line = shadowRoot.querySelector(`[data-link="${ends}"] .link-hit`);
       const [x1, y1, x2, y2] = ['x1', 'y1', 'x2', 'y2'].map((name) => line[name].baseVal.value);
-      const all = [...shadowRoot.querySelectorAll('.link-line')].filter((other) => other !== line);
+      const all = [...shadowRoot.querySelectorAll('.link-hit')].filter((other) => other !== line);
       const gap = (x, y) =>
         Math.min(
           ...all.map((other) => {
@@ -306,6 +306,8 @@ test('clicking a link cuts that link, even where other links cross above it @chr
       const points = Array.from({ length: 41 }, (_, step) => 0.1 + step * 0.02)
         .map((share) => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share])
         .map(([x, y]) => ({ at: new DOMPoint(x, y).matrixTransform(line.getScreenCTM()), gap: gap(x, y) }))
+        // The page ignores a click whose position, cut to whole pixels, is on another element.
+        .map(({ at, gap }) => ({ at: { x: Math.round(at.x), y: Math.round(at.y) }, gap }))
         .filter(({ at, gap }) => {
           const reached = shadowRoot.elementFromPoint(at.x, at.y)?.closest('[data-link]');
           return gap > 3 && reached && reached.dataset.link !== ends;
@@ -323,6 +325,8 @@ test('clicking a link cuts that link, even where other links cross above it @chr
 
 test('a term and a vote that a stalled disk has not saved are outlined @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7');
+  // By default, a vote is no longer shown once the leader is known.
+  await playground.set('layers', 'all');
   // Rewind to before the server's first write, however long the page has played.
   await playground.call('seek', 10_000);
   const server = playground.host.locator('[data-server="2"]');
@@ -331,36 +335,35 @@ test('a term and a vote that a stalled disk has not saved are outlined @chromium
   await page.keyboard.press('Escape');
   await playground.call('seek', 1_000_000);
   await expect(server).toHaveAttribute('aria-label', /term not on disk, vote not on disk/);
-  await expect(server.locator('.volatile')).toHaveCount(2);
-  await expect(playground.host.locator('.ring .volatile'), 'the others have written theirs').toHaveCount(2);
+  const frames = (part) => part.locator('path[stroke-dasharray]');
+  await expect(frames(playground.face(2))).toHaveCount(1);
+  await expect(frames(playground.label(2))).toHaveCount(1);
+  await expect(frames(playground.host.locator('.words')), 'the others have written theirs').toHaveCount(2);
 });
 
-/** The ring's overlapping labels and shapes, and the labels that overflow it. Runs in the page. */
-function overlaps(element) {
-  const root = element.shadowRoot;
-  const ring = root.querySelector('.ring').getBoundingClientRect();
-  const all = root.querySelectorAll('.words > g');
-  const parts = [...root.querySelectorAll('.ring .server')].flatMap((server, index) => {
-    const outline = server.querySelector('.rim') ?? server.querySelector('.outline');
-    const words = [...all[index].querySelectorAll('tspan, .remaining')].map((word) => word.getBoundingClientRect());
-    const name = all[index].querySelector('.label').textContent;
-    return [
-      ...words.filter(({ width }) => width > 0).map((box) => ({ name, server, box })),
-      { name: `shape of ${name}`, server, box: outline.getBoundingClientRect(), isShape: true },
-    ];
-  });
-  // A shape has round corners.
-  const inset = ({ box, isShape }) => {
-    const by = isShape ? box.width * 0.12 : 2;
-    return { left: box.left + by, right: box.right - by, top: box.top + by, bottom: box.bottom - by };
-  };
+/** The ring's overlapping labels and shapes, and those that overflow it. Includes the labels on the canvas. */
+async function overlaps(playground) {
+  const ring = await playground.host.locator('.ring').boundingBox();
+  const around = ({ x, y }, width, height) => ({ left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 });
+  const shapes = await playground.host.locator('.ring .outline').evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
+  const faces = await playground.host.locator('.words .face text').allTextContents();
+  // A text's box is taller than its letters, and a shape has round corners.
+  const texts = (await playground.picture()).texts
+    .filter(({ isInMessage }) => !isInMessage)
+    .map((text) => ({ name: text.text, isInFace: faces.includes(text.text), ...around(text, text.width - 1, text.height * 0.6) }));
+  const bodies = shapes.map(({ x, y, width, height }, index) => ({
+    name: `shape of S${index + 1}`,
+    isShape: true,
+    ...around({ x: x + width / 2, y: y + height / 2 }, width * 0.76, height * 0.76),
+  }));
+  const parts = [...texts, ...bodies];
   const meet = (a, b) => Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
   const found = parts.flatMap((one, index) =>
     parts
       .slice(index + 1)
-      .filter((other) => other.server !== one.server && meet(inset(one), inset(other)))
+      .filter((other) => !(one.isInFace && other.isShape) && meet(one, other))
       .map((other) => `${one.name} on ${other.name}`),
   );
-  const out = parts.filter(({ box }) => box.left < ring.left - 1 || box.right > ring.right + 1 || box.top < ring.top - 1 || box.bottom > ring.bottom + 4);
-  return [...found, ...out.map(({ name }) => `${name} out of the ring`)];
+  const isOut = ({ left, right, top, bottom }) => left < ring.x - 1 || right > ring.x + ring.width + 1 || top < ring.y - 1 || bottom > ring.y + ring.height + 1;
+  return [...found, ...parts.filter(isOut).map(({ name }) => `${name} out of the ring`)];
 }

@@ -1,6 +1,7 @@
 // An article's text controls its playgrounds and reflects their state.
 
 import { expect, Playground, test } from './playground.mjs';
+import { timersIn } from './timers.mjs';
 
 /** The model article, with one of its playgrounds running. */
 async function open(page, id = 'one', folder = '') {
@@ -113,6 +114,7 @@ test('setting the same example again reopens it, and play() works off screen @ch
 
 test('the page keeps scrolling at the end of a list', async ({ page }) => {
   const one = await open(page);
+  await one.set('show', 'ring guide controls');
   await one.host.locator('.story').hover();
   await expect.poll(async () => {
     await page.mouse.wheel(0, 400);
@@ -188,9 +190,10 @@ test('the SVG export is vector-only with no clipped text, and a policy that bloc
     const area = holder.firstChild.getBoundingClientRect();
     const isOutside = ({ left, right, top, width }) => width && (left < area.left || right > area.right || top < area.top);
     const words = [...holder.querySelectorAll('text')].filter((text) => isOutside(text.getBoundingClientRect()));
-    return [words.length, holder.querySelectorAll('image').length, holder.querySelectorAll('circle[transform*="rotate(-90)"]').length];
+    return [words.length, holder.querySelectorAll('image').length];
   });
-  expect(outside).toEqual([0, 0, 5]);
+  expect(outside).toEqual([0, 0]);
+  expect(timersIn(await all.call('toSVG'))).toHaveLength(5);
   await all.button('Share').click();
   await all.host.getByRole('button', { name: /Save as PNG/ }).click();
   await expect(all.host.getByRole('alert')).toContainText('img-src data:');

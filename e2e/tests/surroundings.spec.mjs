@@ -1,6 +1,7 @@
 // The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
 import { expect, isolated, Playground } from './playground.mjs';
+import { timersIn } from './timers.mjs';
 
 /** The example page with its first playground running. */
 async function openFirst(page) {
@@ -29,7 +30,7 @@ isolated('printing shows the current moment, dark on white @chromium', async ({ 
   await expect(sheet).toBeVisible();
   await expect(first.host.locator('.playground')).toBeHidden();
   await expect(sheet).toContainText('leader');
-  await expect(sheet.locator('circle[transform*="rotate(-90)"]:visible'), 'the timers from the canvas').toHaveCount(5);
+  expect(timersIn(await sheet.innerHTML()), 'the timers from the canvas').toHaveLength(5);
   await expect(sheet.getByText('S1', { exact: true }).first()).toHaveCSS('fill', 'rgb(26, 29, 36)');
   await say('afterprint');
   await expect(first.host.locator('.playground')).toBeVisible();
@@ -131,7 +132,7 @@ isolated('the element runs when the server sends the wrong MIME type for WebAsse
     await route.fulfill({ response, headers: { ...response.headers(), 'content-type': 'text/plain' } });
   });
   const first = await openFirst(page);
-  await first.label(1).locator('.name').click();
+  await first.label(1).click();
   await expect(first.host.locator('.details')).toBeVisible();
 });
 

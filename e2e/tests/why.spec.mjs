@@ -33,7 +33,7 @@ test('clicking a vote mark explains the vote and does not crash the server', asy
 
 test('candidate details list each vote with its reason @chromium', async ({ page }) => {
   const { playground, candidate } = await openMidElection(page);
-  await playground.label(candidate).locator('.name').click();
+  await playground.label(candidate).click();
   const votes = details(playground).locator('.votes li');
   await expect(votes).toHaveCount(5);
   await votes.nth(candidate - 1).getByRole('button', { name: 'why?' }).click();

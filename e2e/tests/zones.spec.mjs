@@ -25,7 +25,7 @@ test('a frame shows the failure table, and a reader who can only watch opens its
 
 test('the attribute places the servers, and removing it restores their number @chromium', async ({ page }) => {
   const playground = await Playground.open(page, 'embed.html?nodes=4');
-  const names = playground.host.locator('text.zones');
+  const names = playground.host.locator('.zone-name');
   await expect(names).toHaveCount(0);
   await playground.set('zones', '1 + west: 1/1L @ 30 ms');
   await expect(names).toHaveText(['Zone A', 'west']);

@@ -1,0 +1,81 @@
+// What the ring's picture shows by default and on request, and that the canvas agrees with the exported picture.
+
+import { expect, Playground, test } from './playground.mjs';
+
+/** Paused once every server has committed x=7. */
+async function openWithWrite(page, address) {
+  const playground = await Playground.openPaused(page, address);
+  await playground.call('seek', 1_000_000);
+  await playground.call('write', 'x', '7');
+  await playground.call('seek', 1_500_000);
+  return playground;
+}
+
+/** The texts of the ring that are in a server's log. */
+async function logOf(playground, server) {
+  const log = await playground.host.locator('.ring .tray').nth(server - 1).boundingBox();
+  const { texts } = await playground.picture();
+  return texts.filter(({ x, y }) => x > log.x && x < log.x + log.width && y > log.y && y < log.y + log.height);
+}
+
+test('the default embed shows the logs and a headline, and `guide` shows the list instead', async ({ page }) => {
+  const playground = await openWithWrite(page, 'example.html');
+  for (const server of [1, 2, 3, 4, 5]) {
+    expect((await logOf(playground, server)).map(({ text }) => text), `S${server}'s log`).toContain('x=7');
+  }
+  const leader = await playground.leader();
+  await playground.shape(leader).click();
+  const headline = playground.host.locator('.headline');
+  await expect(headline).toContainText(`S${leader} crashed`);
+  await expect(playground.story()).toHaveCount(0);
+  await playground.set('show', 'ring guide controls');
+  await expect(playground.story().first()).toContainText(`S${leader} crashed`);
+  await expect(headline).toHaveCount(0);
+});
+
+test('countdowns appear only on request @chromium', async ({ page }) => {
+  const playground = await openWithWrite(page);
+  const countdowns = async () => (await playground.texts()).filter((text) => /\d ms$/.test(text));
+  const choose = async (name) => {
+    await playground.button('More').click();
+    await playground.host.locator('#more').getByRole('button', { name }).click();
+  };
+  expect(await countdowns()).toEqual([]);
+  const without = await playground.drawnAtLast();
+  await choose('Show countdowns');
+  await expect.poll(countdowns).toHaveLength(5);
+  await expect.poll(() => playground.drawn()).not.toBe(without);
+  await choose('Hide countdowns');
+  await expect.poll(countdowns).toEqual([]);
+  await playground.set('layers', 'all');
+  await expect.poll(countdowns).toHaveLength(5);
+});
+
+test('a link to a cluster without a majority says so @chromium', async ({ page }) => {
+  const playground = await openWithWrite(page, 'index.html?seed=7&nodes=6');
+  const warnings = async (playground) => (await playground.texts()).filter((text) => text.startsWith('No majority'));
+  const leader = await playground.leader();
+  const [first, second, third] = [1, 2, 3, 4].filter((server) => server !== leader);
+  for (const server of [first, second]) await playground.call('crash', server);
+  expect(await warnings(playground)).toEqual([]);
+  await playground.call('crash', third);
+  const opened = await Playground.open(page, `index.html#${await playground.call('getState')}`);
+  await expect.poll(() => warnings(opened)).toEqual(['No majority: 3 of 6 voters connected, 4 needed']);
+});
+
+test('the canvas paints a committed entry where the exported picture has it, in the color of its term', async ({ page }) => {
+  const playground = await openWithWrite(page);
+  // The leader's shape is solid in the same color.
+  const leader = playground.shape(await playground.leader()).locator('.outline path');
+  const color = (await leader.evaluate((shape) => getComputedStyle(shape).fill)).match(/\d+/g).map(Number);
+  const shareAt = async (point) => {
+    const pixels = await playground.pixelsAt(point, 16);
+    return pixels.filter((pixel) => [...color, 255].every((value, channel) => Math.abs(pixel[channel] - value) < 8)).length / pixels.length;
+  };
+  const entries = [];
+  for (const server of [1, 2, 3, 4, 5]) entries.push((await logOf(playground, server)).find(({ text }) => text === 'x=7'));
+  // The letters cover the rest.
+  for (const entry of entries) await expect.poll(() => shareAt(entry)).toBeGreaterThan(0.4);
+  await playground.call('seek', 900_000);
+  for (const entry of entries) await expect.poll(() => shareAt(entry), 'before the write').toBeLessThan(0.1);
+});
