@@ -73,7 +73,7 @@ const escaped = (text) => text.replaceAll("&", "&amp;");
  * @param {string} example
  */
 function frame(element, example) {
-  const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", 424];
+  const [table, height] = showsTable(element) ? ["&failure-table", 700] : ["", 590];
   const query = `?lang=${element.snapshot().lang}${table}`;
   const address = `${isOneFile ? pageAddress() : new URL("embed.html", pageAddress())}${query}${moment(element, example)}`;
   return `<iframe src="${escaped(address)}" title="Raft Playground" width="100%" height="${height}" frameborder="0" loading="lazy"></iframe>`;

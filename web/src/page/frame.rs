@@ -14,6 +14,8 @@ use crate::ui::numbers::digits;
 const LECTURE_LETTER: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
 const SMALLEST_LETTER_PX: f64 = 13.0;
+/// The ring's smallest letters have 11 pixels, so in lecture mode it is laid out for a smaller area and then enlarged.
+const LECTURE_RING_ZOOM: f64 = SMALLEST_LETTER_PX / 11.0;
 /// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;
 
@@ -55,11 +57,12 @@ fn follow_text_size(root: &Element, width: f64, height: f64) -> Option<f64> {
     Some(factor)
 }
 
-/// The width and height of the ring's picture, unless it is hidden.
-pub(crate) fn ring_size(root: &Element) -> Option<(f64, f64)> {
+/// The width and height for which the ring is laid out, unless it is hidden.
+pub(crate) fn ring_size(root: &Element, is_lecture: bool) -> Option<(f64, f64)> {
     let picture = root.query_selector(".picture").ok()??;
     let (width, height) = (picture.client_width(), picture.client_height());
-    (width > 0 && height > 0).then_some((width.into(), height.into()))
+    let zoom = if is_lecture { LECTURE_RING_ZOOM } else { 1.0 };
+    (width > 0 && height > 0).then(|| (f64::from(width) / zoom, f64::from(height) / zoom))
 }
 
 fn set(element: &Element, name: &str, value: f64) {

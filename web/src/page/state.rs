@@ -62,7 +62,7 @@ impl Appearance {
         // Escape exits full screen without a key event.
         self.is_lecture &= !frame::has_left_full_screen(root);
         self.frame = frame::measure(root, scene, self.is_lecture);
-        self.ring_size = frame::ring_size(root).unwrap_or(self.ring_size);
+        self.ring_size = frame::ring_size(root, self.is_lecture).unwrap_or(self.ring_size);
         before != *self
     }
 

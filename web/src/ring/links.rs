@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use playground_text::{Lang, cluster};
 use raft_playground::collect::Collect;
-use raft_playground::layout::{Ring, tenths};
+use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::{LinkView, Selection};
 use raft_playground::picture::Picture;
 use raft_playground::session::Action;
@@ -114,7 +114,8 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
     .text(ui.lang);
     // On the inner side of the link, because the cards are on the outer side.
     let middle = from.toward(to, 0.5);
-    let at = middle + middle.direction(props.picture.ring.hub()) * 24.0;
+    let inward = middle.direction(props.picture.ring.hub());
+    let at = middle + Point::new(56.0 * inward.x, 24.0 * inward.y);
     let (x, y) = (tenths(at.x).to_string(), tenths(at.y).to_string());
     html! {
         <g {class} key={format!("{a} {b}")} role="button" aria-keyshortcuts="M" tabindex={if tab_stop { "0" } else { "-1" }}

@@ -96,22 +96,21 @@ impl Drop for MessageDrag {
 impl DragState {
     fn on_event(&mut self, event: &Event) {
         let target = dom::target(event);
-        let is_in = |selector| dom::closest(event, selector).is_some();
-        let is_over_background = || is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client");
         let button_of = |element: &Element| element.closest(".picture [role=button]").ok()?;
         let is_consumed = match event.type_().as_str() {
             "pointerdown" => {
-                self.pressed_button = pressed_element(event.unchecked_ref()).as_ref().and_then(button_of);
-                self.took_press = is_over_background() && self.press(event.unchecked_ref());
+                let pressed = pressed_element(event.unchecked_ref());
+                self.pressed_button = pressed.as_ref().and_then(button_of);
+                self.took_press = pressed.as_ref().is_some_and(is_background) && self.press(event.unchecked_ref());
                 self.took_press
             }
             "pointermove" => {
                 let event: &PointerEvent = event.unchecked_ref();
                 if self.pressed.is_none() {
                     let is_mouse = event.pointer_type() != "touch" && event.buttons() == 0;
-                    self.canvas
-                        .borrow_mut()
-                        .set_pointer((is_over_background() && is_mouse).then(|| dom::client_position(event)));
+                    self.canvas.borrow_mut().set_pointer(
+                        (is_mouse && target.as_ref().is_some_and(is_background)).then(|| dom::client_position(event)),
+                    );
                 }
                 self.drag(event)
             }
@@ -230,6 +229,12 @@ impl PressedMessage {
         };
         flight.held_back_us(now_us, flight.at(now_us) + Point::new(x, y))
     }
+}
+
+/// Whether messages take priority over an element.
+fn is_background(element: &Element) -> bool {
+    let is_in = |selector| matches!(element.closest(selector), Ok(Some(_)));
+    is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client")
 }
 
 /// The element exactly under the pointer, which may differ from the target that a browser picks for a touch.

@@ -3,6 +3,7 @@
 //! Lengths in the ring are in its own units, which [`Ring::scale`] converts to pixels. Shares go from 0 to 1.
 
 mod barriers;
+mod course;
 mod diagram;
 mod font;
 mod frame;

@@ -104,7 +104,7 @@ impl Detail {
             log_height: 14.0,
             title_height: 15.0,
             note_height: 0.0,
-            path_min: 16.0,
+            path_min: 30.0,
             client: (58.0, 22.0),
             name: Font::bold(13.0),
             title: Font::regular(12.0),
@@ -309,22 +309,30 @@ impl Ring {
         self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
     }
 
-    /// A free place for a client from which messages have a straight way into the ring.
-    fn gateway(&self, size: (f64, f64)) -> Option<Rect> {
-        let (hub, margin) = (self.hub(), 0.55 * self.reach);
+    /// The best place for a client with a status line: with a straight way into the ring if possible, and otherwise at
+    /// least with room for a message between the client and every server.
+    fn gateway(&self) -> Option<Rect> {
+        let (size, hub, margin) = (self.metrics().client, self.hub(), 0.55 * self.reach);
         let is_open = |from: Point| {
             self.seats
                 .iter()
                 .all(|seat| seat.center.distance_to_segment(from, hub) >= self.radius + margin)
                 && self.labels().all(|label| !label.grown(margin).is_crossed_by(from, hub))
         };
-        let has_room = |spot: Rect| {
+        let room = |spot: &Rect| {
             self.seats
                 .iter()
-                .all(|seat| spot.distance(seat.center) >= 2.1 * self.reach)
+                .map(|seat| spot.distance(seat.center))
+                .fold(f64::INFINITY, f64::min)
         };
-        self.spots_along_edge(size)
-            .find(|&spot| self.is_outside(spot) && has_room(spot) && is_open(spot.center()))
+        let spots: Vec<Rect> = self
+            .spots_along_edge(size)
+            .filter(|&spot| self.is_outside(spot))
+            .collect();
+        let roomy = || spots.iter().filter(|spot| room(spot) >= 2.4 * self.reach);
+        let best = roomy().find(|spot| is_open(spot.center())).or_else(|| roomy().next());
+        best.or_else(|| spots.iter().max_by(|one, other| room(one).total_cmp(&room(other))))
+            .copied()
     }
 
     /// Whether a spot is free and clear of the links.
@@ -363,9 +371,7 @@ impl Ring {
             self.metrics().note.size() + 9.0,
         );
         while self.clients.len() < count {
-            let size = self.metrics().client;
-            let large = (self.clients.len() < CLIENTS_WITH_STATUS)
-                .then(|| self.gateway(size).or_else(|| self.free_at_edge(size)));
+            let large = (self.clients.len() < CLIENTS_WITH_STATUS).then(|| self.gateway());
             let spot = large.flatten().or_else(|| self.free_at_edge(small));
             let Some(spot) = spot else { return };
             self.clients.push(spot);

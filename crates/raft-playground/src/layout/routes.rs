@@ -1,30 +1,23 @@
 //! The paths of messages: curves that keep clear of the labels.
 //!
-//! A route is the cheapest of a fixed set of curves. Its cost is its length, plus a penalty wherever the message would
-//! cover something. The search is slow compared with a frame, so each ring remembers its routes.
+//! Finding one is slow compared with a frame, so each ring remembers its routes.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
 
+use super::course::{Course, End, ON_LABEL, ON_MARGIN, ON_SERVER};
 use super::{Curve, Point, Rect, Ring};
 use crate::model::Actor;
 
 /// How far a route bends to the right when nothing is in its way, so that the two directions do not collide.
 const LANE: f64 = 14.0;
 /// How far each control point can move sideways, in multiples of a server's reach.
-const BENDS: [f64; 11] = [0.0, 0.5, -0.5, 1.1, -1.1, 1.9, -1.9, 3.0, -3.0, 4.5, -4.5];
+const BENDS: [f64; 7] = [0.0, 0.8, -0.8, 2.0, -2.0, 4.0, -4.0];
 /// The share of its path that a message between servers skips. Time often stops just as a server broadcasts, and the
 /// messages would otherwise pile up on it.
 const HEAD_START: f64 = 0.3;
-/// The number of points at which a candidate curve is checked.
-const CHECKS: u32 = 32;
 /// The number of steps in which the ends of a route are found.
 const STEPS: u32 = 80;
-/// The penalties per unit of overlap.
-const ON_LABEL: f64 = 40.0;
-const ON_SERVER: f64 = 1.5;
-/// The ends of a card's lines of text are usually empty.
-const ON_MARGIN: f64 = 1.0;
 /// The cache is emptied when it has this many routes.
 const ROUTES_MAX: usize = 4_000;
 
@@ -63,36 +56,11 @@ type Key = (Actor, Destination, [u16; 2]);
 #[derive(Debug, Default)]
 pub(super) struct RouteCache(RefCell<HashMap<Key, Route>>);
 
-/// What a route starts from or ends at.
-#[derive(Clone, Copy)]
-enum End {
-    Circle(Point, f64),
-    Box(Rect),
-    Point(Point),
-}
-
-impl End {
-    fn center(self) -> Point {
-        match self {
-            End::Circle(center, _) | End::Point(center) => center,
-            End::Box(rect) => rect.center(),
-        }
-    }
-
-    fn touches(self, rect: Rect) -> bool {
-        match self {
-            End::Circle(center, radius) => rect.distance(center) < radius,
-            End::Box(own) => own.grown(2.0).overlaps(rect.grown(0.01)),
-            End::Point(_) => false,
-        }
-    }
-}
-
 impl Ring {
     /// The route of a message of a given size.
     pub fn route(&self, from: Actor, to: Destination, (width, height): (f64, f64)) -> Route {
         // Rounding up lets similar messages share a route.
-        let size = [width, height].map(|length| (length / 4.0).ceil() as u16 * 4);
+        let size = [width, height].map(|length| (length / 2.0).ceil() as u16 * 2);
         let mut routes = self.routes.0.borrow_mut();
         if routes.len() >= ROUTES_MAX {
             routes.clear();
@@ -152,8 +120,7 @@ impl Ring {
             _ => LANE,
         };
         let obstacles = self.obstacles(from, to);
-        let mut best = (f64::INFINITY, Curve::straight(a, b));
-        for (one, other) in BENDS.into_iter().flat_map(|one| BENDS.map(|other| (one, other))) {
+        let bent = |(one, other): (f64, f64)| {
             let second = match card {
                 // An entry enters a log from its open side, at a flatter angle the more it has to bend.
                 Some(card) => {
@@ -161,38 +128,33 @@ impl Ring {
                 }
                 None => second + right * (lane + other * self.reach),
             };
-            let curve = Curve([a, first + right * (lane + one * self.reach), second, b]);
-            let reluctance = (one.abs() + other.abs()) * 4.0;
-            let (length, penalty) = self.cost(&curve, [start, end], size, &obstacles, best.0 - reluctance);
-            if length + penalty + reluctance < best.0 {
-                best = (length + penalty + reluctance, curve);
-            }
-            if penalty + reluctance == 0.0 {
-                break;
-            }
-        }
+            Curve([a, first + right * (lane + one * self.reach), second, b])
+        };
+        let course = Course {
+            frame: self.frame,
+            ends: [start, end],
+            size,
+            obstacles,
+        };
+        let curve = course.cheapest(
+            BENDS.into_iter().flat_map(|one| BENDS.map(|other| bent((one, other)))),
+            self.reach,
+        );
         let is_between_servers = from.server().is_some() && !matches!(to, Destination::Actor(Actor::Client(_)));
         let head_start = match card {
             Some(_) => HEAD_START * 0.6,
             None if is_between_servers => HEAD_START,
             None => 0.0,
         };
-        let rects = samples(&best.1).map(|point| Rect::around(point, size[0], size[1]));
-        let is_clear = rects
-            .filter(|&it| !start.touches(it) && !end.touches(it))
-            .all(|message| {
-                obstacles
-                    .iter()
-                    .all(|&(label, weight)| weight < ON_LABEL || label.overlap(message) < 2.0)
-            });
+        let is_clear = course.is_clear(&curve);
         let route = Route {
             is_clear,
-            ..trimmed(best.1, [start, end], size, head_start)
+            ..trimmed(curve, [start, end], size, head_start)
         };
         match card {
             // The entry goes all the way into the log, but its line stops at the edge.
             Some(card) => Route {
-                line: trimmed(best.1, [start, End::Box(card.log)], size, 0.0).line,
+                line: trimmed(curve, [start, End::Box(card.log)], size, 0.0).line,
                 ..route
             },
             None => route,
@@ -201,10 +163,11 @@ impl Ring {
 
     /// What a message should not cover, each with its penalty.
     fn obstacles(&self, from: Actor, to: Destination) -> Vec<(Rect, f64)> {
+        let text_height = self.metrics().name.size() + self.metrics().note.size();
         let mut obstacles = Vec::new();
         for (server, seat) in (1..).zip(&self.seats) {
-            let name = Rect::around(seat.center, 1.3 * self.radius, 1.3 * self.radius);
-            obstacles.extend([(name, ON_LABEL), (name.grown(0.35 * self.radius), ON_SERVER)]);
+            let name = Rect::around(seat.center, 1.3 * self.radius, text_height);
+            obstacles.extend([(name, ON_LABEL), (name.grown(0.45 * self.radius), ON_SERVER)]);
             let Some(card) = seat.card else { continue };
             let middle = |row: Rect, share: f64| Rect::around(row.center(), row.width * share, row.height - 4.0);
             obstacles.extend([(card.title, ON_SERVER), (middle(card.title, 0.7), ON_LABEL)]);
@@ -237,30 +200,6 @@ impl Ring {
         obstacles.extend(others.map(|place| (place, ON_LABEL)));
         obstacles
     }
-
-    /// The length of a curve and its penalty. Gives up as soon as their sum exceeds `limit`.
-    fn cost(&self, curve: &Curve, ends: [End; 2], size: [f64; 2], obstacles: &[(Rect, f64)], limit: f64) -> (f64, f64) {
-        let (mut length, mut penalty, mut last) = (0.0, 0.0, curve.at(0.0));
-        for point in samples(curve) {
-            length += std::mem::replace(&mut last, point).distance(point);
-            let message = Rect::around(point, size[0], size[1]);
-            if !ends.iter().any(|end| end.touches(message)) {
-                penalty += ON_LABEL * self.frame.overhang(message);
-                penalty += obstacles
-                    .iter()
-                    .map(|(rect, weight)| weight * rect.overlap(message))
-                    .sum::<f64>();
-            }
-            if length + penalty > limit {
-                return (f64::INFINITY, penalty);
-            }
-        }
-        (length, penalty)
-    }
-}
-
-fn samples(curve: &Curve) -> impl Iterator<Item = Point> {
-    (1..=CHECKS).map(|check| curve.at(f64::from(check) / f64::from(CHECKS)))
 }
 
 /// Finds the part of a curve on which a message is clear of both ends.
@@ -269,7 +208,7 @@ fn trimmed(curve: Curve, [start, end]: [End; 2], [width, height]: [f64; 2], head
         let steps = || (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
         let is_clear_of = |end: End, t: f64| !end.touches(Rect::around(curve.at(t), width, height));
         let first = steps().find(|&t| is_clear_of(start, t)).unwrap_or(0.5);
-        let last = steps().rfind(|&t| is_clear_of(end, t)).unwrap_or(0.5);
+        let last = steps().take_while(|&t| is_clear_of(end, t)).last().unwrap_or(0.5);
         // Between close neighbors, a message may be too large to move at all.
         if first < last {
             [first, last]

@@ -109,6 +109,9 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
     let starts = turns
         .iter()
         .flat_map(|&is_turned| [(is_turned, Placement::Stacked(0.0)), (is_turned, Placement::Beside)]);
+    // A card beside the top server makes the picture lopsided, which only a flat area is worth.
+    let is_flat = servers > 1 && ring.frame.width > 1.35 * ring.frame.height;
+    let starts = starts.filter(|&(_, top)| is_flat || top != Placement::Beside);
     let mut best: Option<(f64, Vec<Seat>)> = None;
     for (is_turned, top) in starts {
         let directions = directions(servers, is_turned);
@@ -245,9 +248,11 @@ pub(super) fn spacing(seats: &[Seat]) -> f64 {
 fn is_clear(ring: &Ring) -> bool {
     let (metrics, room) = (ring.metrics(), room(ring).grown(0.01));
     let (path_share, beside_links) = match (ring.seats.len(), ring.detail) {
+        (..=3, Detail::Full) => (1.5, 10.0),
         (..=5, Detail::Full) => (1.0, 10.0),
         (..=5, _) => (1.0, 4.0),
-        (6, _) => (0.85, 4.0),
+        (_, Detail::Mini) => (0.3, 0.0),
+        (6, _) => (0.75, 4.0),
         _ => (0.5, 0.0),
     };
     let cards = || ring.seats.iter().filter_map(|seat| Some(seat.card?.bounds));

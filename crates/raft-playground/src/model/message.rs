@@ -36,7 +36,7 @@ pub enum Cargo {
     Entry {
         entry: EntryView,
         index: u64,
-        /// Whether the receiver would append it if it arrived now.
+        /// Whether the receiver is expected to append it.
         lands: bool,
     },
     /// An acknowledgment that is news to the leader: the index and the label of the last entry that it confirms.

@@ -3,10 +3,10 @@
 use playground_text::{Text, picture as words, ring};
 
 use super::glyph::Glyph;
-use super::servers::not_on_disk;
+use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Pen, Shape};
 use super::{Clock, Mark, Picture};
-use crate::layout::{Curve, Detail, Point, Rect, SERVERS_MAX, tenths};
+use crate::layout::{Curve, Detail, Point, Rect, tenths};
 use crate::model::{
     Copies, EffectKind, Outlook, Role, Scene, ServerView, Tally, TallyGroup, TimerKind, VoteMark, VoteState,
 };
@@ -82,7 +82,9 @@ impl Picture {
                 Pips::new(&tally, row).draw(self.colour(server.term).line, marks);
             }
             if let Some(note) = self.note(scene, server, clock).filter(|_| card.note.height > 0.0) {
-                marks.push(Mark::stamp(self.note_glyph(&note, card.note.width), card.note.center()));
+                let glyph = self.note_glyph(&note, card.note.width);
+                let x = self.line_x(server, card.note, glyph.size().0);
+                marks.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
         }
     }
@@ -145,24 +147,29 @@ impl Picture {
             .metrics()
             .title
             .with_weight(is_bold)
-            .shrunk_for(wordings.last()?, width_max, 11.0);
+            .shrunk_for(wordings.last()?, width_max, SIZE_MIN);
         let text = font.fitting(wordings, width_max);
         let half = font.width(&text) / 2.0;
         let x = match has_tally {
             true => (row.center().x - GAP - half).max(row.left + half),
-            // Without a card to fill, a name stays next to its server.
-            false if self.ring.seats.len() > SERVERS_MAX => self
-                .ring
-                .center(server.id)
-                .x
-                .min(row.right() - half)
-                .max(row.left + half),
-            false => row.center().x,
+            false => self.line_x(server, row, 2.0 * half),
         };
         Some(Label {
             halo: Some(STAGE),
             ..Label::new(text, Point::new(x, row.center().y), font, colour)
         })
+    }
+
+    /// The middle of a line of text. It is centered on the server's log, or else stays as near to the server as it can.
+    fn line_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
+        if self.tray(server.id).is_some() || self.has_tally_row(server) {
+            return row.center().x;
+        }
+        self.ring
+            .center(server.id)
+            .x
+            .min(row.right() - width / 2.0)
+            .max(row.left + width / 2.0)
     }
 
     fn title_wordings(&self, server: &ServerView) -> Vec<String> {

@@ -18,7 +18,7 @@ impl Picture {
             let Some(place) = self.ring.client(client.id) else {
                 continue;
             };
-            let dash = if client.call.is_some() {
+            let dash = if client.call.is_some() && client.is_own {
                 Dash::Dashed
             } else {
                 Dash::Solid

@@ -12,7 +12,7 @@ use crate::view::Layers;
 
 /// The free space on both sides of a label, together.
 const PADDING: f64 = 6.0;
-const TERM_FONT: Font = Font::regular(11.0);
+const TERM_FONT: Font = Font::regular(12.0);
 /// How far the next entry of a batch peeks out from behind the first.
 const STACK_OFFSET: f64 = 3.0;
 
@@ -49,9 +49,9 @@ impl Picture {
         };
         let is_configuration = entry.label.starts_with('{') && !entry.label.contains('=') && !self.is_trace;
         if let Some((text, font)) = lines.first_mut().filter(|_| is_configuration) {
-            // Of a joint configuration, the new members matter most.
+            // The new members or the learners matter most.
             *font = font.shrunk_for(text, width_max - PADDING, TERM_FONT.size());
-            let new = text.find('→').map(|at| text[at..].to_owned());
+            let new = text.find(['→', '+']).map(|at| text[at..].to_owned());
             *text = font.fitting([text.clone()].into_iter().chain(new), width_max - PADDING);
         }
         if names_term && has_term && detail == Detail::Full && !entry.label.is_empty() {

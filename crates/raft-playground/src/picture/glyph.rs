@@ -63,6 +63,8 @@ pub enum Icon {
     Handoff,
     FastClock,
     SlowClock,
+    /// Stands for the entries before those that are shown.
+    Dots,
     /// Where a message is lost.
     Burst,
 }
@@ -241,6 +243,12 @@ impl Icon {
             ),
             Icon::FastClock => Shape::stroked(clock((3.0, -1.2)), thin),
             Icon::SlowClock => Shape::stroked(clock((-3.0, 1.2)), thin),
+            Icon::Dots => Shape::filled(
+                [-4.0, 0.0, 4.0]
+                    .map(|x| shape::circle(at((x, 0.0)), size * 0.12))
+                    .concat(),
+                colour,
+            ),
             Icon::Burst => {
                 let ray = |nth: u8| {
                     let direction = Point::at_turn((f64::from(nth) + 0.5) / 8.0);

@@ -3,10 +3,10 @@
 use playground_text::{logs, picture as words, ring};
 
 use super::glyph::{Glyph, Icon};
-use super::shape::Pen;
+use super::shape::{Dash, Pen};
 use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
-use crate::model::{Activity, EntryView, LogTail, Scene, TAIL_ENTRIES};
+use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
 use crate::palette::{EDGE, GOOD, MUTED, PANEL, WIRE};
 
 /// The space between two entries, and between an entry and the edge of its tray.
@@ -23,7 +23,7 @@ pub(super) struct Columns {
     pub(super) first: u64,
     /// The left edge and the width of each column, measured from the tray's left edge.
     spans: Vec<(f64, f64)>,
-    /// Whether entries name their terms. Their colors are enough while all are from the servers' current term.
+    /// Whether entries name their terms. Their colors are enough while all are from the newest term.
     pub(super) names_terms: bool,
 }
 
@@ -52,12 +52,16 @@ impl Columns {
 
 impl Picture {
     /// As many of the last indexes as fit. Each column is as wide as its widest entry on any server.
-    pub(super) fn columns(&self, activity: &Activity) -> Columns {
+    pub(super) fn columns(&self, scene: &Scene) -> Columns {
+        let activity = &scene.activity;
         let (last, room) = (activity.last_index(), self.ring.metrics().card_width - 2.0 * GAP - 2.0);
         let entries = |index| activity.tails.iter().filter_map(move |tail| tail.get(index));
         let indexes = || (last.saturating_sub(TAIL_ENTRIES) + 1..=last).rev();
-        let mut terms = indexes().take(5).flat_map(entries).map(|entry| entry.term);
-        let names_terms = terms.next().is_some_and(|first| terms.any(|term| term != first));
+        let newest_term = scene.servers.iter().map(|server| server.term).max();
+        let names_terms = indexes()
+            .take(5)
+            .flat_map(entries)
+            .any(|entry| Some(entry.term) != newest_term);
         let width_at = |index| {
             // Most servers have the same entry.
             let mut distinct: Vec<&EntryView> = entries(index).collect();
@@ -110,15 +114,15 @@ impl Picture {
         let pointed = scene.current_stop().map_or(&[][..], |stop| &stop.entries);
         for (server, tail) in (1..).zip(&scene.activity.tails) {
             let Some(tray) = self.tray(server) else { continue };
-            if tail.last_index + 1 < columns.first || tail.last_index == 0 && columns.spans.is_empty() {
+            if columns.spans.is_empty() || columns.first > 1 && tail.last_index < columns.first {
                 marks.extend(self.instead_of_entries(tray, columns.last() - tail.last_index));
                 continue;
             }
             if columns.first > 1 {
-                let dots = Glyph::plain_text("…".to_owned(), Font::bold(7.0), MUTED);
+                let dots = Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED);
                 marks.push(Mark::stamp(
                     dots,
-                    Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y - 1.5),
+                    Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y),
                 ));
             }
             marks.extend(self.snapshot(tray, tail, columns));
@@ -131,7 +135,12 @@ impl Picture {
                     None => gap(slot),
                 });
                 if pointed.contains(&index) {
-                    marks.push(Mark::plate(slot.grown(1.0), 5.0, None, Some(Pen::new(GOOD, 2.0))));
+                    marks.push(Mark::plate(
+                        slot.grown(1.5),
+                        5.0,
+                        None,
+                        Some(Pen::new(GOOD, 2.0).with(Dash::Dotted)),
+                    ));
                 }
             }
         }

@@ -10,7 +10,8 @@ use crate::layout::{Barriers, Destination, Detail, Font, Point, Route, is_dense,
 use crate::model::{AnswerView, Cargo, MessageKind, MessageView, Scene};
 use crate::palette::{BAD, GOOD, INK, LINK, MUTED, Shade};
 
-/// From this many automatic writes per second on, messages go without words.
+/// With this many automatic writes per second, or more than this many messages in flight, messages go without words.
+const BUSY_MESSAGES: usize = 14;
 const BUSY_WRITES: u64 = 50;
 /// On links of this length, messages have room for their longer wordings.
 const ROOMY_LINK: f64 = 90.0;
@@ -134,12 +135,12 @@ impl Flight<'_> {
 
 impl Picture {
     pub fn flights<'a>(&self, scene: &'a Scene) -> Vec<Flight<'a>> {
-        self.flights_of(scene, scene.in_flight(), &self.columns(&scene.activity))
+        self.flights_of(scene, scene.in_flight(), &self.columns(scene))
     }
 
     /// The flight of a message that may differ from the one in the scene, as while it is being dragged.
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Option<Flight<'a>> {
-        self.flights_of(scene, [message], &self.columns(&scene.activity)).pop()
+        self.flights_of(scene, [message], &self.columns(scene)).pop()
     }
 
     pub(super) fn flights_of<'a>(
@@ -208,9 +209,8 @@ impl Picture {
     }
 
     pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
-        let is_busy = scene.cluster.writes_per_second >= BUSY_WRITES;
         for flight in flights {
-            let is_worth_a_line = !self.is_crowded(scene) || !is_busy && flight.colour != MUTED;
+            let is_worth_a_line = !self.is_crowded(scene) || !is_busy(scene) && flight.colour != MUTED;
             flight.draw_trail(clock.now_us, is_worth_a_line, marks);
         }
         // What matters most is drawn last.
@@ -227,7 +227,7 @@ impl Picture {
             });
             if flight.more > 0 {
                 let bounds = flight.glyph.bounds(at);
-                let count = Pill::new(None, format!("+{}", flight.more), Font::bold(11.0), INK);
+                let count = Pill::new(None, format!("+{}", flight.more), Font::bold(12.0), INK);
                 marks.push(Mark::stamp(
                     Glyph::Pill(count),
                     Point::new(bounds.right() + 8.0, bounds.top - 2.0),
@@ -236,11 +236,8 @@ impl Picture {
         }
     }
 
-    /// It depends only on the settings, so that a message never changes its look in flight.
     fn is_crowded(&self, scene: &Scene) -> bool {
-        self.ring.detail == Detail::Mini
-            || is_dense(scene.servers.len())
-            || scene.cluster.writes_per_second >= BUSY_WRITES
+        self.ring.detail == Detail::Mini || is_dense(scene.servers.len()) || is_busy(scene)
     }
 
     fn message_glyph(&self, message: &MessageView, wording: Wording, names_terms: bool) -> (Glyph, Shade) {
@@ -277,9 +274,7 @@ impl Picture {
             (_, MessageKind::VoteRequest) if is_roomy && !self.is_trace => {
                 Some(self.words(&words::vote_for(message.from)))
             }
-            (_, MessageKind::VoteRequest | MessageKind::PreVoteRequest) => {
-                (self.ring.detail == Detail::Mini).then(|| "?".to_owned())
-            }
+            (_, MessageKind::VoteRequest | MessageKind::PreVoteRequest) => is_terse.then(|| "?".to_owned()),
             (_, MessageKind::Entries(_)) => None,
             // The icon is enough.
             _ => is_terse.then(String::new),
@@ -301,6 +296,11 @@ impl Picture {
             AnswerView::Value { key, value: None } => words::no_value(&short(key)),
         })
     }
+}
+
+/// A heavy workload counts even in its quiet moments, so that messages don't keep changing their look.
+fn is_busy(scene: &Scene) -> bool {
+    scene.cluster.writes_per_second >= BUSY_WRITES || scene.messages.len() > BUSY_MESSAGES.max(2 * scene.servers.len())
 }
 
 /// The look of a kind of message, and the color of its line. `text` replaces the usual word.

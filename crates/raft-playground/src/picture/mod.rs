@@ -96,7 +96,7 @@ impl Picture {
 
     /// Everything that moves, from back to front. Logs and labels come after the messages, so they stay on top.
     pub fn marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
-        let columns = self.columns(&scene.activity);
+        let columns = self.columns(scene);
         let flights = self.flights_of(scene, scene.in_flight(), &columns);
         let mut marks = Vec::new();
         self.draw_ripples(scene, clock, &mut marks);

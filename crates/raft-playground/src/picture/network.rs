@@ -16,7 +16,7 @@ impl Picture {
         if link.cut_a_to_b && link.cut_b_to_a {
             Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dotted)).faded(0.45)
         } else if link.has_own_settings {
-            Shape::stroked(line, Pen::new(WIRE, 2.8))
+            Shape::stroked(line, Pen::new(WIRE, 2.8)).faded(0.55)
         } else {
             Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(if self.ring.seats.len() > 6 { 0.14 } else { 0.22 })
         }
@@ -34,6 +34,12 @@ impl Picture {
         } in &on_links
         {
             let direction = self.ring.center(from).direction(self.ring.center(to));
+            // The bar alone would not say which of the crossing links it belongs to.
+            let link = Shape::stroked(
+                shape::polyline(self.ring.link(from, to)),
+                Pen::new(BAD, 1.3).with(Dash::Dashed),
+            );
+            shapes.extend((!is_one_way).then(|| link.faded(0.6)));
             shapes.extend(barrier(at, direction, is_one_way, self.ring.radius));
         }
         shapes.extend(self.wall_label(&walls).map(Shape::Label));

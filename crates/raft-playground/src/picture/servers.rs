@@ -10,8 +10,8 @@ use crate::model::{Actor, DiskState, Membership, Role, Scene, ServerView, TimerK
 use crate::palette::{BAD, GOOD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColour};
 use crate::view::Layers;
 
-/// The smallest font size to which a name or a value is reduced to fit.
-const SIZE_MIN: f64 = 11.0;
+/// The smallest font size to which a text is reduced to fit.
+pub(super) const SIZE_MIN: f64 = 12.0;
 /// The positions of the badges, as shares of a turn from the top.
 const ACTIVITY_BADGE: f64 = 0.15;
 const DISK_BADGE: f64 = 0.28;
@@ -46,15 +46,17 @@ impl Picture {
             _ => INK,
         };
         let (name, detail) = (self.name_inside(server), self.term_or_value(server));
-        let has_crown = server.role == Role::Leader && self.ring.detail == Detail::Full && server.value.is_none();
+        let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini && server.value.is_none();
         let cross = (server.role == Role::Crashed).then_some(radius * 0.62);
         let heights = [
             name.as_ref().map(|it| it.1.size()),
             detail.as_ref().map(|it| it.1.size()),
             cross,
         ];
-        let mut top = -heights.into_iter().flatten().sum::<f64>() / 2.0 + if has_crown { 5.0 } else { 0.0 };
-        let mut shapes = Vec::from_iter(has_crown.then(|| Icon::Crown.shape(Point::new(0.0, top - 7.0), 17.0, ink)));
+        let mut top = -heights.into_iter().flatten().sum::<f64>() / 2.0 + if has_crown { 0.15 * radius } else { 0.0 };
+        let mut shapes = Vec::from_iter(
+            has_crown.then(|| Icon::Crown.shape(Point::new(0.0, top - 0.2 * radius), 0.52 * radius, ink)),
+        );
         let mut next_row = |height: f64| {
             top += height;
             Point::new(0.0, top - height / 2.0)
@@ -85,18 +87,17 @@ impl Picture {
         let outline = |actor: &Actor| match *actor {
             Actor::Server(server) => {
                 let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
-                Some(shape::circle(seat.center, self.ring.reach + 2.0))
+                Some(shape::circle(seat.center, self.ring.reach + 3.0))
             }
             Actor::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(2.5), 10.0)),
             Actor::Cluster => None,
         };
-        let highlight = |d: String| {
-            [
-                Shape::filled(d.clone(), GOOD).faded(0.14),
-                Shape::stroked(d, Pen::new(GOOD, 2.0)),
-            ]
-        };
-        actors.iter().filter_map(outline).flat_map(highlight).collect()
+        let pen = Pen::new(GOOD, 2.5).with(Dash::Dashed);
+        actors
+            .iter()
+            .filter_map(outline)
+            .map(|d| Shape::stroked(d, pen))
+            .collect()
     }
 
     /// The timers, and the badges of the disks that are being written to.
@@ -186,7 +187,7 @@ impl Picture {
 /// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
 pub(super) fn body(role: Role, membership: Membership, colour: TermColour, radius: f64, reach: f64) -> Shape {
     let (circle, pen) = (shape::circle(Point::ORIGIN, radius), Pen::new(colour.line, 1.8));
-    let diamond = || shape::rounded_polygon(&regular_polygon(4, reach * 1.04), reach * 0.4);
+    let diamond = || shape::rounded_polygon(&regular_polygon(4, reach), reach * 0.4);
     let (outline, fill, pen) = match (role, membership) {
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
         (Role::Leader, _) => {

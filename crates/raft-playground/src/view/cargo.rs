@@ -5,6 +5,7 @@ use raft_sim::{InFlight, Operation, Packet, Timeline, World, kv};
 
 use super::clients::answer_to;
 use super::tails::entry_view;
+use crate::explain::flight;
 use crate::model::{Cargo, EntryState, label};
 
 pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
@@ -33,7 +34,8 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
             let lands = receiver.is_some_and(|node| {
                 !world.is_paused(message.to)
                     && node.current_term() <= message.term
-                    && node.log().term_at(request.previous.index) == Some(request.previous.term)
+                    && (node.log().term_at(request.previous.index) == Some(request.previous.term)
+                        || is_on_its_way(world, message, request.previous.index))
             });
             Some(Cargo::Entry {
                 entry: entry_view(world, entry, state),
@@ -50,4 +52,19 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
         }
         _ => None,
     }
+}
+
+/// Whether the entry that a message follows is itself still in flight on the same link.
+fn is_on_its_way(world: &World, message: &Message<kv::Command>, previous: Index) -> bool {
+    let mut others = world
+        .in_flight()
+        .filter(|it| !it.lost)
+        .filter_map(flight::between_servers);
+    others.any(|(_, other)| match &other.body {
+        Body::AppendEntries(request) if (other.from, other.to) == (message.from, message.to) => {
+            let first = request.previous.index.0 + 1;
+            (first..first + request.entries.len() as u64).contains(&previous.0)
+        }
+        _ => false,
+    })
 }

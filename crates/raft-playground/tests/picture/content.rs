@@ -4,7 +4,7 @@ use playground_text::Lang;
 use raft_playground::layout::{Barriers, Rect};
 use raft_playground::model::{EffectKind, MessageKind};
 use raft_playground::picture::{Clock, Picture, Still};
-use raft_playground::session::{Action, Session};
+use raft_playground::session::{Action, Session, read_options};
 use raft_playground::view::Layers;
 
 use super::{draw, session_at, still, words};
@@ -217,7 +217,7 @@ fn effects_stand_still_under_reduced_motion() {
 
 #[test]
 fn a_stream_of_commits_has_no_effects() {
-    let (config, _) = raft_playground::session::read_options([("writes-per-second", "100")].into_iter());
+    let (config, _) = read_options([("writes-per-second", "100")]);
     let mut session = Session::with_config(config, 7);
     let mut with_effect = 0;
     for us in (2_000_000..3_000_000).step_by(10_000) {
