@@ -79,3 +79,14 @@ test('the canvas paints a committed entry where the exported picture has it, in 
   await playground.call('seek', 900_000);
   for (const entry of entries) await expect.poll(() => shareAt(entry), 'before the write').toBeLessThan(0.1);
 });
+
+test('a frame of a released height shows the whole playground, also with details open', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 424 });
+  const playground = await openWithWrite(page, 'embed.html?seed=7');
+  await expect(playground.button('Play')).toBeInViewport({ ratio: 1 });
+  await playground.host.locator('.ring .tray').nth(1).click();
+  const details = await playground.host.locator('.details').boundingBox();
+  const ring = await playground.host.locator('.ring').boundingBox();
+  expect(ring.x + ring.width).toBeLessThanOrEqual(details.x);
+  await expect(playground.button('Play')).toBeInViewport({ ratio: 1 });
+});

@@ -19,11 +19,23 @@ element.setAttribute("loading", "eager");
 const whenReady = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
 document.body.append(element);
 
-new ResizeObserver(() => {
-  // The height is not sensitive, so any origin can receive it.
-  const height = Math.ceil(element.getBoundingClientRect().height);
-  parent.postMessage({ raftPlayground: { height } }, "*");
-}).observe(element);
+// The playground shrinks to fit a lower frame, down to this share of its preferred height. Below that, the frame scrolls.
+const SHRINK_MIN = 0.68;
+
+/** Fits the playground into the frame, and returns the height that it would prefer. */
+function fit() {
+  element.style.height = "";
+  const preferred = Math.ceil(element.getBoundingClientRect().height);
+  if (innerHeight < preferred && innerHeight >= SHRINK_MIN * preferred) element.style.height = `${innerHeight}px`;
+  return preferred;
+}
+
+// The height is not sensitive, so any origin can receive it.
+const reportHeight = () => parent.postMessage({ raftPlayground: { height: fit() } }, "*");
+// Resizing an element from within its own observer's callback would be reported as an error.
+new ResizeObserver(() => setTimeout(reportHeight)).observe(element);
+new MutationObserver(reportHeight).observe(element, { attributeFilter: attributes });
+addEventListener("resize", reportHeight);
 
 /**
  * Whether a page can control the playground: it must be same-origin, or its origin must be listed in the URL.
@@ -52,7 +64,7 @@ addEventListener("message", ({ source, origin, data }) => {
   if (!maySteer(origin)) {
     const refused = `${origin} is not allowed to control this playground: add origin=${origin} to the frame's URL.`;
     console.error(refused);
-    parent.postMessage({ raftPlayground: { refused, height: element.offsetHeight } }, to);
+    parent.postMessage({ raftPlayground: { refused, height: fit() } }, to);
     return;
   }
   const { port1, port2 } = new MessageChannel();
@@ -64,7 +76,7 @@ addEventListener("message", ({ source, origin, data }) => {
   }
   // The element may have become ready before the page connected.
   whenReady.then(({ detail }) => port1.postMessage({ event: "raft-ready", detail: { ...detail, lang: element.snapshot().lang } }));
-  parent.postMessage({ raftPlayground: { height: element.offsetHeight } }, to, [port2]);
+  parent.postMessage({ raftPlayground: { height: fit() } }, to, [port2]);
 });
 // Parent pages read the height from every message, so include it here too.
-parent.postMessage({ raftPlayground: { loaded: true, height: element.offsetHeight } }, "*");
+parent.postMessage({ raftPlayground: { loaded: true, height: fit() } }, "*");

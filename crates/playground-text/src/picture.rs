@@ -8,6 +8,7 @@ crate::macros::texts! {
     term_in_short(term) = "T{term}", "T{term}";
     members = "members", "成员";
     entry(index) = "entry {index}", "条目 {index}";
+    has_and_behind(has, count) = "← has {has} {has|entry|entries}, {count} behind", "← 已有 {has} 条，落后 {count} 条";
     behind(count) = "← {count} {count|entry|entries} behind", "← 落后 {count} 个条目";
     behind_in_short(count) = "← {count} behind", "← 落后 {count}";
     behind_in_brief(count) = "← {count}", "← {count}";
@@ -22,6 +23,9 @@ crate::macros::texts! {
     pre_votes(votes, needed) = "{votes} would vote, needs {needed}", "{votes} 个同意，需要 {needed} 个";
     copies_of(entry: &str, copies, needed) = "{entry}: knows of {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已确认 {copies} 份，需要 {needed} 份";
+    confirmed_of(entry: &str, copies, needed) = "{entry}: {copies} confirmed, needs {needed}", "{entry}：确认 {copies} 份，需 {needed} 份";
+    confirmed(copies, needed) = "{copies} confirmed, needs {needed}", "确认 {copies} 份，需 {needed} 份";
+    /// A trace does not say what the leader knows, so these two count the copies that exist.
     copies_of_in_short(entry: &str, copies, needed) = "{entry}: {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已有 {copies} 份，需 {needed} 份";
     copies(copies, needed) = "{copies} {copies|copy|copies}, needs {needed}", "已有 {copies} 份，需 {needed} 份";
@@ -79,6 +83,7 @@ crate::macros::texts! {
     key_committed = "committed", "已提交";
     key_uncommitted = "not known to be committed", "尚不知是否提交";
     key_uncommitted_in_short = "not yet", "未提交";
+    key_differs = "differs from the leader", "与 Leader 不一致";
     key_timer = "election timer", "选举定时器";
     key_heartbeat = "heartbeat", "心跳";
     key_entries(first, last) = "log entries {first}–{last}", "日志条目 {first}–{last}";

@@ -42,6 +42,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "ring",
     "logs",
     "guide",
+    "headline",
     "rules",
     "guarantees",
     "time",

@@ -17,7 +17,7 @@ use raft_playground::view::{Layers, ScenarioRun};
 
 const SIZES: [(&str, (f64, f64)); 3] = [
     ("laptop", (632.0, 580.0)),
-    ("embed", (712.0, 420.0)),
+    ("embed", (710.0, 478.0)),
     ("phone", (352.0, 371.0)),
 ];
 

@@ -5,6 +5,7 @@ use raft_playground::picture::svg::{Colours, Element};
 use raft_playground::picture::{Arrangement, Still};
 
 use super::App;
+use crate::page::options::PartSet;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Purpose {
@@ -24,10 +25,10 @@ impl App {
             } else {
                 Still::SIZE
             },
-            arrangement: if purpose == Purpose::Slide {
-                Arrangement::Slide
-            } else {
-                Arrangement::LogsBelow
+            arrangement: match purpose {
+                _ if !self.appearance.show.has(PartSet::RING) => Arrangement::LogsOnly,
+                Purpose::Slide => Arrangement::Slide,
+                Purpose::Script | Purpose::Print => Arrangement::LogsBelow,
             },
             colours: Colours::Fixed(if is_dark { Theme::Dark } else { Theme::Light }),
             layers: self.appearance.layers,

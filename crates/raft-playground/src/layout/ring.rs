@@ -40,7 +40,7 @@ pub struct ZoneSpec {
 pub enum Detail {
     /// Entries are colored blocks, and cards have no notes.
     Mini,
-    /// Short wordings, and entries without their terms.
+    /// Short wordings, such as "T2" on an entry.
     Compact,
     Full,
 }
@@ -87,7 +87,7 @@ impl Detail {
             radius: 24.0,
             reach: 31.0,
             card_width: 116.0,
-            log_height: 24.0,
+            log_height: 30.0,
             title_height: 17.0,
             note_height: 14.0,
             path_min: 44.0,

@@ -2,7 +2,7 @@
 
 use playground_text::{Text, picture as words, ring};
 
-use super::glyph::Glyph;
+use super::glyph::{Glyph, Pill};
 use super::servers::{SIZE_MIN, not_on_disk};
 use super::shape::{Label, Pen, Shape};
 use super::{Clock, Mark, Picture};
@@ -81,6 +81,7 @@ impl Picture {
             if let Some((tally, row)) = self.tally(scene, server).zip(self.tally_row(server)) {
                 Pips::new(&tally, row).draw(self.colour(server.term).line, marks);
             }
+            marks.extend(self.leaders_countdown(scene, server, clock));
             if let Some(note) = self.note(scene, server, clock).filter(|_| card.note.height > 0.0) {
                 let glyph = self.note_glyph(&note, card.note.width);
                 let x = self.line_x(server, card.note, glyph.size().0);
@@ -206,13 +207,8 @@ impl Picture {
             let counted = [words::overwritten(count), words::overwritten_in_short(count)];
             return Some(Note::new(BAD, Vec::from_iter(named.into_iter().chain(counted))));
         }
-        let countdown = Picture::countdown(
-            server,
-            clock.timers_us,
-            if scene.playing { COUNTDOWN_STEP_MS } else { 1 },
-        );
-        let countdown = countdown
-            .filter(|_| self.shows_countdowns(scene))
+        let countdown = self
+            .shown_countdown(scene, server, clock)
             .map(|it| Note::new(MUTED, [it]));
         let is_settled = self
             .copies(scene, server)
@@ -233,14 +229,35 @@ impl Picture {
                 Some(Note::new(INK, Vec::from_iter(both.into_iter().chain([first]))))
             }
             (_, Some(status)) if tally.is_none() => Some(Note::new(MUTED, [status.clone()])),
-            _ => countdown.or(tally),
+            _ => tally.or(countdown),
         }
     }
 
-    /// The countdowns would give away the answer to a question about who times out first.
-    fn shows_countdowns(&self, scene: &Scene) -> bool {
+    fn shown_countdown(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Text> {
         let is_needed = scene.needs_countdowns() && self.layers.has(Layers::DEFAULT);
-        (self.layers.has(Layers::COUNTDOWNS) || is_needed) && !scene.awaits_guess()
+        // The countdowns would give away the answer to a question about who times out first.
+        if !self.layers.has(Layers::COUNTDOWNS) && !is_needed || scene.awaits_guess() {
+            return None;
+        }
+        Picture::countdown(
+            server,
+            clock.timers_us,
+            if scene.playing { COUNTDOWN_STEP_MS } else { 1 },
+        )
+    }
+
+    /// The leader's note is about its tally, so its countdown goes on its edge, unless an effect needs that place.
+    fn leaders_countdown(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Mark> {
+        self.copies(scene, server).filter(|_| self.ring.detail > Detail::Mini)?;
+        let text = self.words(&self.shown_countdown(scene, server, clock)?);
+        let place = self.ring.seat(server.id).callout(self.ring.reach)?;
+        let is_free = self.effects(scene, clock).all(|(effect, _)| effect.server != server.id);
+        let font = self.ring.metrics().note;
+        let pill = Pill {
+            font,
+            ..Pill::new(None, text, font, MUTED)
+        };
+        is_free.then(|| Mark::stamp(Glyph::Pill(pill), place.center()))
     }
 
     fn copies_note(&self, copies: &Copies) -> Note {
@@ -255,11 +272,23 @@ impl Picture {
             (Outlook::Waiting, [old, new]) if can_commit => joint_note(words::joint_copies, old, new),
             (Outlook::Waiting, [group]) if can_commit => {
                 let (count, needed) = (group.count(), group.needed);
-                let named = [words::copies_of, words::copies_of_in_short].map(|text| text(&entry, count, needed));
-                Note::new(
-                    INK,
-                    Vec::from_iter(named.into_iter().chain([words::copies(count, needed)])),
-                )
+                match self.is_trace {
+                    true => Note::new(
+                        INK,
+                        [
+                            words::copies_of_in_short(&entry, count, needed),
+                            words::copies(count, needed),
+                        ],
+                    ),
+                    false => Note::new(
+                        INK,
+                        [
+                            words::copies_of(&entry, count, needed),
+                            words::confirmed_of(&entry, count, needed),
+                            words::confirmed(count, needed),
+                        ],
+                    ),
+                }
             }
             (Outlook::Waiting, _) => Note::new(BAD, [words::stranded(&entry), words::stranded_in_short()]),
         }

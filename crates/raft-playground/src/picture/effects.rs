@@ -8,26 +8,32 @@ use super::logs::Columns;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Barriers, Curve, Detail, Point, Rect};
-use crate::model::{Effect, EffectKind, EntryView, Role, Scene};
+use crate::model::{Effect, EffectKind, EntryView, Role, Scene, ServerView};
 use crate::palette::{BAD, GOOD, Shade};
 use crate::view::Layers;
 
 /// With reduced motion, an effect stays at this progress.
 const CALM_PROGRESS: f64 = 0.3;
 /// An effect fades during this last share of its time.
-const FADE: f64 = 0.35;
+const FADE: f64 = 0.18;
 
 impl Picture {
     /// The effects at a time, each with its progress from 0 to 1.
     pub(super) fn effects<'a>(&self, scene: &'a Scene, clock: Clock) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
         let is_shown = move |(effect, _): &(&Effect, f64)| {
-            let role = scene.servers[effect.server as usize - 1].role;
+            let ServerView {
+                role,
+                violates_property,
+                ..
+            } = scene.servers[effect.server as usize - 1];
             layers.has(Layers::EFFECTS)
                 && match effect.kind {
                     // A server may have moved on already.
                     EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed),
-                    EffectKind::Elected | EffectKind::Committed { .. } => role == Role::Leader,
+                    // An election that broke a guarantee is nothing to celebrate.
+                    EffectKind::Elected => role == Role::Leader && !violates_property,
+                    EffectKind::Committed { .. } => role == Role::Leader && layers.has(Layers::COMMITS),
                     EffectKind::Crashed => role == Role::Crashed,
                     EffectKind::Overwritten { .. } => true,
                     EffectKind::Lost { .. } => layers.has(Layers::LINKS),
@@ -69,13 +75,11 @@ impl Picture {
                 EffectKind::Overwritten { first, count, old } => {
                     let shown = (first + count - old.len() as u64..).zip(old);
                     self.draw_overwritten(effect.server, shown, columns, progress, &mut drawn);
+                    // A trace does not tell what the old entries were, so their places are marked instead.
+                    let places = (*first).max(columns.first)..=columns.last().min(first + count - 1);
                     let frame =
                         |slot: Rect| Mark::plate(slot.grown(1.0), slot.height / 4.0, None, Some(Pen::new(BAD, 2.0)));
-                    drawn.extend(
-                        ((*first).max(columns.first)..=columns.last().min(first + count - 1))
-                            .filter_map(slot)
-                            .map(frame),
-                    );
+                    drawn.extend(places.filter(|_| old.is_empty()).filter_map(slot).map(frame));
                 }
                 EffectKind::Lost { from } => {
                     let barriers = barriers.get_or_insert_with(|| Barriers::new(&self.ring, &scene.links));

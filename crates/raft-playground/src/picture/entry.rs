@@ -11,7 +11,7 @@ use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade};
 use crate::view::Layers;
 
 /// The free space on both sides of a label, together.
-const PADDING: f64 = 6.0;
+const PADDING: f64 = 5.6;
 const TERM_FONT: Font = Font::regular(12.0);
 /// How far the next entry of a batch peeks out from behind the first.
 const STACK_OFFSET: f64 = 3.0;
@@ -51,29 +51,34 @@ impl Picture {
         if let Some((text, font)) = lines.first_mut().filter(|_| is_configuration) {
             // The new members or the learners matter most.
             *font = font.shrunk_for(text, width_max - PADDING, TERM_FONT.size());
-            let new = text.find(['→', '+']).map(|at| text[at..].to_owned());
-            *text = font.fitting([text.clone()].into_iter().chain(new), width_max - PADDING);
+            let new = text.find(['→', '+']).filter(|_| font.width(text) > width_max - PADDING);
+            text.drain(..new.unwrap_or(0));
         }
-        if names_term && has_term && detail == Detail::Full && !entry.label.is_empty() {
-            lines.push((self.words(&ring::term(entry.term)), TERM_FONT));
+        if names_term && has_term && detail > Detail::Mini && !entry.label.is_empty() {
+            let term = if detail == Detail::Full {
+                ring::term
+            } else {
+                words::term_in_short
+            };
+            lines.push((self.words(&term(entry.term)), TERM_FONT));
         } else if is_configuration && detail == Detail::Full {
             lines.push((self.words(&words::members()), TERM_FONT));
         }
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
         }
-        let height = metrics.log_height - if detail == Detail::Full { 6.0 } else { 4.0 };
+        let (width_min, height) = match detail {
+            Detail::Full => (31.0, 30.0),
+            Detail::Compact => (22.0, if lines.len() > 1 { 27.0 } else { 21.0 }),
+            Detail::Mini => (9.0, 10.0),
+        };
         let widest = lines
             .iter()
             .map(|(text, font)| font.width(text) + PADDING)
             .fold(0.0, f64::max);
         Chip {
             lines,
-            size: [
-                widest.max(if detail == Detail::Mini { 9.0 } else { height + 1.0 }),
-                height,
-            ]
-            .map(tenths),
+            size: [widest.max(width_min), height].map(tenths),
             colours: [colour.line, colour.fill],
             state: self.shown_state(entry.state),
             differs: entry.differs && self.layers.has(Layers::DETAILS),

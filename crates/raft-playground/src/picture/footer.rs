@@ -10,7 +10,7 @@ use super::logs::Columns;
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, SERVERS_MAX};
-use crate::model::{EntryState, Role, Scene, TallyGroup};
+use crate::model::{EntryState, LogTail, Role, Scene, TallyGroup};
 use crate::palette::{BAD, INK, MUTED, NO_TERM};
 use crate::view::Layers;
 
@@ -21,6 +21,7 @@ const BETWEEN_ITEMS: f64 = 14.0;
 #[derive(Clone, Copy)]
 enum Symbol {
     Entry(EntryState),
+    Differs,
     Timer,
     Heartbeat,
 }
@@ -92,13 +93,17 @@ impl Picture {
         } else {
             words::key_uncommitted()
         };
-        let items: [(bool, Symbol, Text); 4] = [
+        let differs =
+            |tail: &LogTail| (columns.first..=columns.last()).any(|index| tail.get(index).is_some_and(|it| it.differs));
+        let has_conflict = self.layers.has(Layers::DETAILS) && scene.activity.tails.iter().any(differs);
+        let items: [(bool, Symbol, Text); 5] = [
             (
                 has_commits,
                 Symbol::Entry(EntryState::Committed),
                 words::key_committed(),
             ),
             (has_commits, Symbol::Entry(EntryState::Uncommitted), uncommitted),
+            (has_logs && has_conflict, Symbol::Differs, words::key_differs()),
             (
                 self.layers.has(Layers::TIMERS) && !self.is_trace,
                 Symbol::Timer,
@@ -141,6 +146,13 @@ impl Symbol {
     fn mark(self, at: Point) -> Mark {
         match self {
             Symbol::Entry(state) => Mark::stamp(Glyph::Entry(Chip::blank(state, 16.0, 12.0)), at),
+            Symbol::Differs => Mark::stamp(
+                Glyph::Entry(Chip {
+                    differs: true,
+                    ..Chip::blank(EntryState::Unknown, 16.0, 12.0)
+                }),
+                at,
+            ),
             Symbol::Timer => Mark::arc(at, 5.5, 0.7, Pen::new(NO_TERM.line, 2.4)).faded(0.7),
             Symbol::Heartbeat => Mark::stamp(Glyph::icon(Icon::Heart, 13.0, NO_TERM.line), at),
         }

@@ -115,7 +115,7 @@ impl Picture {
         for (server, tail) in (1..).zip(&scene.activity.tails) {
             let Some(tray) = self.tray(server) else { continue };
             if columns.spans.is_empty() || columns.first > 1 && tail.last_index < columns.first {
-                marks.extend(self.instead_of_entries(tray, columns.last() - tail.last_index));
+                marks.extend(self.instead_of_entries(tray, tail.last_index, columns.last() - tail.last_index));
                 continue;
             }
             if columns.first > 1 {
@@ -152,11 +152,13 @@ impl Picture {
     }
 
     /// What the tray of a log says that ends before the first column.
-    fn instead_of_entries(&self, tray: Rect, behind: u64) -> Option<Mark> {
+    fn instead_of_entries(&self, tray: Rect, has: u64, behind: u64) -> Option<Mark> {
         let wordings = match behind {
-            0 if self.ring.detail == Detail::Mini => return None,
+            // A trace may simply not report the logs.
+            0 if self.ring.detail == Detail::Mini || self.is_trace => return None,
             0 => vec![ring::empty_log()],
             _ => vec![
+                words::has_and_behind(has, behind),
                 words::behind(behind),
                 words::behind_in_short(behind),
                 words::behind_in_brief(behind),

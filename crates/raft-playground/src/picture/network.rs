@@ -26,6 +26,12 @@ impl Picture {
         let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
         let thickness = self.ring.radius * 0.2;
         let mut shapes: Vec<Shape> = walls.iter().flat_map(|&it| wall(it, thickness)).collect();
+        // Among many barriers and no wall, what matters is who can still talk to whom.
+        let is_tangle = walls.is_empty() && on_links.len() > 2 && 2 * on_links.len() >= links.len();
+        let working = links.iter().filter(|link| is_tangle && !link.is_cut());
+        shapes.extend(
+            working.map(|link| Shape::stroked(shape::polyline(self.ring.link(link.a, link.b)), Pen::new(WIRE, 2.0))),
+        );
         for &Barrier {
             from,
             to,

@@ -17,6 +17,7 @@ use crate::view::Layers;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
     RingOnly,
+    LogsOnly,
     LogsBelow,
     /// The logs are beside the ring, in the proportions of a slide.
     Slide,
@@ -44,6 +45,13 @@ impl Still {
         let table_height = table::height(scene);
         let (frame, table) = match self.arrangement {
             Arrangement::RingOnly => (ring, None),
+            Arrangement::LogsOnly => {
+                let table = Rect {
+                    height: table_height,
+                    ..ring
+                };
+                (table, Some(table))
+            }
             Arrangement::LogsBelow => {
                 let table = Rect::new(0.0, ring.height, ring.width, table_height);
                 (
@@ -81,12 +89,10 @@ impl Still {
             Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|it| mark(it, colours)))
         });
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(self.lang));
-        let content = [
-            title,
-            ground(frame, PANEL, colours),
-            ground(stage, STAGE, colours),
-            picture.element(scene, now_us, colours),
-        ];
+        let mut content = vec![title, ground(frame, PANEL, colours)];
+        if self.arrangement != Arrangement::LogsOnly {
+            content.extend([ground(stage, STAGE, colours), picture.element(scene, now_us, colours)]);
+        }
         image(frame, picture.ring.scale, colours, self.lang).containing(content.into_iter().chain(table))
     }
 }

@@ -29,9 +29,12 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
 
 /// `Some` only if the crashes and cuts that the trace reports leave no majority.
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
-    let reaches: Vec<_> = (1..=state.servers().len() as u64)
-        .map(|asker| reach(run, state, asker))
-        .collect();
+    let is_up = |&id: &u64| server(state, id).role != TracedRole::Down;
+    let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
+    if askers.is_empty() {
+        askers.extend((!state.servers().is_empty()).then_some(1));
+    }
+    let reaches: Vec<_> = askers.into_iter().map(|asker| reach(run, state, asker)).collect();
     Quorum::best_of(&reaches).filter(|quorum| !quorum.is_met())
 }
 
@@ -98,17 +101,26 @@ fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
             VoteState::Missing
         }
     };
-    Some(Copies {
+    let tally = electorate(run, state, leader).tally(state_of);
+    let is_old = run
+        .history
+        .entry(entry)
+        .term
+        .zip(leader.term)
+        .is_some_and(|(entry, current)| entry < current);
+    (!tally.groups.is_empty()).then(|| Copies {
         leader: id,
         is_stranded: !reach(run, state, id).is_met(),
         index,
         label: label(run.history.entry(entry)),
-        tally: electorate(run, state, leader).tally(state_of),
         outlook: if index <= commit {
             Outlook::Committed
+        } else if is_old && tally.is_met() {
+            Outlook::OldTerm
         } else {
             Outlook::Waiting
         },
+        tally,
     })
 }
 

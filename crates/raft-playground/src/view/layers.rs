@@ -46,7 +46,7 @@ impl Layers {
     /// The end of each server's log, in the ring.
     pub const LOGS: Layers = Layers(1 << 20);
     /// The leader's tally of copies.
-    pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0);
+    pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0 | Layers::COMMITS.0);
     /// The warning that no majority is left.
     pub const QUORUM: Layers = Layers(1 << 22);
     /// Highlights of important moments.

@@ -1,6 +1,6 @@
 //! Majorities: whose votes count, how many copies a leader knows of, and whether any majority is left.
 
-use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules};
+use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules, Term};
 use raft_sim::{Config, World, kv};
 
 use super::queries::running_nodes;
@@ -78,8 +78,11 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
         .filter(|node| !world.is_paused(node.id()))
         .collect();
     // Each server judges by its own configuration. Any running server that can gather a majority is enough.
-    let members = running.iter().filter(|node| !node.configuration().voters().is_empty());
-    let reaches: Vec<_> = members.map(|node| (node, reach(world, node))).collect();
+    let mut members = running.clone();
+    members.retain(|node| node.configuration().is_voter(node.id()) || node.leader_state().is_some());
+    // Among equally good tallies the last one is shown, and that should come from the newest configuration.
+    members.sort_by_key(|node| recency(node));
+    let reaches: Vec<_> = members.iter().map(|node| (node, reach(world, node))).collect();
     let mut quorum = match Quorum::best_of(reaches.iter().map(|(_, tally)| tally)) {
         Some(quorum) => quorum,
         None => {
@@ -121,9 +124,19 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
     Some(quorum)
 }
 
-/// The voters that a server can reach.
+/// The voters that a server can reach. Those who have moved on to another configuration would not support it.
 fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
-    electorate(node.configuration(), node.settings().rules).count(|voter| can_answer(world, node.id(), NodeId(voter)))
+    let has_moved_on =
+        |other: &Node<_>| recency(other) > recency(node) && other.configuration() != node.configuration();
+    electorate(node.configuration(), node.settings().rules).count(|voter| {
+        can_answer(world, node.id(), NodeId(voter)) && !world.node_of(NodeId(voter)).is_some_and(has_moved_on)
+    })
+}
+
+/// How up to date a server's log is (§5.4.1).
+fn recency(node: &Node<kv::Command>) -> (Term, Index) {
+    let last = node.log().last_position();
+    (last.term, last.index)
 }
 
 /// Whether a server is running, and messages get through to it and back.

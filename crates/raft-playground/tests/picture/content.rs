@@ -139,7 +139,7 @@ fn joint_consensus_has_two_tallies() {
 fn a_log_that_is_far_behind_says_how_far() {
     let writes = (0..1_000).map(|nth| format!("at {} ms: write x={nth} by c1 to S2\n", 300 + 55 * nth));
     let mut session = after_start(&format!("at 250 ms: crash S3\n{}", writes.collect::<String>()), 59_000);
-    assert_says(&mut session, &["← 1000 entries behind", "x=999"]);
+    assert_says(&mut session, &["← has 2 entries, 1000 behind", "x=999"]);
 }
 
 #[test]
@@ -157,6 +157,25 @@ fn a_cluster_without_a_majority_says_so() {
         &mut after_start("at 300 ms: crash S1, S2, S3, S4, S5", 310),
         &[all_down],
     );
+}
+
+#[test]
+fn removed_servers_and_learners_make_no_majority() {
+    let removed = "at 210 ms: crash S1, S3
+at 220 ms: remove S1
+at 400 ms: remove S3
+at 600 ms: crash S2, S4
+at 610 ms: restart S1, S3";
+    assert_says(
+        &mut after_start(removed, 620),
+        &["No majority: 1 of 3 voters connected, 2 needed"],
+    );
+    let cuts = ["S1 <-> S2", "S1 <-> S3", "S2 <-> S3"].map(|link| format!("at 400 ms: cut {link}\n"));
+    let mut star = session_at(
+        &format!("servers: 3\n{START}at 210 ms: add learner S4\n{}", cuts.concat()),
+        410,
+    );
+    assert_says(&mut star, &["No majority: 1 of 3 voters connected, 2 needed"]);
 }
 
 #[test]
@@ -242,6 +261,7 @@ fn countdowns_and_past_votes_appear_only_on_request() {
         0
     );
     assert_eq!(count(texts_with(&mut session, "all"), "voted for"), 4);
+    assert_eq!(count(texts_with(&mut session, "all"), " ms"), 5);
     // The learner has none.
     assert_eq!(count(texts_with(&mut session, "countdowns"), "timeout in"), 4);
 }
