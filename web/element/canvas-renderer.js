@@ -4,6 +4,13 @@
 const [ARC, CURVE, TRIANGLE] = [-1, -2, -3];
 const TOP = -Math.PI / 2;
 
+/**
+ * How to draw a sprite; see `web/src/ring/sprites.rs`.
+ * @typedef {{ half: [number, number], scale: number, steps: Step[] }} Drawing
+ * @typedef {{ content: string, font?: string, place: [number, number, number], fill?: number, pen?: Pen, opacity: number }} Step
+ * @typedef {[colour: number, width: number, dash: number, gap: number]} Pen
+ */
+
 export class CanvasRenderer {
   /** @type {OffscreenCanvasRenderingContext2D | null} */
   #context = null;
@@ -11,21 +18,56 @@ export class CanvasRenderer {
   #colours = [];
   /** @type {ImageBitmap[]} */
   #pictures = [];
+  // All sprites are drawn here, because creating a canvas takes longer than drawing on it.
+  #scratch = new OffscreenCanvas(1, 1);
 
   /**
    * Accepts a canvas, a size with colours (which discards all sprites), the next sprite, or the marks to draw.
    * Named after `Worker.postMessage`, so that callers can use either.
-   * @param {OffscreenCanvas | [width: number, height: number, ...colours: string[]] | ImageBitmap | Float32Array} message
+   * @param {OffscreenCanvas | [width: number, height: number, ...colours: string[]] | Drawing | Float32Array} message
    */
   postMessage(message) {
     if (message instanceof Float32Array) this.#draw(message);
-    else if (message instanceof ImageBitmap) this.#pictures.push(message);
+    else if ("steps" in message) this.#pictures.push(this.#sprite(message));
     else if (message instanceof OffscreenCanvas) this.#context = message.getContext("2d");
     else if (this.#context) {
       const { canvas } = this.#context;
       [canvas.width, canvas.height, ...this.#colours] = message;
-      this.#pictures = [];
+      for (const picture of this.#pictures.splice(0)) picture.close();
     }
+  }
+
+  /** @param {Drawing} drawing */
+  #sprite({ half: [x, y], scale, steps }) {
+    const canvas = Object.assign(this.#scratch, { width: 2 * x, height: 2 * y });
+    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
+    context.setTransform(scale, 0, 0, scale, x, y);
+    Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center" });
+    for (const { content, font, place, fill, pen, opacity } of steps) {
+      context.globalAlpha = opacity;
+      if (fill !== undefined) context.fillStyle = this.#colours[fill];
+      if (pen) this.#takePen(context, pen);
+      if (font) {
+        context.font = font;
+        if (pen) context.strokeText(content, ...place);
+        context.fillText(content, ...place);
+      } else {
+        const path = new Path2D(content);
+        if (fill !== undefined) context.fill(path);
+        if (pen) context.stroke(path);
+      }
+    }
+    return canvas.transferToImageBitmap();
+  }
+
+  /**
+   * @param {OffscreenCanvasRenderingContext2D} context
+   * @param {Pen} pen
+   */
+  #takePen(context, [colour, width, dash, gap]) {
+    context.strokeStyle = this.#colours[colour];
+    context.lineWidth = width;
+    context.setLineDash(gap ? [dash, gap] : []);
   }
 
   /** @param {Float32Array} marks */
@@ -43,18 +85,14 @@ export class CanvasRenderer {
         context.drawImage(this.#pictures[what], next(), next());
         continue;
       }
-      const colour = this.#colours[next()];
       context.beginPath();
       if (what === TRIANGLE) {
+        context.fillStyle = this.#colours[next()];
         for (let corner = 0; corner < 3; corner++) context.lineTo(next(), next());
-        context.fillStyle = colour;
         context.fill();
         continue;
       }
-      context.strokeStyle = colour;
-      context.lineWidth = next();
-      const dashes = [next(), next()];
-      context.setLineDash(dashes[1] ? dashes : []);
+      this.#takePen(context, [next(), next(), next(), next()]);
       if (what === ARC) context.arc(next(), next(), next(), TOP, TOP + next() * 2 * Math.PI);
       if (what === CURVE) {
         context.moveTo(next(), next());

@@ -5,7 +5,7 @@ use raft_playground::layout::Point;
 use raft_playground::palette::Shade;
 use raft_playground::picture::Pen;
 use wasm_bindgen::prelude::*;
-use web_sys::{ImageBitmap, OffscreenCanvas};
+use web_sys::OffscreenCanvas;
 
 use crate::ring::canvas_style::CanvasStyle;
 
@@ -33,9 +33,9 @@ impl CanvasRenderer {
         self.post(&message, &Array::new());
     }
 
-    /// Registers the next sprite.
-    pub(crate) fn add(&self, picture: &ImageBitmap) {
-        self.post(picture, &Array::of1(picture));
+    /// Registers the next sprite, given as instructions for drawing it.
+    pub(crate) fn add(&self, drawing: &JsValue) {
+        self.post(drawing, &Array::new());
     }
 
     /// Clears the canvas and draws these marks.
@@ -68,26 +68,20 @@ impl DisplayList {
         share: f64,
     ) {
         self.push(&[ARC, opacity]);
-        self.push_pen(style, pen);
+        self.push(&style.pen(pen, style.unit));
         self.push_points(style, &[center]);
         self.push(&[radius * style.unit, share]);
     }
 
     pub(crate) fn curve(&mut self, style: &CanvasStyle, (pen, opacity): (Pen, f64), points: &[Point; 4]) {
         self.push(&[CURVE, opacity]);
-        self.push_pen(style, pen);
+        self.push(&style.pen(pen, style.unit));
         self.push_points(style, points);
     }
 
     pub(crate) fn triangle(&mut self, style: &CanvasStyle, (fill, opacity): (Shade, f64), corners: &[Point; 3]) {
         self.push(&[TRIANGLE, opacity, style.position(fill) as f64]);
         self.push_points(style, corners);
-    }
-
-    fn push_pen(&mut self, style: &CanvasStyle, pen: Pen) {
-        let [dash, gap] = pen.dashes().unwrap_or_default();
-        self.push(&[style.position(pen.colour) as f64]);
-        self.push(&[pen.width.get(), dash, gap].map(|length| length * style.unit));
     }
 
     fn push_points(&mut self, style: &CanvasStyle, points: &[Point]) {

@@ -4,7 +4,8 @@ use std::collections::HashMap;
 
 use raft_playground::layout::{Point, Ring};
 use raft_playground::palette::{Shade, shades};
-use web_sys::Element;
+use raft_playground::picture::Pen;
+use web_sys::{Element, HtmlElement};
 
 use crate::ring::area_of;
 
@@ -26,7 +27,7 @@ pub(crate) struct CanvasStyle {
 
 impl CanvasStyle {
     /// Reads the style of a canvas that covers `picture`. Returns `None` while that has no size.
-    pub(crate) fn read(picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
+    pub(crate) fn read(canvas: &HtmlElement, picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
         let (window, area) = (web_sys::window()?, area_of(picture));
         let density = window.device_pixel_ratio().max(0.1);
         let [width, height] = [area.width, area.height].map(|length| (length * density).round());
@@ -35,6 +36,15 @@ impl CanvasStyle {
         }
         let style = window.get_computed_style(picture).ok()??;
         let value = |name: &str| style.get_property_value(name).unwrap_or_default();
+        // With forced colours, the palette names system colours, which a worker cannot look up.
+        let resolved = |colour: String| {
+            if colour.starts_with('#') {
+                return Some(colour);
+            }
+            canvas.style().set_property("fill", &colour).ok()?;
+            window.get_computed_style(canvas).ok()??.get_property_value("fill").ok()
+        };
+        let colours = shades().map(|shade| resolved(value(&format!("--{}", shade.name)).trim().to_owned()));
         let width_before_zoom = js_sys::parse_float(&value("width"));
         let unit = ring.scale_in(area) * density;
         Some(CanvasStyle {
@@ -48,9 +58,7 @@ impl CanvasStyle {
                 1.0
             },
             origin: Point::new(width, height) * 0.5 - ring.frame.center() * unit,
-            colours: shades()
-                .map(|shade| value(&format!("--{}", shade.name)).trim().to_owned())
-                .collect(),
+            colours: colours.collect::<Option<_>>()?,
             positions: shades().map(|shade| shade.name).zip(0..).collect(),
         })
     }
@@ -64,7 +72,14 @@ impl CanvasStyle {
         self.positions[shade.name]
     }
 
-    pub(crate) fn colour(&self, shade: Shade) -> &str {
-        &self.colours[self.position(shade)]
+    /// A pen as the renderer takes it: its colour, its width, and the lengths of a dash and a gap.
+    pub(crate) fn pen(&self, pen: Pen, scale: f64) -> [f64; 4] {
+        let [dash, gap] = pen.dashes().unwrap_or_default();
+        [
+            self.position(pen.colour) as f64,
+            pen.width.get() * scale,
+            dash * scale,
+            gap * scale,
+        ]
     }
 }

@@ -140,7 +140,7 @@ impl RingCanvas {
         let Some(surface) = &self.surface else { return };
         let is_new = self.style.is_none() || self.sprites.is_full();
         if is_new {
-            let Some(style) = CanvasStyle::read(&surface.picture, &self.shown.picture.ring) else {
+            let Some(style) = CanvasStyle::read(&surface.canvas, &surface.picture, &self.shown.picture.ring) else {
                 return;
             };
             surface.resize(&style);

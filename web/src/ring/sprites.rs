@@ -1,14 +1,11 @@
-//! The glyphs on the ring's canvas. Each is drawn once as a small picture and then copied, which takes a browser much
-//! less time than drawing its outlines and text in every frame. The [renderer](crate::ring::canvas_renderer) keeps the
-//! pictures.
+//! The glyphs on the ring's canvas. The [renderer](crate::ring::canvas_renderer) draws each one once as a small picture
+//! and then copies it, which takes a browser much less time than drawing its outlines and text in every frame.
 
 use std::collections::HashMap;
 
-use js_sys::Array;
 use raft_playground::layout::{FONT_FAMILY, Point, tenths};
 use raft_playground::picture::{Glyph, Label, Pen, Shape};
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{ImageBitmap, OffscreenCanvas, OffscreenCanvasRenderingContext2d as Context, Path2d};
+use serde::Serialize;
 
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::canvas_style::CanvasStyle;
@@ -26,8 +23,6 @@ pub(crate) struct Sprite {
 #[derive(Default)]
 pub(crate) struct Sprites {
     drawn: HashMap<Glyph, Sprite>,
-    /// All sprites are drawn here, because creating a canvas takes longer than drawing on it.
-    scratch: Option<(OffscreenCanvas, Context)>,
 }
 
 impl Sprites {
@@ -41,7 +36,12 @@ impl Sprites {
             number: self.drawn.len(),
             half: Point::new(x, y),
         };
-        renderer.add(&self.draw(glyph, style, sprite.half)?);
+        let drawing = Drawing {
+            half: [x, y],
+            scale: style.unit,
+            steps: glyph.shapes().into_iter().map(|shape| Step::of(shape, style)).collect(),
+        };
+        renderer.add(&serde_wasm_bindgen::to_value(&drawing).ok()?);
         self.drawn.insert(glyph.clone(), sprite);
         Some(sprite)
     }
@@ -53,63 +53,52 @@ impl Sprites {
     pub(crate) fn clear(&mut self) {
         self.drawn.clear();
     }
-
-    fn draw(&mut self, glyph: &Glyph, style: &CanvasStyle, half: Point) -> Option<ImageBitmap> {
-        if self.scratch.is_none() {
-            let canvas = OffscreenCanvas::new(1, 1).ok()?;
-            let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-            self.scratch = Some((canvas, context));
-        }
-        let (canvas, context) = self.scratch.as_ref()?;
-        canvas.set_width(2 * half.x as u32);
-        canvas.set_height(2 * half.y as u32);
-        context
-            .set_transform(style.unit, 0.0, 0.0, style.unit, half.x, half.y)
-            .ok()?;
-        context.set_line_cap("round");
-        context.set_line_join("round");
-        context.set_text_align("center");
-        for shape in glyph.shapes() {
-            paint(context, &shape, style)?;
-        }
-        canvas.transfer_to_image_bitmap().ok()
-    }
 }
 
-fn paint(context: &Context, shape: &Shape, style: &CanvasStyle) -> Option<()> {
-    match shape {
-        Shape::Path { d, fill, pen, opacity } => {
-            let path = Path2d::new_with_path_string(d).ok()?;
-            context.set_global_alpha(*opacity);
-            if let Some(fill) = fill {
-                context.set_fill_style_str(style.colour(*fill));
-                context.fill_with_path_2d(&path);
-            }
-            if let Some(pen) = pen {
-                take_pen(context, *pen, style)?;
-                context.stroke_with_path(&path);
-            }
-            Some(())
-        }
-        Shape::Label(label) => {
-            let (weight, size) = (if label.font.is_bold { 700 } else { 400 }, tenths(label.font.size()));
-            // A fallback typeface is squeezed to the width that the layout has reserved.
-            let (x, y, width) = (label.center.x, label.baseline(), label.width());
-            context.set_global_alpha(1.0);
-            context.set_font(&format!("{weight} {size}px {FONT_FAMILY}"));
-            if let Some(halo) = label.halo {
-                take_pen(context, Pen::new(halo, Label::HALO_WIDTH), style)?;
-                context.stroke_text_with_max_width(&label.text, x, y, width).ok()?;
-            }
-            context.set_fill_style_str(style.colour(label.colour));
-            context.fill_text_with_max_width(&label.text, x, y, width).ok()
-        }
-    }
+/// How to draw a sprite; see `Drawing` in `element/canvas-renderer.js`. Colours are positions in the palette.
+#[derive(Serialize)]
+struct Drawing {
+    half: [f64; 2],
+    /// Pixels per unit.
+    scale: f64,
+    steps: Vec<Step>,
 }
 
-fn take_pen(context: &Context, pen: Pen, style: &CanvasStyle) -> Option<()> {
-    context.set_stroke_style_str(style.colour(pen.colour));
-    context.set_line_width(pen.width.get());
-    let dashes: Array = pen.dashes().into_iter().flatten().map(JsValue::from).collect();
-    context.set_line_dash(&dashes).ok()
+#[derive(Serialize)]
+struct Step {
+    /// A path, or a text if there is a font.
+    content: String,
+    font: Option<String>,
+    /// A text's centre, baseline and width. A fallback typeface is squeezed to that width.
+    place: [f64; 3],
+    fill: Option<usize>,
+    /// The colour, the width, and the lengths of a dash and a gap.
+    pen: Option<[f64; 4]>,
+    opacity: f64,
+}
+
+impl Step {
+    fn of(shape: Shape, style: &CanvasStyle) -> Step {
+        match shape {
+            Shape::Path { d, fill, pen, opacity } => Step {
+                content: d,
+                font: None,
+                place: [0.0; 3],
+                fill: fill.map(|fill| style.position(fill)),
+                pen: pen.map(|pen| style.pen(pen, 1.0)),
+                opacity,
+            },
+            Shape::Label(label) => {
+                let (weight, size) = (if label.font.is_bold { 700 } else { 400 }, tenths(label.font.size()));
+                Step {
+                    font: Some(format!("{weight} {size}px {FONT_FAMILY}")),
+                    place: [label.center.x, label.baseline(), label.width()],
+                    fill: Some(style.position(label.colour)),
+                    pen: label.halo.map(|halo| style.pen(Pen::new(halo, Label::HALO_WIDTH), 1.0)),
+                    opacity: 1.0,
+                    content: label.text,
+                }
+            }
+        }
+    }
 }

@@ -168,6 +168,11 @@ impl Ring {
         for (server, seat) in (1..).zip(&self.seats) {
             let name = Rect::around(seat.center, 1.3 * self.radius, text_height);
             obstacles.extend([(name, ON_LABEL), (name.grown(0.45 * self.radius), ON_SERVER)]);
+            let is_receiver = matches!(to, Destination::Actor(Actor::Server(it)) | Destination::Log { server: it, .. } if it == server);
+            // A message that grazes a third server would seem to be meant for it.
+            if !is_receiver && from != Actor::Server(server) {
+                obstacles.push((Rect::around(seat.center, 2.0 * self.reach, 2.2 * self.reach), ON_SERVER));
+            }
             let Some(card) = seat.card else { continue };
             let middle = |row: Rect, share: f64| Rect::around(row.center(), row.width * share, row.height - 4.0);
             obstacles.extend([(card.title, ON_SERVER), (middle(card.title, 0.7), ON_LABEL)]);

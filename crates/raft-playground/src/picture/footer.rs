@@ -3,10 +3,10 @@
 
 use playground_text::{Text, picture as words, zones};
 
-use super::cards::Pips;
 use super::entry::Chip;
 use super::glyph::{Glyph, Icon, Pill};
 use super::logs::Columns;
+use super::pips::Pips;
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, SERVERS_MAX};

@@ -2,10 +2,11 @@
 
 use playground_text::{logs, picture as words, ring};
 
+use super::entry::Chip;
 use super::glyph::{Glyph, Icon};
 use super::shape::{Dash, Pen};
-use super::{Mark, Picture};
-use crate::layout::{Detail, Font, Point, Rect};
+use super::{Mark, Picture, has_heavy_workload};
+use crate::layout::{Detail, Font, Point, Rect, tenths};
 use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
 use crate::palette::{EDGE, GOOD, MUTED, PANEL, WIRE};
 
@@ -13,6 +14,8 @@ use crate::palette::{EDGE, GOOD, MUTED, PANEL, WIRE};
 const GAP: f64 = 2.0;
 /// The room for the dots that stand for earlier entries.
 const DOTS_WIDTH: f64 = 7.0;
+/// The width and height of an entry without words.
+const BLOCK: [f64; 2] = [10.0, 21.0];
 /// One entry takes at most this share of a tray, so that there are always two.
 pub(super) const COLUMN_SHARE_MAX: f64 = 0.45;
 
@@ -24,7 +27,11 @@ pub(super) struct Columns {
     /// The left edge and the width of each column, measured from the tray's left edge.
     spans: Vec<(f64, f64)>,
     /// Whether entries name their terms. Their colors are enough while all are from the newest term.
-    pub(super) names_terms: bool,
+    names_terms: bool,
+    newest_term: Option<u64>,
+    /// Whether entries are narrow blocks without words. Under a heavy workload, a small tray would otherwise hold only
+    /// entries that no follower has yet.
+    are_blocks: bool,
 }
 
 impl Columns {
@@ -62,12 +69,18 @@ impl Picture {
             .take(5)
             .flat_map(entries)
             .any(|entry| Some(entry.term) != newest_term);
+        let style = Columns {
+            names_terms,
+            newest_term,
+            are_blocks: self.ring.detail < Detail::Full && has_heavy_workload(scene),
+            ..Columns::default()
+        };
         let width_at = |index| {
             // Most servers have the same entry.
             let mut distinct: Vec<&EntryView> = entries(index).collect();
             distinct.dedup_by_key(|entry| (entry.term, &entry.label));
             let width = |entry| {
-                self.chip(entry, self.ring.detail, names_terms, room * COLUMN_SHARE_MAX)
+                self.column_chip(entry, self.ring.detail, &style, room * COLUMN_SHARE_MAX)
                     .size()
                     .0
             };
@@ -92,7 +105,7 @@ impl Picture {
         Columns {
             first,
             spans: widths.into_iter().rev().map(span).collect(),
-            names_terms,
+            ..style
         }
     }
 
@@ -146,8 +159,22 @@ impl Picture {
         }
     }
 
+    /// An entry in the style of the columns, whether it is stored or in flight.
+    pub(super) fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
+        let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
+        let chip = self.chip(entry, detail, names_term, width_max);
+        match columns.are_blocks && detail > Detail::Mini {
+            true => Chip {
+                lines: Vec::new(),
+                size: BLOCK.map(tenths),
+                ..chip
+            },
+            false => chip,
+        }
+    }
+
     pub(super) fn entry_in(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Glyph {
-        let chip = self.chip(entry, self.ring.detail, columns.names_terms, slot.width + 0.1);
+        let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + 0.1);
         Glyph::Entry(chip.widened(slot.width))
     }
 
@@ -166,7 +193,13 @@ impl Picture {
         };
         let font = self.ring.metrics().note;
         let text = font.fitting(wordings.iter().map(|it| self.words(it)), tray.width - 2.0 * GAP);
-        Some(Mark::stamp(Glyph::plain_text(text, font, MUTED), tray.center()))
+        let text = Glyph::Text {
+            text,
+            font,
+            colour: MUTED,
+            halo: Some(PANEL),
+        };
+        Some(Mark::stamp(text, tray.center()))
     }
 
     /// One block for all the columns that a snapshot has replaced.

@@ -5,14 +5,13 @@ use playground_text::{Lang, Text, logs, picture as words};
 use super::glyph::{Glyph, Icon, Pill};
 use super::logs::{COLUMN_SHARE_MAX, Columns};
 use super::shape::{self, Dash, Pen};
-use super::{Clock, Mark, Picture};
+use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Barriers, Destination, Detail, Font, Point, Route, is_dense, share};
 use crate::model::{AnswerView, Cargo, MessageKind, MessageView, Scene};
 use crate::palette::{BAD, GOOD, INK, LINK, MUTED, Shade};
 
-/// With this many automatic writes per second, or more than this many messages in flight, messages go without words.
+/// With more than this many messages in flight, they go without words.
 const BUSY_MESSAGES: usize = 14;
-const BUSY_WRITES: u64 = 50;
 /// On links of this length, messages have room for their longer wordings.
 const ROOMY_LINK: f64 = 90.0;
 /// The length of the line behind a message, and of the arrowhead in front of it.
@@ -26,13 +25,24 @@ const STRETCH_MAX: f64 = 36.0;
 const HELD_BACK_TIMES_MAX: f64 = 20.0;
 
 /// How much a message says.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Wording {
+    /// Like `Icon`, and not even the messages of clients have words.
+    Busy,
     /// Only its icon, if it has one.
     Icon,
     /// Where the long wording would not get past the labels.
     Short,
     Long,
+}
+
+/// What shows a message's way, besides its arrowhead.
+#[derive(Clone, Copy, PartialEq)]
+enum Trail {
+    None,
+    Tail,
+    /// A tail, and a faint line along the whole route.
+    Line,
 }
 
 /// A message on its route.
@@ -95,8 +105,8 @@ impl Flight<'_> {
             .parameter(share(now_us, self.message.sent_us, self.message.ends_us()))
     }
 
-    /// The line of its route, a darker tail, and an arrowhead in front of it.
-    fn draw_trail(&self, now_us: u64, has_line: bool, marks: &mut Vec<Mark>) {
+    /// The trail, and an arrowhead in front of the message.
+    fn draw_trail(&self, now_us: u64, trail: Trail, marks: &mut Vec<Mark>) {
         let (
             Route {
                 curve,
@@ -112,13 +122,15 @@ impl Flight<'_> {
             (glyph_width + 2.0) / direction.x.abs(),
             (glyph_height + 7.0) / direction.y.abs(),
         ) / 2.0;
-        let per_unit = 0.01 / curve.at(t + 0.01).distance(at).max(0.01);
+        // A curve can be very slow near its ends, so its local speed alone would give a tail of any length.
+        let speed = (100.0 * curve.at(t + 0.01).distance(at)).max(0.7 * curve.at(0.0).distance(curve.at(1.0)));
+        let per_unit = 1.0 / speed.max(1.0);
         let pen = Pen::new(self.colour, width);
-        if has_line {
+        if trail == Trail::Line {
             marks.push(Mark::curve(curve.between(start, end), Pen::new(self.colour, 1.2)).faded(0.42 * strength));
         }
         let behind = (t - (to_edge + TAIL) * per_unit).max(start);
-        if behind < t.min(end) {
+        if trail != Trail::None && behind < t.min(end) {
             marks.push(Mark::curve(curve.between(behind, t.min(end)), pen).faded(0.8 * strength));
         }
         // An entry that is sliding into a log needs no arrowhead.
@@ -150,16 +162,20 @@ impl Picture {
         columns: &Columns,
     ) -> Vec<Flight<'a>> {
         let barriers = Barriers::new(&self.ring, &scene.links);
-        let wording = if self.is_crowded(scene) {
+        let wording = if has_heavy_workload(scene) {
+            Wording::Busy
+        } else if self.is_crowded(scene) {
             Wording::Icon
         } else {
             Wording::Long
         };
         let flight = |message: &'a MessageView| {
             let worded = |wording| {
-                let (glyph, colour) = self.message_glyph(message, wording, columns.names_terms);
+                let (glyph, colour) = self.message_glyph(message, wording, columns);
                 let more = match (message.kind, &glyph) {
-                    (MessageKind::Entries(count), Glyph::Entry(_)) => count.saturating_sub(1),
+                    (MessageKind::Entries(count), Glyph::Entry(chip)) if !chip.lines.is_empty() => {
+                        count.saturating_sub(1)
+                    }
                     _ => 0,
                 };
                 Flight {
@@ -210,8 +226,12 @@ impl Picture {
 
     pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
         for flight in flights {
-            let is_worth_a_line = !self.is_crowded(scene) || !is_busy(scene) && flight.colour != MUTED;
-            flight.draw_trail(clock.now_us, is_worth_a_line, marks);
+            let trail = match flight.colour {
+                _ if is_busy(scene) => Trail::None,
+                MUTED if self.is_crowded(scene) => Trail::Tail,
+                _ => Trail::Line,
+            };
+            flight.draw_trail(clock.now_us, trail, marks);
         }
         // What matters most is drawn last.
         let (routine, others): (Vec<&Flight>, Vec<&Flight>) = flights
@@ -240,21 +260,15 @@ impl Picture {
         self.ring.detail == Detail::Mini || is_dense(scene.servers.len()) || is_busy(scene)
     }
 
-    fn message_glyph(&self, message: &MessageView, wording: Wording, names_terms: bool) -> (Glyph, Shade) {
+    fn message_glyph(&self, message: &MessageView, wording: Wording, columns: &Columns) -> (Glyph, Shade) {
         let (colour, metrics) = (self.colour(message.term).line, self.ring.metrics());
-        let (is_long, is_terse) = (wording == Wording::Long, wording == Wording::Icon);
+        let (is_long, is_terse) = (wording == Wording::Long, wording <= Wording::Icon);
         let is_roomy = is_long && self.ring.shortest_link() >= ROOMY_LINK;
         let shortened = |text: &str| metrics.note.abridged(text, REQUEST_WIDTH_MAX);
         let text = match (&message.cargo, message.kind) {
             (Cargo::Entry { entry, .. }, kind) => {
                 let detail = self.ring.detail.max(Detail::Compact);
-                let names_term = names_terms || entry.term != message.term;
-                let mut chip = self.chip(
-                    entry,
-                    detail,
-                    names_term,
-                    detail.metrics().card_width * COLUMN_SHARE_MAX,
-                );
+                let mut chip = self.column_chip(entry, detail, columns, detail.metrics().card_width * COLUMN_SHARE_MAX);
                 chip.is_stack = kind != MessageKind::Entries(1);
                 return (Glyph::Entry(chip), colour);
             }
@@ -265,6 +279,9 @@ impl Picture {
                     Glyph::Pill(Pill::new(Some(Icon::Tick), text, metrics.note, colour)),
                     colour,
                 );
+            }
+            _ if wording == Wording::Busy && matches!(message.kind, MessageKind::Request | MessageKind::Answer) => {
+                Some(String::new())
             }
             (Cargo::Write(write), _) if is_long => Some(self.words(&words::write(&shortened(write)))),
             (Cargo::Write(write), _) => Some(shortened(write)),
@@ -300,7 +317,7 @@ impl Picture {
 
 /// A heavy workload counts even in its quiet moments, so that messages don't keep changing their look.
 fn is_busy(scene: &Scene) -> bool {
-    scene.cluster.writes_per_second >= BUSY_WRITES || scene.messages.len() > BUSY_MESSAGES.max(2 * scene.servers.len())
+    has_heavy_workload(scene) || scene.messages.len() > BUSY_MESSAGES.max(2 * scene.servers.len())
 }
 
 /// The look of a kind of message, and the color of its line. `text` replaces the usual word.
@@ -330,6 +347,8 @@ pub(super) fn kind_glyph(
         M::RequestRejected => (Some(Icon::Cross), words::retry(), INK),
     };
     let text = text.unwrap_or_else(|| word.text(lang));
+    // A request has no icon of its own.
+    let icon = icon.or(text.is_empty().then_some(Icon::Dots));
     let is_pre_vote = matches!(kind, M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied);
     let pill = Pill {
         is_filled: matches!(kind, M::VoteGranted | M::VoteDenied | M::Request),

@@ -15,6 +15,8 @@ mod logs;
 mod mark;
 mod messages;
 mod network;
+mod notes;
+mod pips;
 mod servers;
 mod shape;
 mod still;
@@ -119,6 +121,11 @@ impl Picture {
     fn colour(&self, term: u64) -> TermColour {
         term_colour(if self.layers.has(Layers::TERMS) { term } else { 1 })
     }
+}
+
+/// Whether automatic clients write so often that nobody could read each value.
+fn has_heavy_workload(scene: &Scene) -> bool {
+    scene.cluster.writes_per_second >= 50
 }
 
 fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, lang: Lang) -> RingSpec {

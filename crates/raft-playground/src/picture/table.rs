@@ -134,13 +134,13 @@ impl Picture {
             marks.push(Mark::plate(dot, 9.0, Some(INK), Some(Pen::new(PANEL, 1.0))));
         }
         if (grid.first..=grid.last + 1).contains(&progress.next_index) {
-            let below = Point::new(cell(progress.next_index).center().x, top + ROW - GAP);
+            let below = Point::new(cell(progress.next_index).center().x, top + ROW);
             let triangle = |size: f64, fill| Mark::Triangle {
                 corners: [(0.0, -1.2), (1.0, 0.6), (-1.0, 0.6)].map(|(x, y)| below + Point::new(x, y) * size),
                 fill,
                 opacity: 1.0,
             };
-            marks.extend([triangle(6.5, INK), triangle(4.0, PANEL)]);
+            marks.extend([triangle(5.0, INK), triangle(2.8, PANEL)]);
         }
     }
 }
