@@ -32,6 +32,18 @@ test('Back, Forward and Close move between the reader’s cluster and a puzzle @
   await expect(playground.label(2), 'the crash can still be undone').toContainText('leader');
 });
 
+test('Back from an example returns to a new cluster, not to the one before it @chromium', async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.fromMore('New cluster');
+  await playground.call('pause');
+  await playground.call('seek', 1_000_000);
+  const own = await shown(playground);
+  await playground.fromMenu('Solve a puzzle');
+  await expect(page).toHaveURL(/#puzzle=/);
+  await page.goBack();
+  await expectShown(playground, own);
+});
+
 test('Back and the table’s button return from a row to the failure table @chromium', async ({ page }) => {
   const playground = await Playground.openPaused(page, 'index.html?seed=7&zones=3+2');
   const table = playground.host.locator('.failures');
@@ -44,6 +56,10 @@ test('Back and the table’s button return from a row to the failure table @chro
     await expect(table).toContainText('The cluster cannot survive the loss of A.');
     await expectShown(playground, own);
   }
+  await page.goForward();
+  await expect(playground.label(1), 'Forward returns to the row').toContainText('crashed');
+  await playground.button('Back to the table').click();
+  await expectShown(playground, own);
 });
 
 test('a pasted recording survives a reload, and Back returns to the example that it replaced @chromium', async ({ page, context }) => {

@@ -1,6 +1,6 @@
 //! The main menu: ways to learn, the other menus, the page's appearance, and last the tools for teachers.
 
-use playground_text::{Text, cluster, controls, examples, lesson, practice, rules, share};
+use playground_text::{Text, cluster, controls, examples, figure, lesson, practice, rules, share};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::session::TOUR_STEPS;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::menus::actions::close_menu;
 use crate::menus::controls::{Control, HELP, LANGUAGE, LECTURE, THEME};
 use crate::menus::help;
 use crate::ui::lesson_intent::LessonIntent;
-use crate::ui::{Intent, Ui};
+use crate::ui::{Intent, Tab, Ui};
 
 pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui) -> Html {
     let lang = ui.lang;
@@ -51,6 +51,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
                 { submenu("share", "narrow", share::share(), Intent::OpenPopover) }
                 { submenu("settings", "narrow", cluster::settings(), Intent::OpenPopover) }
                 { submenu("rules", "", rules::rules(), Intent::OpenPopover) }
+                { item("narrow", figure::open(), None, Some(ui.click(Intent::Tab(Tab::Rules)))) }
                 { control("narrow", controls::other_language(), &LANGUAGE) }
                 { control("", theme, &THEME) }
                 { control("", controls::help(), &HELP) }
