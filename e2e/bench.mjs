@@ -26,7 +26,7 @@ const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
-const measurements = { arriving, playing, load, crowded, reading, seeking, turning, opening };
+const measurements = { arriving, playing, load, crowded, reading, seeking, turning, opening, clips };
 
 const asked = process.argv.slice(2);
 const unknown = asked.find((name) => !(name in measurements));
@@ -268,6 +268,44 @@ function record(page) {
     },
     [RECORDING_US, WRITE_EVERY_US],
   );
+}
+
+/** The default clips of five servers at 640 pixels. */
+async function clips() {
+  const subjects = {
+    'a write': ['?seed=19', (element) => element.write('x', '1')],
+    'a crash and an election': ['?seed=19', (element) => element.crash(element.snapshot().leader)],
+    'a crash at 50 writes a second': ['?seed=19&writes-per-second=50', (element) => element.crash(element.snapshot().leader)],
+    'figure 8': ['#example=commit-own-term-only'],
+  };
+  for (const [name, [address, act]] of Object.entries(subjects)) {
+    const page = await open(at(dist, `index.html${address}`));
+    const host = page.locator('raft-playground');
+    if (act) {
+      await host.evaluate((element) => (element.pause(), element.seek(1_000_000)));
+      await host.evaluate(act);
+    }
+    const { bytes, savingMs, playingMs } = await host.evaluate(saveClip);
+    note(`ten seconds of a clip of ${name}`, (bytes / playingMs) * 10, 'KB', ['at most', 800]);
+    note('the time to save it, to the time that it plays', savingMs / playingMs, 'times');
+    await page.context().close();
+  }
+}
+
+/** Runs in the page. */
+async function saveClip(element) {
+  const start = performance.now();
+  const file = await element.toGIF();
+  const savingMs = performance.now() - start;
+  const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
+  await Promise.all([decoder.tracks.ready, decoder.completed]);
+  let playingMs = 0;
+  for (let frameIndex = 0; frameIndex < decoder.tracks.selectedTrack.frameCount; frameIndex++) {
+    const { image } = await decoder.decode({ frameIndex });
+    playingMs += image.duration / 1_000;
+    image.close();
+  }
+  return { bytes: file.size, savingMs, playingMs };
 }
 
 /** Opens traces of five servers that run for long, and goes anywhere in the longest. */

@@ -108,6 +108,8 @@ before(async () => {
     env: {
       ...process.env,
       DISPLAY: `:${String(number).trim()}`,
+      // On x86-64 Linux, replacing a running WebAssembly function with compiled code crashes at random (WebKit bug 289009).
+      JSC_useWasmOSR: '0',
       // Root, as in containers, has no sandbox.
       ...(process.getuid() === 0 && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' }),
     },
@@ -210,4 +212,16 @@ test('in WebKit copying, choosing a file and opening a tab happen during the cli
 test('in WebKit an element opens an example at a step', async () => {
   await open('embed.html?example=split-vote%26step=2');
   await wait(({ shadowRoot }) => shadowRoot.querySelector('.example')?.textContent.includes('Two votes each'));
+});
+
+test('in WebKit a clip is a GIF that loads as an image', async () => {
+  await open('embed.html?seed=19');
+  await run((playground) => void playground.toGIF({ width: 320, fromUs: 150_000, toUs: 200_000 }).then(async (file) => {
+    const image = await createImageBitmap(file);
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    context.drawImage(image, 0, 0);
+    const colors = new Set(new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer));
+    return { type: file.type, width: image.width, isDrawn: colors.size > 20 };
+  }).catch(String).then((clip) => (globalThis.clip = clip)));
+  assert.deepEqual(await wait(() => globalThis.clip), { type: 'image/gif', width: 320, isDrawn: true });
 });

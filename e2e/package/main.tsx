@@ -31,6 +31,10 @@ element.addEventListener('raft-change', ({ detail }) => detail.text.trim());
 document.addEventListener('raft-error', ({ detail }) => detail.message.trim());
 const ready: Promise<RaftPlaygroundElement> = element.ready;
 ready.then((playground) => playground.write('x', '8'));
+const files: Promise<Blob>[] = [element.toGIF(), element.toGIF({ width: 960, theme: 'dark' }), element.toStrip({ show: 'logs', format: 'png' })];
+files.push(connect(document.createElement('iframe')).toGIF({ fromUs: 0, toUs: 1_000_000 }));
+// @ts-expect-error: a clip is always a GIF.
+() => element.toGIF({ format: 'png' });
 // @ts-expect-error: there is no such theme.
 element.theme = 'blue';
 // @ts-expect-error: servers have numbers.

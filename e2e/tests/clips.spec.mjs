@@ -74,6 +74,21 @@ isolated('the Markdown names the saved clip, and its link opens the cluster @chr
   expect((await reader.snapshot()).traceHash).toBe((await playground.snapshot()).traceHash);
 });
 
+isolated('closing the dialog resumes playback, and a Chinese link opens in Chinese @chromium', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const playground = await Playground.openPaused(page, 'index.html?seed=19&lang=zh');
+  await playground.call('play');
+  await playground.host.locator('header > [popovertarget=share]').click();
+  await playground.host.getByRole('button', { name: /^保存动图/ }).click();
+  const dialog = playground.host.getByRole('dialog');
+  await dialog.getByRole('button', { name: '复制 Markdown' }).click();
+  await expect(dialog.getByRole('status')).toContainText('只能在这台电脑上打开');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\?lang=zh[^#]*#v1\./);
+  expect((await playground.snapshot()).playing).toBe(false);
+  await dialog.getByRole('button', { name: '关闭' }).click();
+  await expect.poll(async () => (await playground.snapshot()).playing).toBe(true);
+});
+
 isolated('saving can be canceled, and a range that is too long names the limit @chromium', async ({ page, watch }) => {
   // The policy blocks the canvas's worker, which logs an error.
   watch.expects(/trusted-types/);

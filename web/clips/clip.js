@@ -1,6 +1,7 @@
 // The dialog that previews and saves a clip or a strip. This file is loaded on first use.
 
 import { download } from "../element/download.js";
+import { keepOffline } from "../element/offline.js";
 import { ImagesBlocked } from "../element/raster.js";
 import { button, html } from "../experiments/dom.js";
 import { adoptSheet } from "../teaching/sheet.js";
@@ -8,7 +9,7 @@ import { wordsOf } from "../teaching/words.js";
 import css from "./clip.css";
 import { toGIF, toStrip } from "./files.js";
 import { Choices } from "./form.js";
-import { fileName, markdown } from "./markdown.js";
+import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
 
 export { toGIF, toStrip };
@@ -19,6 +20,7 @@ export { toGIF, toStrip };
  * @property {import("../element/web.js").Clip} clip which the dialog frees
  * @property {string} lang
  * @property {(fragment: string) => string} linkTo
+ * @property {boolean} isInFolder whether the page is in the playground's own folder, which can be kept for offline use
  */
 
 export class ClipDialog {
@@ -38,6 +40,7 @@ export class ClipDialog {
       subject.clip.free();
       return;
     }
+    if (subject.isInFolder) keepOffline();
     const content = new Content(this.#dialog, subject);
     this.#dialog.addEventListener("close", () => content.close(), { once: true });
   }
@@ -155,9 +158,10 @@ class Content {
   async #copy() {
     const { name, alternative, link } = this.#file();
     const text = markdown(alternative, name, link);
+    const warning = link ? isLocal(link) && "local_link" : "no_link";
     try {
       await navigator.clipboard.writeText(text);
-      this.#say(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name), link ? "" : ` ${this.#words("no_link")}`);
+      this.#say(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name), warning ? ` ${this.#words(warning)}` : "");
     } catch {
       this.#say(this.#words("cannot_copy"), html("textarea", { readonly: "", "aria-label": this.#words("markdown") }, text));
     }
@@ -168,7 +172,7 @@ class Content {
     const { clip, lang, linkTo } = this.#subject;
     const options = this.#choices.options();
     const [alternative, fragment] = clip.describe(options);
-    return { name: fileName(fragment, [lang, options, alternative], this.#format), alternative, link: linkTo(fragment) };
+    return { name: fileName(fragment, [lang, options, alternative], this.#format), alternative, link: inLanguage(linkTo(fragment), lang) };
   }
 
   /** @param {(string | Node)[]} content */

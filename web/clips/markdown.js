@@ -24,3 +24,22 @@ export function markdown(alternative, name, link) {
   const address = link.replace(/[ ()<>]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`);
   return link ? `[![${text}](${name})](${address})` : `![${text}](${name})`;
 }
+
+/**
+ * The link under a Chinese clip opens in Chinese. English is the default, so the link under an English one leaves the choice to
+ * the reader's browser.
+ * @param {string} link empty for none
+ * @param {string} lang
+ */
+export function inLanguage(link, lang) {
+  if (!link || lang === "en") return link;
+  const address = new URL(link);
+  address.searchParams.set("lang", lang);
+  return address.href;
+}
+
+/** @param {string} link */
+export function isLocal(link) {
+  const { protocol, hostname } = new URL(link);
+  return protocol === "file:" || ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
+}

@@ -12,8 +12,9 @@ const dialogs = new WeakMap();
 /**
  * @param {Lifecycle} instance
  * @param {"clip" | "strip"} kind
+ * @param {boolean} wasPlaying whether to resume when the dialog closes
  */
-export async function openClipDialog(instance, kind) {
+export async function openClipDialog(instance, kind, wasPlaying) {
   const { element, opener } = instance;
   // Only a trace has no fragment.
   const linkTo = (/** @type {string} */ fragment) =>
@@ -21,7 +22,9 @@ export async function openClipDialog(instance, kind) {
   await withTool(instance, "dialog.clip", async (box, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
     if (!dialogs.has(box)) dialogs.set(box, new ClipDialog(box));
-    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo });
+    const isInFolder = Boolean(box.closest(".in-folder"));
+    dialogs.get(box).open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder });
+    if (wasPlaying) box.addEventListener("close", () => element.play(), { once: true });
   });
 }
 

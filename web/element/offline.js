@@ -1,4 +1,4 @@
-// Saves the playground's files in the browser, so that the tutorial and the editor work offline after a visit.
+// Saves the playground's files in the browser, so that the tutorial, the editor and clips work offline after a visit.
 
 /** Lets the page load first. */
 const SAVE_AFTER_MS = 3_000;

@@ -11,7 +11,8 @@ import { copyLater, homeworkLink } from "./teaching.js";
  * @param {import("./lifecycle.js").Lifecycle} instance
  * @param {string} kind
  * @param {string} example the open example's step, if exactly that step is shown; for the kind `trace`, the trace; for a
- *   lesson, the end of its link; for homework, the puzzle's ID; for the failure table, the cluster's options
+ *   lesson, the end of its link; for homework, the puzzle's ID; for the failure table, the cluster's options; for a clip or a
+ *   strip, `playing` if the cluster was
  */
 export async function share(instance, kind, example) {
   const { element, playground, mount, opener } = instance;
@@ -39,7 +40,7 @@ export async function share(instance, kind, example) {
   // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
   if (kind === "clip" || kind === "strip") {
-    await openClipDialog(instance, kind);
+    await openClipDialog(instance, kind, example === "playing");
   } else if (kind === "full") {
     open(link(element, example, opener.traceAddress()), "_blank", "noopener");
   } else if (kind === "open") {

@@ -40,6 +40,8 @@ crate::macros::texts! {
     copied(name: &str) = "Copied. Put {name} beside your document.", "已复制。请把 {name} 和文档放在一起。";
     copied_unsaved(name: &str) = "Copied. Now save {name}, and put it beside your document.", "已复制。接下来请保存 {name}，和文档放在一起。";
     no_link = "This trace is too long for a link, so the picture has none.", "这份事件记录太长，放不进链接，所以图片不带链接。";
+    local_link = "Its link opens only on this computer. For a link that readers can follow, use the published playground.",
+        "其中的链接只能在这台电脑上打开。要让读者也能打开，请到已发布的页面上复制。";
     cannot_copy = "The browser blocked copying. Copy the text from here:", "浏览器不允许复制，请在这里手动复制：";
     cannot_draw(needed: &str) = "This page cannot draw the picture because its Content Security Policy lacks “{needed}”.", "这个网页不允许生成图片：它的内容安全策略缺少“{needed}”。";
 }

@@ -84,6 +84,7 @@ crate::macros::texts! {
     key_uncommitted = "not known to be committed", "尚不知是否提交";
     key_uncommitted_in_short = "not yet", "未提交";
     key_differs = "differs from the leader", "与 Leader 不一致";
+    key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
     key_timer = "election timer", "选举定时器";
     key_heartbeat = "heartbeat", "心跳";
     key_entries(first, last) = "log entries {first}–{last}", "日志条目 {first}–{last}";

@@ -20,7 +20,7 @@ when S2 or S3 leads:
     say: Replaced.
 ";
 
-fn played(text: &str) -> PlayedExample {
+pub(crate) fn played(text: &str) -> PlayedExample {
     let mut played = ScenarioRun::of_draft(text, Lang::En)
         .unwrap()
         .finish(Lang::En)

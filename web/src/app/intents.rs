@@ -101,9 +101,10 @@ impl App {
                 host.notify("share", &["trace", &trace::write(&recording, until)]);
             }
             Intent::Share(kind @ ("clip" | "strip")) => {
+                let state = if self.drawing.scene.playing { "playing" } else { "" };
                 self.act(Action::Pause);
                 self.refresh(ctx, Pace::Whole);
-                host.notify("share", &[kind, ""]);
+                host.notify("share", &[kind, state]);
             }
             Intent::Share("table") => {
                 host.notify(

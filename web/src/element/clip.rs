@@ -120,9 +120,8 @@ impl Clip {
     }
 
     fn range(&self, options: &JsValue) -> Range {
-        let us = |name, default: &u64| get(options, name).as_f64().map_or(*default, |us| us as u64);
-        let default = self.clip.default_range();
-        us("fromUs", default.start())..=us("toUs", default.end())
+        let us = |name| get(options, name).as_f64().map(|us| us as u64);
+        self.clip.range(us("fromUs"), us("toUs"))
     }
 
     /// `options.js` has checked the types, and the values of everything but the layers.

@@ -67,15 +67,15 @@ impl Film {
             if next.is_none() && end_us > step.pose.us {
                 after.push(frame(Position::at(end_us), FRAME_MS));
             }
-            // A stop's caption describes only its own moment. A line of the story can also be read on the move.
-            let moving_ms = if step.pose.step.is_some() {
-                0
-            } else {
-                (before.len() + after.len()) as u64 * FRAME_MS
-            };
             let reading_ms = if look.has_captions { reading_ms(&step.text) } else { 0 };
+            let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
+            // A line of the story can be read on the move. At least half of a stop's caption is read beside its own picture.
+            let hold_ms = if step.is_stop { reading_ms / 2 } else { 0 };
             frames.extend(before);
-            frames.push(frame(step.pose, reading_ms.saturating_sub(moving_ms).max(HOLD_MS)));
+            frames.push(frame(
+                step.pose,
+                reading_ms.saturating_sub(moving_ms).max(hold_ms).max(HOLD_MS),
+            ));
             frames.extend(after);
         }
         if let Some(last) = frames.last_mut() {
@@ -87,7 +87,7 @@ impl Film {
         }
         let captions = steps.iter().map(|step| &*step.text).filter(|_| look.has_captions);
         Ok(Film {
-            layout: FrameLayout::new(look.width, look.arrangement, servers, captions),
+            layout: FrameLayout::new(look.width, look.arrangement, look.layers, servers, captions),
             look,
             steps,
             frames,
@@ -112,11 +112,7 @@ impl Film {
     pub(super) fn frame(&self, nth: usize) -> Option<(Position, &Step, bool)> {
         let frame = self.frames.get(nth)?;
         let step = &self.steps[frame.step];
-        Some((
-            frame.position,
-            step,
-            step.pose.step.is_some() && frame.position != step.pose,
-        ))
+        Some((frame.position, step, step.is_stop && frame.position != step.pose))
     }
 }
 

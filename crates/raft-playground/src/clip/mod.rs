@@ -2,7 +2,9 @@
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `steps` finds the moments
 //! that get a caption, `motion` finds the times at which there is something to watch, and `film` turns both into frames.
+//! `defaults` chooses the range.
 
+mod defaults;
 mod film;
 mod motion;
 mod steps;
@@ -16,27 +18,21 @@ pub use film::{Film, SECONDS_MAX};
 
 use crate::lesson::LinkTarget;
 use crate::model::example::Example;
-use crate::model::{Highlight, Scene};
+use crate::model::{Highlight, Scene, Target};
 use crate::palette::Theme;
 use crate::picture::svg::{Colours, Element};
 use crate::picture::{Arrangement, Caption, Still, sheet};
 use crate::session::{Player, Position, Session};
 use crate::view::Layers;
+use defaults::Script;
 use motion::Motion;
-use steps::Step;
+use steps::{Step, sentences};
 
 /// A stretch of cluster time, in microseconds.
 pub type Range = RangeInclusive<u64>;
 
 /// The most stills in a strip.
 pub const STILLS_MAX: usize = 24;
-/// Commands this close together count as one thing that the reader did, such as two timeouts for a split vote.
-const SAME_ACTION_US: u64 = 20_000;
-/// By default, a clip without an example has at most this many captions and lasts at most this long.
-const DEFAULT_STEPS: usize = 6;
-const DEFAULT_MS_MAX: u64 = 30_000;
-/// How far an action's consequences are followed, in election timeouts. The longest timeout is twice the shortest.
-const TIMEOUTS_AHEAD: u64 = 8;
 /// The number of steps before and after the default range that the reader can choose from.
 const CHOICES: usize = 30;
 
@@ -54,8 +50,9 @@ pub struct Look {
 
 pub struct Clip {
     player: Box<dyn Player>,
-    /// Its captions replace the story's lines.
     example: Option<Rc<Example>>,
+    /// The example's captions, or the events that led to a trace's violation.
+    stops: Vec<Step>,
     default: Range,
     lang: Lang,
 }
@@ -65,48 +62,47 @@ impl Clip {
     pub fn of_session(session: &mut Session, lang: Lang) -> Clip {
         let scene = session.scene();
         let open = (scene.example.as_ref()).filter(|open| session.shows_example() && !open.is_attempt());
-        let has_captions = |example: &Rc<Example>| example.stops.iter().any(|stop| !stop.text.is_empty());
+        let stops = open.iter().flat_map(|open| &open.example.stops);
         let mut clip = Clip {
             player: session.copy(),
-            example: open.map(|open| Rc::clone(&open.example)).filter(has_captions),
+            example: open.map(|open| Rc::clone(&open.example)),
+            stops: (stops.filter(|stop| !stop.is_end && !stop.text.is_empty()))
+                .map(Step::of_stop)
+                .collect(),
             default: 0..=0,
             lang,
         };
         let (recording, now) = session.recorded();
-        let times = recording.commands.iter().map(|(moment, _)| moment);
-        let actions = match open {
-            Some(open) if clip.example.is_some() => {
-                clip.default = clip.example_or_step(&open.example, open.reached);
-                return clip;
-            }
-            Some(_) => times.map(|moment| moment.at.0).collect(),
-            None => last_action(
-                times
-                    .filter(|moment| moment.step < now.step)
-                    .map(|it| it.at.0)
-                    .collect(),
-            ),
+        let script = Script {
+            commands: recording.commands.iter().map(|&(moment, _)| moment).collect(),
+            timeout_us: session.world().settings().election_timeout_us_min,
         };
-        let (first, last) = (actions.first().copied(), actions.last().copied());
-        let timeout_us = session.world().settings().election_timeout_us_min;
-        clip.default = clip.consequences(first.unwrap_or(0), last.unwrap_or(0), timeout_us);
+        clip.default = match open {
+            Some(_) if clip.stops.is_empty() => clip.whole_script(&script),
+            Some(open) => clip.whole_example(&script, open.reached),
+            None => clip.last_action(&script, now),
+        };
         clip
     }
 
-    /// By default, it shows the steps that led to the cursor, or the first steps if there are too few of those.
+    /// By default, it shows what led to the violation at the cursor, or else the steps that led to the cursor.
     pub fn of_trace(viewer: &dyn Player, lang: Lang) -> Clip {
         let [now_us, end_us] = viewer.time_us();
+        let mut player = viewer.copy();
+        let scene = player.scene();
+        let traces = scene.trace.iter().filter_map(|trace| trace.open());
+        let mut violations = traces.flat_map(|trace| trace.broken.iter());
+        let violation = violations.find(|it| it.steps.iter().any(|cause| cause.at_us == now_us));
         let mut clip = Clip {
-            player: viewer.copy(),
+            player,
             example: None,
+            stops: violation.map(|it| Step::of_violation(it, lang)).unwrap_or_default(),
             default: 0..=end_us,
             lang,
         };
-        let mut times = clip.times_before(now_us, DEFAULT_STEPS);
-        times.extend(clip.times_after(now_us, DEFAULT_STEPS - times.len()));
-        if let Some((&first, &last)) = times.first().zip(times.last()) {
-            clip.default = clip.shortened(first..=last, &times);
-        }
+        let causes = (clip.stops.first().zip(clip.stops.last())).map(|(first, last)| first.at_us..=last.at_us);
+        let causes = causes.filter(|range| range.start() < range.end() && clip.duration_ms(range).is_some());
+        clip.default = causes.or_else(|| clip.steps_around(now_us)).unwrap_or(0..=end_us);
         clip
     }
 
@@ -114,24 +110,31 @@ impl Clip {
         self.default.clone()
     }
 
+    /// The default range with one or both ends moved. An end that is not given gives way to the other.
+    pub fn range(&self, from_us: Option<u64>, to_us: Option<u64>) -> Range {
+        let (start, end) = self.default_range().into_inner();
+        match (from_us, to_us) {
+            (None, Some(to)) if to <= start => 0..=to,
+            (Some(from), None) if from >= end => from..=self.player.time_us()[1].max(from),
+            _ => from_us.unwrap_or(start)..=to_us.unwrap_or(end),
+        }
+    }
+
     /// The times at which a reader may want a clip to start or end, in order, each with its caption if it has one.
     pub fn choices(&mut self) -> Vec<(u64, String)> {
         let (from, to) = self.default_range().into_inner();
         let end_us = self.player.time_us()[1];
-        let mut times = self.times_before(from, CHOICES);
-        times.extend(self.times_after(to, CHOICES));
-        let (first, last) = (
-            times.first().map_or(from, |&us| us.min(from)),
-            times.last().map_or(to, |&us| us.max(to)),
-        );
-        let mut choices: Vec<(u64, String)> = (self.steps(&(first..=last)).into_iter())
-            .map(|it| (it.at_us, it.text))
+        let (before, after) = (self.times_before(from, CHOICES), self.times_after(to, CHOICES));
+        let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
+        let steps = self.steps(&reach);
+        let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
+            .map(|it| (it.at_us, it.text.clone()))
             .collect();
         choices.extend([from, to].map(|us| (us, String::new())));
-        if self.example.is_none() && times.iter().filter(|&&us| us > to).count() < CHOICES {
+        if after.len() < CHOICES {
             choices.push((end_us, String::new()));
         }
-        // The sort is stable, so a caption wins over a bare time.
+        // The sort is stable, so a stop wins over a line, and a line over a bare time.
         choices.sort_by_key(|&(us, _)| us);
         choices.dedup_by_key(|&mut (us, _)| us);
         choices
@@ -140,7 +143,7 @@ impl Clip {
     /// Plans the frames of a clip.
     pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
         let motion = Motion::survey(&mut *self.player, range)?;
-        let steps = self.steps_with_start(range, look.layers);
+        let steps = self.film_steps(range, look.layers);
         let servers = self.scene_at(Position::at(*range.end())).servers.len();
         Film::new(steps, *range.end(), &motion, look.clone(), servers)
     }
@@ -148,7 +151,8 @@ impl Clip {
     /// Draws a frame. It is fastest to draw them in order.
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
         let (position, step, is_past) = film.frame(nth)?;
-        let still = self.still(&film.look, film.area(), step);
+        let targets = if is_past { &[] } else { &step.targets[..] };
+        let still = self.still(&film.look, film.area(), targets);
         let caption = Caption {
             text: &step.text,
             is_past,
@@ -167,9 +171,12 @@ impl Clip {
     /// One numbered still for each step.
     pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
         Motion::survey(&mut *self.player, range)?;
-        let mut steps = self.steps_with_start(range, look.layers);
+        let mut steps = self.main_steps(range);
+        if steps.first().is_none_or(|first| !first.is_stop) {
+            steps.insert(0, self.start(range, look.layers));
+        }
         // The last step's picture may not show all of its consequences yet.
-        if let Some(last) = steps.last_mut().filter(|last| last.pose.step.is_none()) {
+        if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
         if steps.len() > STILLS_MAX {
@@ -177,7 +184,7 @@ impl Clip {
         }
         let panels: Vec<sheet::Panel> = (steps.iter())
             .map(|step| sheet::Panel {
-                still: self.still(look, sheet::PANEL_SIZE, step),
+                still: self.still(look, sheet::PANEL_SIZE, &step.targets),
                 scene: self.scene_at(step.pose),
                 now_us: step.pose.us,
                 caption: if look.has_captions { &step.text } else { "" },
@@ -186,24 +193,17 @@ impl Clip {
         Ok(sheet::strip(&panels, &self.description(range)))
     }
 
-    /// The example's title and the captions, for readers who cannot see the picture.
+    /// The example's title and the captions, for readers who cannot see the picture. A long text omits captions from its
+    /// middle.
     pub fn description(&mut self, range: &Range) -> String {
-        const LETTERS_MAX: usize = 400;
-        let title = self.example.as_ref().map(|example| example.title.to_string());
-        let title = title.unwrap_or_else(|| words::a_cluster().text(self.lang));
-        let mut sentences = vec![words::sentence(&title).text(self.lang)];
-        for step in self.steps(range) {
-            let is_finished = step.text.ends_with(['.', '?', '!', '。', '？', '！', '”', '"']);
-            sentences.push(if is_finished {
-                step.text
-            } else {
-                words::sentence(&step.text).text(self.lang)
-            });
-            if sentences.iter().map(|it| it.chars().count()).sum::<usize>() > LETTERS_MAX {
-                break;
-            }
+        const LETTERS_MAX: usize = 600;
+        let mut captions = vec![self.title().unwrap_or_else(|| words::a_cluster().text(self.lang))];
+        captions.extend(self.main_steps(range).into_iter().map(|step| step.text));
+        let letters = |captions: &[String]| captions.iter().map(|it| it.chars().count()).sum::<usize>();
+        while captions.len() > 3 && letters(&captions) > LETTERS_MAX {
+            captions.remove(captions.len() / 2);
         }
-        sentences.join(if self.lang == Lang::Zh { "" } else { " " })
+        sentences(captions, self.lang)
     }
 
     /// What a link to the start of a range opens. A trace's link cannot name a moment.
@@ -215,7 +215,7 @@ impl Clip {
             return Some(LinkTarget::Example {
                 id: Rc::clone(&example.id),
                 step: (before + usize::from(is_at_stop)).max(1),
-                us: (!is_at_stop).then_some(from),
+                us: (!is_at_stop && before > 0).then_some(from),
             });
         }
         self.player.go_to_position(Position::at(from.saturating_sub(1)));
@@ -224,69 +224,25 @@ impl Clip {
             .map(|code| LinkTarget::Recording(code.into()))
     }
 
+    fn title(&self) -> Option<String> {
+        let title = self.example.as_ref().map(|example| example.title.to_string());
+        title.filter(|title| !title.is_empty())
+    }
+
     fn scene_at(&mut self, position: Position) -> Rc<Scene> {
         self.player.go_to_position(position);
         self.player.scene()
     }
 
-    fn still(&self, look: &Look, size: (f64, f64), step: &Step) -> Still {
+    fn still(&self, look: &Look, size: (f64, f64), targets: &[Target]) -> Still {
         Still {
             size,
             arrangement: look.arrangement,
             colours: Colours::Fixed(look.theme),
             layers: look.layers,
-            highlight: look.highlight.targets().chain(step.targets.iter().copied()).collect(),
+            highlight: look.highlight.targets().chain(targets.iter().copied()).collect(),
             lang: self.lang,
         }
-    }
-
-    /// How long a range plays with the default look, unless it is too long.
-    fn duration_ms(&mut self, range: &Range) -> Option<u64> {
-        self.film(range, &Look::default())
-            .ok()
-            .map(|film| film.delays_ms().sum())
-    }
-
-    /// The whole example, or if that is too long, the way to the step that the reader has reached.
-    fn example_or_step(&mut self, example: &Example, reached: usize) -> Range {
-        let us = |nth: usize| {
-            example
-                .stops
-                .get(nth)
-                .or(example.stops.last())
-                .map_or(0, |stop| stop.us)
-        };
-        let step = reached.saturating_sub(1).max(1);
-        let ranges = [us(0)..=us(usize::MAX), us(step - 1)..=us(step)];
-        let fitting = ranges.into_iter().find(|range| self.duration_ms(range).is_some());
-        fitting.unwrap_or(us(step)..=us(step))
-    }
-
-    /// From the first action until the cluster has settled after the last one.
-    fn consequences(&mut self, first_us: u64, last_us: u64, timeout_us: u64) -> Range {
-        let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;
-        let settled =
-            Motion::survey(&mut *self.player, &ahead).map(|motion| motion.settles_at(last_us, 5 * timeout_us / 2));
-        let range = first_us..=settled.unwrap_or(last_us + 3 * timeout_us);
-        let times: Vec<u64> = self.steps(&range).iter().map(|step| step.at_us).collect();
-        let later = times.iter().filter(|&&us| us >= last_us);
-        // Elections that nobody can win go on forever.
-        let end = later
-            .clone()
-            .nth(DEFAULT_STEPS)
-            .and(later.clone().nth(DEFAULT_STEPS - 1));
-        let end = end
-            .or(times.last().filter(|&us| us > range.end()))
-            .unwrap_or(range.end());
-        self.shortened(first_us..=*end, &times)
-    }
-
-    /// Drops steps from the end of a range until it is short enough for a default.
-    fn shortened(&mut self, range: Range, times: &[u64]) -> Range {
-        let (from, to) = range.into_inner();
-        let mut ends = std::iter::once(to).chain(times.iter().rev().copied().filter(|&us| us < to));
-        let end = ends.find(|&end| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= DEFAULT_MS_MAX));
-        from..=end.unwrap_or(from)
     }
 }
 
@@ -301,11 +257,4 @@ impl Default for Look {
             highlight: Highlight::default(),
         }
     }
-}
-
-/// The times of the commands that belong to the last action.
-fn last_action(mut times: Vec<u64>) -> Vec<u64> {
-    let last = times.last().copied().unwrap_or(0);
-    times.retain(|us| us + SAME_ACTION_US >= last);
-    times
 }

@@ -1,10 +1,11 @@
-//! The moments of a clip that get a caption: an example's stops, or else the important lines of the story.
+//! The moments of a clip that get a caption: the stops that an author has written, and the important lines of the story.
 
-use playground_text::share as words;
+use playground_text::{Lang, share as words};
 
 use super::{Clip, Range};
 use crate::model::example::Stop;
-use crate::model::{Actor, Story, StoryKind, Target};
+use crate::model::trace::TraceViolation;
+use crate::model::{Story, StoryKind, Target};
 use crate::picture::{Picture, Still};
 use crate::session::Position;
 use crate::view::Layers;
@@ -24,10 +25,14 @@ pub(super) struct Step {
     pub(super) pose: Position,
     pub(super) text: String,
     pub(super) targets: Vec<Target>,
+    /// A stop's caption describes one moment. A line of the story is in the past tense, so it stays true.
+    pub(super) is_stop: bool,
+    /// Whether it tells of a crash or a new leader.
+    is_turn: bool,
 }
 
 impl Step {
-    fn of_stop(stop: &Stop) -> Step {
+    pub(super) fn of_stop(stop: &Stop) -> Step {
         let servers = stop.servers.iter().copied().map(Target::Server);
         let clients = stop.clients.iter().copied().map(Target::Client);
         Step {
@@ -41,86 +46,142 @@ impl Step {
                 .chain(clients)
                 .chain(stop.entries.iter().copied().map(Target::Index)))
             .collect(),
+            is_stop: true,
+            is_turn: false,
+        }
+    }
+
+    /// The events that led to a violation in a trace. The last caption also names the violation.
+    pub(super) fn of_violation(violation: &TraceViolation, lang: Lang) -> Vec<Step> {
+        let moments = violation.steps.chunk_by(|one, next| one.at_us == next.at_us);
+        let mut steps: Vec<Step> = moments
+            .map(|causes| Step {
+                is_stop: true,
+                ..Step::line(
+                    causes[0].at_us,
+                    joined(causes.iter().map(|it| it.what.text(lang)), lang),
+                )
+            })
+            .collect();
+        if let Some(last) = steps.last_mut() {
+            last.text = sentences([last.text.clone(), violation.headline.text(lang)], lang);
+        }
+        steps
+    }
+
+    fn line(at_us: u64, text: String) -> Step {
+        Step {
+            at_us,
+            pose: Position::at(at_us),
+            text,
+            targets: Vec::new(),
+            is_stop: false,
+            is_turn: false,
         }
     }
 }
 
 impl Clip {
-    /// The steps in a range, in order.
+    /// The stops in a range and the lines between them, in order.
     pub(super) fn steps(&mut self, range: &Range) -> Vec<Step> {
-        if let Some(example) = &self.example {
-            let stops = example
-                .stops
-                .iter()
-                .filter(|stop| range.contains(&stop.us) && !stop.text.is_empty());
-            return stops.map(Step::of_stop).collect();
-        }
+        let stops: Vec<Step> = (self.stops.iter().filter(|stop| range.contains(&stop.at_us)))
+            .cloned()
+            .collect();
         let lines = self.lines(range, usize::MAX);
+        let (mut steps, mut rest) = (Vec::new(), &lines[..]);
+        for stop in stops {
+            let newest = self.scene_at(stop.pose).story.first().map_or(0, |line| line.event);
+            let (before, after) = rest.split_at(rest.partition_point(|line| line.event <= newest));
+            // The stop's caption tells what has only just happened.
+            let earlier = before.partition_point(|line| line.at_us + SAME_MOMENT_US < stop.at_us);
+            steps.extend(self.steps_of_lines(&before[..earlier], stop.at_us));
+            rest = if stop.at_us == *range.end() { &[] } else { after };
+            steps.push(stop);
+        }
+        steps.extend(self.steps_of_lines(rest, u64::MAX));
+        steps
+    }
+
+    /// The steps of a film. Between two stops, it tells only a few of the lines.
+    pub(super) fn film_steps(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
+        let mut steps = self.steps(range);
+        if steps.iter().filter(|step| step.is_stop).count() > 1 {
+            let runs = steps.chunk_by(|one, next| !one.is_stop && !next.is_stop);
+            steps = runs.flat_map(abridged).cloned().collect();
+        }
+        if steps.first().is_none_or(|it| !it.is_stop || it.at_us > *range.start()) {
+            steps.insert(0, self.start(range, layers));
+        }
+        steps
+    }
+
+    /// The steps that tell a range in brief: its stops and its last step, or all steps if there are too few stops.
+    pub(super) fn main_steps(&mut self, range: &Range) -> Vec<Step> {
+        let mut steps = self.steps(range);
+        let stops = steps.iter().filter(|step| step.is_stop).count();
+        if stops > 1 {
+            let last = steps.pop();
+            steps.retain(|step| step.is_stop);
+            steps.extend(last);
+        }
+        steps
+    }
+
+    /// The cluster just before a range, with the example's title or else a summary.
+    pub(super) fn start(&mut self, range: &Range, layers: Layers) -> Step {
+        let us = range.start().saturating_sub(1);
+        let text = self.title().unwrap_or_else(|| {
+            let scene = self.scene_at(Position::at(us));
+            let picture = Picture::new(&scene, Still::SIZE, layers, self.lang);
+            picture.summary(&scene.servers).text(self.lang)
+        });
+        Step::line(us, text)
+    }
+
+    /// The times of the last `count` lines up to a time.
+    pub(super) fn times_before(&mut self, us: u64, count: usize) -> Vec<u64> {
+        let mut times: Vec<u64> = self.lines(&(0..=us), count).iter().map(|line| line.at_us).collect();
+        times.dedup();
+        times.split_off(times.len().saturating_sub(count))
+    }
+
+    /// The times of the first `count` steps after a time, as far as the history or its stops go.
+    pub(super) fn times_after(&mut self, us: u64, count: usize) -> Vec<u64> {
+        let end_us = self.player.time_us()[1].max(self.stops.last().map_or(0, |stop| stop.at_us));
+        let (mut times, mut from, mut length) = (Vec::new(), us + 1, 100_000_u64);
+        // The story can only be read backwards, so look ahead in growing pieces.
+        while times.len() < count && from <= end_us {
+            let to = (from + length).min(end_us);
+            times.extend(self.steps(&(from..=to)).iter().map(|step| step.at_us));
+            (from, length) = (to + 1, length * 2);
+        }
+        times.truncate(count);
+        times
+    }
+
+    /// One step for each group of lines. `next_us` is the time of the step after them.
+    fn steps_of_lines(&self, lines: &[Story], next_us: u64) -> Vec<Step> {
         let groups: Vec<&[Story]> = lines
             .chunk_by(|one, next| next.at_us - one.at_us <= SAME_MOMENT_US)
             .collect();
         let step = |(nth, group): (usize, &&[Story])| {
             let last_us = group[group.len() - 1].at_us;
-            let room_us = groups
-                .get(nth + 1)
-                .map_or(u64::MAX, |next| (next[0].at_us - last_us) / 2);
-            let texts = group.iter().take(LINES_MAX).map(|line| line.what.text(self.lang));
+            let room_us = (groups.get(nth + 1).map_or(next_us, |next| next[0].at_us) - last_us) / 2;
+            // If there are too many lines, such as one for each cut link, those about roles and commits matter most.
+            let mut told: Vec<&Story> = group.iter().collect();
+            if told.len() > LINES_MAX && told.iter().any(|line| line.kind != StoryKind::Notable) {
+                told.retain(|line| line.kind != StoryKind::Notable);
+            }
+            let texts = told.iter().take(LINES_MAX).map(|line| line.what.text(self.lang));
             Step {
-                at_us: group[0].at_us,
+                is_turn: told
+                    .iter()
+                    .any(|line| matches!(line.kind, StoryKind::Crashed | StoryKind::Elected)),
                 pose: Position::at(last_us + POSE_US.min(room_us)),
-                text: texts
-                    .reduce(|one, next| words::and_then(&one, &next).text(self.lang))
-                    .unwrap_or_default(),
-                targets: Vec::new(),
+                ..Step::line(group[0].at_us, joined(texts, self.lang))
             }
         };
         groups.iter().enumerate().map(step).collect()
-    }
-
-    /// The steps in a range. Unless it starts at an example's stop, they begin with the cluster as it was before.
-    pub(super) fn steps_with_start(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
-        let (mut steps, from) = (self.steps(range), *range.start());
-        if self.example.is_none() || steps.first().is_none_or(|first| first.at_us > from) {
-            let pose = Position::at(from.saturating_sub(1));
-            let scene = self.scene_at(pose);
-            let summary = Picture::new(&scene, Still::SIZE, layers, self.lang).summary(&scene.servers);
-            let start = Step {
-                at_us: pose.us,
-                pose,
-                text: summary.text(self.lang),
-                targets: Vec::new(),
-            };
-            steps.insert(0, start);
-        }
-        steps
-    }
-
-    /// The times of the last `count` steps up to a time.
-    pub(super) fn times_before(&mut self, us: u64, count: usize) -> Vec<u64> {
-        let mut times: Vec<u64> = match self.example {
-            Some(_) => self.steps(&(0..=us)).iter().map(|step| step.at_us).collect(),
-            None => self.lines(&(0..=us), count).iter().map(|line| line.at_us).collect(),
-        };
-        times.dedup();
-        times.split_off(times.len().saturating_sub(count))
-    }
-
-    /// The times of the first `count` steps after a time, as far as the history goes.
-    pub(super) fn times_after(&mut self, us: u64, count: usize) -> Vec<u64> {
-        let end_us = if self.example.is_some() {
-            u64::MAX
-        } else {
-            self.player.time_us()[1]
-        };
-        let (mut times, mut from, mut length) = (Vec::new(), us + 1, 100_000_u64);
-        // The story can only be read backwards, so look ahead in growing pieces.
-        while times.len() < count && from <= end_us && from < u64::MAX {
-            let to = from.saturating_add(length).min(end_us);
-            times.extend(self.steps(&(from..=to)).iter().map(|step| step.at_us));
-            (from, length) = (to.saturating_add(1), length.saturating_mul(2));
-        }
-        times.truncate(count);
-        times
     }
 
     /// The important lines in a range, oldest first. It stops reading back once it has `count` of them.
@@ -128,10 +189,9 @@ impl Clip {
         let (mut lines, mut us) = (Vec::<Story>::new(), *range.end());
         for _ in 0..SCENES_MAX {
             let scene = self.scene_at(Position::at(us));
-            // The automatic clients' writes would drown out everything else.
+            // The automatic clients' writes would drown out everything else. Only the reader's clients have lines of their own.
             let is_workload = |line: &Story| {
-                scene.cluster.writes_per_second > 0
-                    && (line.kind == StoryKind::Committed || matches!(line.who, Actor::Client(_)))
+                scene.cluster.writes_per_second > 0 && matches!(line.kind, StoryKind::Appended | StoryKind::Committed)
             };
             let is_wanted =
                 |line: &&Story| line.kind.is_important() && range.contains(&line.at_us) && !is_workload(line);
@@ -158,4 +218,34 @@ impl Clip {
         lines.reverse();
         lines
     }
+}
+
+/// Of the lines between two stops: the first, which ends one stop's caption, the last, which leads to the next stop, and the
+/// first crashes and new leaders.
+fn abridged(lines: &[Step]) -> Vec<&Step> {
+    const TURNS_MAX: usize = 2;
+    let [first, inner @ .., last] = lines else {
+        return lines.iter().collect();
+    };
+    let turns = inner.iter().filter(|line| line.is_turn).take(TURNS_MAX);
+    [first].into_iter().chain(turns).chain([last]).collect()
+}
+
+/// Clauses about the same moment, as one caption.
+fn joined(clauses: impl Iterator<Item = String>, lang: Lang) -> String {
+    let caption = clauses.reduce(|one, next| words::and_then(&one, &next).text(lang));
+    caption.unwrap_or_default()
+}
+
+/// Captions as running text, each with a full stop unless it has one.
+pub(super) fn sentences(captions: impl IntoIterator<Item = String>, lang: Lang) -> String {
+    let finished = |caption: String| {
+        if caption.ends_with(['.', '?', '!', '。', '？', '！', '”', '"']) {
+            caption
+        } else {
+            words::sentence(&caption).text(lang)
+        }
+    };
+    let sentences: Vec<String> = captions.into_iter().map(finished).collect();
+    sentences.join(if lang == Lang::Zh { "" } else { " " })
 }

@@ -96,6 +96,8 @@ pub struct Stop {
     pub text: Rc<str>,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
+    /// Whether it only marks the end of a scenario that has no captions.
+    pub is_end: bool,
     /// Where to look: servers, entries and clients.
     pub servers: Vec<u64>,
     pub entries: Vec<u64>,

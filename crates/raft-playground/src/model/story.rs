@@ -26,6 +26,8 @@ pub enum StoryKind {
     Elected,
     /// A candidate learned that another one has won.
     LostElection,
+    /// A leader appended a client's write.
+    Appended,
     /// A leader committed a write, not only a no-op.
     Committed,
     Crashed,

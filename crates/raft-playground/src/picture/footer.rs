@@ -115,9 +115,56 @@ impl Picture {
                 words::key_heartbeat(),
             ),
         ];
+        let left = self.draw_items(&items, row, font, marks);
+        let indexes = self.words(&match (columns.first, columns.last()) {
+            (_, 0) => return,
+            (first, last) if first == last => words::key_entry(first),
+            (first, last) => words::key_entries(first, last),
+        });
+        let width = font.width(&indexes);
+        if has_logs && left + width <= row.right() - 4.0 {
+            let at = Point::new(row.right() - 4.0 - width / 2.0, row.center().y);
+            marks.push(Mark::stamp(Glyph::text(indexes, font, MUTED), at));
+        }
+    }
+
+    /// The key for log tables without a ring.
+    pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
+        let logs = || scenes.iter().flat_map(|scene| scene.logs.iter());
+        let has_commits = self.layers.has(Layers::COMMITS);
+        let has_conflict = logs().any(|log| (log.first_index..=log.last_index()).any(|index| log.differs(index)));
+        let items = [
+            (
+                has_commits,
+                Symbol::Entry(EntryState::Committed),
+                words::key_committed(),
+            ),
+            (
+                has_commits,
+                Symbol::Entry(EntryState::Uncommitted),
+                words::key_uncommitted(),
+            ),
+            (
+                has_conflict && self.layers.has(Layers::DETAILS),
+                Symbol::Differs,
+                words::key_differs(),
+            ),
+            (
+                logs().any(|log| log.crashed),
+                Symbol::Entry(EntryState::Kept),
+                words::key_kept(),
+            ),
+        ];
+        let mut marks = Vec::new();
+        self.draw_items(&items, row, Font::regular(13.0), &mut marks);
+        marks
+    }
+
+    /// Draws the items that are shown, as far as they fit. Returns where they end.
+    fn draw_items(&self, items: &[(bool, Symbol, Text)], row: Rect, font: Font, marks: &mut Vec<Mark>) -> f64 {
         let mut left = row.left + 4.0;
-        for (_, symbol, text) in items.into_iter().filter(|(is_shown, ..)| *is_shown) {
-            let text = self.words(&text);
+        for (_, symbol, text) in items.iter().filter(|(is_shown, ..)| *is_shown) {
+            let text = self.words(text);
             let width = font.width(&text);
             if left + SYMBOL + width > row.right() {
                 break;
@@ -129,16 +176,7 @@ impl Picture {
             ));
             left += SYMBOL + width + BETWEEN_ITEMS;
         }
-        let indexes = self.words(&match (columns.first, columns.last()) {
-            (_, 0) => return,
-            (first, last) if first == last => words::key_entry(first),
-            (first, last) => words::key_entries(first, last),
-        });
-        let width = font.width(&indexes);
-        if has_logs && left + width <= row.right() - 4.0 {
-            let at = Point::new(row.right() - 4.0 - width / 2.0, row.center().y);
-            marks.push(Mark::stamp(Glyph::text(indexes, font, MUTED), at));
-        }
+        left
     }
 }
 

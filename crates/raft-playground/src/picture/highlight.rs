@@ -35,3 +35,12 @@ impl Picture {
 pub(super) fn spot(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(Pen::new(INK, OUTLINE_WIDTH)))
 }
+
+/// A [`spot`] in two parts, so that an arriving entry can pass between them.
+pub(super) fn ground(area: Rect) -> Mark {
+    Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), None)
+}
+
+pub(super) fn outline(area: Rect) -> Mark {
+    Mark::plate(area.grown(MARGIN), 6.0, None, Some(Pen::new(INK, OUTLINE_WIDTH)))
+}

@@ -4,7 +4,6 @@ use playground_text::{logs, picture as words, ring};
 
 use super::entry::Chip;
 use super::glyph::{Glyph, Icon};
-use super::highlight::spot;
 use super::shape::Pen;
 use super::{Mark, Picture, has_heavy_workload};
 use crate::layout::{Detail, Font, Point, Rect, tenths};
@@ -38,6 +37,11 @@ pub(super) struct Columns {
 impl Columns {
     pub(super) fn last(&self) -> u64 {
         self.first + self.spans.len() as u64 - 1
+    }
+
+    /// Whether a log reaches the columns.
+    fn shows(&self, tail: &LogTail) -> bool {
+        !self.spans.is_empty() && (self.first <= 1 || tail.last_index >= self.first)
     }
 
     /// The place of an index in a tray, if it is shown.
@@ -124,11 +128,21 @@ impl Picture {
         marks.extend(trays.map(|tray| Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(Pen::new(EDGE, 1.0)))));
     }
 
+    /// The places of the entries that are pointed at.
+    pub(super) fn highlighted_slots(&self, scene: &Scene, columns: &Columns) -> Vec<Rect> {
+        let (pointed, mut slots) = (self.pointed_at(scene), Vec::new());
+        for (server, tail) in (1..).zip(&scene.activity.tails).filter(|(_, tail)| columns.shows(tail)) {
+            let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
+            let indexes = indexes.filter(|&index| pointed.covers(server, index));
+            slots.extend(indexes.filter_map(|index| columns.slot(self.tray(server)?, index)));
+        }
+        slots
+    }
+
     pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
-        let pointed = self.pointed_at(scene);
         for (server, tail) in (1..).zip(&scene.activity.tails) {
             let Some(tray) = self.tray(server) else { continue };
-            if columns.spans.is_empty() || columns.first > 1 && tail.last_index < columns.first {
+            if !columns.shows(tail) {
                 marks.extend(self.instead_of_entries(tray, tail.last_index, columns.last() - tail.last_index));
                 continue;
             }
@@ -140,25 +154,14 @@ impl Picture {
                 ));
             }
             marks.extend(self.snapshot(tray, tail, columns));
-            // Highlighted entries come last, because their grounds overlap their neighbours.
-            let (highlighted, plain): (Vec<u64>, Vec<u64>) = (columns.first.max(tail.compacted_index + 1)
-                ..=columns.last())
-                .partition(|&index| pointed.covers(server, index));
-            let draw = |&index: &u64| {
+            let draw = |index| {
                 let slot = columns.slot(tray, index)?;
                 Some(match tail.get(index) {
                     Some(entry) => Mark::stamp(self.entry_in(slot, entry, columns), slot.center()),
                     None => gap(slot),
                 })
             };
-            marks.extend(plain.iter().filter_map(draw));
-            marks.extend(
-                highlighted
-                    .iter()
-                    .filter_map(|&index| columns.slot(tray, index))
-                    .map(spot),
-            );
-            marks.extend(highlighted.iter().filter_map(draw));
+            marks.extend((columns.first.max(tail.compacted_index + 1)..=columns.last()).filter_map(draw));
         }
     }
 

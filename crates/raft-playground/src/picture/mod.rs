@@ -110,9 +110,12 @@ impl Picture {
         let mut marks = Vec::new();
         self.draw_ripples(scene, clock, &mut marks);
         self.draw_trays(&mut marks);
+        let highlighted = self.highlighted_slots(scene, &columns);
+        marks.extend(highlighted.iter().copied().map(highlight::ground));
         self.draw_timers(scene, clock, &mut marks);
         self.draw_flights(scene, &flights, clock, &mut marks);
         self.draw_logs(scene, &columns, &mut marks);
+        marks.extend(highlighted.into_iter().map(highlight::outline));
         self.draw_effects(scene, &columns, clock, &mut marks);
         self.draw_cards(scene, clock, &mut marks);
         self.draw_clients(scene, &mut marks);

@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use super::shape::{self, Pen, Shape};
-use super::still::{ground, image};
+use super::still::{ground, image, mark};
 use super::svg::Element;
 use super::{Arrangement, Picture, Still, table};
 use crate::layout::{Font, Point, Rect, tenths};
 use crate::model::Scene;
 use crate::palette::{EDGE, INK, MUTED, PANEL, Shade};
+use crate::view::Layers;
 
 const FONT: Font = Font::regular(17.0);
 const LINE: f64 = 23.0;
@@ -18,6 +19,7 @@ const LINES_MAX: usize = 12;
 /// The room for the clock beside a frame's caption, and for the number beside a strip's.
 const CLOCK_WIDTH: f64 = 68.0;
 const NUMBER_WIDTH: f64 = 34.0;
+const KEY_HEIGHT: f64 = 22.0;
 /// A wider clip is this one, enlarged.
 const WIDTH_MAX: f64 = 640.0;
 const HEIGHT_SHARE: f64 = 0.92;
@@ -53,13 +55,14 @@ impl FrameLayout {
     pub fn new<'a>(
         width: f64,
         arrangement: Arrangement,
+        layers: Layers,
         servers: usize,
         captions: impl Iterator<Item = &'a str>,
     ) -> FrameLayout {
         let units = width.min(WIDTH_MAX);
         let area = (units, (units * HEIGHT_SHARE).round());
         let caption_top = match arrangement {
-            Arrangement::LogsOnly => table::height(servers),
+            Arrangement::LogsOnly => table::height(servers) + key_height(arrangement, layers),
             Arrangement::LogsBelow => area.1 + table::height(servers),
             Arrangement::RingOnly | Arrangement::Slide => area.1,
         };
@@ -103,8 +106,15 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
     // Sets the clip apart from a page of the same color.
     shapes.push(outline(whole.grown(-0.5)));
     let (picture, _) = placed(still, scene, now_us, Point::ORIGIN, layout.caption_top);
+    let key_row = Rect::new(
+        MARGIN / 2.0,
+        layout.caption_top - KEY_HEIGHT - MARGIN / 2.0,
+        whole.width - MARGIN,
+        KEY_HEIGHT,
+    );
     image(whole, layout.scale, colours, still.lang)
         .containing([ground(whole, PANEL, colours), picture])
+        .containing(key(still, &[scene], key_row))
         .containing(shapes.iter().map(|shape| Element::of(shape, colours)))
 }
 
@@ -121,6 +131,7 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
     let Still {
         arrangement,
         colours,
+        layers,
         lang,
         ..
     } = panels[0].still;
@@ -134,6 +145,7 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
     // As few rows as possible, and about equally full.
     let rows = panels.len().div_ceil((ROW_WIDTH_MAX / (width + GAP)) as usize);
     let columns = panels.len().div_ceil(rows);
+    let labels = labelled(panels);
     let (mut pictures, mut shapes, mut top) = (Vec::new(), Vec::new(), GAP);
     for (row, panels) in panels.chunks(columns).enumerate() {
         let left = |column: usize| GAP + column as f64 * (width + GAP);
@@ -150,14 +162,14 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
             bottom = bottom.max(top + height);
         }
         let mut lines = 1;
-        for (column, panel) in panels.iter().enumerate() {
+        for column in 0..panels.len() {
             let corner = Point::new(left(column), bottom + MARGIN);
-            let number = (row * columns + column + 1).to_string();
+            let (number, caption) = labels[row * columns + column].clone();
             let center = corner + Point::new(LINE, LINE) * 0.5;
             shapes.push(Shape::filled(shape::circle(center, LINE / 2.0 + 1.0), INK));
             shapes.push(Shape::text(number, center, Font::bold(14.0), PANEL));
             let text = paragraph(
-                panel.caption,
+                caption,
                 corner + Point::new(NUMBER_WIDTH, 0.0),
                 width - NUMBER_WIDTH,
                 INK,
@@ -167,7 +179,15 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
         }
         top = bottom + MARGIN + lines as f64 * LINE + GAP;
     }
-    let whole = Rect::new(0.0, 0.0, GAP + columns as f64 * (width + GAP), top);
+    let whole = Rect::new(
+        0.0,
+        0.0,
+        GAP + columns as f64 * (width + GAP),
+        top + key_height(arrangement, layers),
+    );
+    let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
+    let key_row = Rect::new(GAP, top - MARGIN, whole.width - 2.0 * GAP, KEY_HEIGHT);
+    pictures.extend(key(&panels[0].still, &scenes, key_row));
     image(whole, 1.0, colours, lang)
         .containing([
             Element::new("title").with_text(title.to_owned()),
@@ -175,6 +195,42 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
         ])
         .containing(pictures)
         .containing(shapes.iter().map(|shape| Element::of(shape, colours)))
+}
+
+/// Each panel's label and caption. If all captions begin with labels of their own, such as "(a)" or "1.", those are used.
+fn labelled<'a>(panels: &[Panel<'a>]) -> Vec<(String, &'a str)> {
+    let own = |panel: &Panel<'a>| {
+        let (label, rest) = match panel.caption.strip_prefix(['(', '（']) {
+            Some(caption) => caption.split_once([')', '）'])?,
+            None => (panel.caption.split_once(". ")).filter(|(label, _)| label.parse::<u8>().is_ok())?,
+        };
+        let is_label = (1..=2).contains(&label.len()) && label.chars().all(|it| it.is_ascii_alphanumeric());
+        is_label.then(|| (label.to_owned(), rest.trim_start()))
+    };
+    let numbered = || {
+        (1..)
+            .zip(panels)
+            .map(|(nth, panel)| (nth.to_string(), panel.caption))
+            .collect()
+    };
+    panels.iter().map(own).collect::<Option<_>>().unwrap_or_else(numbered)
+}
+
+/// The room for a key. Only the ring has one of its own.
+fn key_height(arrangement: Arrangement, layers: Layers) -> f64 {
+    if arrangement == Arrangement::LogsOnly && layers.has(Layers::KEY) {
+        KEY_HEIGHT
+    } else {
+        0.0
+    }
+}
+
+fn key(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
+    if key_height(still.arrangement, still.layers) == 0.0 {
+        return Vec::new();
+    }
+    let marks = Picture::new(scenes[0], PANEL_SIZE, still.layers, still.lang).table_key(scenes, row);
+    marks.iter().map(|it| mark(it, still.colours)).collect()
 }
 
 /// A still as a group with its top left corner at a point, and its height.

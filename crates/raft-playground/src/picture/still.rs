@@ -218,7 +218,7 @@ pub(super) fn ground(area: Rect, colour: Shade, colours: Colours) -> Element {
     rect.with("fill", colours.of(colour))
 }
 
-fn mark(mark: &Mark, colours: Colours) -> Element {
+pub(super) fn mark(mark: &Mark, colours: Colours) -> Element {
     let (shapes, origin, opacity) = mark.shapes();
     let mut elements = shapes.iter().map(|shape| Element::of(shape, colours));
     match mark {

@@ -103,7 +103,12 @@ impl Player for Session {
 
     fn copy(&self) -> Box<dyn Player> {
         let mut copy = Session::new(self.seed());
-        copy.return_to_cluster(self.timeline.clone());
+        let mut timeline = self.timeline.clone();
+        if self.tour_step().is_some() {
+            // The tour's recorded commands are the reader's next task.
+            timeline.forget_commands_to_come();
+        }
+        copy.return_to_cluster(timeline);
         Box::new(copy)
     }
 

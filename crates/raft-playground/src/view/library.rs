@@ -241,6 +241,7 @@ pub(super) fn to_example(
         // A scenario without captions is shown to its end.
         stops.push(Stop {
             text: local(&scenario.text),
+            is_end: true,
             ..at(end)
         });
     }

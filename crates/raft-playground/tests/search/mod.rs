@@ -88,6 +88,8 @@ fn operators_find_their_examples_in_either_language() {
             ("quorum lost", "after-quorum-loss"),
             ("集群如果一半节点挂了之后，不能重新选主？", "four-servers"),
             ("Leader宕机后其他两台没有重新选举", "heartbeat-timeout"),
+            ("写入流程", "way-of-a-request"),
+            ("为什么需要过半数", "majority"),
             ("双机房", "two-data-centers"),
             ("同城双活", "two-data-centers"),
             ("两地三中心", "third-site"),
@@ -113,6 +115,8 @@ fn common_questions_are_shown_their_answers() {
         ("my one node cluster has no leader", "its own vote is a majority"),
         ("handling a delayed AppendEntries response", "never lower matchIndex"),
         ("matchIndex vs commitIndex", "how far the follower has stored"),
+        ("how does a write work", "appends the write to its log"),
+        ("can a committed write be lost?", "never lost or overwritten"),
         ("could a non-voter be elected", "Not until it is promoted"),
     ] {
         let found = library.search(query);

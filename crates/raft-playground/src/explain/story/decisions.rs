@@ -9,7 +9,7 @@ use super::step::{StepContext, is_made_to_time_out};
 use crate::collect::Collect;
 use crate::explain::decision::Decision;
 use crate::model::Section::{Dissertation, Paper};
-use crate::model::StoryKind::{Committed, Consequence, Elected, LostElection, Notable, StartedElection};
+use crate::model::StoryKind::{Appended, Committed, Consequence, Elected, LostElection, Notable, StartedElection};
 use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
@@ -117,7 +117,7 @@ impl StepContext<'_> {
                             .because(reasons::client_repeated(first.0))
                             .without(self.if_disabled(Rule::DeduplicateRetries))
                             .see(Paper("8")),
-                        _ => line.because(reasons::client_wrote(index.0)),
+                        _ => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
                     },
                 }
             }

@@ -1,0 +1,116 @@
+//! The range that a clip has unless the reader chooses another.
+
+use super::motion::Motion;
+use super::{Clip, Look, Range};
+use crate::session::{Moment, Position};
+
+/// Commands this close together count as one thing that the reader did, such as two timeouts for a split vote.
+const SAME_ACTION_US: u64 = 20_000;
+/// A clip without stops has at most this many captions and lasts at most this long.
+const STEPS_MAX: usize = 6;
+const MS_MAX: u64 = 30_000;
+/// How far an action's consequences are followed, in election timeouts. The longest timeout is twice the shortest.
+const TIMEOUTS_AHEAD: u64 = 8;
+/// How many of the reader's latest actions are searched for one that had any effect.
+const ACTIONS_MAX: usize = 5;
+
+/// What a default range of a simulated cluster is made from.
+pub(super) struct Script {
+    /// When each command runs.
+    pub(super) commands: Vec<Moment>,
+    /// The shortest election timeout.
+    pub(super) timeout_us: u64,
+}
+
+impl Script {
+    /// The actions up to a step, the latest first, each from its first command to its last.
+    fn actions_until(&self, step: u64) -> impl Iterator<Item = Range> {
+        let mut commands = &self.commands[..self.commands.partition_point(|it| it.step <= step)];
+        std::iter::from_fn(move || {
+            let last_us = commands.last()?.at.0;
+            let (earlier, action) =
+                commands.split_at(commands.partition_point(|it| it.at.0 + SAME_ACTION_US < last_us));
+            commands = earlier;
+            Some(action[0].at.0..=last_us)
+        })
+    }
+}
+
+impl Clip {
+    /// The whole example with the action that leads to its first stop, or if that is too long, the way to the stop that the
+    /// reader has reached.
+    pub(super) fn whole_example(&mut self, script: &Script, reached: usize) -> Range {
+        let times: Vec<u64> = self.stops.iter().map(|stop| stop.at_us).collect();
+        let last = times.len() - 1;
+        let whole = if last == 0 {
+            let all = self.whole_script(script);
+            times[0].min(*all.start())..=times[0].max(*all.end())
+        } else {
+            let before_first = self.stops[0].pose.step.unwrap_or(0).saturating_sub(1);
+            let action = script.actions_until(before_first).next();
+            action.map_or(0, |action| action.start().saturating_sub(1))..=times[last]
+        };
+        let step = reached.saturating_sub(1).max(1).min(last);
+        let ranges = [whole, times[step.saturating_sub(1)]..=times[step]];
+        let fitting = ranges.into_iter().find(|range| self.duration_ms(range).is_some());
+        fitting.unwrap_or(times[step]..=times[step])
+    }
+
+    /// From the first command to the consequences of the last.
+    pub(super) fn whole_script(&mut self, script: &Script) -> Range {
+        let us = |command: Option<&Moment>| command.map_or(0, |it| it.at.0);
+        let commands = us(script.commands.first())..=us(script.commands.last());
+        self.consequences(commands, script.timeout_us)
+    }
+
+    /// The last action before a moment that had any effect, and its consequences. Without one, the first election.
+    pub(super) fn last_action(&mut self, script: &Script, now: Moment) -> Range {
+        for action in script.actions_until(now.step.saturating_sub(1)).take(ACTIONS_MAX) {
+            let range = self.consequences(action, script.timeout_us);
+            if !self.steps(&range).is_empty() {
+                return range;
+            }
+        }
+        self.consequences(0..=0, script.timeout_us)
+    }
+
+    /// The steps that led to a time, or the first steps if there are too few of those.
+    pub(super) fn steps_around(&mut self, now_us: u64) -> Option<Range> {
+        let mut times = self.times_before(now_us, STEPS_MAX);
+        times.extend(self.times_after(now_us, STEPS_MAX - times.len()));
+        Some(self.shortened(*times.first()?..=*times.last()?, &times))
+    }
+
+    /// How long a range plays with the default look, unless it is too long.
+    pub(super) fn duration_ms(&mut self, range: &Range) -> Option<u64> {
+        let film = self.film(range, &Look::default());
+        film.ok().map(|film| film.delays_ms().sum())
+    }
+
+    /// From the first command until the cluster has settled after the last one.
+    fn consequences(&mut self, commands: Range, timeout_us: u64) -> Range {
+        let (first_us, last_us) = commands.into_inner();
+        let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;
+        let settled =
+            Motion::survey(&mut *self.player, &ahead).map(|motion| motion.settles_at(last_us, 5 * timeout_us / 2));
+        let settled = settled.unwrap_or(last_us + 3 * timeout_us);
+        let times: Vec<u64> = self.steps(&(first_us..=settled)).iter().map(|it| it.at_us).collect();
+        let later = &times[times.partition_point(|&us| us < last_us)..];
+        let has_workload = self.scene_at(Position::at(last_us)).cluster.writes_per_second > 0;
+        let end = match later {
+            // Elections that nobody can win go on forever, and so do automatic writes.
+            _ if later.len() > STEPS_MAX => later[STEPS_MAX - 1],
+            [.., last] if has_workload => last + timeout_us / 10,
+            _ => settled,
+        };
+        self.shortened(first_us..=end, &times)
+    }
+
+    /// Drops steps from the end of a range until it is short enough.
+    fn shortened(&mut self, range: Range, times: &[u64]) -> Range {
+        let (from, to) = range.into_inner();
+        let mut ends = std::iter::once(to).chain(times.iter().rev().copied().filter(|&us| us < to));
+        let end = ends.find(|&end| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= MS_MAX));
+        from..=end.unwrap_or(from)
+    }
+}
