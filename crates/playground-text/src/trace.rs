@@ -59,6 +59,24 @@ crate::macros::texts! {
     not_read_because(name: &str, why: Text) = "{name} cannot be opened. {why}.", "{name} 打不开。{why}。";
     no_events_because(no_events: Text, why: Text) = "{why}. {no_events}", "{why}。{no_events}";
 
+    // Other kinds of logs.
+    with_hint(hint: Text, no_events: Text) = "{hint} {no_events}", "{hint}{no_events}";
+    log_of_etcd(etcd: &str, tag: &str) =
+        "This looks like {etcd}’s ordinary log, which is too coarse to check: record a state trace by building {etcd}’s Raft library with the tag {tag}.",
+        "这像是 {etcd} 的普通日志，信息太少，无法检查：请用构建标签 {tag} 编译 {etcd} 的 Raft 库，记录状态变化。";
+    log_of_hashicorp(consul: &str, vault: &str, nomad: &str) =
+        "This looks like a log of {consul}, {vault} or {nomad}, which is too coarse to check: search the playground’s examples for the symptom, or recreate the outage with its zones.",
+        "这像是 {consul}、{vault} 或 {nomad} 的日志，信息太少，无法检查：可以按故障现象搜索演练场的示例，或用机房布局重现这次故障。";
+    jepsen_history(jepsen: &str, knossos: &str, porcupine: &str) =
+        "This looks like a {jepsen} history, which records clients rather than servers: check it for linearizability with {knossos} or {porcupine}.",
+        "这像是 {jepsen} 的操作历史，记录的是客户端而不是节点：请用 {knossos} 或 {porcupine} 检查它是否线性一致。";
+    maelstrom_messages(maelstrom: &str, command: &str) =
+        "These look like {maelstrom}’s messages, which don’t show the servers’ state: test the node itself, as in “{command}”.",
+        "这像是 {maelstrom} 的消息，从中看不出节点的状态：请直接测试节点程序，例如“{command}”。";
+    course_log(command: &str) =
+        "This looks like the output of a 6.5840 lab: run “{command}” in your solution’s folder, which tests the code without any logging.",
+        "这像是 6.5840 实验的输出：请在实验代码所在的目录运行“{command}”，它会直接测试代码，不需要打日志。";
+
     // What a trace cannot decide.
     doubt_unsaved(line, field: &str) =
         "Cannot tell whether line {line} is a bug: a term or vote was lost in a restart, which is safe if no other server knew about it. To find out, log a line with {field} for each message.",

@@ -234,3 +234,40 @@ fn messages_and_events_name_their_place_in_the_code() {
     ];
     assert_eq!(reasons, expected);
 }
+
+#[test]
+fn other_kinds_of_logs_get_a_next_step() {
+    for (log, step) in [
+        (
+            r#"{"level":"info","ts":"2026-03-01T10:00:00.1Z","logger":"raft","msg":"8e9e05c5 became leader at term 2"}"#,
+            "with_tla",
+        ),
+        (
+            "raft2020/03/01 10:00:00 INFO: 8e9e05c5 became leader at term 2",
+            "with_tla",
+        ),
+        (
+            "2026-03-01T10:00:00.1Z [INFO]  agent.server.raft: entering candidate state: term=2",
+            "Consul",
+        ),
+        (
+            r#"{"@level":"info","@message":"entering leader state","@module":"storage.raft","node":"a"}"#,
+            "Vault",
+        ),
+        ("{:type :invoke, :f :read, :value nil, :process 0}", "Knossos"),
+        (
+            r#"{"id":1,"src":"n1","dest":"n2","body":{"type":"request_vote","term":2}}"#,
+            "--maelstrom",
+        ),
+        (
+            "Test (3A): initial election ...\n2026/03/01 10:00:00 [0] starts an election",
+            "raft-trace lab",
+        ),
+        ("008258 VOTE S1 Granting vote to S0 at T2", "raft-trace lab"),
+    ] {
+        let message = open(log).err().expect(log);
+        assert!(message.contains(step) && !message.contains("rename"), "{message}");
+    }
+    let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
+    assert!(raft_trace::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
+}

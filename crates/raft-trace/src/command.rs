@@ -11,12 +11,12 @@ mod search;
 mod signals;
 
 use std::fs::{self, File};
-use std::io::{self, Read as _, Write as _};
+use std::io::{self, Read, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::ArgMatches;
-use raft_trace::language::pick;
+use raft_trace::language::{self, pick};
 use raft_trace::localized;
 use raft_trace::{Report, Trace, link};
 
@@ -43,8 +43,8 @@ pub(crate) fn subcommand() -> Done {
 /// `raft-trace FILE`. The file can be far larger than its history, so it is read in pieces.
 pub(crate) fn check(file: &Path) -> Done {
     let trace = match file.as_os_str() == "-" {
-        true => raft_trace::read(io::stdin().lock()),
-        false => File::open(file).and_then(raft_trace::read),
+        true => read(io::stdin().lock()),
+        false => File::open(file).and_then(read),
     };
     let trace = trace.map_err(|error| cannot_read(file, &error))?;
     Ok(print_verdict(&trace, &raft_trace::report(&trace)))
@@ -99,16 +99,25 @@ fn trace_file(flags: &ArgMatches) -> Result<&PathBuf, &'static str> {
 
 /// Returns the file's bytes, and the trace in them.
 fn read_whole(file: &Path) -> Result<(Vec<u8>, Trace), String> {
-    let read = || {
+    let whole = || {
         let mut bytes = Vec::new();
         match file.as_os_str() == "-" {
             true => _ = io::stdin().read_to_end(&mut bytes)?,
             false => bytes = fs::read(file)?,
         }
-        let trace = raft_trace::read(&bytes[..])?;
+        let trace = read(&bytes[..])?;
         Ok((bytes, trace))
     };
-    read().map_err(|error| cannot_read(file, &error))
+    whole().map_err(|error| cannot_read(file, &error))
+}
+
+/// Reads a trace. If the input is another kind of log, says what to do with it.
+fn read(input: impl Read) -> io::Result<Trace> {
+    let (trace, hint) = raft_trace::read_with_hint(input)?;
+    if let Some(hint) = hint {
+        note(&hint.text(language::current()));
+    }
+    Ok(trace)
 }
 
 fn cannot_read(file: &Path, error: &io::Error) -> String {

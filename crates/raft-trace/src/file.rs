@@ -2,6 +2,8 @@
 
 use std::io::{self, Read};
 
+use playground_text::Text;
+
 use crate::{Reader, Trace};
 
 /// Reads a trace. If it is compressed with gzip, it is decompressed.
@@ -9,15 +11,28 @@ use crate::{Reader, Trace};
 /// # Errors
 ///
 /// If the input fails. A compressed file that is cut off is read up to there.
-pub fn read(mut input: impl Read) -> io::Result<Trace> {
+pub fn read(input: impl Read) -> io::Result<Trace> {
+    read_with_hint(input).map(|(trace, _)| trace)
+}
+
+/// Like [`read()`], but also returns the [hint](crate::Loading::hint) for a file that is another kind of log.
+///
+/// # Errors
+///
+/// If the input fails.
+pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)> {
     let mut reader = Reader::default();
     let mut piece = vec![0; 1 << 16];
     loop {
         match input.read(&mut piece) {
-            Ok(0) => return Ok(reader.finish()),
+            Ok(0) => break,
             Ok(len) => reader.push(&piece[..len]),
             Err(error) if error.kind() == io::ErrorKind::Interrupted => (),
             Err(error) => return Err(error),
         }
     }
+    let mut loading = reader.load();
+    while loading.advance(usize::MAX) {}
+    let hint = loading.hint();
+    Ok((loading.finish(), hint))
 }

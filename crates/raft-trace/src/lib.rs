@@ -30,6 +30,7 @@ mod mistake;
 mod native;
 mod objects;
 mod order;
+mod other_logs;
 mod reader;
 mod report;
 #[cfg(not(target_arch = "wasm32"))]
@@ -41,7 +42,7 @@ mod time;
 pub use check::{Checker, Fact, Guarantee, Step, Verdict, Violation, check, verdict};
 pub use diagnosis::{Cause, Diagnosis, diagnose};
 pub use doubt::Doubt;
-pub use file::read;
+pub use file::{read, read_with_hint};
 pub use history::{
     Change, Entry, EntryId, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server,
     ServerId, State, Vote,

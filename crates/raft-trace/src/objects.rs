@@ -5,6 +5,7 @@ use std::mem;
 use crate::etcd::EtcdReader;
 use crate::json::{self, JsonValue, Malformed};
 use crate::native::{self, ParsedLine};
+use crate::other_logs::{self, OtherLog};
 use crate::reader::{Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
@@ -24,6 +25,8 @@ pub(crate) struct Objects {
     pub(crate) statements: Statements,
     pub(crate) marks: RunMarkers,
     pub(crate) skipped: Vec<Skipped>,
+    /// What the lines before the first event look like.
+    pub(crate) other_log: Option<OtherLog>,
     /// One per run, because tests can interleave their output.
     etcd: Vec<EtcdReader>,
     /// The current object's unreadable fields.
@@ -41,6 +44,9 @@ struct Origin {
 
 impl Objects {
     pub(crate) fn read_line(&mut self, text: &[u8], line: u32) {
+        if self.other_log.is_none() && self.statements.records.is_empty() && line <= other_logs::LINES_MAX {
+            self.other_log = OtherLog::of(&String::from_utf8_lossy(text));
+        }
         let (wrappers, at_ns) = (0, None);
         self.read_text(text, Origin { line, wrappers, at_ns });
     }

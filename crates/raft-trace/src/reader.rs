@@ -1,11 +1,14 @@
 //! Reads a file in pieces of any size: bytes become lines, lines become statements, and these become the runs.
 
+use playground_text::Text;
+
 use crate::builder::Builder;
 use crate::decode::Decoder;
 use crate::history::History;
 use crate::lines::Lines;
 use crate::objects::Objects;
 use crate::order;
+use crate::other_logs::OtherLog;
 use crate::runs::{self, RunLines};
 use crate::statement::Statements;
 
@@ -143,7 +146,16 @@ impl Reader {
             self.objects.skip(Problem::NewestFirst, line);
             self.objects.statements = Statements::default();
         }
-        let (statements, skipped) = (self.objects.statements, self.objects.skipped);
+        let (statements, mut skipped) = (self.objects.statements, self.objects.skipped);
+        let is_backwards = skipped.iter().any(|it| it.problem == Problem::NewestFirst);
+        let other_log = self
+            .objects
+            .other_log
+            .filter(|_| statements.records.is_empty() && !is_backwards);
+        // Advice on fields and syntax would mislead. Only a course's output can have a faulty trace between its lines.
+        if other_log.is_some_and(|log| log != OtherLog::Course) {
+            skipped.retain(|it| it.problem == Problem::NotJson);
+        }
         let mut parts = runs::split(&statements, self.objects.marks);
         parts.reverse();
         Loading {
@@ -151,6 +163,7 @@ impl Reader {
             parts,
             current: None,
             done: 0,
+            other_log,
             trace: Trace {
                 runs: Vec::new(),
                 skipped,
@@ -168,6 +181,7 @@ pub struct Loading {
     parts: Vec<RunLines>,
     current: Option<(Run, Builder)>,
     done: usize,
+    other_log: Option<OtherLog>,
     trace: Trace,
 }
 
@@ -198,6 +212,12 @@ impl Loading {
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.done, self.statements.records.len())
+    }
+
+    /// If the file has no events because it is another well-known kind of log: a sentence that says what to do instead.
+    #[must_use]
+    pub fn hint(&self) -> Option<Text> {
+        self.other_log.map(OtherLog::hint)
     }
 
     /// The runs that are complete.

@@ -28,6 +28,8 @@ pub struct Opening {
     phase: OpeningPhase,
     runs: Vec<PreparedRun>,
     skipped: Vec<Skipped>,
+    /// What to do with a file that is another kind of log.
+    hint: Option<Text>,
 }
 
 enum OpeningPhase {
@@ -62,6 +64,7 @@ impl Opening {
             phase: OpeningPhase::Reading(Box::default()),
             runs: Vec::new(),
             skipped: Vec::new(),
+            hint: None,
         })
     }
 
@@ -98,6 +101,7 @@ impl Opening {
                 if loading.advance(EVENTS_PER_STEP) {
                     OpeningPhase::Loading(loading)
                 } else {
+                    self.hint = loading.hint();
                     let trace = loading.finish();
                     self.skipped = trace.skipped;
                     let mut runs = trace.runs;
@@ -128,7 +132,10 @@ impl Opening {
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
         if self.runs.is_empty() {
-            let no_events = describe::no_events(&self.name);
+            let no_events = match (self.hint, describe::no_events(&self.name)) {
+                (Some(hint), no_events) => words::with_hint(hint, no_events),
+                (None, no_events) => no_events,
+            };
             // Other output of the program is rarely the reason.
             let reasons = self.skipped.iter().filter(|it| it.problem != Problem::NotJson);
             return Err(

@@ -1,0 +1,75 @@
+//! Recognizes logs that people mistake for traces, in order to tell them what to do next. These logs are never read.
+
+use playground_text::{Text, trace as words};
+
+/// Only this many lines at the start of a file are examined.
+pub(crate) const LINES_MAX: u32 = 2_000;
+
+/// A line is of a kind if it contains one mark of each group.
+const MARKS: [(OtherLog, &[&[&str]]); 8] = [
+    (OtherLog::Maelstrom, &[&["\"src\"", ":src "], &["\"dest\"", ":dest "]]),
+    (OtherLog::Jepsen, &[&[":invoke", "\"invoke\""]]),
+    (OtherLog::Etcd, &[&["etcdserver", "etcdmain", "rafthttp"]]),
+    (
+        OtherLog::Etcd,
+        &[&["\"logger\":\"raft\"", "raft20", " raft: "], &[" at term ", "[term: "]],
+    ),
+    (
+        OtherLog::HashiCorp,
+        &[&[
+            "agent.server",
+            "storage.raft",
+            "nomad.raft",
+            "Consul agent",
+            "Vault server",
+        ]],
+    ),
+    (OtherLog::HashiCorp, &[&["] raft: ", "]  raft: "]]),
+    (
+        OtherLog::Course,
+        &[&[
+            "Test (2",
+            "Test (3",
+            "Test (4",
+            "6.5840/",
+            "6.824/",
+            "TestInitialElection",
+        ]],
+    ),
+    // The topics of the debug format that the course recommends, as in `008258 VOTE S1 …`.
+    (
+        OtherLog::Course,
+        &[&[" TIMR S", " VOTE S", " LEAD S", " TERM S", " LOG1 S", " CMIT S"]],
+    ),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OtherLog {
+    Etcd,
+    /// Consul, Vault or Nomad.
+    HashiCorp,
+    Jepsen,
+    Maelstrom,
+    /// MIT's 6.5840.
+    Course,
+}
+
+impl OtherLog {
+    pub(crate) fn of(line: &str) -> Option<OtherLog> {
+        let has_any = |marks: &&[&str]| marks.iter().any(|mark| line.contains(mark));
+        let found = MARKS.iter().find(|(_, groups)| groups.iter().all(has_any));
+        found.map(|&(kind, _)| kind)
+    }
+
+    pub(crate) fn hint(self) -> Text {
+        match self {
+            OtherLog::Etcd => words::log_of_etcd("etcd", "with_tla"),
+            OtherLog::HashiCorp => words::log_of_hashicorp("Consul", "Vault", "Nomad"),
+            OtherLog::Jepsen => words::jepsen_history("Jepsen", "Knossos", "Porcupine"),
+            OtherLog::Maelstrom => {
+                words::maelstrom_messages("Maelstrom", "raft-trace run --maelstrom -- python3 node.py")
+            }
+            OtherLog::Course => words::course_log("raft-trace lab"),
+        }
+    }
+}
