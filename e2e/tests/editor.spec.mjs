@@ -41,7 +41,9 @@ test('the cluster follows the script under a strict policy, and the editor loads
   await page.keyboard.press('Enter');
   await page.keyboard.type(' S1; expect S1 leads');
   await expect(status).toContainText('Line 12: this is not true');
-  await expect(editor.locator('.cm-lintRange-warning').first()).toBeVisible();
+  // A policy without `img-src data:` would block marks that are images.
+  await expect(editor.locator('.cm-lintRange-warning').first()).toHaveCSS('text-decoration-style', 'wavy');
+  await expect(editor.locator('.cm-lint-marker')).toHaveCSS('content', 'normal');
   expect(await roleOf(playground, 1)).toBe('follower');
 
   await playground.button('中文').click();

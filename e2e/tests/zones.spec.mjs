@@ -6,7 +6,7 @@ test('a frame shows the failure table, and a reader who can only watch opens its
   await page.setViewportSize({ width: 360, height: 740 });
   const playground = await Playground.open(page, 'embed.html?zones=Frankfurt:2+Amsterdam:2+Dublin:1&failure-table&readonly');
   const table = playground.host.locator('.failures');
-  await expect(table.locator('tbody tr')).toHaveCount(13);
+  await expect(table.locator('tbody tr')).toHaveCount(14);
   await expect(table.locator('input')).toHaveCount(0);
   expect(await table.evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBe(0);
   // A name is not broken into several lines to fit its column.

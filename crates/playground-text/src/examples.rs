@@ -79,6 +79,11 @@ crate::macros::texts! {
     no_writes = "no writes", "没有写入";
     committed_up_to(index) = "committed up to entry {index}", "已提交到条目 {index}";
     // At the end of a user's file that has no captions of its own.
+    missed_caption(line, caption: &str) = "What line {line} waits for did not happen, so this caption does not apply: “{caption}”",
+        "第 {line} 行等待的事没有发生，所以这段解说不适用：“{caption}”";
+    chosen_terms(terms: Vec<Text>) = "Current terms were not given, so the lowest that explain these logs were chosen: {terms}.",
+        "脚本没有给出当前任期，已取能解释这些日志的最小值：{terms}。";
+    term_of(server, term) = "S{server} in term {term}", "S{server} 为 {term}";
     as_expected = "The script has finished. Everything happened as expected.", "脚本到此结束，一切都符合预期。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";
     stopped_before = "The script was stopped because its next line is too expensive to run. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";

@@ -192,6 +192,8 @@ crate::macros::texts! {
     joint_consensus(index) = "While the joint configuration in entry {index} is in force, every decision needs a majority of the old voters and a majority of the new ones.",
         "条目 {index} 的联合配置生效期间，每个决定都要旧配置和新配置分别过半同意。";
     /// Explains another configuration.
+    change_needs_majority(index) = "Like a write, entry {index} needs a majority, and too few voters are up and connected. Bring servers back first.",
+        "和写入一样，条目 {index} 也需要多数派，而可用的投票成员不够。请先恢复节点。";
     latest_configuration(index) = "A server uses the latest configuration in its log (here, as of entry {index}), whether or not it is committed.",
         "节点使用日志中最新的配置（截至条目 {index}），不必等到提交。";
     /// Explains another configuration.

@@ -58,6 +58,7 @@ crate::macros::texts! {
 
     switched_configuration(server, members: Vec<Text>) = "S{server} switched to a configuration of {members}",
         "S{server} 启用新配置：{members}";
+    change_is_stuck(server) = "S{server} logged the membership change, but it cannot be committed", "S{server} 记下了成员变更，但它无法提交";
     entered_joint_consensus(server, members: Vec<Text>) = "S{server} entered joint consensus, moving to {members}",
         "S{server} 进入联合共识，新配置为{members}";
     voters(count) = "{count} {count|voter|voters}", "{count} 个投票成员";

@@ -7,7 +7,7 @@ crate::macros::texts! {
     none = "none", "无";
     zone(name: &str) = "Zone {name}", "机房 {name}";
     layout = "servers per zone", "各机房的节点数";
-    layout_hint = "With names and learners (L): east:3 + west:1/1L + backup:1L", "可带名称和 Learner（L）：北京:3 + 上海:1/1L + 西安:1L";
+    layout_hint = "One site: 5. With names and learners (L): east:3 + west:1/1L", "单机房写 5；可带名称和 Learner（L）：北京:3 + 上海:1/1L";
     round_trips = "round trips in ms", "往返时间（ms）";
     election_timeout = "election timeout in ms", "选举超时（ms）";
 
@@ -35,12 +35,18 @@ crate::macros::texts! {
     stopped_by(zones: Vec<crate::Text>) = "The cluster cannot survive the loss of {zones}.", "一宕机就会让集群停摆的机房：{zones}。";
     stopped_by_any = "Losing any one zone stops the cluster.", "任何一个机房宕机，集群都无法写入。";
     unstable = "Any one zone could fail and leave a majority, but elections do not always succeed.", "任何一个机房宕机，多数派都还在，但不一定选得出 Leader。";
-    quorum(needed, voters) = "Elections and writes need {needed} of {voters} {voters|voter|voters}. Failed voters still count toward the {voters}.", "选主和写入都需要 {voters} 个投票成员中的 {needed} 个；宕机的也算在这 {voters} 个里。";
+    survives_servers(servers) = "The cluster survives the loss of any {servers} {servers|server|servers}, but no more.", "最多可以有 {servers} 个节点宕机，再多就无法写入。";
+    stopped_by_any_server = "Losing any one voter stops the cluster.", "任何一个投票成员宕机，集群都无法写入。";
+    quorum(needed, voters, spare) = "Elections and writes need {needed} of {voters} {voters|voter|voters}, so {spare} can fail. Failed voters still count toward the {voters}.",
+        "选主和写入都需要 {voters} 个投票成员中的 {needed} 个，可容忍 {spare} 个宕机；宕机的也算在这 {voters} 个里。";
+    even_voters(even, odd, needed, next) = "{even} voters survive no more failed servers than {odd}, because their majority grows to {needed}. Surviving one more takes {next} voters.",
+        "{even} 个投票成员能容忍的宕机数并不比 {odd} 个多，因为多数派也涨到了 {needed} 个。想多容忍一个，需要 {next} 个投票成员。";
     failure = "Failure", "故障";
     voters = "Voters left", "可用票数";
     writes = "Can write?", "能否写入";
     write_time = "Write time in ms, by leader’s zone", "写入耗时（ms），按 Leader 所在机房";
     no_failure = "None", "无故障";
+    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个节点宕机";
     is_down(name: &str) = "{name} down", "{name} 宕机";
     is_cut_off(name: &str) = "{name} cut off", "{name} 断网";
     and_server(server) = "+ S{server} down", "+ S{server} 宕机";
@@ -70,10 +76,11 @@ crate::macros::texts! {
 
     // What is wrong with a layout.
     bad_zones(given: &str, why: crate::Text) = "“{given}” is not a valid layout of zones: {why}.", "“{given}”不是有效的机房布局：{why}。";
-    bad_count(max) = "use 2 to {max} zones, as in 3+2", "机房数应为 2 到 {max}，如 3+2";
+    bad_count(max) = "use 1 to {max} zones, as in 5 or 3+2", "机房数应为 1 到 {max}，如 5 或 3+2";
     bad_name(nth, max) = "zone {nth} needs a name of its own, with up to {max} letters or digits", "第 {nth} 个机房的名称不能与别的重复，且最多 {max} 个文字或数字";
     bad_size(nth) = "zone {nth} needs a size such as 3, east:3, or 2/1L for two voters and a learner", "第 {nth} 个机房应写成 3、北京:3，或 2/1L（两个投票成员加一个 Learner）";
     bad_total(max) = "use at least one voter and at most {max} servers", "至少要有一个投票成员，最多 {max} 个节点";
+    no_round_trips = "“@” gives the round trips between zones, so it needs at least two", "“@”后面是机房之间的往返时间，至少要有两个机房";
     bad_round_trips(pairs) = "after “@”, give one round trip for all pairs of zones or one per pair ({pairs} in all), each up to 1000 ms",
         "“@”后面应是不超过 1000 ms 的往返时间：只写一个，或每两个机房写一个（共 {pairs} 个）";
     bad_round_trip(given: &str) = "“{given}” is not a valid round trip: use a number of milliseconds up to 1000.", "“{given}”不是有效的往返时间：应为不超过 1000 的毫秒数。";

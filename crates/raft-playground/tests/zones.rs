@@ -54,18 +54,22 @@ fn the_verdicts_agree_with_quorum_arithmetic() {
         let all: u64 = voters.iter().sum();
         assert_eq!(
             (table.rows.len(), table.short_timeout),
-            (1 + 4 * voters.len(), None),
+            (2 + 4 * voters.len(), None),
             "{text}"
         );
         for row in &table.rows {
-            let inside = row.outage.map_or(0, |it| voters[it.zone]);
-            let is_running = row.outage.is_some_and(|it| it.fault == ZoneFault::CutOff);
+            let (zone, inside, is_running, one_more) = match row.outage {
+                None => (0, 0, false, 0),
+                Some(Outage::Servers(count)) => (0, 0, false, count),
+                Some(Outage::Zone { zone, fault, server }) => {
+                    (zone, voters[zone], fault == ZoneFault::CutOff, server.is_some().into())
+                }
+            };
             let (inside, outside) = (if is_running { inside } else { 0 }, all - inside);
-            let one_more = u64::from(row.outage.is_some_and(|it| it.server.is_some()));
             let expected = match inside.max(outside).saturating_sub(one_more) {
                 left if 2 * left <= all => Writes::No,
-                _ if inside > outside => Writes::OnlyIn(row.outage.unwrap().zone),
-                _ if is_running && voters.len() == 2 => Writes::OnlyIn(1 - row.outage.unwrap().zone),
+                _ if inside > outside => Writes::OnlyIn(zone),
+                _ if is_running && voters.len() == 2 => Writes::OnlyIn(1 - zone),
                 _ => Writes::Yes,
             };
             assert_eq!(row.writes, expected, "{text}: {row:?}");
@@ -82,6 +86,48 @@ fn the_verdicts_agree_with_quorum_arithmetic() {
 }
 
 #[test]
+fn one_site_survives_the_loss_of_a_minority() {
+    for (servers, spare) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2), (9, 4)] {
+        let mut session = session(&servers.to_string());
+        let table = table(&mut session);
+        let found: Vec<_> = table.rows.iter().map(|row| (row.voters, row.writes)).collect();
+        let expected = (0..=servers).map(|down| (servers - down, if down <= spare { Writes::Yes } else { Writes::No }));
+        assert_eq!(found, expected.collect::<Vec<_>>());
+        assert!(
+            table.summary()[1]
+                .text(Lang::En)
+                .contains(&format!("so {spare} can fail"))
+        );
+        assert!(!session.scene().zones[0].is_cut_off);
+    }
+    let note = table(&mut session("4")).notes()[0].text(Lang::En);
+    assert!(
+        note.starts_with("4 voters survive no more failed servers than 3"),
+        "{note}"
+    );
+}
+
+#[test]
+fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
+    for (down, is_stuck) in [(1, false), (3, true)] {
+        let mut session = session("5");
+        session.update(Action::OpenOutage(None));
+        (6 - down..=5).for_each(|server| session.update(Action::Crash { server }));
+        let change = Change::Remove(NodeId(5));
+        session.update(Action::Do(Command::ChangeMembers { change }));
+        let us = session.now_us() + 50_000;
+        session.update(Action::SeekTo { us });
+        let story: Vec<String> = session.scene().story.iter().map(|it| it.what.text(Lang::En)).collect();
+        let says = |words| story.iter().any(|line| line.contains(words));
+        assert_eq!(
+            (says("cannot be committed"), says("switched to a configuration")),
+            (is_stuck, !is_stuck),
+            "{story:?}"
+        );
+    }
+}
+
+#[test]
 fn a_write_takes_the_round_trip_to_the_nearest_majority_and_a_disk_write() {
     let mut session = session("2+2+1@2,30,80");
     session.update(Action::SetElectionTimeout { ms: 1_000 });
@@ -91,10 +137,12 @@ fn a_write_takes_the_round_trip_to_the_nearest_majority_and_a_disk_write() {
     let without_b = [Some(30), None, Some(30)];
     for (row, round_trips_ms) in [
         (0, healthy),
-        (1, without_a),
-        (2, [None; 3]),
-        (3, without_a),
-        (5, without_b),
+        // The leader's nearest voter is down.
+        (1, [Some(2), Some(2), Some(80)]),
+        (2, without_a),
+        (3, [None; 3]),
+        (4, without_a),
+        (6, without_b),
     ] {
         for (us, ms) in table.rows[row].write_us.iter().zip(round_trips_ms) {
             assert_eq!(us.is_some(), ms.is_some(), "row {row}");
@@ -132,16 +180,16 @@ fn a_short_timeout_is_reported_and_its_remedy_works() {
 
 #[test]
 fn each_row_opens_a_run_with_its_outcome_that_can_be_shared_and_undone() {
-    for zones in ["3+2", "2+2+1/1L@2,15,15"] {
+    for zones in ["3", "3+2", "2+2+1/1L@2,15,15"] {
         let mut session = session(zones);
         let before = session.code();
         for row in table(&mut session).rows {
             session.update(Action::OpenOutage(row.outage));
             let scene = session.scene();
             assert_eq!(scene.clients[0].call.is_some(), row.writes == Writes::No, "{row:?}");
-            if let Some(outage) = row.outage {
-                let zone = &scene.zones[outage.zone];
-                assert!(if outage.fault == ZoneFault::Down {
+            if let Some(Outage::Zone { zone, fault, .. }) = row.outage {
+                let zone = &scene.zones[zone];
+                assert!(if fault == ZoneFault::Down {
                     zone.is_down
                 } else {
                     zone.is_cut_off
@@ -303,7 +351,7 @@ fn an_example_is_still_open_after_a_run_is_undone() {
 
 #[test]
 fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
-    for text in ["3+2", "2+2", "2+2+1", "3+3L"] {
+    for text in ["4", "3+2", "2+2", "2+2+1", "3+3L"] {
         let mut session = session(text);
         for row in table(&mut session).rows {
             session.update(Action::OpenOutage(row.outage));
@@ -330,7 +378,7 @@ fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
 fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_stuck() {
     let mut session = session("2+2+1");
     let (zone, fault, server) = (0, ZoneFault::CutOff, None);
-    session.update(Action::OpenOutage(Some(Outage { zone, fault, server })));
+    session.update(Action::OpenOutage(Some(Outage::Zone { zone, fault, server })));
     assert_eq!(session.scene().quorum.unwrap().stranded_leader, Some(1));
 
     let (from, to) = (NodeId(2), NodeId(1));

@@ -11,7 +11,10 @@ const ADVICE: &[(&[&str], &str)] = &[
         &["the workload", "start the workload", "set workload"],
         "the workload is set in the header and can only be stopped later with \"stop the workload\"",
     ),
-    (&["every #", "repeat"], "a script has no loops, so write out each step"),
+    (
+        &["every #", "repeat", "# times"],
+        "a script has no loops, so write out each step",
+    ),
     (
         &["for #"],
         "\"for\" only works with a goal, \"crash\", \"pause\", \"isolate\", \"cut\", \"partition\" or \"stall\"",
@@ -49,14 +52,34 @@ const ADVICE: &[(&[&str], &str)] = &[
         "write \"drop the next heartbeat\" once for each message",
     ),
     (
-        &["write # values", "# writes per"],
+        &["write # values", "write # entries", "write # keys", "# writes per"],
         "add a setting like \"workload: 1 client every 10 ms\"",
     ),
     (
         &["commit index of S# #"],
         "servers always start with a commit index of 0, because it is not saved to disk",
     ),
+    (
+        &["wait", "sleep"],
+        "waiting is a step of its own; begin with \"+100 ms:\"",
+    ),
+    (
+        &["S# in zone", "S# to zone"],
+        "a server that is added later belongs to no zone; try something like \"zones: 2 + 1/1L\"",
+    ),
+    (
+        &["of everybody", "of everyone", "of all"],
+        "name the servers, like \"term of S1, S2, S3: 5\"",
+    ),
     // Conditions.
+    (
+        &["is in zone"],
+        "a condition cannot ask for the leader's zone; name the servers, like \"S1 or S2 leads\"",
+    ),
+    (
+        &["sent no", "got no"],
+        "try something like \"S1 never sent snapshot to S3\"",
+    ),
     (
         &["("],
         "there are no parentheses, but \"and\" takes precedence over \"or\"",
@@ -79,7 +102,10 @@ const ADVICE: &[(&[&str], &str)] = &[
         &["x=# is committed", "committed x=#"],
         "try something like \"the leader has x=1\"",
     ),
-    (&["caught up"], "try something like \"S3 has the log of the leader\""),
+    (
+        &["caught up", "catches up"],
+        "try something like \"S3 has the log of the leader\"",
+    ),
     (&["all logs"], "write \"everybody has the log of the leader\""),
     (&["c# timed out"], "try something like \"c1 asked again\""),
     (&["every client"], "name each client, like \"c1 waits and c2 waits\""),
@@ -88,14 +114,14 @@ const ADVICE: &[(&[&str], &str)] = &[
         "a condition can only check the match index, like \"S1 believes S2 has entry 1\"",
     ),
     (
-        &["exactly one server"],
+        &["exactly one", "only one"],
         "write \"somebody leads and not two servers lead\"",
     ),
-    (&["at most one server"], "write \"not two servers lead\""),
+    (&["at most one"], "write \"not two servers lead\""),
     // Settings.
     (
         &["learners"],
-        "all servers start as voters; add a step, like \"when S1 has all matched: add learner S4\"",
+        "start with learners by writing \"zones: 2/1L\", or add one in a step, like \"then: add learner S4\"",
     ),
     (
         &["±", "+-", "+/-", "jitter"],

@@ -54,6 +54,8 @@ pub struct Stop {
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
+    /// The line of the last `when` before the caption, if what it waited for did not happen.
+    pub missed_line: Option<usize>,
     /// The highlighted servers.
     pub servers: Vec<NodeId>,
     /// The highlighted entries.
@@ -163,6 +165,7 @@ impl Caption {
             moment: world.moment(),
             text: LocalizedText::of(&self.text.en, &self.text.zh),
             is_question: self.is_question,
+            missed_line: None,
             servers: Vec::new(),
             entries: Vec::new(),
             clients: Vec::new(),

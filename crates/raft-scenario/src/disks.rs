@@ -1,9 +1,8 @@
 //! The lines of the head that give servers a log, a term or a vote to start with.
 
 use raft_core::NodeId;
-use raft_sim::InitialDisk;
+use raft_sim::{Config, ConfigError, InitialDisk, InitialDiskError};
 
-use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 
@@ -48,6 +47,10 @@ impl DiskLines {
             match kind {
                 LOG if line.accept("empty") => {}
                 LOG if line.is_at_digit() => disk.log = line.terms(),
+                LOG if line.accept_sign("[") => {
+                    disk.log = line.terms();
+                    line.expect_sign("]")?;
+                }
                 LOG => return Err(line.expected("the terms of its entries, like \"1 1 2\"")),
                 TERM => disk.term = line.term()?,
                 _ => disk.vote = Some(line.server()?),
@@ -69,8 +72,19 @@ impl DiskLines {
         &mut self.0[index]
     }
 
-    pub(crate) fn disks(&self) -> Vec<InitialDisk> {
-        self.0.iter().map(|given| given.disk.clone()).collect_vec()
+    /// Gives the servers their disks. Returns whether their terms had to be chosen, because the terms of their last
+    /// entries do not explain the logs.
+    pub(crate) fn apply_to(&self, config: &mut Config) -> Result<bool, InitialDiskError> {
+        config.initial_disks = self.0.iter().map(|given| given.disk.clone()).collect();
+        // A vote belongs to its term, so it fixes the term as well.
+        let is_fixed = |given: &&GivenDisk| given.lines[TERM..].iter().any(Option::is_some);
+        let fixed: Vec<NodeId> = self.0.iter().filter(is_fixed).map(|given| given.disk.server).collect();
+        if !matches!(config.check(), Err(ConfigError::InitialDisk(_))) {
+            return Ok(false);
+        }
+        let servers = (1..=config.servers).map(NodeId);
+        let open: Vec<NodeId> = servers.filter(|server| !fixed.contains(server)).collect();
+        config.choose_initial_terms(&open).map(|()| true)
     }
 
     /// The line to mark if something is wrong with a server's disk: the one with its log, if there is one.

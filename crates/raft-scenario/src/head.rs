@@ -226,7 +226,7 @@ impl Head {
     }
 
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
-        let mut config = self.config()?;
+        let (mut config, has_chosen_terms) = self.config()?;
         let title = self.title.words().ok_or_else(|| {
             let hint = "begin with a line like \"title: My first scenario\" or \"标题: 第一个场景\"";
             missing(1, "the title", hint)
@@ -260,6 +260,7 @@ impl Head {
             questions,
             keywords: self.keywords.words().unwrap_or_default(),
             config,
+            has_chosen_terms,
             seed: self.seed.unwrap_or(1),
             wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
             script,
@@ -267,8 +268,8 @@ impl Head {
     }
 
     /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
-    /// setting after which the same error occurred.
-    fn config(&self) -> Result<Config, ParseError> {
+    /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
+    fn config(&self) -> Result<(Config, bool), ParseError> {
         let mut config = Config::default();
         let mut errors = Vec::new();
         // Zones set the number of servers too. They come first, so that a different number is reported.
@@ -280,8 +281,8 @@ impl Head {
             setting.apply_to(&mut config);
             errors.extend(config.check().err().map(|error| (*line, error)));
         }
-        config.initial_disks = self.disks.disks();
-        let in_the_end = config.check();
+        let has_chosen_terms = self.disks.apply_to(&mut config);
+        let in_the_end = has_chosen_terms.map_err(ConfigError::InitialDisk).and(config.check());
         if let Err(error @ ConfigError::InitialDisk(of_disk)) = in_the_end {
             errors.push((self.disks.line_of(of_disk.server).unwrap_or(1), error));
         }
@@ -289,7 +290,7 @@ impl Head {
             errors.push((self.disks.line_of(config.initial_disks[0].server).unwrap_or(1), error));
         }
         match errors.into_iter().find(|(_, error)| in_the_end == Err(*error)) {
-            None => Ok(config),
+            None => Ok((config, has_chosen_terms == Ok(true))),
             Some((line, error)) => Err(ParseError::in_line(line, ParseErrorKind::Config(error))),
         }
     }

@@ -164,6 +164,8 @@ pub struct Scenario {
     pub keywords: LocalizedText,
     /// How the cluster is set up.
     pub config: Config,
+    /// Whether the script gives logs that need other terms than those of their last entries, so that terms were chosen.
+    pub has_chosen_terms: bool,
     /// The seed of all random choices.
     pub seed: u64,
     /// How long a step waits for its condition, in microseconds.

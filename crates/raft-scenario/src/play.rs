@@ -176,6 +176,8 @@ struct ScriptRunner {
     may_refuse: Vec<ServerSelector>,
     /// Servers whose links were changed before they were added, each with the line of the instruction and its text.
     future_servers: Vec<(usize, String, NodeId)>,
+    /// The line of the last `when`, if it timed out.
+    missed_line: Option<usize>,
     stops: Vec<Stop>,
     question: Option<OpenQuestion>,
     failures: Vec<Failure>,
@@ -365,6 +367,7 @@ impl ScriptRunner {
             since_wait: Epoch::FIRST,
             may_refuse: expected_refusers(conditions(scenario)),
             future_servers: Vec::new(),
+            missed_line: None,
             stops: Vec::new(),
             question: None,
             failures: Vec::new(),
@@ -465,6 +468,7 @@ impl ScriptRunner {
             let until = next.map_or(wait.until, |next| Instant(next.0.saturating_sub(1)));
             return self.world.idle_until(until);
         };
+        self.missed_line = None;
         if !self.holds(conditions, self.since) {
             if let Some(checkpoint) = checkpoint {
                 self.restore(*checkpoint, epoch);
@@ -477,6 +481,7 @@ impl ScriptRunner {
                     FailureKind::TimedOut
                 };
                 self.fail(step.line, &step.text, kind, conditions);
+                self.missed_line = Some(step.line);
             }
         }
         self.since_wait = epoch;
@@ -533,7 +538,10 @@ impl ScriptRunner {
                 }
             }
         }
-        self.stops.push(caption.at(&self.world)?);
+        self.stops.push(Stop {
+            missed_line: self.missed_line,
+            ..caption.at(&self.world)?
+        });
         self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
             line,
             text: text.to_string(),

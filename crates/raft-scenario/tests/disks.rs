@@ -30,6 +30,34 @@ fn servers_boot_from_their_disks() {
 }
 
 #[test]
+fn missing_terms_are_the_lowest_that_explain_the_logs() {
+    for (logs, terms, is_chosen) in [
+        ("1 2, 1 2, 1", &[2, 2, 1][..], false),
+        ("1 2, empty, empty", &[2, 0, 2], true),
+        ("3, 3 3 4, 3 3 5", &[5, 4, 5], true),
+        // The paper's figure 8 (c): S1 copied its old entry in a term that left none.
+        ("1 1, 1 1, 1 2", &[3, 3, 2], true),
+        // Figure 7.
+        (
+            "1 1 1 4 4 5 5 6 6 6, 1 1 1 4 4 5 5 6 6, 1 1 1 4, 1 1 1 4 4 5 5 6 6 6 6, 1 1 1 4 4 5 5 6 6 6 7 7, \
+             1 1 1 4 4 4 4, 1 1 1 2 2 2 3 3 3 3 3",
+            &[7, 7, 4, 6, 7, 7, 3],
+            true,
+        ),
+    ] {
+        let lines = (1..)
+            .zip(logs.split(", "))
+            .map(|(id, log)| format!("log of S{id}: {log}\n"));
+        let head: String = lines.collect();
+        let text = format!("title: t\nservers: {}\n{head}+2 s: expect somebody leads", terms.len());
+        let scenario = Scenario::parse(&text).expect(logs);
+        let found: Vec<u64> = scenario.config.initial_disks.iter().map(|disk| disk.term.0).collect();
+        assert_eq!((&*found, scenario.has_chosen_terms), (terms, is_chosen), "{logs}");
+        check(&text);
+    }
+}
+
+#[test]
 fn a_stopped_workload_writes_no_more() {
     let text = |stop| {
         let script = format!("at 1 s: {stop}\nat 2 s: expect S1 has at most 20 entries");
@@ -53,7 +81,18 @@ fn unreachable_disks_are_refused_at_their_line_in_both_languages() {
         ("vote of S1: S2", 3, "term 0"),
         ("log of S1: 1 3\nlog of S2: 2 3", 4, "Log Matching"),
         ("log of S1: 1 2\nlog of S2: 1 1 2", 4, "only one leader"),
-        ("log of S1: 1 2", 3, "at least 2 servers"),
+        ("log of S1: 1 2\nterm of S2, S3: 1", 3, "at least 2 servers"),
+        // Two servers elected S3, so only one could have kept an entry that S3 lacks.
+        (
+            "log of S1: 1 2\nlog of S2: 1 3\nlog of S3: 1 4",
+            5,
+            "could not have won",
+        ),
+        (
+            "log of S1: 1 1 1\nlog of S2: 1 1 2\nlog of S3: 1 3",
+            5,
+            "could not have won",
+        ),
         (
             "log of S1, S2: 1 1\nlog of S3: 1 2\nterm of S1: 2",
             4,

@@ -1,10 +1,11 @@
 //! Initial disks: the logs, terms and votes with which a cluster starts, as in the paper's figures 6 to 8.
 //!
-//! This file says what such a disk contains. `history` checks that Raft could have written the disks, and `error` says
-//! why not.
+//! This file says what such a disk contains. `history` checks that Raft could have written the disks, `error` says
+//! why not, and `terms` chooses the terms that are not given.
 
 mod error;
 mod history;
+mod terms;
 
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Entry, HardState, Index, NodeId, Payload, Position, Term};

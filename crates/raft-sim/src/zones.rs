@@ -100,7 +100,7 @@ impl Zones {
 
     /// Checks a layout with at least one zone.
     fn check(&self) -> Result<(), ZonesError> {
-        if !(2..=Zones::ZONES_MAX).contains(&self.list.len()) {
+        if !(1..=Zones::ZONES_MAX).contains(&self.list.len()) {
             return Err(ZonesError::Count);
         }
         for (position, zone) in self.list.iter().enumerate() {

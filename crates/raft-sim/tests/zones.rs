@@ -12,7 +12,12 @@ fn config(zones: &str) -> Config {
 fn zones_are_read_as_people_write_them() {
     for (written, normal) in [
         ("", ""),
+        ("3", "3"),
         ("3+2", "3+2"),
+        ("2-2-1", "2+2+1"),
+        ("2 / 2 / 1 @ ３０", "2+2+1@30"),
+        ("dc1 3 + New York 2L", "dc1:3+New York:2L"),
+        ("北京2 上海 2 广州1", "北京:2+上海:2+广州:1"),
         (" 3 2 ", "3+2"),
         ("2, 2, 1 @ 10 ms", "2+2+1"),
         ("1+1+1@30,30,30", "1+1+1@30"),
@@ -31,7 +36,9 @@ fn zones_are_read_as_people_write_them() {
 #[test]
 fn errors_say_which_zone_is_wrong() {
     for (written, error) in [
-        ("3", ZonesError::Count),
+        ("3@5", ZonesError::RoundTrips { pairs: 0 }),
+        ("dc1 dc2", ZonesError::Size { nth: 1 }),
+        ("dc 1 3", ZonesError::Size { nth: 1 }),
         ("@5", ZonesError::Count),
         ("1+1+1+1+1+1", ZonesError::Count),
         ("3+two", ZonesError::Size { nth: 2 }),

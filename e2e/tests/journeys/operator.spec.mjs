@@ -29,6 +29,8 @@ journey('an operator finds a layout that survives, and shares it', async ({ page
   await layout.pressSequentially('east:2 + west:2 + cloud');
   await layout.press('Enter');
   await expect(table.getByRole('alert')).toContainText('zone 3 needs a size');
+  await expect(table.locator('.summary'), 'the old verdict').toBeHidden();
+  await stop('a mistake');
   await layout.pressSequentially(':1');
   await layout.press('Enter');
   await expect(table).toContainText('The cluster survives the loss of any one zone.');
@@ -61,6 +63,24 @@ journey('an operator finds a layout that survives, and shares it', async ({ page
     await expect.poll(state).toEqual(expected);
     await stop(`after ${name}`);
   }
+});
+
+journey('an operator asks how many servers one site can lose', async ({ page, stop }) => {
+  const operator = await Visitor.arrive(page);
+  await operator.fromHeader('Cluster');
+  await expect(operator.host.getByLabel('servers per zone')).toBeVisible();
+  await stop('the menu without zones');
+  await operator.item('Which failures').click();
+  const table = operator.host.locator('.failures');
+  await expect(table).toContainText('survives the loss of any 2 servers');
+  await table.getByLabel('servers per zone').fill('4');
+  await page.keyboard.press('Enter');
+  await expect(table).toContainText('4 voters survive no more failed servers than 3');
+  await expect(table.locator('tbody tr')).toContainText([/None.*Yes/, /1 server down.*Yes/, /2 servers down.*No/]);
+  await stop('four servers');
+  await row(operator, '2 servers down').click();
+  await expect(operator.host.locator('.quorum')).toContainText('No majority: 2 of 4 voters connected');
+  await stop('two of them down');
 });
 
 journey('an operator searches for a question and replies with its answer', async ({ page, stop, stranger }) => {

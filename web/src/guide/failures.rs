@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::zones as words;
 use raft_playground::model::details::Details;
-use raft_playground::model::zones::{FailureRow, FailureTable, ShortTimeout, Writes, ZoneFault};
+use raft_playground::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
 use raft_playground::session::{Action, Zones};
 use yew::prelude::*;
 
@@ -90,13 +90,14 @@ fn warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }: ShortTi
 /// The whole row can be clicked. Its button is for the keyboard, and its click bubbles. Its key keeps a pressed row in
 /// place when zones are added or removed.
 fn row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
-    let zone = row.outage.map_or("", |outage| &zones.list[outage.zone].name);
-    let name = match row.outage.map(|outage| outage.fault) {
-        None => words::no_failure(),
-        Some(ZoneFault::Down) => words::is_down(zone),
-        Some(ZoneFault::CutOff) => words::is_cut_off(zone),
+    let (name, server) = match row.outage {
+        None => (words::no_failure(), None),
+        Some(Outage::Servers(count)) => (words::servers_down(count), None),
+        Some(Outage::Zone { zone, fault, server }) => match fault {
+            ZoneFault::Down => (words::is_down(&zones.list[zone].name), server),
+            ZoneFault::CutOff => (words::is_cut_off(&zones.list[zone].name), server),
+        },
     };
-    let server = row.outage.and_then(|outage| outage.server);
     let (class, sign, writes) = match row.writes {
         Writes::Yes => ("can", "✓ ", words::yes()),
         Writes::OnlyIn(zone) => ("can", "✓ ", words::only_in(&zones.list[zone].name)),

@@ -95,18 +95,25 @@ fn zone_choices(cluster: &ClusterSettings, ui: &Ui) -> Html {
             .map(|edit| ui.click(Action::EditZones(edit)));
         html! { <button aria-pressed={(layout == current).to_string()} onclick={on_click}>{ label }</button> }
     };
+    // The table needs zones, so a cluster without any moves into one.
+    let one_zone = ZoneEdit::read(None, &cluster.servers.to_string()).ok();
+    let (one_zone, sender) = (one_zone.filter(|_| cluster.zones.is_empty()), ui.clone());
+    let open_table = ui.on(move |_: MouseEvent| {
+        if let Some(edit) = one_zone.clone() {
+            sender.send(Action::EditZones(edit));
+        }
+        Action::Select(Selection::Failures)
+    });
     html! {
         <>
             <div class="choice long" role="group" aria-label={name.clone()}>
                 <span aria-hidden="true">{ name }</span>
                 { for std::iter::once("").chain(LAYOUTS).map(button) }
             </div>
-            if !cluster.zones.is_empty() {
-                { zone_editor::view(&cluster.zones, ui) }
-                <button class="plain" popovertarget="settings" popovertargetaction="hide" onclick={ui.click(Action::Select(Selection::Failures))}>
-                    { zones::question().text(ui.lang) }{ " →" }
-                </button>
-            }
+            { zone_editor::view(&cluster.zones, ui) }
+            <button class="plain" popovertarget="settings" popovertargetaction="hide" onclick={open_table}>
+                { zones::question().text(ui.lang) }{ " →" }
+            </button>
         </>
     }
 }

@@ -22,7 +22,7 @@ pub(crate) fn view((zones, is_readonly, is_outage, ui): &(Rc<[ZoneView]>, bool, 
             <div role="group" aria-label={words::zone(&view.name).text(ui.lang)}>
                 <b aria-hidden="true">{ view.name.to_string() }</b>
                 { button(ZoneFault::Down, view.is_down, words::crash(), words::crash_hint(&view.name)) }
-                { button(ZoneFault::CutOff, view.is_cut_off, words::cut_off(), words::cut_off_hint(&view.name)) }
+                if zones.len() > 1 { { button(ZoneFault::CutOff, view.is_cut_off, words::cut_off(), words::cut_off_hint(&view.name)) } }
             </div>
         }
     };

@@ -22,7 +22,7 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
                 { input(None, zones.layout()) }
             </label>
             <small>{ hint }</small>
-            if !zones.is_empty() {
+            if zones.list.len() > 1 {
                 <div role="group" aria-label={round_trips.clone()}>
                     <span aria-hidden="true">{ round_trips }</span>
                     <>{ for zones.pairs().enumerate().map(round_trip) }</>

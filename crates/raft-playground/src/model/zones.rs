@@ -87,19 +87,23 @@ pub enum ZoneFault {
 
 /// The failure in one row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outage {
-    /// The zone's position.
-    pub zone: usize,
-    pub fault: ZoneFault,
-    /// One more server that is down.
-    pub server: Option<u64>,
+pub enum Outage {
+    /// This many voters are down.
+    Servers(u64),
+    Zone {
+        /// The zone's position.
+        zone: usize,
+        fault: ZoneFault,
+        /// One more server that is down.
+        server: Option<u64>,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureTable {
     /// The cluster of all runs.
     pub config: Config,
-    /// The healthy cluster first, then each zone's outages.
+    /// The healthy cluster first, then the outages of servers, then those of each zone.
     pub rows: Vec<FailureRow>,
     pub short_timeout: Option<ShortTimeout>,
     /// Whether the running cluster no longer has the members that the table is about.
@@ -137,31 +141,39 @@ pub struct ShortTimeout {
 }
 
 impl FailureTable {
-    /// Whether the cluster survives the loss of a zone, and how many voters it needs.
+    /// Whether the cluster survives the loss of a zone, or else of how many servers, and how many voters it needs.
     pub fn summary(&self) -> [Text; 2] {
         let zones = &self.config.zones;
         let fatal = self.rows.iter().filter(|row| row.writes == Writes::No);
-        let fatal = fatal.filter_map(|row| {
-            row.outage
-                .filter(|it| it.fault == ZoneFault::Down && it.server.is_none())
+        let fatal = fatal.filter_map(|row| match row.outage? {
+            Outage::Zone {
+                zone,
+                fault: ZoneFault::Down,
+                server: None,
+            } => Some(trace::name(&zones.list[zone].name)),
+            _ => None,
         });
-        let fatal = fatal.map(|it| trace::name(&zones.list[it.zone].name)).collect_vec();
+        let (fatal, voters): (Vec<Text>, _) = (fatal.collect(), self.rows[0].voters);
+        let needed = voters / 2 + 1;
         let verdict = match fatal.len() {
+            _ if zones.list.len() == 1 && voters == needed => words::stopped_by_any_server(),
+            _ if zones.list.len() == 1 => words::survives_servers(voters - needed),
             0 if self.rows.iter().any(|row| row.writes == Writes::NoStableLeader) => words::unstable(),
             0 => words::survives_any(),
             count if count == zones.list.len() => words::stopped_by_any(),
             _ => words::stopped_by(fatal),
         };
-        let voters = self.rows[0].voters;
-        [verdict, words::quorum(voters / 2 + 1, voters)]
+        [verdict, words::quorum(needed, voters, voters - needed)]
     }
 
-    /// What operators ask next: about learners, a better layout, distant clients and the timeout.
+    /// What operators ask next: about one more server, learners, a better layout, distant clients and the timeout.
     pub fn notes(&self) -> Vec<Text> {
         let zones = &self.config.zones;
         let has_learners = zones.list.iter().any(|zone| zone.learners > 0);
         let is_fragile = zones.list.iter().any(|zone| 2 * zone.voters >= self.rows[0].voters);
+        let even = self.rows[0].voters.next_multiple_of(2);
         let notes = [
+            Some(words::even_voters(even, even - 1, even / 2 + 1, even + 1)),
             has_learners.then(words::learners),
             is_fragile.then(words::use_three_zones),
             zones.round_trips_us.iter().max().map(|&us| words::distant_client(us)),
@@ -179,6 +191,7 @@ pub fn parse_zones(text: &str) -> Result<Zones, Text> {
             ZonesError::Count => words::bad_count(Zones::ZONES_MAX as u64),
             ZonesError::Name { nth } => words::bad_name(nth, Zones::NAME_CHARS_MAX as u64),
             ZonesError::Size { nth } => words::bad_size(nth),
+            ZonesError::RoundTrips { pairs: 0 } => words::no_round_trips(),
             ZonesError::RoundTrips { pairs } => words::bad_round_trips(pairs),
             // The text alone cannot cause the last two.
             ZonesError::Total | ZonesError::OtherServers | ZonesError::LearnersWithInitialDisks => {
@@ -204,7 +217,7 @@ impl ZoneEdit {
     /// Reads the field of a pair's round trip, or else that of the layout. The error is a message for the user.
     pub fn read(pair: Option<usize>, text: &str) -> Result<ZoneEdit, Text> {
         match pair {
-            Some(pair) => Zones::read_round_trip(text.trim().trim_end_matches("ms").trim_end())
+            Some(pair) => Zones::read_round_trip(text)
                 .map(|us| ZoneEdit::RoundTrip { pair, us })
                 .ok_or_else(|| words::bad_round_trip(text)),
             None if text.contains(['@', '＠']) => parse_zones(text).map(ZoneEdit::Zones),

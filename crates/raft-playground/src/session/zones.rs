@@ -36,7 +36,7 @@ impl Session {
 
     /// Shows a row's run at its outcome, paused. Undo brings the old cluster back.
     pub(super) fn open_outage(&mut self, outage: Option<Outage>) {
-        let has_zone = |config: &raft_sim::Config| outage.is_none_or(|it| it.zone < config.zones.list.len());
+        let has_zone = |config: &raft_sim::Config| !matches!(outage, Some(Outage::Zone { zone, .. }) if zone >= config.zones.list.len());
         let Some(config) = FailureTable::config_of(self.world()).filter(has_zone) else {
             return;
         };

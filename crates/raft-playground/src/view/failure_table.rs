@@ -9,7 +9,7 @@ use super::zones::has_other_members;
 use crate::collect::Collect;
 use crate::model::cluster::ELECTION_TIMEOUTS_MS;
 use crate::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
-use run::Run;
+use run::{Run, Victims};
 
 /// §5.6: a broadcast should take an order of magnitude less time than the election timeout.
 const ROUND_TRIPS_PER_TIMEOUT: u64 = 10;
@@ -19,7 +19,10 @@ impl FailureTable {
     /// faults. `None` without zones.
     pub(crate) fn config_of(world: &World) -> Option<Config> {
         let zones = &world.config().zones;
-        let longest_us = *zones.round_trips_us.iter().max()?;
+        if zones.is_empty() {
+            return None;
+        }
+        let longest_us = zones.round_trips_us.iter().copied().max().unwrap_or(0);
         let mut config = Config {
             raft: Settings {
                 rules: Rules::ALL,
@@ -45,11 +48,17 @@ impl FailureTable {
     }
 
     fn run(config: Config) -> FailureTable {
+        // With one zone, the servers are all there is to lose.
+        let (servers, zones) = match &*config.zones.list {
+            [only] => (only.voters, 0),
+            all => (1, all.len()),
+        };
         let mut rows = vec![row(&config, None)];
-        for zone in 0..config.zones.list.len() {
+        rows.extend((1..=servers).map(|count| row(&config, Some(Outage::Servers(count)))));
+        for zone in 0..zones {
             for fault in [ZoneFault::Down, ZoneFault::CutOff] {
                 for server in [None, Some(one_more_server(&config.zones, zone, fault).0)] {
-                    rows.push(row(&config, Some(Outage { zone, fault, server })));
+                    rows.push(row(&config, Some(Outage::Zone { zone, fault, server })));
                 }
             }
         }
@@ -74,8 +83,10 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
     let voters = voters_left(zones, outage);
     let writes = match worst_run(config, outage).try_to_write() {
         (Some(leader), _) => {
-            let cut = outage.filter(|it| it.fault == ZoneFault::CutOff);
-            let is_alone = |zone: &usize| cut.is_some_and(|it| it.zone == *zone || zones.list.len() == 2);
+            let is_alone = |own: &usize| {
+                matches!(outage, Some(Outage::Zone { zone, fault: ZoneFault::CutOff, .. })
+                    if zone == *own || zones.list.len() == 2)
+            };
             zones
                 .zone_of(leader)
                 .filter(is_alone)
@@ -87,7 +98,7 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
     let write_us = |zone| {
         let can_write = matches!(writes, Writes::Yes | Writes::OnlyIn(_));
         let leader = zones.voters_of(zone).next().filter(|_| can_write)?;
-        Run::until(outage, &with_steady_leader(config), leader).median_write_us(leader)
+        Run::until(outage, &with_steady_leader(config), leader, Victims::Followers).median_write_us(leader)
     };
     FailureRow {
         outage,
@@ -109,11 +120,20 @@ fn with_steady_leader(config: &Config) -> Config {
     config
 }
 
-/// A run whose leader is in the zone that fails, if that zone has voters.
+/// A run whose leader is among the servers that fail, if any of them is a voter.
 fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
-    let zones = outage.map(|it| it.zone).into_iter().chain(0..config.zones.list.len());
+    let failing = match outage {
+        Some(Outage::Zone { zone, .. }) => Some(zone),
+        _ => None,
+    };
+    let zones = failing.into_iter().chain(0..config.zones.list.len());
     let leader = zones.flat_map(|zone| config.zones.voters_of(zone)).next();
-    Run::until(outage, config, leader.expect("some zone has a voter"))
+    Run::until(
+        outage,
+        config,
+        leader.expect("some zone has a voter"),
+        Victims::LeaderFirst,
+    )
 }
 
 /// The zones that have the best chance of a majority after a fault.
@@ -139,10 +159,11 @@ fn one_more_server(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
 fn voters_left(zones: &Zones, outage: Option<Outage>) -> u64 {
     let voters = (0..zones.list.len()).flat_map(|zone| zones.voters_of(zone).map(move |id| (zone, id.0)));
     let (mut inside, mut outside) = (0, 0);
-    for (zone, id) in voters {
+    for (nth, (own, id)) in (0..).zip(voters) {
         match outage {
-            Some(it) if it.server == Some(id) => {}
-            Some(it) if it.zone == zone => inside += u64::from(it.fault == ZoneFault::CutOff),
+            Some(Outage::Servers(count)) if nth < count => {}
+            Some(Outage::Zone { server, .. }) if server == Some(id) => {}
+            Some(Outage::Zone { zone, fault, .. }) if zone == own => inside += u64::from(fault == ZoneFault::CutOff),
             _ => outside += 1,
         }
     }

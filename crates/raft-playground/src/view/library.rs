@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::Lang;
+use playground_text::{Lang, examples as words};
 use raft_scenario::{LocalizedText, Scenario};
 use raft_sim::Moment;
 
@@ -18,7 +18,7 @@ pub use included::library;
 mod included {
     use std::sync::OnceLock;
 
-    use playground_text::{Translation, examples as words};
+    use playground_text::Translation;
     use raft_core::Rule;
     use raft_scenario::Play;
     use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
@@ -229,7 +229,10 @@ pub(super) fn to_example(
     };
     let stop = |stop: &raft_scenario::Stop| Stop {
         exercise: exercise(stop),
-        text: local(&stop.text),
+        text: match stop.missed_line {
+            Some(line) => words::missed_caption(line as u64, &local(&stop.text)).text(lang).into(),
+            None => local(&stop.text),
+        },
         is_question: stop.is_question,
         servers: stop.servers.iter().map(|server| server.0).collect_vec(),
         entries: stop.entries.iter().map(|index| index.0).collect_vec(),
@@ -244,6 +247,11 @@ pub(super) fn to_example(
             is_end: true,
             ..at(end)
         });
+    }
+    if scenario.has_chosen_terms {
+        let disks = scenario.config.initial_disks.iter();
+        let terms = words::chosen_terms(disks.map(|it| words::term_of(it.server.0, it.term.0)).collect());
+        stops[0].text = [&*stops[0].text, &terms.text(lang)].join("\n").trim_start().into();
     }
     let questions = scenario.questions.iter();
     let also = questions.clone().map(|it| &it.question).chain([&scenario.title]);

@@ -10,6 +10,7 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
     let zones = &world.config().zones;
     let view = |zone: usize| {
         let servers = || zones.servers_of(zone);
+        let outer_links = outer_links(world, zone);
         let is_cut =
             |(inside, outside)| world.network().is_cut(inside, outside) && world.network().is_cut(outside, inside);
         ZoneView {
@@ -17,7 +18,7 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
             first: servers().next().map_or(0, |id| id.0),
             last: servers().last().map_or(0, |id| id.0),
             is_down: servers().all(|id| world.node_of(id).is_none()),
-            is_cut_off: outer_links(world, zone).into_iter().all(is_cut),
+            is_cut_off: !outer_links.is_empty() && outer_links.into_iter().all(is_cut),
         }
     };
     (0..zones.list.len()).map(view).collect_vec()

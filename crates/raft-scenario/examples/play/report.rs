@@ -21,6 +21,11 @@ pub(crate) fn event(event: &Event, out: &mut String) {
 
 /// Adds the state of the cluster at the end.
 pub(crate) fn end(scenario: &Scenario, play: &Play, out: &mut String) {
+    if scenario.has_chosen_terms {
+        let disks = scenario.config.initial_disks.iter();
+        let terms: Vec<String> = disks.map(|it| format!("S{}: {}", it.server, it.term)).collect();
+        let _ = writeln!(out, "The lowest terms that explain the logs: {}", terms.join(", "));
+    }
     let ms = play.end.at.0 / 1_000;
     let _ = writeln!(out, "{}: after {ms} ms", scenario.title.en);
     for server in play.world.servers() {

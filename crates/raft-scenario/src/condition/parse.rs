@@ -328,7 +328,7 @@ impl ClientState {
             let to = line.after_keyword(&["to"], ServerSelector::parse)?;
             return Ok(ClientState::TurnedAway { by, to });
         }
-        if !line.accept("was told") {
+        if !line.accept_any(&["was told", "gets", "got"]) {
             return Err(line.expected("a client condition, like \"waits\" or \"was told x=1\""));
         }
         if line.accept("not as expected") {

@@ -209,7 +209,7 @@ impl Instruction {
                 }
                 groups.push(Group::Servers(group));
             }
-            if !line.accept_sign("|") {
+            if !line.accept_sign("|") && !line.accept_synonyms(&["from"]) {
                 return Ok(Instruction::Partition(groups));
             }
         }
@@ -245,9 +245,11 @@ impl Instruction {
             write = kv::Write::CompareAndSet { key, expected, value };
         }
         let start = *line;
-        let (client, to) = parse_asker(line).map_err(|error| match error.column > start.column() {
-            true => error,
-            false => error.with_hint("a value must be one word, like \"hello-world\""),
+        let (client, to) = parse_asker(line).map_err(|error| {
+            match error.column > start.column() || start.is_at_digit() && error.hint.is_some() {
+                true => error,
+                false => error.with_hint("a value must be one word, like \"hello-world\""),
+            }
         })?;
         Ok(Instruction::Ask(client, to, Operation::Write(write)))
     }
@@ -338,7 +340,7 @@ fn expect_key(line: &mut Line<'_>, key: &Arc<str>) -> Result<(), ParseError> {
 fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>), ParseError> {
     let client = if line.accept("by") {
         line.client()?
-    } else if ["", "to", "on", "and"]
+    } else if ["", "to", "on", "from", "and"]
         .iter()
         .any(|word| line.peek().eq_ignore_ascii_case(word))
     {
@@ -346,7 +348,7 @@ fn parse_asker(line: &mut Line<'_>) -> Result<(ClientId, Option<ServerSelector>)
     } else {
         return Err(line.expected("\"by\""));
     };
-    let to = line.after_keyword(&["to", "on"], ServerSelector::parse)?;
+    let to = line.after_keyword(&["to", "on", "from"], ServerSelector::parse)?;
     Ok((client, to))
 }
 

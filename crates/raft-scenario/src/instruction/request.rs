@@ -58,10 +58,14 @@ impl AdminRequest {
     /// request.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
-        let request = if line.accept("add learner") || line.accept("demote") {
-            AdminRequest::AddLearner(one(line)?)
+        let request = if line.accept_any(&["add learner", "add non-voter"]) || line.accept("demote") {
+            let who = one(line)?;
+            line.accept_synonyms(&["to learner", "to a learner", "to non-voter"]);
+            AdminRequest::AddLearner(who)
         } else if line.accept("add voter") || line.accept("promote") {
-            AdminRequest::AddVoter(one(line)?)
+            let who = one(line)?;
+            line.accept_synonyms(&["to voter", "to a voter"]);
+            AdminRequest::AddVoter(who)
         } else if line.accept_synonyms(&["add", "make"]) {
             let who = one(line)?;
             match line.accept_any(&["as a learner", "as learner", "a learner"]) {

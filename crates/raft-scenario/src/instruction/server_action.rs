@@ -52,7 +52,7 @@ server_actions! { |world, server|
     /// Erases its disk. A running server crashes.
     Erase ["erase the disk of", "wipe the disk of", "wipe"] => vec![Command::EraseDisk { server }];
     /// Lets it take a snapshot.
-    Snapshot ["take a snapshot on"] => vec![Command::TakeSnapshot { server }];
+    Snapshot ["take a snapshot on", "compact the log of", "snapshot"] => vec![Command::TakeSnapshot { server }];
     /// Cuts all its links.
     Isolate ["isolate", "cut off"] => all_links(world, server, true);
     /// Restores all its links.

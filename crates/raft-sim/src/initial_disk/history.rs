@@ -36,6 +36,15 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
     Ok(disks)
 }
 
+/// Like [`complete`], but also requires that each entry survived the elections after it. This check is only for terms
+/// that we choose, because released links contain disks that fail it.
+pub(super) fn check_strictly(config: &Config) -> Result<(), InitialDiskError> {
+    complete(config)?;
+    let terms = config.initial_disks.iter().filter_map(|disk| disk.log.last()).max();
+    let mut elections = (1..=terms.map_or(0, |term| term.0)).filter_map(|term| Election::of(config, Term(term)));
+    elections.try_for_each(|election| election.check_survivors())
+}
+
 fn blame(disk: &InitialDisk) -> impl Fn(Problem) -> InitialDiskError {
     let server = disk.server;
     move |problem| InitialDiskError { server, problem }
@@ -158,6 +167,30 @@ impl Election<'_> {
             let (voter, candidate) = dissenters.next().expect("the witness lacks a vote");
             blame(voter)(Problem::VotesContradict { term, candidate })
         })
+    }
+
+    /// No voter had an older entry that beats the winner's log. If a server in a later term has such an entry, another
+    /// server must have kept it without voting, and each server can keep only one branch of the log.
+    fn check_survivors(&self) -> Result<(), InitialDiskError> {
+        let term = self.term;
+        let (later, same): (Vec<_>, Vec<_>) = in_term(self.config, term).partition(|disk| disk.term > term);
+        let is_ahead = |disk: &InitialDisk| disk.last_before(term) > self.base;
+        let mut ahead: Vec<_> = later.iter().filter(|disk| is_ahead(disk)).collect();
+        ahead.sort_by_key(|disk| disk.last_before(term));
+        let ends_branch = |&nth: &usize| {
+            let entry = ahead[nth].last_before(term);
+            !ahead[nth + 1..].iter().any(|other| other.has(entry))
+        };
+        let branches = (0..ahead.len()).filter(ends_branch).count();
+        let other_voters = same.iter().filter(|disk| !is_ahead(disk)).count();
+        let later_voters = self.config.majority().saturating_sub(other_voters);
+        match ahead.first() {
+            Some(voter) if branches + later_voters > later.len() => {
+                let (voter, entry) = (voter.server, voter.last_before(term));
+                Err(blame(self.witness)(Problem::LeaderBehind { term, voter, entry }))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// A leader keeps the log with which it was elected at least until it moves to a later term.

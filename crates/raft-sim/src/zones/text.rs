@@ -15,7 +15,7 @@ const ROUND_TRIP_US_DEFAULT: u64 = 10_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained by their names")]
 pub enum ZonesError {
-    /// There is only one zone, or more than [`Zones::ZONES_MAX`].
+    /// There is no zone, or there are more than [`Zones::ZONES_MAX`].
     Count,
     /// A zone's name is invalid or already taken.
     Name { nth: u64 },
@@ -41,15 +41,12 @@ impl FromStr for Zones {
         if text.trim().is_empty() {
             return Ok(zones);
         }
-        let (mut rest, times) = text
+        let (list, times) = text
             .split_once('@')
             .map_or((&*text, None), |(list, times)| (list, Some(times)));
-        while let Some(start) = rest.find(|letter| !is_separator(letter)) {
-            let letter = LETTERS.get(zones.list.len()).ok_or(ZonesError::Count)?;
-            let nth = zones.list.len() as u64 + 1;
-            let (zone, after) = read_zone(&rest[start..], letter).ok_or(ZonesError::Size { nth })?;
-            zones.list.push(zone);
-            rest = after;
+        zones.list = read_list(list).or_else(|error| with_signs(list).map_or(Err(error), |list| read_list(&list)))?;
+        if zones.list.len() == 1 && times.is_some() {
+            return Err(ZonesError::RoundTrips { pairs: 0 });
         }
         let times = times.map_or(Some(vec![ROUND_TRIP_US_DEFAULT]), read_times);
         zones.round_trips_us = match times.unwrap_or_default() {
@@ -58,6 +55,41 @@ impl FromStr for Zones {
         };
         zones.check().map(|()| zones)
     }
+}
+
+fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
+    let mut list = Vec::new();
+    while let Some(start) = text.find(|letter| !is_separator(letter)) {
+        let letter = LETTERS.get(list.len()).ok_or(ZonesError::Count)?;
+        let nth = list.len() as u64 + 1;
+        let (zone, after) = read_zone(&text[start..], letter).ok_or(ZonesError::Size { nth })?;
+        list.push(zone);
+        text = after;
+    }
+    Ok(list)
+}
+
+/// Adds the usual signs to `2-2-1`, `2/2/1`, `dc1 3 + dc2 2` or `北京2 上海2`. `None` for any other form.
+fn with_signs(text: &str) -> Option<String> {
+    let sizes: Vec<&str> = text.split(['-', '/']).map(str::trim).collect();
+    if sizes.iter().all(|size| size.parse::<u64>().is_ok()) {
+        return Some(sizes.join("+"));
+    }
+    let (mut zones, mut name) = (Vec::new(), Vec::new());
+    for word in text.split(is_separator).filter(|word| !word.is_empty()) {
+        // Chinese has no spaces. After a Latin letter, as in `dc1`, a number is part of the name.
+        let size = word.rsplit(|letter: char| !letter.is_ascii()).next()?;
+        if read_size(size).is_none() {
+            name.push(word);
+            continue;
+        }
+        name.extend(word.strip_suffix(size).filter(|start| !start.is_empty()));
+        if name.is_empty() {
+            return None;
+        }
+        zones.push(format!("{}:{size}", std::mem::take(&mut name).join(" ")));
+    }
+    (name.is_empty() && !text.contains([':', '='])).then(|| zones.join("+"))
 }
 
 /// Reads a zone, and returns it with the text after it.
@@ -116,9 +148,11 @@ pub(super) fn is_name(name: &str) -> bool {
 }
 
 impl Zones {
-    /// Reads milliseconds, such as `2.5`, as microseconds. `None` if it is not a valid round trip.
+    /// Reads milliseconds, such as `2.5` or `30 ms`, as microseconds. `None` if it is not a valid round trip.
     #[must_use]
     pub fn read_round_trip(text: &str) -> Option<u64> {
+        let text: String = text.chars().map(half_width).collect();
+        let text = text.trim().trim_end_matches("ms").trim_end();
         let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
         let padding = "000".get(fraction.len()..).filter(|_| !matches!(text, "" | "."))?;
         let us = [whole, fraction, padding].concat().parse().ok()?;
@@ -171,7 +205,7 @@ impl fmt::Display for Zones {
 impl fmt::Display for ZonesError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Count => write!(f, "there must be 2 to {} zones", Zones::ZONES_MAX),
+            Self::Count => write!(f, "there must be 1 to {} zones", Zones::ZONES_MAX),
             Self::Name { nth } => write!(
                 f,
                 "zone {nth} needs a name of its own with up to {} letters or digits",
@@ -183,6 +217,7 @@ impl fmt::Display for ZonesError {
                 "the zones need a voter and can have up to {} servers",
                 Config::SERVERS_MAX
             ),
+            Self::RoundTrips { pairs: 0 } => f.write_str("\"@\" needs at least two zones"),
             Self::RoundTrips { pairs } => write!(
                 f,
                 "\"@\" needs round trips of up to 1000 ms: one for all pairs of zones or one per pair ({pairs} in all)"

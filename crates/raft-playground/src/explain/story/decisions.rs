@@ -124,12 +124,32 @@ impl StepContext<'_> {
             Reason::ConfigurationInForce { index, .. } if self.has_deleted_after(id, index) => {
                 line.because(reasons::configuration_deleted())
             }
+            Reason::ConfigurationInForce { index, .. } if self.lacks_majority_for(id, index) => {
+                let what = story::change_is_stuck(server);
+                Story { what, ..line }.because(reasons::change_needs_majority(index.0))
+            }
             Reason::ConfigurationInForce { joint: true, .. } => {
                 line.without(self.if_disabled(Rule::OverlappingMajorities))
             }
             Reason::ConfigurationInForce { .. } => line.without(self.if_disabled(Rule::ConfigurationWhenAppended)),
             _ => line,
         })
+    }
+
+    /// Whether a server's configuration is the leader's uncommitted entry, and the leader cannot reach a majority.
+    fn lacks_majority_for(&self, server: NodeId, index: Index) -> bool {
+        let (world, network) = (self.world(), self.world().network());
+        let Some(leader) = world.leader().and_then(|id| world.node_of(id)) else {
+            return false;
+        };
+        let is_connected = |id| !network.is_cut(leader.id(), id) && !network.is_cut(id, leader.id());
+        // A server that is being added starts after this step.
+        let can_answer = |id| world.server(id).is_none_or(|it| it.node().is_some()) && is_connected(id);
+        leader.commit_index() < index
+            && world
+                .configuration(server)
+                .is_some_and(|it| *it == *leader.configuration())
+            && !leader.configuration().is_quorum(leader.settings().rules, can_answer)
     }
 
     /// Replaces the reason if the user triggered the timeout: the server's clock has jumped, so its waiting time is

@@ -20,6 +20,13 @@ const ATTEMPTS_SHOWN: u64 = 2;
 /// A link can have a heartbeat interval of a microsecond, which must not freeze the page.
 const STEPS_MAX: u64 = 50_000;
 
+/// Which voters an outage of servers takes down. Those nearest to the leader go first, which is the worst case.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Victims {
+    LeaderFirst,
+    Followers,
+}
+
 pub(super) struct Run {
     world: World,
     recording: Recording,
@@ -27,7 +34,7 @@ pub(super) struct Run {
 
 impl Run {
     /// Runs a cluster with this first leader up to the outage.
-    pub(super) fn until(outage: Option<Outage>, config: &Config, leader: NodeId) -> Run {
+    pub(super) fn until(outage: Option<Outage>, config: &Config, leader: NodeId, victims: Victims) -> Run {
         let mut run = Run {
             world: World::without_properties(config.clone(), SEED),
             recording: Recording::new(config.clone(), SEED),
@@ -37,13 +44,25 @@ impl Run {
         run.write(leader, "1");
         run.wait(run.attempts_us(ATTEMPTS_SHOWN), &is_answered);
         run.wait(CALM_US, &|_| false);
-        if let Some(outage) = outage {
-            run.fail(outage);
+        match outage {
+            Some(Outage::Servers(count)) => run.fail_servers(count, leader, victims),
+            Some(Outage::Zone { zone, fault, server }) => run.fail_zone(zone, fault, server),
+            None => {}
         }
         run
     }
 
-    fn fail(&mut self, Outage { zone, fault, server }: Outage) {
+    fn fail_servers(&mut self, count: u64, leader: NodeId, victims: Victims) {
+        let config = self.world.config();
+        let mut voters = config.initial_members().voters().to_vec();
+        voters.retain(|&id| id != leader || victims == Victims::LeaderFirst);
+        voters.sort_by_key(|&id| (id != leader, config.zones.latency_us(leader, id)));
+        for server in voters.into_iter().take(count as usize) {
+            self.command(Command::Crash { server });
+        }
+    }
+
+    fn fail_zone(&mut self, zone: usize, fault: ZoneFault, server: Option<u64>) {
         let config = self.world.config();
         let ids = (1..=config.servers).map(NodeId);
         let outside = ids.filter(|&id| config.zones.zone_of(id) != Some(zone)).collect_vec();
