@@ -52,8 +52,9 @@ async function addPlayground() {
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
   addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
+  addHashed("encoding.wasm", readFileSync(join(assets, "encoding.wasm")));
   add("folder.js", await bundle("element/folder.js"));
-  const files = { imported: ["bindings.js", "web_bg.wasm", "styles.js", ...data, ...Object.keys(TOOLS)], named: ["canvas-worker.js"] };
+  const files = { imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...data, ...Object.keys(TOOLS)], named: ["canvas-worker.js"] };
   add("raft-playground.js", await bundle("element/raft-playground.js", { format: "iife", entry: "raft-playground.js", ...files }));
   add("article.js", await bundle("page/article.js"));
 }

@@ -1,7 +1,9 @@
 // The class list, with lists in the forms that teachers paste. `crates/raft-playground/tests/authoring.rs` tests the verdicts.
 
 import { readList } from '../../web/teaching/class/list.js';
-import { asCsvFile, asText } from '../../web/teaching/class/results.js';
+import { differ } from '../../web/teaching/class/names.js';
+import { asCsvFile, asText } from '../../web/teaching/class/report.js';
+import { resultsOf } from '../../web/teaching/class/results.js';
 import { Playground, expect, isolated as test } from './playground.mjs';
 
 const PAGE = 'https://example.org/raft/#puzzle=next-in-line&';
@@ -24,7 +26,7 @@ const LISTS = {
   'Slack and Discord': ['Ann Lee  8:15 PM\nAttempt two\n@\nBo — Today at 8:20 PM\nHi, @', 'Ann Lee, Bo'],
   'mail': ['From: Ann Lee\nSent: Thursday 20:15\nSubject: Raft\n\nDear Dr. Wu,\n\n@\n\nFrom: Bo\n@', 'Ann Lee, Bo'],
   'two possible senders': ['Ann\nFinally\n@', '?'],
-  'only a greeting': ['老师好，这是我的作业\n@\n\n早上好\n@\n\nGood afternoon\n@', '?, ?, ?'],
+  'only a greeting': ['老师好，这是我的作业\n@\n\nGood afternoon\n@', '?, ?'],
   'a question before a link': ['Ann: when is it due?\nBo: @\nCy: @', 'Ann-, Bo, Cy'],
   'two ways to name a sender': ['王伟:\n老师好\n李芳: @', '?'],
   'corrections': ['王伟 20:15\n@\n更正：@\n\n改好了\n@', '王伟, 王伟, 王伟'],
@@ -40,13 +42,17 @@ const LISTS = {
   'words in the cells of links': ['Who\tWork\nAnn\tmy link: @\nBo\there it is @', 'Ann, Bo'],
   'Moodle': ['Identifier,"Full name",Status,"Online text"\n"Participant 7",Ann,Submitted,"<p dir=""ltr""><a href=""@"">@</a><br></p>"\n"Participant 8",Bo,"No submission",', 'Ann, Bo-'],
   'a forwarded mail': ['---------- Forwarded message ---------\nFrom: Ann Lee\nSubject: Raft\n\n@', 'Ann Lee'],
+  'replies': ['On Fri, 18 Dec 2026 at 15:10, Ann Lee <a1§x.edu> wrote:\n@\n\nOn Fri, Dec 18, 2026 at 3:11 PM Bo <b§x.edu>\nwrote:\n> @\n\n在 2026-12-18 15:12:00，王伟 写道：\n> @', 'Ann Lee <a1@x.edu>, Bo <b@x.edu>, 王伟'],
+  'a reply below the assignment': [`From: Ann\nOn 12/18/26 15:10, Dr. Wu wrote:\n> ${PAGE.slice(0, -1)}\n\n@`, 'Ann'],
+  'markup as a name': ['<b>x</b> @\n"Bo" <@>', '<b>x</b>, "Bo"'],
+  'a grade book': ['Student,ID,Link\n    Points Possible,,10\n"Lee, Ann",1001,@', 'Lee, Ann 1001'],
   'names like headings': ['Ann\tLee\t\nCurly\tLinker\t\nBo\tWu\t@', 'Ann Lee-, Curly Linker-, Bo Wu'],
 };
 
 test('each link goes to its student @chromium', async () => {
   for (const [form, [text, expected]] of Object.entries(LISTS)) {
     const { rows } = await readList(text.replaceAll('@', ONE_MOVE).replaceAll('§', '@'), isWhole);
-    const found = rows.map(({ student, links, isSenderUnclear }) => (isSenderUnclear ? '?' : student + (links.length ? '' : '-')));
+    const found = rows.filter(({ isRemark }) => !isRemark).map(({ student, links, isSenderUnclear }) => (isSenderUnclear ? '?' : student + (links.length ? '' : '-')));
     expect.soft(found.join(', '), form).toBe(expected);
   }
 });
@@ -58,6 +64,37 @@ test('a link is rejoined wherever it breaks, and the next name is left alone @ch
       expect(rows.map(({ cells }) => cells), `at ${at}`).toEqual([['Ann', ONE_MOVE], ['Bo', TWO_MOVES]]);
     }
   }
+});
+
+test('names agree in any order, and damaged or guessed ones never merge two students @chromium', () => {
+  for (const [one, other] of [['Lee, Ann', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
+    expect.soft(differ(one, other), one).toBe(false);
+  }
+  expect([differ('Ann Lee', 'Ann Kim'), differ('王伟', '王伟杰')]).toEqual([true, true]);
+
+  const grades = new Map(['Ann', 'Bo', ''].map((name) => [name, { verdict: 'solved', name }]));
+  const counted = (student, links, isGuess) => {
+    const results = resultsOf(links.map((link) => ({ student, links: [link], isGuess })), grades, true);
+    return results.filter(({ status }) => status === 'counted').length;
+  };
+  expect(['李芳', '李?', '李\ufffd'].map((name) => counted(name, ['', '']))).toEqual([1, 2, 2]);
+  expect([counted('早上好', ['Ann', 'Bo'], true), counted('', ['Ann', 'Bo', 'Ann'])]).toEqual([2, 2]);
+});
+
+test('a file that is not UTF-8 keeps its names, and its encoding can be corrected', async ({ page }) => {
+  const { host } = await Playground.open(page, 'index.html');
+  const dialog = host.getByRole('dialog');
+  const drop = (...names) => page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([Uint8Array.from(text, (byte) => byte.charCodeAt(0))], 'class.csv'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, names.map((name) => `${name},${ONE_MOVE}\r\n`).join(''));
+  await drop('\xc0\xee\xb7\xbc', '\xc0\xee\xab\x68');
+  await expect(dialog.locator('tbody tr')).toContainText([/李芳.*Solved.*proves nothing/, /李玥.*Solved/]);
+  await drop('J\xf6rg M\xfcller', 'Ren\xe8');
+  await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renè']);
+  await dialog.getByLabel('its encoding is a guess').selectOption('windows-1250');
+  await expect(dialog.locator('tbody tr')).toContainText(['Jörg Müller', 'Renč']);
 });
 
 test('formulas stay text in a spreadsheet @chromium', () => {
@@ -72,11 +109,11 @@ test('a student counts once, with the best link, and 1,000 rows are shown in por
   const repeats = [UNSOLVED, TWO_MOVES, ONE_MOVE].map((link) => `7000000,<b>Ann</b>,${link}`);
   const others = Array.from({ length: 997 }, (_, nth) => `${7_000_001 + nth},Bo,${nth % 2 ? UNSOLVED : ONE_MOVE}`);
   // `fill` would insert the lines one by one, unlike a paste.
-  await dialog.getByRole('textbox').evaluate((field, text) => {
+  await dialog.getByLabel('Names and links').evaluate((field, text) => {
     field.value = text;
     field.dispatchEvent(new Event('input'));
   }, ['Student ID,Name,Link', ...repeats, ...others].join('\n'));
-  await expect(dialog).toContainText('Solved: 500 of 998 students · 2 duplicates not counted');
+  await expect(dialog).toContainText(/Solved: 500 of 998 students.* · 2 duplicates not counted/);
   await expect(dialog.locator('tr', { hasText: '<b>Ann</b>' })).toContainText([/Not solved.*Duplicate/, /Solved2.*Duplicate/, /Solved1.*best of/]);
   await expect(dialog.locator('tbody tr')).toHaveCount(150);
   await dialog.getByRole('button', { name: 'Show more (850 left)' }).click();

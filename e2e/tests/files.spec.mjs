@@ -26,6 +26,7 @@ isolated('the page reads files as the command-line tools do @chromium', async ({
   await drop(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${long}`);
   const caption = host.getByText(`{"x":1} 选举 ${long}`).first();
   await expect(caption).toBeVisible();
+  await expect(host.getByRole('alert')).toContainText('已按推测的 GBK 读取');
   expect(await caption.evaluate((text) => text.getBoundingClientRect().left + text.scrollWidth)).toBeLessThanOrEqual(390);
 
   await drop(page, ...['b', 'c'].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));

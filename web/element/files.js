@@ -1,6 +1,7 @@
 // Opens files that the reader picks, drops or pastes, and the trace named in the URL.
 
 import { originOf } from "./address.js";
+import { guessEncoding } from "./encoding.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
@@ -77,11 +78,13 @@ export async function openFile(file, opener) {
   // An unreadable file also goes to the trace reader, which reports the error.
   const buffer = file.size <= SHORT_BYTES && (await file.arrayBuffer().catch(() => undefined));
   if (!buffer) return trace();
+  const bytes = new Uint8Array(buffer);
   return opener.file({
-    bytes: new Uint8Array(buffer),
+    bytes,
+    guess: await guessEncoding(bytes),
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.scenario(text),
-    other: (text) => openLink(text, opener) || opener.classList(text) || opener.link(text) || trace(),
+    other: (text, encoding) => openLink(text, opener) || opener.classList({ text, guessed: encoding ? { bytes, encoding } : undefined }) || opener.link(text) || trace(),
   });
 }
 

@@ -141,12 +141,13 @@ export class Opener {
   }
 
   /**
-   * Opens a text that has several links as a class list. Returns whether it has.
-   * @param {string} text
+   * Opens a text as a class list if it has several links, or the same link on several lines. Returns whether it has.
+   * @param {import("./web.js").ClassFile} file
    */
-  classList(text) {
-    if (new Set(restored(text).match(/#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g)).size < 2) return false;
-    this.#instance.whenReady(() => openClass(this.#instance, text));
+  classList(file) {
+    const lines = restored(file.text).split(/[\r\n]/);
+    if (lines.flatMap((line) => [...new Set(line.match(/#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g))]).length < 2) return false;
+    this.#instance.whenReady(() => openClass(this.#instance, file));
     return true;
   }
 

@@ -43,15 +43,15 @@ export async function openEditor(instance, { example, script }) {
 
 /**
  * @param {Lifecycle} instance
- * @param {string} [list] the links to grade
+ * @param {import("./web.js").ClassFile} [file] the links to grade
  */
-export async function openClass(instance, list) {
+export async function openClass(instance, file) {
   await withTool(instance, "dialog.class", async (box) => {
     const { lang } = instance.locale;
     const files = [loadScript("class.js"), loadScript(`examples.${lang.replace("zh-CN", "zh")}.js`)];
     const [web, { ClassDialog }, examples] = await Promise.all([loadProgram(), ...files]);
     if (!tools.has(box)) tools.set(box, new ClassDialog(box));
-    tools.get(box).open(lang, new web.Grader(lang, examples.default), list);
+    tools.get(box).open(lang, new web.Grader(lang, examples.default), file);
   });
 }
 

@@ -25,16 +25,22 @@ export class Grader {
   constructor(lang: string, examples: Uint8Array);
   /** Whether every part of the link can be decoded. */
   isWhole(link: string): boolean;
+  /** The built-in puzzles. */
+  puzzles(): [id: string, title: string][];
+  /** Judges all links against the puzzle in this one. Returns its title, if it has a puzzle. */
+  setHomework(link: string): string | undefined;
   grade(link: string): Grade;
   free(): void;
 }
 
 /** See `Grade` in `crates/raft-playground/src/lesson/grader.rs`. */
 export interface Grade {
-  verdict: "solved" | "unsolved" | "invalid" | "ungraded";
+  verdict: "solved" | "unconfirmed" | "unsolved" | "different" | "invalid" | "ungraded";
   moves: number | null;
   puzzle: string;
   reason: string;
+  run: string;
+  isObvious: boolean;
   name: string;
   answer: string;
 }
@@ -131,11 +137,20 @@ export interface TraceSource {
 /** A file whose type the program has to detect. */
 export interface ShortFile {
   bytes: Uint8Array;
+  /** The label of its likeliest encoding, if it is not Unicode. */
+  guess: string;
   /** Decodes the file. Throws if it is not valid in that encoding. */
   decode(label: string): string;
   scenario(text: string): unknown;
   /** Called if the file is not a scenario. The text may contain a link; it is empty for a trace. */
-  other(text: string): unknown;
+  other(text: string, guessedEncoding?: string): unknown;
+}
+
+/** A class list that was dropped or pasted onto the page. */
+export interface ClassFile {
+  text: string;
+  /** If the encoding is uncertain: the guess, and the bytes for trying another one. */
+  guessed?: { bytes: Uint8Array; encoding: string };
 }
 
 /** The name of an event, and its detail. */

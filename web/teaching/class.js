@@ -4,9 +4,11 @@
 import { download } from "../element/download.js";
 import { button, html } from "../experiments/dom.js";
 import css from "./class.css";
-import { ADDRESS } from "./class/links.js";
+import { encodingMenu, homeworkMenu } from "./class/fields.js";
+import { ADDRESS, linksIn } from "./class/links.js";
 import { readList } from "./class/list.js";
-import { asCsvFile, asText, report, resultsOf, summary } from "./class/results.js";
+import { asCsvFile, asText, report, summary } from "./class/report.js";
+import { resultsOf } from "./class/results.js";
 import { adoptSheet } from "./sheet.js";
 import { wordsOf } from "./words.js";
 
@@ -19,10 +21,13 @@ const SLICE_MS = 12;
 const ROWS_PER_PORTION = 150;
 /** A cell with more characters than this may wrap. */
 const SHORT_CELL = 24;
-const SIGNS = { solved: "✓ ", unsolved: "✗ ", invalid: "✗ ", ungraded: "" };
+const SIGNS = { solved: "✓ ", unconfirmed: "", unsolved: "✗ ", different: "✗ ", invalid: "✗ ", ungraded: "" };
 
 export class ClassDialog {
   #dialog;
+  #homework = html("input", { spellcheck: "false", autocomplete: "off" });
+  #homeworkStatus = html("p", { class: "hint", "aria-live": "polite" });
+  #encoding = html("p");
   #field = html("textarea", { rows: "6", wrap: "off", spellcheck: "false", autocomplete: "off" });
   #status = html("p", { role: "status" });
   #results = html("div");
@@ -36,7 +41,12 @@ export class ClassDialog {
   constructor(dialog) {
     this.#dialog = dialog;
     adoptSheet(dialog, css);
-    this.#field.addEventListener("input", () => this.#check());
+    this.#field.addEventListener("input", () => {
+      // The text is no longer the file's, so another encoding would undo the edit.
+      this.#encoding.replaceChildren();
+      this.#check();
+    });
+    this.#homework.addEventListener("input", () => this.#check());
     // Show the names again, rather than the end of the last link.
     this.#field.addEventListener("paste", () => requestAnimationFrame(() => this.#field.scrollTo({ left: 0 })));
   }
@@ -44,17 +54,28 @@ export class ClassDialog {
   /**
    * @param {string} lang
    * @param {Grader} grader for that language
-   * @param {string} [list] replaces the last one
+   * @param {import("../element/web.js").ClassFile} [file] replaces the last list
    */
-  open(lang, grader, list) {
-    if (list) this.#field.value = list;
+  open(lang, grader, file) {
     const words = (this.#words = wordsOf(lang, "class"));
+    const fill = (/** @type {{ value: string }} */ field) => (/** @type {string} */ text) => {
+      field.value = text;
+      this.#check();
+    };
+    if (file) {
+      this.#field.value = file.text;
+      this.#encoding.replaceChildren(...(file.guessed ? [encodingMenu(file.guessed, words, fill(this.#field))] : []));
+    }
+    const menu = homeworkMenu(grader, lang, words, fill(this.#homework));
+    this.#homework.oninput = () => (menu.selectedIndex = 0);
+    this.#homework.placeholder = words("homework_link");
+    const homework = html("div", { class: "homework" }, html("label", {}, words("homework"), this.#homework), menu);
     this.#grader?.free();
     this.#grader = grader;
     this.#field.ariaLabel = words("list");
     this.#dialog.ariaLabel = words("title");
     const close = html("form", { method: "dialog" }, html("h2", {}, words("title")), html("button", {}, words("close")));
-    this.#dialog.replaceChildren(close, html("p", {}, words("intro")), this.#field, this.#status, this.#results);
+    this.#dialog.replaceChildren(close, homework, this.#homeworkStatus, html("p", {}, words("intro")), this.#field, this.#encoding, this.#status, this.#results);
     if (!this.#dialog.open) this.#dialog.showModal();
     this.#field.focus();
     this.#check();
@@ -88,6 +109,7 @@ export class ClassDialog {
     const words = this.#words;
     this.#results.replaceChildren();
     this.#status.textContent = words("reading");
+    const hasHomework = this.#setHomework(grader);
     const list = await readList(this.#field.value, (link) => grader.isWhole(link), checkpoint);
     const links = new Set(list.rows.flatMap((row) => row.links));
     const grades = new Map();
@@ -100,10 +122,23 @@ export class ClassDialog {
       this.#status.textContent = this.#field.value.trim() && words("no_links");
       return;
     }
-    const results = resultsOf(list, grades);
+    const results = resultsOf(list.rows, grades, hasHomework);
     const table = report(list, results, words);
-    this.#status.textContent = summary(results, words);
+    this.#status.textContent = summary(results, hasHomework, words);
     this.#results.replaceChildren(this.#exports(table), ...this.#table(table, results));
+  }
+
+  /**
+   * Returns whether the field names a puzzle.
+   * @param {Grader} grader
+   */
+  #setHomework(grader) {
+    const given = this.#homework.value.replace(/\s/g, "");
+    const title = grader.setHomework(linksIn(given)[0] ?? "");
+    const isWrong = given !== "" && title === undefined;
+    this.#homeworkStatus.textContent = title === undefined ? this.#words(isWrong ? "not_a_puzzle" : "no_homework") : this.#words("judged_against", title);
+    this.#homeworkStatus.classList.toggle("wrong", isWrong);
+    return title !== undefined;
   }
 
   /** @param {Report} table */
@@ -141,9 +176,9 @@ export class ClassDialog {
    * @param {import("./class/results.js").Result} result
    * @param {number} pastedColumns
    */
-  #row(cells, { grade, link, status, isOtherPuzzle }, pastedColumns) {
+  #row(cells, { grade, link, status }, pastedColumns) {
     const shown = cells.map((text, column) => {
-      if (column === pastedColumns && grade && !isOtherPuzzle) {
+      if (column === pastedColumns && grade) {
         return html("td", { class: grade.verdict }, html("div", {}, html("span", { "aria-hidden": "true" }, SIGNS[grade.verdict]), text));
       }
       const isLink = link && column < pastedColumns && text.search(ADDRESS) >= 0 && /#|%23/.test(text);

@@ -6,6 +6,16 @@ crate::macros::texts! {
     title = "Check a class’s solutions", "批改作业";
     intro = "Paste your students’ links from a spreadsheet, a CSV file, a chat or an email. They are checked in your browser; nothing is uploaded.",
         "把表格、CSV 文件、群聊或邮件里的学生链接粘贴进来。检查在本浏览器里完成，不会上传任何内容。";
+    homework = "Homework", "布置的作业";
+    homework_link = "Paste the link that you gave the class", "粘贴发给学生的链接";
+    pick = "Or pick a puzzle", "或选择一道谜题";
+    own = "Your drafts", "我的草稿";
+    built_in = "Built-in puzzles", "内置谜题";
+    no_homework = "Without the homework, each link is checked against its own puzzle, which a student can edit.",
+        "不填作业时，只能按链接自带的谜题来判，而学生可以改动它。";
+    not_a_puzzle = "This is not a complete link to a puzzle, so each link is checked against its own puzzle.", "这不是完整的谜题链接，暂按各链接自带的谜题来判。";
+    judged_against(title: &str) = "All links are judged against “{title}”.", "所有链接都按“{title}”来判。";
+    guessed_encoding = "The file is not UTF-8, so its encoding is a guess. If the names look wrong, choose another:", "文件不是 UTF-8 编码，现按推测的编码读取。如果姓名是乱码，请换一种：";
     list = "Names and links", "姓名和链接";
     close = "Close", "关闭";
     reading = "Reading the list…", "正在读取……";
@@ -14,6 +24,10 @@ crate::macros::texts! {
     total_solved(solved, of) = "Solved: {solved} of {of} {of|student|students}", "共 {of} 人，{solved} 人解开";
     total_other_puzzle(students) = "{students} with a different puzzle", "{students} 人交的是别的题";
     total_of_puzzles(solved, of, puzzles) = "Solved: {solved} of {of} submissions for {puzzles} different puzzles", "解开 {solved} 份，共 {of} 份，涉及 {puzzles} 道不同的题";
+    total_of_puzzle(title: &str, solved, of) = "{title}: {solved} of {of}", "{title}：{solved}/{of}";
+    total_unconfirmed(students) = "{students} not checked against the homework", "{students} 份未与作业核对";
+    total_twins(students) = "{students} with identical runs", "{students} 人的操作雷同";
+    total_other_name(students) = "{students} with another name in the link", "{students} 人署名不符";
     total_ungraded(students) = "{students} to grade by hand", "{students} 人需人工批改";
     total_invalid(students) = "{students} with an invalid link", "{students} 人链接无效";
     total_without_link(students) = "{students} without a link", "{students} 人没有链接";
@@ -38,6 +52,7 @@ crate::macros::texts! {
     note = "Note", "备注";
     // The verdicts.
     solved = "Solved", "已解开";
+    unconfirmed = "Solves its own puzzle", "解开了自带的题";
     unsolved = "Not solved", "未解开";
     different = "Different puzzle", "题目不符";
     invalid = "Invalid link", "链接无效";
@@ -47,7 +62,11 @@ crate::macros::texts! {
     unclear = "It is unclear who sent this link, so it is not counted. Put the student’s name before it.", "看不出是谁发的，暂未计入。请在链接前写上姓名。";
     repeat = "Duplicate: another row is counted for this student.", "重复提交，以该生的另一行为准。";
     best_of(rows) = "The best of this student’s {rows} rows.", "该生共 {rows} 行，取最好的一次。";
-    other_puzzle = "This is not the puzzle that most of the class handed in.", "与多数同学交的不是同一道题。";
+    damaged_name = "The name has lost characters, so this row is not merged with any other.", "姓名里有丢失的字符，这一行不与其他行合并。";
+    other_name(name: &str) = "The link has another name: {name}.", "链接里的署名是“{name}”，与这一行不符。";
+    twins(names: &str) = "Same moves at the same times as {names}.", "操作和时刻都与 {names} 相同。";
+    obvious_twins(others) = "Same run as {others} {others|other|others}, which proves nothing: it has one move, or all moves at the start.",
+        "与另外 {others} 人操作相同，但说明不了问题：只有一步，或每一步都在开局时走出。";
     several_links(links) = "This row has {links} links, and only the best one is graded. Paste one question at a time.",
         "这一行有 {links} 个链接，只批改了最好的一个。请每次只粘贴一道题。";
 }

@@ -29,6 +29,8 @@ crate::macros::texts! {
     fewest_known = "No shorter solution is known.", "已知的解法没有比这更短的。";
     shorter_than_known(fewest) = "That beats the best known solution, which takes {fewest}.", "比已知最短的 {fewest} 步还要少。";
     link_checked = "Link verified: it starts from the same state, uses only allowed moves, and reaches the goal.", "链接已验证：起点相同，每一步都合规，目标已达成。";
+    own_link_checked = "These moves solve the puzzle that came with the link, which anyone can edit. To grade them against your homework, use “Check a class’s solutions”.",
+        "这几步解开的是链接自带的谜题，而这道题谁都能改。要按你布置的作业来判，请用“批改作业”。";
     link_unsolved = "These moves came from a link. They do not solve the puzzle.", "这几步来自链接，还没有解开谜题。";
     link_does_not_count(why: Text) = "This link is not a valid solution. {why}", "这个链接不算解法。{why}";
     does_not_count(why: Text) = "This does not count. {why}", "这样不算。{why}";
@@ -108,6 +110,7 @@ crate::macros::texts! {
     // For a class.
     class = "Check a class’s solutions", "批改作业";
     link_damaged = "The link is truncated or damaged.", "链接不完整或已损坏。";
+    other_task = "The goals or allowed moves in this link differ from the homework’s.", "这个链接里的目标或允许的操作与作业不同。";
     hand_in_damaged = "The name and answer in the link are truncated or damaged.", "链接里的署名和作答不完整或已损坏。";
     close = "Close the puzzle", "关闭谜题";
     no_moves = "The link opens the puzzle but contains no solution.", "链接里只有谜题，没有解法。";

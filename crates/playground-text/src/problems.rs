@@ -54,6 +54,8 @@ crate::macros::texts! {
     no_png(needed: &str) = "This page cannot create a PNG because its Content Security Policy lacks “{needed}”. Save as SVG instead.",
         "这个网页不允许生成 PNG：它的内容安全策略缺少“{needed}”。可以改存为 SVG。";
     bad_file(why: &str) = "This cannot be opened as a scenario: {why}", "无法打开。按场景文件读取时出错：{why}";
+    guessed_encoding(encoding: &str) = "This file is not UTF-8, so its encoding was guessed: {encoding}. If its text looks wrong, save it as UTF-8.",
+        "这个文件不是 UTF-8 编码，已按推测的 {encoding} 读取。如果出现乱码，请另存为 UTF-8。";
     not_as_it_says(why: &str) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
     with_situation(failure: &str, situation: &str) = "{failure} ({situation})", "{failure}（{situation}）";
     tool_not_loaded = "This part of the page could not be loaded. Check your connection and try again.", "页面的这一部分加载失败，请检查网络后重试。";

@@ -28,6 +28,7 @@ crate::macros::texts! {
     png = "Save as PNG", "保存为 PNG";
     png_hint = "for slides", "适合幻灯片";
     save = "Save to a file", "保存到文件";
+    save_with_solution = "Save with the solution", "连同解法保存";
     save_hint = "reopens at this moment", "打开后回到此刻";
     trace = "Save as a trace", "保存为事件记录（trace）";
     trace_hint = "one line of JSON per event", "每个事件一行 JSON";

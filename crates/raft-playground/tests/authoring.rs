@@ -135,13 +135,17 @@ fn homework_has_nothing_to_show_but_can_be_solved() {
         assert!(session.scene().example.as_ref().unwrap().is_attempt());
     }
     let [_, code] = attempt(&mut session);
-    let grade = Grader::new(library(Lang::En), Lang::En).grade(&format!("puzzle={id}&{code}"));
+    let mut grader = Grader::new(library(Lang::En), Lang::En);
+    // The teacher's own link still has the solution.
+    grader.set_homework(&lesson.link().unwrap()).unwrap();
+    let grade = grader.grade(&format!("puzzle={id}&{code}"));
+    assert!(grade.reason.is_empty() && grade.is_obvious);
     assert_eq!((grade.verdict, grade.moves), (GradeVerdict::Solved, Some(1)));
 }
 
 #[test]
 fn each_link_gets_its_verdict() {
-    use GradeVerdict::{Invalid, Solved, Ungraded, Unsolved};
+    use GradeVerdict::{Invalid, Solved, Unconfirmed, Ungraded, Unsolved};
     let [unfinished, code] = attempt(&mut open(&played(next_in_line())));
     let easier = example_name(&next_in_line().replace("goal: S3 leads", "goal: S1 is down"));
     let cut = &code[..code.len() - 3];
@@ -173,7 +177,7 @@ fn each_link_gets_its_verdict() {
         (
             format!("puzzle={easier}&{unfinished}"),
             true,
-            Solved,
+            Unconfirmed,
             "Next in line (custom, ",
             "",
         ),
@@ -195,6 +199,56 @@ fn each_link_gets_its_verdict() {
             "{grade:?}"
         );
     }
+}
+
+#[test]
+fn links_are_judged_against_the_homework() {
+    let [unfinished, code] = attempt(&mut open(&played(next_in_line())));
+    let easier = example_name(&next_in_line().replace("goal: S3 leads", "goal: S1 is down"));
+    let mut grader = Grader::new(library(Lang::En), Lang::En);
+    assert_eq!(grader.set_homework("example=split-vote&step=1"), None);
+    assert_eq!(grader.set_homework("puzzle=next-in-line").unwrap(), "Next in line");
+    for (id, code, verdict, differs) in [
+        ("next-in-line", &code, GradeVerdict::Solved, false),
+        ("next-in-line", &unfinished, GradeVerdict::Unsolved, false),
+        (&easier, &unfinished, GradeVerdict::Different, true),
+        (&easier, &code, GradeVerdict::Solved, true),
+    ] {
+        let grade = grader.grade(&format!("puzzle={id}&{code}"));
+        assert_eq!((grade.verdict, grade.reason.contains("differ")), (verdict, differs));
+    }
+}
+
+#[test]
+fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
+    let [_, code] = attempt(&mut open(&played(next_in_line())));
+    for (id, proof, has_solution) in [
+        (example_name(next_in_line()), None, true),
+        ("next-in-line".to_owned(), Some(code.into()), true),
+        ("next-in-line".to_owned(), None, false),
+    ] {
+        let lesson = Lesson {
+            moments: vec![Moment::at(LinkTarget::Puzzle { id: id.into(), proof })],
+            ..Lesson::default()
+        };
+        assert_eq!(lesson.has_solution(), has_solution);
+        assert!(!lesson.homework(0).unwrap().has_solution());
+    }
+}
+
+#[test]
+fn captions_say_what_did_not_happen_and_which_terms_were_chosen() {
+    let captions = |text: &str| played(text).example.stops.into_iter().map(|stop| stop.text);
+    let missed: Vec<_> = captions(&EXAMPLE.replace("S1 has all matched", "S2 leads")).collect();
+    assert!(
+        missed[0].starts_with("What line 4 waits for did not happen"),
+        "{missed:?}"
+    );
+    assert_eq!(&*missed[1], "Replaced.");
+
+    let mut exam = captions("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
+    let caption = exam.next().unwrap();
+    assert!(caption.contains("S1 in term 5, S2 in term 4"), "{caption}");
 }
 
 #[test]

@@ -89,6 +89,7 @@ fn url_options_round_trip() {
 #[test]
 fn a_puzzle_that_a_browser_packed_is_graded() {
     let (puzzle, mut grader) = (table("puzzle"), Grader::new(library(Lang::En), Lang::En));
+    grader.set_homework(&format!("puzzle={}", text(&puzzle["name"])));
     let mut grade = |name: &str| grader.grade(&format!("puzzle={name}&{}", text(&puzzle["proof"])));
     let graded = grade(text(&puzzle["name"]));
     assert_eq!((graded.verdict, graded.moves), (GradeVerdict::Solved, Some(1)));

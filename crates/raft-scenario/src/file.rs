@@ -1,10 +1,9 @@
-//! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder,
-//! so that the page can use the browser's encoding tables.
+//! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder
+//! and the guess, so that the page needs no encoding tables until a file does.
 
 const UTF_8: &str = "UTF-8";
 const UTF_16LE: &str = "UTF-16LE";
 const UTF_16BE: &str = "UTF-16BE";
-const GBK: &str = "GBK";
 
 /// Decodes bytes in the encoding with this label of the Encoding Standard, without a byte order mark. `None` if they
 /// are not valid there.
@@ -16,7 +15,7 @@ pub struct DecodedFile {
     /// Its text.
     pub text: String,
     /// The label of its encoding.
-    pub encoding: &'static str,
+    pub encoding: String,
     /// Whether the encoding was guessed from the content.
     pub is_guess: bool,
 }
@@ -37,19 +36,19 @@ const NO_TEXTS: &[(&[u8], &str)] = &[
     (b"\0\0\xfe\xff", "saved as UTF-32"),
 ];
 
-/// Old Chinese encodings, each with headings that the text must contain to be recognized.
-const CHINESE: &[(&str, [&str; 2])] = &[(GBK, ["标题", "说明"]), ("Big5", ["標題", "說明"])];
+/// Old Chinese encodings, each with the headings of a scenario. These are better evidence than a guess.
+const CHINESE: &[(&str, [&str; 2])] = &[("GBK", ["标题", "说明"]), ("Big5", ["標題", "說明"])];
 
-/// Decodes a file.
+/// Decodes a file. `guess` is the label of its likeliest encoding, in case it is not Unicode.
 ///
 /// # Errors
 ///
 /// A message for the person who saved the file.
-pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String> {
-    let decode = |encoding, is_guess| {
+pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<DecodedFile, String> {
+    let decode = |encoding: &str, is_guess| {
         decoder(encoding, bytes).map(|text| DecodedFile {
             text,
-            encoding,
+            encoding: encoding.to_owned(),
             is_guess,
         })
     };
@@ -79,7 +78,7 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>) -> Result<DecodedFile, String>
     let known = CHINESE
         .iter()
         .find_map(|(encoding, headings)| decode(encoding, true).filter(|saved| has_headings(saved, headings)));
-    let likely = || decode(GBK, true).filter(|_| has_only_common_pairs(bytes));
+    let likely = || decode(guess, true).filter(|_| !is_damaged_utf_8(bytes));
     known.or_else(likely).ok_or_else(|| broken(bytes, UTF_8))
 }
 
@@ -97,12 +96,10 @@ fn utf_16_without_mark(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// Whether all non-ASCII bytes come in pairs of high bytes, like the common characters of GBK. An accent in a western
-/// text stands alone, and GBK would combine it with the next letter into a rare character.
-fn has_only_common_pairs(bytes: &[u8]) -> bool {
-    let runs = bytes.split(u8::is_ascii);
-    runs.filter(|run| !run.is_empty())
-        .all(|run| run.len() % 2 == 0 && run.iter().all(|&byte| (0xa1..=0xfe).contains(&byte)))
+/// Whether most non-ASCII bytes are valid UTF-8, which rarely happens by chance. Another encoding would garble them all.
+fn is_damaged_utf_8(bytes: &[u8]) -> bool {
+    let invalid: usize = bytes.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
+    4 * invalid < bytes.iter().filter(|byte| !byte.is_ascii()).count()
 }
 
 /// The position of the first invalid byte, and how to fix it.
@@ -118,5 +115,5 @@ fn broken(bytes: &[u8], encoding: &'static str) -> String {
     let end = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
     let start = before.rfind('\n').map_or(0, |start| start + 1);
     let text = String::from_utf8_lossy(&bytes[start..end.map_or(bytes.len(), |end| first + end)]).into_owned();
-    format!("line {line}: \"{text}\" has characters that are neither UTF-8 nor GBK; save the file as UTF-8")
+    format!("line {line}: \"{text}\" has characters that cannot be read; save the file as UTF-8")
 }

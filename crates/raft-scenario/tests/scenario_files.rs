@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{BIG5, GBK, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use raft_scenario::{DecodedFile, Scenario, ScriptAction, When, in_chinese};
 use raft_sim::Config;
 
@@ -341,11 +341,13 @@ fn file_encoding_is_detected() {
         (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE, true),
         (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK, true),
         (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
+        (GBK.encode("title: 李玥").0.into_owned(), "title: 李玥", GBK, true),
+        (b"title: D\xe9j\xe0 vu".into(), "title: Déjà vu", WINDOWS_1252, true),
         (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
     ] {
         let expected = DecodedFile {
             text: text.to_string(),
-            encoding: encoding.name(),
+            encoding: encoding.name().to_owned(),
             is_guess,
         };
         assert_eq!(text::read(&bytes), Ok(expected));
@@ -356,8 +358,8 @@ fn file_encoding_is_detected() {
 fn other_file_formats_get_a_hint() {
     for (bytes, message) in [
         (
-            &b"title: t\ntext: D\xe9j\xe0 vu\nat 0 ms: crash S1"[..],
-            "line 2: \"text: D\u{fffd}j\u{fffd} vu\" has characters that are neither UTF-8 nor GBK; save the file as UTF-8",
+            &b"title: \xe9\x80\x89\xe4\xb8\xbe\ntext: Caf\xe9\nat 0 ms: crash S1"[..],
+            "line 2: \"text: Caf\u{fffd}\" has characters that cannot be read; save the file as UTF-8",
         ),
         (
             b"title: t\nat 0 \0ms: crash S1",

@@ -9,6 +9,12 @@ use crate::notices;
 use crate::process::{self, TaskResult};
 use crate::tools;
 
+/// The packages that are loaded on first use as programs of their own, each with its file.
+const SMALL_PROGRAMS: [(&str, &str); 2] = [
+    ("raft-experiments", "experiments.wasm"),
+    ("guess-encoding", "encoding.wasm"),
+];
+
 /// `cargo xtask assets` runs while Trunk compiles the program. It writes the texts, the examples and the pictures.
 pub(crate) fn assets(_: &Flags) -> TaskResult {
     let folder = assets_folder()?;
@@ -19,27 +25,28 @@ pub(crate) fn assets(_: &Flags) -> TaskResult {
     Ok(())
 }
 
-/// `cargo xtask finish` runs afterwards. It adds the experiments, the scripts and the licences.
+/// `cargo xtask finish` runs afterwards. It adds the small programs, the scripts and the licences.
 pub(crate) fn finish(_: &Flags) -> TaskResult {
     tools::require(&[&tools::WASM_OPT])?;
     let (page, assets) = (PathBuf::from(trunk_variable("TRUNK_STAGING_DIR")?), assets_folder()?);
-    let experiments = build_experiments()?;
-    fs::copy(&experiments, assets.join("experiments.wasm"))
-        .map_err(|error| format!("{}: {error}", experiments.display()))?;
+    for (package, file) in SMALL_PROGRAMS {
+        let program = build_small_program(package, file)?;
+        fs::copy(&program, assets.join(file)).map_err(|error| format!("{}: {error}", program.display()))?;
+    }
     let mut build = process::program("node");
     build.arg(process::root().join("web/build.mjs")).args([&page, &assets]);
     process::run(build.args([env!("CARGO_PKG_VERSION"), &commit()]))?;
     notices::write(&page)
 }
 
-/// The program of `<raft-experiment>`, which runs in a worker. It reuses the core and the simulator as compiled for the page.
-fn build_experiments() -> Result<PathBuf, String> {
+/// Reuses the core and the simulator as compiled for the page.
+fn build_small_program(package: &str, file: &str) -> Result<PathBuf, String> {
     let is_release = trunk_variable("TRUNK_PROFILE")? == "release";
     let profile = if is_release { "page" } else { "page-quick" };
     let build = format!(
-        "rustc --quiet --locked --profile {profile} --target wasm32-unknown-unknown --package raft-experiments --crate-type cdylib"
+        "rustc --quiet --locked --profile {profile} --target wasm32-unknown-unknown --package {package} --crate-type cdylib"
     );
-    process::artifact(&build, &["--", "-Cstrip=symbols"], "experiments.wasm")
+    process::artifact(&build, &["--", "-Cstrip=symbols"], file)
 }
 
 /// Empty outside a repository.

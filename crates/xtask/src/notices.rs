@@ -37,6 +37,7 @@ pub(crate) fn write(page: &Path) -> TaskResult {
     let libraries = npm_libraries()?;
     for package in metadata
         .compiled_into("web")
+        .chain(metadata.compiled_into("guess-encoding"))
         .filter(|package| !package.is_ours)
         .chain(&libraries)
     {
@@ -84,6 +85,7 @@ fn add(name: &str, texts: &[String], notices: &mut Vec<Notice>) {
         let text = text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
         let text = text.trim_matches('\n').to_owned();
         match notices.iter_mut().find(|notice| notice.text == text) {
+            Some(notice) if notice.names.iter().any(|known| known == name) => {}
             Some(notice) => notice.names.push(name.to_owned()),
             None => notices.push(Notice {
                 names: vec![name.to_owned()],

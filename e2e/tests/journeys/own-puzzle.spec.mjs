@@ -1,7 +1,7 @@
 // A teacher writes a puzzle in the page and sets it as homework, a student solves it, and the teacher grades the class.
 
 import { readFile } from 'node:fs/promises';
-import { inflateRawSync } from 'node:zlib';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 
 import { expect } from '../playground.mjs';
 import { journey, Visitor } from './journey.mjs';
@@ -53,6 +53,8 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   expect(String(inflateRawSync(Buffer.from(packed, 'base64url')))).not.toMatch(/solution|times? out (first|S2|usually)/);
   await editor.getByRole('button', { name: 'Close the editor' }).click();
   await teacher.openShare();
+  for (const name of ['Copy a link', 'Copy the element', 'Copy iframe']) await expect(teacher.item(name)).toContainText('includes the solution');
+  await stop('the warnings in Share');
   expect(await teacher.copy('Copy as homework'), 'the menu gives the same link').toBe(task);
 
   const student = await Visitor.arrive(await stranger(), task);
@@ -82,16 +84,24 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   await teacher.host.getByText('0 of 16 solved').click();
   await teacher.button('Check a class’s solutions').click();
   const dialog = teacher.host.getByRole('dialog');
-  await expect(dialog.getByRole('textbox')).toBeFocused();
+  await expect(dialog.getByLabel('Names and links')).toBeFocused();
   await stop('the empty list');
+  const easier = String(inflateRawSync(Buffer.from(packed, 'base64url'))).replace(/goal: [^|]+/g, 'goal: S1 is down ');
+  const edited = unfinished.replace(packed, deflateRawSync(easier).toString('base64url'));
   const otherPuzzle = solution.replace(/s1\.[\w-]+/, 'not-yet').replace(/&by=.*/, '');
-  await teacher.paste(`Name\tLink\nRow 1\t${solution}\nRow 2\t${unfinished}\nRow 3\t${otherPuzzle}\nRow 4\t\n`);
-  const row = (name) => dialog.getByRole('row', { name });
-  await expect(row('Row 1')).toContainText(/Solved2Ann 王=S2 times out first.*Hand over to S2/);
-  await expect(row('Row 2')).toContainText(/Not solved1Hand over to S2/);
-  await expect(row('Row 3')).toContainText(/Different puzzle.*starting state does not match/);
+  await teacher.paste(`Name\tLink\nRow 1\t${solution}\nRow 2\t${unfinished}\nRow 3\t${otherPuzzle}\nRow 4\t\nRow 5\t${edited}\nRow 6\t${solution}\n`);
+  const row = (name) => dialog.getByRole('row', { name: new RegExp(`^${name}`) });
+  await expect(row('Row 5'), 'nobody is called right or wrong yet').toContainText('Solves its own puzzle');
+  await stop('the class without its homework');
+  await dialog.getByLabel('Or pick a puzzle').selectOption('Hand over to S2');
+  await expect(row('Row 5')).toContainText(/Different puzzle.*differ from the homework/);
+  await dialog.getByLabel('Homework', { exact: true }).fill(task);
+  await expect(row('Row 6')).toContainText(/Solved2The link has another name: Ann 王.*Same .* as /);
+  await expect(row('Row 1')).toContainText(/Solved2.*Ann 王=S2 times out first.*Hand over to S2/);
+  await expect(row('Row 2')).toContainText(/Not solved1.*Hand over to S2/);
+  await expect(row('Row 3')).toContainText('Different puzzle');
   await expect(row('Row 4')).toContainText('No link');
-  await expect(dialog).toContainText('Solved: 1 of 4 students');
+  await expect(dialog).toContainText('Solved: 2 of 6 students');
   await stop('the checked class');
   expect([...watch.requests, await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))].join()).not.toContain('Row');
 
@@ -100,7 +110,7 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   expect(await readFile(await file.path(), 'utf8')).toMatch(/^\ufeffName,Link,Result,.*\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/);
 
   const [opened] = await Promise.all([page.context().waitForEvent('page'), row('Row 1').getByRole('link').click()]);
-  await expect(new Visitor(opened).guide).toContainText(/Solved in 2 moves.*Link verified.*Ann 王 · =S2 times out first/);
+  await expect(new Visitor(opened).guide).toContainText(/Solved in 2 moves.*anyone can edit.*Ann 王 · =S2 times out first/);
   await opened.close();
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);

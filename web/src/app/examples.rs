@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::Lang;
+use playground_text::{Lang, Text};
 use raft_playground::model::example::{Example, Library};
 use raft_playground::view::PlayedExample;
 
@@ -17,6 +17,8 @@ pub(crate) struct Examples {
     pending: Option<(String, Position)>,
     /// The user's latest scenario, and the language it was played in.
     scenario: Option<(UserScenario, Lang)>,
+    /// What to say about the file that is being opened, once it has been played.
+    pub(crate) file_note: Option<Text>,
 }
 
 #[derive(Clone, PartialEq)]
@@ -44,6 +46,8 @@ pub(crate) enum Msg {
     /// The scenario has been played. There is no position if it was only replayed in another language.
     Played(Box<PlayedExample>, Option<Position>),
     Open(String, Position),
+    /// A scenario file is about to be played.
+    FileNote(Option<Text>),
 }
 
 /// Where to open an example.

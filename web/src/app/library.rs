@@ -20,6 +20,7 @@ impl App {
         let tries_again = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         match msg {
             examples::Msg::Load => {}
+            examples::Msg::FileNote(note) => return self.examples.file_note = note,
             examples::Msg::Arrived(lang, library) => self.examples.arrived(lang, library),
             examples::Msg::Play(Some(scenario), position) => {
                 self.examples.remember_scenario(scenario.clone(), self.ui.lang);
@@ -30,7 +31,8 @@ impl App {
             }
             examples::Msg::Played(played, position) => {
                 let example = Rc::new(played.example);
-                self.report_problems(ctx, played.failure.into_iter().collect());
+                let note = self.examples.file_note.take();
+                self.report_problems(ctx, played.failure.into_iter().chain(note).collect());
                 match position {
                     Some(position) => {
                         self.session.get_mut().take_history(played.timeline);

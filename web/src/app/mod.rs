@@ -425,7 +425,10 @@ impl App {
                 self.report_problems(ctx, problem.into_iter().collect());
                 host.notify("opened", &"recording");
             }
-            Msg::Failed(problem) => self.report_problems(ctx, Rc::new([problem])),
+            Msg::Failed(problem) => {
+                let note = self.examples.file_note.take();
+                self.report_problems(ctx, [problem].into_iter().chain(note).collect());
+            }
             Msg::Shared(status) => self.panels.share_status = status,
             Msg::Outdated => self.is_outdated = true,
         }

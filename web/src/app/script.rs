@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use js_sys::{Function, Reflect, Uint8Array};
-use playground_text::{Lang, Text};
+use playground_text::{Lang, Text, problems};
 use raft_playground::view::{OpenedFile, PlayedExample, ScenarioRun};
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -48,10 +48,18 @@ pub(super) async fn identify(file: JsValue, lang: Lang, runner: JobRunner) {
     let get = |name: &str| Reflect::get(file, &name.into()).unwrap_or_default();
     let call = |method, text: &str| get(method).unchecked_into::<Function>().call1(file, &text.into()).ok();
     let bytes = get("bytes").unchecked_into::<Uint8Array>().to_vec();
-    match OpenedFile::identify(&bytes, &|label, _| call("decode", label)?.as_string(), lang) {
-        Ok(OpenedFile::Scenario(text)) => drop(call("scenario", &text)),
-        Ok(OpenedFile::Other(text)) => drop(call("other", &text)),
-        Ok(OpenedFile::Trace) => drop(call("other", "")),
+    let guess = get("guess").as_string().unwrap_or_default();
+    match OpenedFile::identify(&bytes, &|label, _| call("decode", label)?.as_string(), &guess, lang) {
+        Ok((OpenedFile::Scenario(text), guessed)) => {
+            let note = guessed.map(|encoding| problems::guessed_encoding(&encoding));
+            runner.finish(Msg::Examples(examples::Msg::FileNote(note)));
+            call("scenario", &text);
+        }
+        Ok((OpenedFile::Other(text), guessed)) => {
+            let other = get("other").unchecked_into::<Function>();
+            let _ = other.call2(file, &text.into(), &guessed.into());
+        }
+        Ok((OpenedFile::Trace, _)) => drop(call("other", "")),
         Err(why) => runner.finish(Msg::Failed(why)),
     }
 }

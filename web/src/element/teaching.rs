@@ -71,6 +71,17 @@ impl Grader {
         self.0.is_whole(link)
     }
 
+    /// The id and the title of each built-in puzzle.
+    pub fn puzzles(&self) -> JsValue {
+        to_js(&self.0.puzzles())
+    }
+
+    /// Judges all links against the puzzle in this one. Returns its title, if it has a puzzle.
+    #[wasm_bindgen(js_name = setHomework)]
+    pub fn set_homework(&mut self, link: &str) -> Option<String> {
+        self.0.set_homework(link)
+    }
+
     /// A `Grade` of `web.d.ts`.
     pub fn grade(&mut self, link: &str) -> JsValue {
         to_js(&self.0.grade(link))

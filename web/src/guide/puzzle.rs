@@ -41,6 +41,10 @@ pub(crate) fn view(props: &Props) -> Html {
         return Html::default();
     };
     let is_solved = matches!(attempt.outcome, AttemptResult::Solved { .. });
+    let checked = match example.is_custom() {
+        true => words::own_link_checked(),
+        false => words::link_checked(),
+    };
     html! {
         <section class={classes!("example", "puzzle", is_solved.then_some("solved"))} role="tabpanel" aria-label={words::puzzle().text(lang)}>
             <div class="progress">
@@ -59,7 +63,7 @@ pub(crate) fn view(props: &Props) -> Html {
                             { " " }<span>{ puzzle.moves.map(|fewest| compare_with_best(moves, fewest).text(lang)) }</span>
                         </p>
                         <p>{ end.text.to_string() }</p>
-                        if attempt.is_from_link { <p class="may">{ words::link_checked().text(lang) }</p> }
+                        if attempt.is_from_link { <p class="may">{ checked.text(lang) }</p> }
                     } else if attempt.shows_hint && !puzzle.hint.is_empty() {
                         <p class="look">{ puzzle.hint.to_string() }</p>
                     }

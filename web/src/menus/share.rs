@@ -18,7 +18,7 @@ pub(crate) struct Props {
     pub(crate) can_edit: bool,
     /// Whether a puzzle is open that comes with a solution or a hint.
     pub(crate) has_secrets: bool,
-    /// Whether the link contains the source of a puzzle with its solution.
+    /// Whether links to this moment contain a puzzle's solution: in its script, or as the reader's moves.
     pub(crate) link_has_solution: bool,
     pub(crate) ui: Ui,
 }
@@ -42,6 +42,13 @@ pub(crate) fn menu(props: &Props) -> Html {
             <li><button onclick={ui.click(Intent::Share(kind))}>{ name.text(ui.lang) }<small>{ hint.text(ui.lang) }</small></button></li>
         }
     };
+    let or_warning = |hint: Text| {
+        if props.link_has_solution {
+            words::link_has_solution()
+        } else {
+            hint
+        }
+    };
     let small = |intent: Intent, name: Text, hint: Text| {
         html! { <button title={hint.text(ui.lang)} onclick={ui.click(intent)}>{ name.text(ui.lang) }</button> }
     };
@@ -49,26 +56,26 @@ pub(crate) fn menu(props: &Props) -> Html {
         <>
             <h2>{ words::to_link().text(ui.lang) }</h2>
             <ul class="for-cluster">
-                { item("link", words::link(), if props.link_has_solution { words::link_has_solution() } else { words::link_hint() }) }
+                { item("link", words::link(), or_warning(words::link_hint())) }
                 if props.has_secrets { { item("homework", lesson::homework_link(), words::homework_hint()) } }
             </ul>
             <ul class="for-trace">{ item("link", words::trace_link(), words::trace_link_hint()) }</ul>
             <h2 class="for-your-page for-cluster">{ words::for_your_page().text(ui.lang) }</h2>
             <ul class="for-your-page for-cluster">
-                { item("element", words::element(), words::element_hint()) }
-                { item("frame", words::frame(), words::frame_hint()) }
+                { item("element", words::element(), or_warning(words::element_hint())) }
+                { item("frame", words::frame(), or_warning(words::frame_hint())) }
             </ul>
             <h2>{ words::for_an_article().text(ui.lang) }</h2>
-            <ul>{ item("clip", words::clip(), words::clip_hint()) }</ul>
+            <ul>{ item("clip", words::clip(), or_warning(words::clip_hint())) }</ul>
             <h2>{ words::for_slides().text(ui.lang) }</h2>
-            <ul>{ item("strip", words::strip(), words::strip_hint()) }</ul>
+            <ul>{ item("strip", words::strip(), or_warning(words::strip_hint())) }</ul>
             <div class="in-a-row">
                 { words::this_moment().text(ui.lang) }
                 { small(Intent::Share("svg"), words::svg(), words::svg_hint()) }
                 { small(Intent::Share("png"), words::png(), words::png_hint()) }
             </div>
             <div class="in-a-row files for-cluster">
-                { small(Intent::Share("save"), words::save(), words::save_hint()) }
+                { small(Intent::Share("save"), if props.link_has_solution { words::save_with_solution() } else { words::save() }, words::save_hint()) }
                 { small(Intent::Share("trace"), words::trace(), words::trace_hint()) }
                 if !props.is_readonly { { small(Intent::Share("open"), words::open(), words::open_hint()) } }
                 if props.can_edit {

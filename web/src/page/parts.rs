@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::details::Details;
+use raft_playground::model::practice::AttemptResult;
 use raft_playground::model::{LogRow, Role, Scene, Selection, ServerView};
 use raft_playground::view::Layers;
 
@@ -233,13 +234,15 @@ pub(super) fn settings_menu(page: &Page) -> Part {
 pub(super) fn share_menu(page: &Page) -> Part {
     let example = page.scene.example.as_ref().map(|open| &open.example);
     let puzzle = example.and_then(|example| example.puzzle());
-    let is_custom = example.is_some_and(|example| example.id.contains('.'));
+    let is_custom = example.is_some_and(|example| example.is_custom());
+    let attempt = page.scene.practice.as_ref().and_then(|it| it.attempt.as_ref());
+    let is_solved = attempt.is_some_and(|it| matches!(it.outcome, AttemptResult::Solved { .. }));
     let props = share::Props {
         share_status: page.panels.share_status.clone(),
         is_readonly: page.appearance.is_readonly,
         can_edit: page.appearance.can_edit() && page.scene.trace.is_none(),
         has_secrets: puzzle.is_some_and(|puzzle| puzzle.has_solution || !puzzle.hint.is_empty()),
-        link_has_solution: is_custom && puzzle.is_some_and(|puzzle| puzzle.has_solution),
+        link_has_solution: is_solved || is_custom && puzzle.is_some_and(|puzzle| puzzle.has_solution),
         ui: page.ui.clone(),
     };
     Part::new(share::menu, props)

@@ -1,13 +1,14 @@
-// Reads a list that comes from a chat or from mails, or that has a name beside or above each link. Crediting the wrong student is
-// worse than asking, so whatever could be read in two ways is marked as unclear.
+// Reads a list that comes from a chat or from mails, or that has a name beside or above each link. A link whose sender is not
+// named in one of these ways is marked as unclear, and goes to the name in the link.
 
 import { ADDRESS, linksIn } from "./links.js";
-import { looksLikeName, mayBeName } from "./names.js";
+import { mayBeName } from "./names.js";
 
 /** @typedef {import("./list.js").Row} Row */
 /**
  * @typedef {object} Line
- * @property {string} text with `LINK` in place of each link
+ * @property {string} text with `LINK` in place of each link, and without the marks of a quotation
+ * @property {number} depth how often it is quoted
  * @property {string[]} addresses
  */
 
@@ -17,29 +18,40 @@ const WEEKDAY = String.raw`(?:today|yesterday|今天|昨天|(?:星期|周)[一�
 const DATE = String.raw`(?:(?:\d{1,4}[/.年-])?\d{1,2}[/.月-]\d{1,4}日?|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]* \d{1,2}(?:, \d{4})?)`;
 const CLOCK = String.raw`(?:[上下中]午|晚上|早上|凌晨)? ?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?`;
 const TIME = String.raw`[[(]?(?:${WEEKDAY},? ?)?(?:${DATE},? ?)?(?:at )?${CLOCK}[\])]?`;
-/** The ways in which programs and forms name a sender. Some put the message on the same line. */
+/** How programs name a sender. Some put the message on the same line. */
 const HEADERS = [
+  // Mail programs and forms.
   String.raw`^(?:from|name|发件人|姓名)\s*[:：]\s*(?<name>[^${LINK}]+?)(?:[\s,，]+(?<message>[^\s,，]+[:：].*|${LINK}.*))?$`,
   String.raw`^(?<name>[^:：<>${LINK}]+<\S+@\S+>)(?: ${TIME}.*)?$`,
+  // WhatsApp and QQ.
   String.raw`^${TIME}\s*(?:- )?(?<name>[^:：${LINK}]+?)\s*(?:[:：](?<message>.*))?$`,
+  // WeChat, Slack and Discord.
   String.raw`^(?<name>[^:：${LINK}]+?)(?<! (?:at|by|around|before|after|until|since))[\s,:：—-]+(?!at )${TIME}\s*(?:[:：](?<message>.*))?$`,
 ].map((pattern) => new RegExp(pattern, "i"));
+/** How a reply names the author of the mail that it quotes. */
+const ATTRIBUTIONS = [
+  String.raw`^(?:On |在).*?${CLOCK}(?: [+-]\d{4})?[,， ]+(?<name>.+?)[, ]*(?:wrote|写道)[:：]$`,
+  String.raw`^On .*\d, (?<name>.+?) wrote:$`,
+  String.raw`^(?<name>.+?) ?于 ?\d{4}.*写道[:：]$`,
+].map((pattern) => new RegExp(pattern, "i"));
+/** Mail programs wrap a long attribution. */
+const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrote: *)$/gm;
 const ONLY_TIME = new RegExp(String.raw`^${TIME}(?: \(.*\))?$`, "i");
 /** The other fields of a mail or a form. */
 const FIELD = /^(sent|date|to|cc|subject|link|url|class|answer|(student )?id|时间|发送时间|日期|收件人|抄送|主题|链接|班级|学号|答案)\s*[:：]/i;
 const NAME_AND_COLON = new RegExp(String.raw`^(?<name>[^:：${LINK}]+)[:：](?!\d\d)(?<message>.*)$`);
-const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•])\s*/;
+const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 
 /**
  * @param {string} text
  * @returns {Row[]} each with a name and a link as its cells
  */
 export function readChat(text) {
-  const lines = text.split("\n").map(lineOf);
+  const lines = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").split("\n").map(lineOf);
   const filled = lines.filter((line) => line.text);
-  const hasNamesBelow = filled[0]?.text === LINK && filled.length % 2 === 0 && filled.every(({ text }, nth) => (nth % 2 ? looksLikeName(text) : text === LINK));
-  const withText = filled.filter(({ text, addresses }) => addresses.length > 0 && text !== LINK);
-  const chat = new Chat(withText.length >= 3 && withText.length > 0.7 * filled.length);
+  // Read from the top, such a list would give each link to the previous student.
+  const hasNamesBelow = filled.length % 2 === 0 && filled.every(({ text }, nth) => (nth % 2 ? !text.includes(LINK) : text === LINK));
+  const chat = new Chat();
   for (const line of hasNamesBelow ? lines.toReversed() : lines) chat.read(line);
   chat.endMessage();
   // Somebody who has sent a link may also have just talked.
@@ -54,54 +66,69 @@ export function readChat(text) {
  */
 function lineOf(written) {
   const addresses = (written.match(ADDRESS) ?? []).filter((address) => linksIn(address).length > 0);
-  const text = written.replace(ADDRESS, (address) => (addresses.includes(address) ? LINK : ""));
-  return { text: text.replace(/\s+/g, " ").trim(), addresses };
+  const [quotation] = /^[>\s]*/.exec(written) ?? [""];
+  const text = written.slice(quotation.length).replace(ADDRESS, (address) => (addresses.includes(address) ? LINK : ""));
+  const bare = text.replace(new RegExp(`[<("“]${LINK}[>)"”]`, "g"), LINK);
+  return { text: bare.replace(/\s+/g, " ").trim(), depth: quotation.split(">").length - 1, addresses };
 }
 
 class Chat {
   /** @type {Row[]} */
   rows = [];
-  /** Whether nearly every line has some words and a link, so that the words are names. */
-  #isPlainList;
   /**
-   * Who sent the current message, and how the text says so: by a header, by a name and a colon on a line of their own, or by a name
-   * and a colon before the message.
-   * @type {{ name: string, by: "header" | "line" | "prefix", hasSentLink?: boolean, isDoubtful?: boolean } | undefined}
+   * Who sent the current message, and how the text says so: by a program's header, or by a name and a colon on a line of their own.
+   * @type {{ name: string, by: "header" | "colon", hasSentLink?: boolean } | undefined}
    */
   #sender;
+  /**
+   * The authors of quoted mails, by their depth.
+   * @type {string[]}
+   */
+  #quoted = [];
+  #followsAttribution = false;
   /**
    * The lines since the last link or sender, including empty ones.
    * @type {string[]}
    */
   #above = [];
 
-  /** @param {boolean} isPlainList */
-  constructor(isPlainList) {
-    this.#isPlainList = isPlainList;
+  /** @param {Line} line */
+  read(line) {
+    const { text, depth, addresses } = line;
+    const author = nameIn(text, ATTRIBUTIONS)?.name;
+    // A mail that is copied from a browser has lost the marks of its quotation.
+    if (text && this.#followsAttribution && depth === 0) this.#begin(this.#quoted[1], "header");
+    if (text) this.#followsAttribution = Boolean(author) && depth === 0;
+    if (author) this.#quoted = Object.assign(this.#quoted.slice(0, depth + 1), { [depth + 1]: author });
+    else if (depth > 0) this.#readQuoted(line);
+    else if (ONLY_TIME.test(text)) this.#readTime();
+    else this.#readMessage(FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text), addresses);
+  }
+
+  /** Notes who has handed in nothing: the sender, or the names in a plain list. */
+  endMessage() {
+    const sender = this.#sender;
+    const names = sender ? [sender.name].filter(() => !sender.hasSentLink) : this.#namesAbove();
+    this.rows.push(...names.map((student) => ({ cells: [student, ""], links: [], student })));
+    [this.#sender, this.#above] = [undefined, []];
   }
 
   /** @param {Line} line */
-  read({ text, addresses }) {
-    if (ONLY_TIME.test(text)) {
-      this.#readTime();
-      return;
-    }
-    const message = FIELD.test(text) ? LINK.repeat(addresses.length) : this.#withoutSender(text);
-    if (addresses.length > 0) this.#addLinks(message, addresses);
-    else if (message || !text) this.#above.push(message);
-    const isOver = this.#sender?.by === "prefix" ? addresses.length > 0 : this.#sender?.by === "line" && !text;
-    if (isOver && this.#sender?.hasSentLink) this.endMessage();
+  #readQuoted({ depth, addresses }) {
+    const student = this.#quoted[depth] ?? "";
+    const isListed = (/** @type {string} */ address) => this.rows.some((row) => row.cells[1] === address && (!student || row.student === student));
+    // A puzzle without moves is the assignment that is being answered.
+    const isWork = (/** @type {string} */ address) => linksIn(address).some((link) => /(^|&)v\d+\./.test(link));
+    this.#addRows(addresses.filter((address) => isWork(address) && !isListed(address)), student);
   }
 
   /** A time on a line of its own follows a sender's name, or else separates two messages of one sender. */
   #readTime() {
     const name = this.#above.at(-1);
-    const sender = this.#sender;
-    const isFirstMessage = sender && !sender.hasSentLink && this.#above.length === 1;
+    const isFirstMessage = this.#sender && !this.#sender.hasSentLink && this.#above.length === 1;
     if (!name || !mayBeName(name) || isFirstMessage) return;
-    const followsText = Boolean(this.#above.at(-2));
     this.#above.pop();
-    this.#begin(name, "header", Boolean(sender) && followsText && !looksLikeName(name));
+    this.#begin(name, "header");
   }
 
   /**
@@ -109,81 +136,92 @@ class Chat {
    * @param {string} text
    */
   #withoutSender(text) {
-    const header = HEADERS.map((pattern) => pattern.exec(text)?.groups).find(Boolean);
+    const header = nameIn(text, HEADERS);
     if (header) {
       this.#begin(header.name, "header");
       return header.message?.trim() ?? "";
     }
-    const { name = "", message = "" } = NAME_AND_COLON.exec(text.replace(LIST_NUMBER, ""))?.groups ?? {};
-    const by = message.trim() ? "prefix" : "line";
-    const sender = this.#sender;
-    // Inside a message, a colon is just a colon, unless the chat names all its senders like this.
-    const isSender = sender ? sender.by === by || (by === "line" && this.#above.at(-1) === "") : by === "line" || this.#isName(name);
-    if (!isSender || !mayBeName(cleaned(name))) return text;
-    this.#begin(name, by, !this.#isName(name) && (by === "prefix" || sender?.by === "header"));
-    return message.trim();
+    const { name = "", message } = nameIn(text, [NAME_AND_COLON]) ?? {};
+    // Inside a message with a header, a colon is just a colon.
+    if (message || !mayBeName(name) || (this.#sender?.by === "header" && this.#above.at(-1) !== "")) return text;
+    this.#begin(name, "colon");
+    return "";
   }
 
   /**
    * @param {string} name
-   * @param {"header" | "line" | "prefix"} by
+   * @param {"header" | "colon"} by
    */
-  #begin(name, by, isDoubtful = false) {
+  #begin(name, by) {
     this.endMessage();
-    this.#sender = { name: cleaned(name), by, isDoubtful };
-  }
-
-  /** Notes who has handed in nothing: the sender, or the names in a plain list. */
-  endMessage() {
-    const sender = this.#sender;
-    const names = sender ? [sender.name].filter(() => !sender.hasSentLink && !sender.isDoubtful) : this.#above.map(cleaned).filter(looksLikeName);
-    this.rows.push(...names.map((student) => ({ cells: [student, ""], links: [], student })));
-    [this.#sender, this.#above] = [undefined, []];
+    [this.#sender, this.#quoted] = [{ name: trimmed(name), by }, []];
   }
 
   /**
    * @param {string} message
    * @param {string[]} addresses
    */
-  #addLinks(message, addresses) {
-    const isQuoted = message.startsWith(">");
-    const isNew = (/** @type {string} */ address) => !isQuoted || !this.rows.some(({ cells }) => cells[1] === address);
-    const words = message.split(LINK).map(cleaned).filter(Boolean);
-    const clue = [this.#sender?.name, ...this.#above.filter(Boolean).slice(-2), ...words].filter(Boolean).join(" / ");
-    const student = isQuoted ? "" : this.#authorOf(message, words[0] ?? "");
-    const rows = [...new Set(addresses)].filter(isNew).map((address) => ({ cells: [student || clue, address], links: linksIn(address), student }));
-    this.rows.push(...rows.map((row) => ({ ...row, isSenderUnclear: !student })));
-    if (this.#sender && rows.length > 0) this.#sender.hasSentLink = true;
+  #readMessage(message, addresses) {
+    const sender = this.#sender;
+    if (addresses.length === 0) {
+      if (!message && sender?.by === "colon" && sender.hasSentLink) this.endMessage();
+      else this.#above.push(message);
+      return;
+    }
+    const beside = message.split(LINK).map(labelOf).find(Boolean) ?? "";
+    const above = this.#namesAbove();
+    // In a sign-up chain, one message lists the links of many students.
+    if (mayBeName(beside) && (!sender || LIST_NUMBER.test(message))) {
+      if (!sender) this.endMessage();
+      this.#addRows(addresses, beside, true);
+    } else if (!sender) {
+      this.#addRows(addresses, above.length === 1 ? above[0] : "", true, [...this.#above.filter(Boolean).slice(-2), beside]);
+    } else {
+      // Without headers, another name may well begin another student's message.
+      const isUnclear = sender.by === "colon" && ((mayBeName(beside) && NAME_AND_COLON.test(message)) || (sender.hasSentLink && above.length > 0));
+      this.#addRows(addresses, isUnclear ? "" : sender.name, false, [sender.name, ...above, beside]);
+    }
+    if (sender) sender.hasSentLink = true;
     this.#above = [];
   }
 
+  #namesAbove() {
+    return this.#above.map(labelOf).filter(mayBeName);
+  }
+
   /**
-   * Who has handed in the links on a line; empty if that is unclear.
-   * @param {string} message
-   * @param {string} beside the words on that line
+   * @param {string[]} addresses
+   * @param {string} student empty if the sender is unclear
+   * @param {boolean} isGuess
+   * @param {string[]} clues shown in place of an unclear sender
    */
-  #authorOf(message, beside) {
-    const sender = this.#sender;
-    // In a sign-up chain, one message lists the links of many students.
-    if (LIST_NUMBER.test(message) ? mayBeName(beside) : !sender && this.#isName(beside)) {
-      if (!sender) this.endMessage();
-      return beside;
+  #addRows(addresses, student, isGuess = false, clues = []) {
+    const name = student || clues.filter(Boolean).join(" / ");
+    for (const address of new Set(addresses)) {
+      this.rows.push({ cells: [name, address], links: linksIn(address), student, isGuess, isSenderUnclear: !student });
     }
-    const names = this.#above.map(cleaned).filter(looksLikeName);
-    if (!sender) return names.length === 1 ? names[0] : "";
-    // A name inside a message may be another student's.
-    const namesAnother = looksLikeName(beside) && (sender.hasSentLink || /[:：]/.test(message));
-    return sender.isDoubtful || namesAnother || (sender.hasSentLink && names.length > 0) ? "" : sender.name;
-  }
-
-  /** @param {string} text */
-  #isName(text) {
-    return (this.#isPlainList ? mayBeName : looksLikeName)(cleaned(text));
   }
 }
 
-/** @param {string} text */
-function cleaned(text) {
-  const inner = text.replace(LIST_NUMBER, "").replace(/^[\s"“<>,，:：;；|—-]+|[\s"”<,，:：;；|—.。-]+$/g, "");
-  return /[\p{L}\d]/u.test(inner) ? inner : "";
+/**
+ * The name and the message that the first fitting pattern finds.
+ * @param {string} text
+ * @param {RegExp[]} patterns
+ */
+const nameIn = (text, patterns) => patterns.map((pattern) => pattern.exec(text)?.groups).find(Boolean);
+
+/**
+ * The words of a line up to a colon, without the number of a list.
+ * @param {string} text
+ */
+function labelOf(text) {
+  const words = text.replace(LIST_NUMBER, "");
+  const label = trimmed(nameIn(words, [NAME_AND_COLON])?.name ?? words);
+  return /[\p{L}\d]/u.test(label) ? label : "";
 }
+
+/**
+ * Removes the signs that separate a name from what is next to it.
+ * @param {string} text
+ */
+const trimmed = (text) => text.replace(/^(?:[\s,，:：;；|—]|- )+|[\s,，:：;；|—-]+$/g, "");

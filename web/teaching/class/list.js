@@ -10,6 +10,8 @@ import { readTable } from "./table.js";
  * @property {string[]} links the fragment of each link
  * @property {string} student the same for all rows of one student; empty if unknown
  * @property {boolean} [isSenderUnclear] whether the chat leaves open who sent the link
+ * @property {boolean} [isGuess] whether the student is only what stands next to the link
+ * @property {boolean} [isRemark] whether the row is no student's, like a grade book's row of points
  *
  * @typedef {object} List
  * @property {string[] | undefined} headings the table's own header, if it has one

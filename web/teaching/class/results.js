@@ -1,52 +1,83 @@
-// Puts a list and the grades of its links together: who counts once, the totals, and the table that goes back to a spreadsheet.
+// Puts a list and the grades of its links together: who counts once, and which links are alike.
 
-import Papa from "papaparse";
+import { differ, isDamaged } from "./names.js";
 
 /** @typedef {import("../../element/web.js").Grade} Grade */
-/** @typedef {import("./list.js").List} List */
-/** @typedef {import("../words.js").Words} Words */
+/** @typedef {import("./list.js").Row} Row */
 /**
  * @typedef {object} Result
- * @property {import("./list.js").Row} row
+ * @property {Row} row
  * @property {Grade | undefined} grade the grade of the row's best link
  * @property {string} [link] that link
- * @property {"counted" | "repeat" | "unclear"} status only a student's best row is counted
+ * @property {string} name the row's student, or else the name in the link
+ * @property {"counted" | "repeat" | "unclear" | "remark"} status only a student's best row is counted
  * @property {number} submissions how many rows its student has
- * @property {boolean} isOtherPuzzle whether most of the class has handed in a different puzzle
+ * @property {boolean} hasOtherName whether the name in the link is not the row's
+ * @property {Result[]} twins one row of each other student who has handed in the same run
  */
 
 /** From the worst to the best. */
-const VERDICTS = [undefined, "invalid", "unsolved", "ungraded", "solved"];
-/** Spreadsheets would run a cell that begins like this as a formula. */
-const FORMULA = /^\s*[=+\-@＝＋－＠]/;
+const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "unconfirmed", "solved"];
 
 /**
- * @param {List} list
+ * @param {Row[]} rows
  * @param {Map<string, Grade>} grades by link
+ * @param {boolean} hasHomework without it, a student counts once for each puzzle
  * @returns {Result[]}
  */
-export function resultsOf({ rows }, grades) {
-  const puzzle = mostCommon(rows.flatMap(({ links }) => links.map((link) => grades.get(link)?.puzzle ?? "")).filter(Boolean));
-  /** @type {Map<unknown, Result[]>} */
-  const students = new Map();
-  const results = rows.map((row) => {
-    const [link] = row.links.toSorted((one, other) => compare(grades.get(one), grades.get(other)));
-    const grade = grades.get(link);
-    const student = row.student || grade?.name;
-    const status = row.isSenderUnclear && !student ? "unclear" : "repeat";
-    /** @type {Result} */
-    const result = { row, grade, link, status, submissions: 1, isOtherPuzzle: Boolean(puzzle && grade?.puzzle && grade.puzzle !== puzzle) };
-    // Without a common puzzle, several were assigned, and each of them counts.
-    const key = student ? student.toLowerCase().replace(/\s/g, "") + (puzzle ? "" : (grade?.puzzle ?? "")) : row;
-    if (status !== "unclear") students.set(key, [...(students.get(key) ?? []), result]);
-    return result;
-  });
-  for (const own of students.values()) {
-    const [best] = own.toSorted((one, other) => Number(one.isOtherPuzzle) - Number(other.isOtherPuzzle) || compare(one.grade, other.grade));
-    best.status = "counted";
+export function resultsOf(rows, grades, hasHomework) {
+  const results = rows.map((row) => resultOf(row, grades));
+  const hasSeveralPuzzles = !hasHomework && puzzlesIn(results).length > 1;
+  const listed = results.filter(({ status }) => status === "repeat");
+  const students = new Map(listed.map((result) => [result, studentOf(result)]));
+  const submission = (/** @type {Result} */ result) => students.get(result) + (hasSeveralPuzzles ? `\n${result.grade?.puzzle}` : "");
+  for (const own of groupsOf(listed, (result) => (students.get(result) ? submission(result) : result))) {
+    own.toSorted((one, other) => compare(one.grade, other.grade))[0].status = "counted";
     for (const result of own) result.submissions = own.length;
   }
+  for (const alike of groupsOf(results, (result) => result.grade?.run || result)) {
+    const owners = groupsOf(alike, (result) => students.get(result) || result);
+    for (const own of owners) {
+      const twins = owners.filter((other) => other !== own).map(([first]) => first);
+      for (const result of own) result.twins = twins;
+    }
+  }
   return results;
+}
+
+/**
+ * The title of each puzzle, with the results for it.
+ * @param {Result[]} results
+ * @returns {[title: string, results: Result[]][]}
+ */
+export function puzzlesIn(results) {
+  const groups = groupsOf(results.filter(({ grade }) => grade?.puzzle), ({ grade }) => grade?.puzzle);
+  return groups.map((group) => [group[0].grade?.puzzle ?? "", group]);
+}
+
+/**
+ * @param {Row} row
+ * @param {Map<string, Grade>} grades
+ * @returns {Result}
+ */
+function resultOf(row, grades) {
+  const [link] = row.links.toSorted((one, other) => compare(grades.get(one), grades.get(other)));
+  const grade = grades.get(link);
+  const signed = grade?.name ?? "";
+  const name = row.student || signed;
+  const status = row.isRemark ? "remark" : row.isSenderUnclear && !name ? "unclear" : "repeat";
+  return { row, grade, link, name, status, submissions: 1, hasOtherName: differ(name, signed), twins: [] };
+}
+
+/**
+ * What all rows of one student have in common. Empty for a row that must not be merged with any other.
+ * @param {Result} result
+ */
+function studentOf({ row, grade, name, hasOtherName }) {
+  // A guessed name may be a greeting that several students have used.
+  const names = row.isGuess && hasOtherName ? `${name}/${grade?.name}` : name;
+  // Only ASCII is folded: in a wrong encoding, the other letters' cases tell names apart.
+  return isDamaged(names) ? "" : names.normalize().replace(/[ \t\n\u3000]/g, "").replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }
 
 /**
@@ -57,86 +88,15 @@ export function resultsOf({ rows }, grades) {
 const compare = (one, other) => VERDICTS.indexOf(other?.verdict) - VERDICTS.indexOf(one?.verdict) || (one?.moves ?? 0) - (other?.moves ?? 0);
 
 /**
- * The text that makes up at least two thirds of a list, if any does.
- * @param {string[]} texts
- */
-function mostCommon(texts) {
-  const middle = texts.toSorted()[Math.floor(texts.length / 2)];
-  return 3 * texts.filter((text) => text === middle).length >= 2 * texts.length ? middle : undefined;
-}
-
-/**
  * @param {Result[]} results
- * @param {Words} words
+ * @param {(result: Result) => unknown} keyOf
  */
-export function summary(results, words) {
-  const counted = results.filter(({ status }) => status === "counted");
-  const solved = counted.filter(({ grade, isOtherPuzzle }) => grade?.verdict === "solved" && !isOtherPuzzle);
-  const puzzles = new Set(counted.filter(({ isOtherPuzzle }) => !isOtherPuzzle).map(({ grade }) => grade?.puzzle).filter(Boolean));
-  /** @type {[string, Result[]][]} */
-  const remarks = [
-    ["total_other_puzzle", counted.filter(({ isOtherPuzzle }) => isOtherPuzzle)],
-    ["total_ungraded", counted.filter(({ grade }) => grade?.verdict === "ungraded")],
-    ["total_invalid", counted.filter(({ grade }) => grade?.verdict === "invalid")],
-    ["total_without_link", counted.filter(({ grade }) => !grade)],
-    ["total_repeats", results.filter(({ status }) => status === "repeat")],
-    ["total_unclear", results.filter(({ status }) => status === "unclear")],
-  ];
-  const sentences = remarks.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
-  const total = puzzles.size > 1 ? words("total_of_puzzles", solved.length, counted.length, puzzles.size) : words("total_solved", solved.length, counted.length);
-  return [total, ...sentences].join(" · ");
+function groupsOf(results, keyOf) {
+  /** @type {Map<unknown, Result[]>} */
+  const groups = new Map();
+  for (const result of results) {
+    const key = keyOf(result);
+    if (!groups.get(key)?.push(result)) groups.set(key, [result]);
+  }
+  return [...groups.values()];
 }
-
-/**
- * The pasted columns, followed by the results. Columns that no row fills in are left out.
- * @param {List} list
- * @param {Result[]} results
- * @param {Words} words
- * @returns {{ headings: string[], rows: string[][], pastedColumns: number }}
- */
-export function report({ headings, isChat, rows }, results, words) {
-  const pasted = headings ?? (isChat ? [words("name"), words("link")] : rows[0].cells.map((_, column) => words("column", column + 1)));
-  /** @type {[string, (result: Result) => string | undefined][]} */
-  const columns = [
-    ["result", ({ grade, isOtherPuzzle }) => words(isOtherPuzzle ? "different" : (grade?.verdict ?? "no_link"))],
-    ["moves", ({ grade, isOtherPuzzle }) => (isOtherPuzzle ? "" : grade?.moves?.toString())],
-    ["note", (result) => note(result, words)],
-    ["name_in_link", ({ grade }) => grade?.name],
-    ["answer", ({ grade }) => grade?.answer],
-    ["puzzle", ({ grade }) => grade?.puzzle],
-  ];
-  const added = columns.filter(([name, cell]) => name === "moves" || results.some(cell));
-  return {
-    headings: [...pasted, ...added.map(([name]) => words(name))],
-    rows: results.map((result) => [...result.row.cells, ...added.map(([, cell]) => cell(result) ?? "")]),
-    pastedColumns: pasted.length,
-  };
-}
-
-/**
- * @param {Result} result
- * @param {Words} words
- */
-function note({ row, grade, status, submissions, isOtherPuzzle }, words) {
-  const sentences = [
-    status === "unclear" && words("unclear"),
-    status === "repeat" && words("repeat"),
-    status === "counted" && submissions > 1 && words("best_of", submissions),
-    isOtherPuzzle && words("other_puzzle"),
-    row.links.length > 1 && words("several_links", row.links.length),
-    grade?.reason,
-  ];
-  return sentences.filter(Boolean).join(" ");
-}
-
-/**
- * @param {{ headings: string[], rows: string[][] }} table
- * @param {"," | "\t"} delimiter
- */
-export const asText = ({ headings, rows }, delimiter) => Papa.unparse([headings, ...rows], { delimiter, escapeFormulae: FORMULA });
-
-/**
- * Without the byte order mark, Excel would not read the file as UTF-8.
- * @param {{ headings: string[], rows: string[][] }} table
- */
-export const asCsvFile = (table) => `\ufeff${asText(table, ",")}\r\n`;

@@ -12,6 +12,8 @@ const IDENTIFYING = /姓名|名字|昵称|提交[者人]|学号|學號|工号|�
 const HEADING = new RegExp(`${IDENTIFYING.source}|链接|序号|\\b(link|url)\\b`, "i");
 /** What teachers write where a link is missing. */
 const MISSING = /^(|-+|\/|n\/?a|none|missing|absent|sick|无|未交|没交|缺交?|请假)$/i;
+/** The rows that grade books and teachers add to a list of students. */
+const REMARK = /^(points possible|manual posting|muted|total|sum|average|mean|median|max(imum)?( points| grade)?|满分|可能的分数|合计|总计|平均分?)[:：]?$/i;
 const STUDENT_ID = /^[a-z]{0,3}\d{4,}$|^\S+@\S+\.\S+$/i;
 const TIME = /\d[:/.年-]\d{1,2}[:/.月 -]|^\d{1,2}[:/]\d\d?$/;
 
@@ -36,9 +38,10 @@ function listOf(lines) {
   const first = all.findIndex((cells) => hasLink(cells) || cells.filter((cell) => cell.trim()).length > 1);
   const headings = isHeader(all[first], linkColumn) ? all[first] : undefined;
   const body = headings ? all.slice(first).filter((cells) => String(cells) !== String(headings)) : all;
-  const identifying = identifyingColumns(body, headings, linkColumn);
+  const identifying = identifyingColumns(body.filter((cells) => !isRemark(cells)), headings, linkColumn);
   const student = (/** @type {string[]} */ cells) => identifying.map((column) => cells[column].trim()).join(" ").trim();
-  return { headings, rows: body.map((cells) => ({ cells, links: [...new Set(cells.flatMap(linksIn))], student: student(cells) })) };
+  const row = (/** @type {string[]} */ cells) => ({ cells, links: [...new Set(cells.flatMap(linksIn))], student: student(cells), isRemark: isRemark(cells) });
+  return { headings, rows: body.map(row) };
 }
 
 /**
@@ -64,6 +67,9 @@ const isLinked = (cell) => linksIn(cell).length > 0;
 
 /** @param {string[]} cells */
 const hasLink = (cells) => cells.some(isLinked);
+
+/** @param {string[]} cells */
+const isRemark = (cells) => !hasLink(cells) && REMARK.test(cells.find((cell) => cell.trim())?.trim() ?? "");
 
 /**
  * Chat messages have commas too. But they have no header, and their links rarely have a cell to themselves.

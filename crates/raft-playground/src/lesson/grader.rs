@@ -5,31 +5,42 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, practice as words};
+use raft_scenario::Task;
 use raft_sim::{Code, example_text};
 use serde::Serialize;
 
 use super::{HandIn, Lesson, LinkTarget};
 use crate::model::example::{Example, Library};
-use crate::model::practice::AttemptResult;
+use crate::model::practice::{AttemptResult, Exercise};
 use crate::session::check_solution;
 use crate::view::ScenarioRun;
+
+/// Moves made this soon after a puzzle's start were made while its clock stood still.
+const AT_ONCE_US: u64 = 1_000;
 
 pub struct Grader {
     library: Library,
     lang: Lang,
     /// The puzzles whose source is in the links, by id. A class hands in the same puzzle many times.
     custom: HashMap<String, Option<Rc<Example>>>,
+    /// The puzzle that the teacher has set.
+    homework: Option<Rc<Example>>,
 }
 
 /// What a link proves, in the teacher's language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Grade {
     pub verdict: GradeVerdict,
     pub moves: Option<u64>,
     /// The puzzle's title; empty if there is no such puzzle.
     pub puzzle: String,
-    /// Why the link is invalid.
+    /// Why the link is invalid, or how it differs from the homework.
     pub reason: String,
+    /// The same for links with the same moves at the same times; empty without moves.
+    pub run: String,
+    /// Whether students who work alone are likely to arrive at the same run.
+    pub is_obvious: bool,
     /// What the student has added to the link.
     pub name: Rc<str>,
     pub answer: Rc<str>,
@@ -39,7 +50,11 @@ pub struct Grade {
 #[serde(rename_all = "lowercase")]
 pub enum GradeVerdict {
     Solved,
+    /// The link solves the puzzle that it contains, which the student may have edited.
+    Unconfirmed,
     Unsolved,
+    /// The link is for another puzzle, and does not solve the homework.
+    Different,
     #[default]
     Invalid,
     /// The link shows a cluster that has no goals, so the teacher has to look at it.
@@ -48,8 +63,26 @@ pub enum GradeVerdict {
 
 impl Grader {
     pub fn new(library: Library, lang: Lang) -> Grader {
-        let custom = HashMap::new();
-        Grader { library, lang, custom }
+        Grader {
+            library,
+            lang,
+            custom: HashMap::new(),
+            homework: None,
+        }
+    }
+
+    /// The id and the title of each built-in puzzle.
+    pub fn puzzles(&self) -> Vec<(&str, &str)> {
+        self.library.puzzles().map(|it| (&*it.id, &*it.title)).collect()
+    }
+
+    /// Judges all links against the puzzle in this fragment from now on, and returns its title. If the fragment has no
+    /// puzzle, each link is judged against its own.
+    pub fn set_homework(&mut self, link: &str) -> Option<String> {
+        // A link to a step of the solution names the puzzle as an example.
+        let puzzle = target_of(link).and_then(|target| self.find(target.example()?.0));
+        self.homework = puzzle.filter(|it| it.puzzle().is_some());
+        self.homework.as_ref().map(|it| it.title.to_string())
     }
 
     /// Whether every part of a link's fragment can be decoded. Nothing is simulated.
@@ -69,7 +102,12 @@ impl Grader {
     pub fn grade(&mut self, link: &str) -> Grade {
         let mut grade = match target_of(link) {
             Some(LinkTarget::Puzzle { id, proof }) => self.grade_solution(&id, proof.as_deref()),
-            Some(_) => Grade {
+            Some(LinkTarget::Recording(code)) => Grade {
+                verdict: GradeVerdict::Ungraded,
+                run: run_of(&code).map(|(run, _)| run).unwrap_or_default(),
+                ..Grade::default()
+            },
+            Some(LinkTarget::Example { .. }) => Grade {
                 verdict: GradeVerdict::Ungraded,
                 ..Grade::default()
             },
@@ -84,7 +122,7 @@ impl Grader {
     }
 
     fn grade_solution(&mut self, id: &str, proof: Option<&str>) -> Grade {
-        let Some(puzzle) = self.library.find(id).or_else(|| self.custom(id)) else {
+        let Some(puzzle) = self.find(id) else {
             let why = if id.contains('.') {
                 words::link_damaged
             } else {
@@ -92,19 +130,42 @@ impl Grader {
             };
             return self.invalid(&why());
         };
+        let title = puzzle.title.to_string();
+        let Some(code) = proof else {
+            return Grade {
+                puzzle: title,
+                ..self.invalid(&words::no_moves())
+            };
+        };
+        let judged = self.homework.as_ref().unwrap_or(&puzzle);
+        let is_trusted = self.homework.is_some() || self.library.find(id).is_some();
+        let has_other_task = task_of(judged) != task_of(&puzzle);
         let graded = |verdict, moves| Grade {
             verdict,
-            moves: Some(moves),
+            moves,
+            reason: match has_other_task {
+                true => words::other_task().text(self.lang),
+                false => String::new(),
+            },
             ..Grade::default()
         };
-        let grade = match proof.map(|code| check_solution(&puzzle, code)) {
-            Some(AttemptResult::Solved { moves }) => graded(GradeVerdict::Solved, moves),
-            Some(AttemptResult::Open { moves }) => graded(GradeVerdict::Unsolved, moves),
-            Some(AttemptResult::Void(why)) => self.invalid(&why),
-            None => self.invalid(&words::no_moves()),
+        let mut grade = match check_solution(judged, code) {
+            AttemptResult::Solved { moves } if is_trusted => graded(GradeVerdict::Solved, Some(moves)),
+            AttemptResult::Solved { moves } => graded(GradeVerdict::Unconfirmed, Some(moves)),
+            _ if has_other_task => graded(GradeVerdict::Different, None),
+            AttemptResult::Open { moves } => graded(GradeVerdict::Unsolved, Some(moves)),
+            AttemptResult::Void(why) => self.invalid(&why),
         };
-        let puzzle = puzzle.title.to_string();
-        Grade { puzzle, ..grade }
+        if let Some((run, last_us)) = run_of(code) {
+            let start_us = puzzle.stops.first().map_or(0, |task| task.us);
+            grade.is_obvious = grade.moves.is_some_and(|moves| moves <= 1) || last_us <= start_us + AT_ONCE_US;
+            grade.run = run;
+        }
+        Grade { puzzle: title, ..grade }
+    }
+
+    fn find(&mut self, id: &str) -> Option<Rc<Example>> {
+        self.library.find(id).or_else(|| self.custom(id))
     }
 
     fn invalid(&self, why: &Text) -> Grade {
@@ -130,6 +191,27 @@ impl Grader {
         };
         self.custom.entry(id.to_owned()).or_insert_with(play).clone()
     }
+}
+
+/// A puzzle's goals and allowed moves, however they are worded.
+fn task_of(puzzle: &Example) -> Option<Task> {
+    let Exercise::Goals { task, .. } = puzzle.stops.first()?.exercise.as_ref()? else {
+        return None;
+    };
+    let mut task = Task::parse(task).ok()?;
+    task.source.clear();
+    task.goals.iter_mut().for_each(|goal| goal.words = Default::default());
+    Some(task)
+}
+
+/// A hash of a code's recording, and the time of its last command. The moment that the code points to is left out,
+/// because a copy could simply run on.
+fn run_of(code: &str) -> Option<(String, u64)> {
+    let recording = Code::decode(code).ok()?.recording;
+    let (last, _) = recording.commands.last()?;
+    let mut hasher = DefaultHasher::new();
+    (recording.seed, &recording.commands).hash(&mut hasher);
+    Some((format!("{:x}", hasher.finish()), last.at.0))
 }
 
 /// What a link opens, without the task and the name that follow it.

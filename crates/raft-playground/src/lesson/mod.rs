@@ -18,7 +18,7 @@ mod visit;
 use std::rc::Rc;
 
 use playground_text::{Lang, lesson as words};
-use raft_scenario::without_solution;
+use raft_scenario::{Scenario, without_solution};
 use raft_sim::{example_name, example_text};
 
 pub use grader::{Grade, GradeVerdict, Grader};
@@ -93,19 +93,31 @@ impl Lesson {
         }
     }
 
-    /// A lesson that consists of just one of this lesson's moments. The teacher's own puzzle loses its solution, its hint
-    /// and any moves made so far.
+    /// A lesson that consists of just one of this lesson's moments. A puzzle loses any moves made so far, and the
+    /// teacher's own puzzle also loses its solution and its hint.
     pub fn homework(&self, nth: usize) -> Option<Lesson> {
         let mut moment = self.moments.get(nth)?.clone();
         let source = moment.target.example().and_then(|(id, _)| example_text(id));
         if let Some(secretless) = source.and_then(|source| without_solution(&source)) {
             let id = example_name(&secretless).into();
             moment.target = LinkTarget::Puzzle { id, proof: None };
+        } else if let LinkTarget::Puzzle { proof, .. } = &mut moment.target {
+            *proof = None;
         }
         Some(Lesson {
             title: Rc::default(),
             lang: self.lang.clone(),
             moments: vec![moment],
+        })
+    }
+
+    /// Whether its link gives away a puzzle's solution, or moves toward one.
+    pub fn has_solution(&self) -> bool {
+        self.moments.iter().any(|moment| {
+            let source = moment.target.example().and_then(|(id, _)| example_text(id));
+            let puzzle = source.and_then(|source| Scenario::parse(&source).ok()?.puzzle);
+            puzzle.is_some_and(|it| it.line.is_some())
+                || matches!(moment.target, LinkTarget::Puzzle { proof: Some(_), .. })
         })
     }
 

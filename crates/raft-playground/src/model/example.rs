@@ -66,6 +66,11 @@ impl Example {
         }
     }
 
+    /// Whether its script is in its ID, and so in every link to it.
+    pub fn is_custom(&self) -> bool {
+        self.id.contains('.')
+    }
+
     /// Whether the reader has goals to reach, as in a puzzle or a tour.
     pub fn has_goals(&self) -> bool {
         self.stops.iter().any(|stop| !stop.goals().is_empty())

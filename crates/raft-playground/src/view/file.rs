@@ -16,16 +16,26 @@ pub enum OpenedFile {
 }
 
 impl OpenedFile {
-    /// Fails if a scenario or a document cannot be decoded.
-    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, lang: Lang) -> Result<OpenedFile, Text> {
-        let decoded = decode(bytes, decoder);
+    /// Also returns the file's encoding if that was guessed. Fails if a scenario or a document cannot be decoded.
+    pub fn identify(
+        bytes: &[u8],
+        decoder: Decoder<'_>,
+        guess: &str,
+        lang: Lang,
+    ) -> Result<(OpenedFile, Option<String>), Text> {
+        let decoded = decode(bytes, decoder, guess);
+        let guessed = decoded
+            .as_ref()
+            .ok()
+            .filter(|it| it.is_guess)
+            .map(|it| it.encoding.clone());
         let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");
         let text = decoded.as_ref().map_or_else(|_| lossy(), |saved| saved.text.clone());
         let has_events = ["\"server\"", "\"nid\""].iter().any(|field| text.contains(field));
         let is_document = ["{\\rtf", "%PDF-", "word/document"]
             .iter()
             .any(|mark| text.contains(mark));
-        match decoded {
+        let file = match decoded {
             Ok(_) if Scenario::parse(&text).is_ok() => Ok(OpenedFile::Scenario(text)),
             _ if has_events => Ok(OpenedFile::Trace),
             Ok(_) if Scenario::is_meant(&text) => Ok(OpenedFile::Scenario(text)),
@@ -33,7 +43,8 @@ impl OpenedFile {
             // JSON, or no text at all.
             _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(OpenedFile::Trace),
             _ => Ok(OpenedFile::Other(text)),
-        }
+        };
+        Ok((file?, guessed))
     }
 }
 
@@ -43,7 +54,8 @@ mod tests {
 
     fn identify(bytes: &[u8]) -> Result<OpenedFile, String> {
         let decoder = |label: &str, bytes: &[u8]| String::from_utf8(bytes.to_vec()).ok().filter(|_| label == "UTF-8");
-        OpenedFile::identify(bytes, &decoder, Lang::Zh).map_err(|why| why.text(Lang::Zh))
+        let file = OpenedFile::identify(bytes, &decoder, "", Lang::Zh);
+        file.map(|(file, _)| file).map_err(|why| why.text(Lang::Zh))
     }
 
     #[test]

@@ -9,7 +9,8 @@ use crate::metadata::{Metadata, Package};
 const MAY_USE: &[(&str, &[&str])] = &[
     ("raft-core", &[]),
     ("raft-sim", &["raft-core"]),
-    ("raft-scenario", &["raft-core", "raft-sim"]),
+    ("raft-scenario", &["guess-encoding", "raft-core", "raft-sim"]),
+    ("guess-encoding", &[]),
     ("playground-text", &[]),
     (
         "raft-playground",

@@ -1,0 +1,23 @@
+// Guesses the encoding of a file that is not Unicode. The detector, `crates/guess-encoding`, is loaded for the first such file.
+
+import { fetchWasm } from "./loader.js";
+
+/**
+ * The label of the likeliest encoding. Empty if the file needs no guess, or if the detector cannot be loaded.
+ * @param {Uint8Array} bytes
+ */
+export async function guessEncoding(bytes) {
+  // Only UTF-16 and binary files have null bytes.
+  if (bytes.includes(0) || !new TextDecoder().decode(bytes).includes("\ufffd")) return "";
+  const program = await fetchWasm("encoding.wasm").then((answer) => answer.arrayBuffer()).catch(() => undefined);
+  if (!program) return "";
+  const { exports } = (await WebAssembly.instantiate(program)).instance;
+  const { buffer, guess, memory } = /** @type {{ buffer(length: number): number, guess(): number, memory: WebAssembly.Memory }} */ (exports);
+  const view = (/** @type {number} */ length) => {
+    // Resizing can replace the memory's buffer, so it comes first.
+    const address = buffer(length);
+    return new Uint8Array(memory.buffer, address, length);
+  };
+  view(bytes.length).set(bytes);
+  return new TextDecoder().decode(view(guess()));
+}

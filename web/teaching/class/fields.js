@@ -1,0 +1,43 @@
+// The fields around the list: the homework that was set, and the encoding of a dropped file.
+
+import { pack } from "../../element/scenario.js";
+import { html } from "../../experiments/dom.js";
+import { storedDrafts, titleOf } from "../editor/drafts.js";
+
+/** @typedef {import("../words.js").Words} Words */
+
+/** What spreadsheets save in, depending on the system's language. */
+const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", "windows-874", ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `windows-125${digit}`), "macintosh"];
+
+/**
+ * A menu of the teacher's own puzzles and the built-in ones.
+ * @param {import("../../element/web.js").Grader} grader
+ * @param {string} lang
+ * @param {Words} words
+ * @param {(link: string) => void} onPick
+ */
+export function homeworkMenu(grader, lang, words, onPick) {
+  const drafts = storedDrafts().filter(({ playable }) => /^(goal|目标)\s*[:：]/im.test(playable));
+  const own = drafts.map((draft) => ({ title: titleOf(draft, lang.startsWith("zh")), id: () => pack(draft.playable) }));
+  const builtIn = grader.puzzles().map(([id, title]) => ({ title, id: async () => id }));
+  const group = (/** @type {string} */ name, /** @type {{ title: string }[]} */ puzzles) =>
+    puzzles.length > 0 ? [html("optgroup", { label: words(name) }, ...puzzles.map(({ title }) => html("option", {}, title)))] : [];
+  const menu = html("select", { "aria-label": words("pick") }, html("option", {}, words("pick")), ...group("own", own), ...group("built_in", builtIn));
+  menu.addEventListener("change", async () => {
+    const puzzle = [...own, ...builtIn][menu.selectedIndex - 1];
+    onPick(puzzle ? `#puzzle=${await puzzle.id()}` : "");
+  });
+  return menu;
+}
+
+/**
+ * Says that a file's encoding is a guess, and offers the others.
+ * @param {{ bytes: Uint8Array, encoding: string }} file
+ * @param {Words} words
+ * @param {(text: string) => void} onDecoded
+ */
+export function encodingMenu({ bytes, encoding }, words, onDecoded) {
+  const menu = html("select", {}, ...[...new Set([encoding, ...ENCODINGS])].map((label) => html("option", {}, label)));
+  menu.addEventListener("change", () => onDecoded(new TextDecoder(menu.value).decode(bytes)));
+  return html("label", {}, words("guessed_encoding"), " ", menu);
+}

@@ -1,0 +1,101 @@
+// Words the results: the totals, and the table that goes back to a spreadsheet.
+
+import Papa from "papaparse";
+
+import { isDamaged } from "./names.js";
+import { puzzlesIn } from "./results.js";
+
+/** @typedef {import("./results.js").Result} Result */
+/** @typedef {import("../words.js").Words} Words */
+
+/** Spreadsheets would run a cell that begins like this as a formula. */
+const FORMULA = /^\s*[=+\-@＝＋－＠]/;
+/** How many students with the same run a note names. */
+const TWINS_NAMED_MAX = 3;
+
+/**
+ * The totals. Without homework, a line follows for each of several puzzles.
+ * @param {Result[]} results
+ * @param {boolean} hasHomework
+ * @param {Words} words
+ */
+export function summary(results, hasHomework, words) {
+  const counted = results.filter(({ status }) => status === "counted");
+  const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
+  const solvedIn = (/** @type {Result[]} */ some) => some.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed").length;
+  const puzzles = hasHomework ? [] : puzzlesIn(counted);
+  /** @type {[string, Result[]][]} */
+  const remarks = [
+    ["total_unconfirmed", withVerdict("unconfirmed")],
+    ["total_other_puzzle", withVerdict("different")],
+    ["total_ungraded", withVerdict("ungraded")],
+    ["total_invalid", withVerdict("invalid")],
+    ["total_without_link", counted.filter(({ grade }) => !grade)],
+    ["total_twins", counted.filter(({ grade, twins }) => twins.length > 0 && !grade?.isObvious)],
+    ["total_other_name", counted.filter(({ hasOtherName }) => hasOtherName)],
+    ["total_repeats", results.filter(({ status }) => status === "repeat")],
+    ["total_unclear", results.filter(({ status }) => status === "unclear")],
+  ];
+  const sentences = remarks.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
+  const total = words(puzzles.length > 1 ? "total_of_puzzles" : "total_solved", solvedIn(counted), counted.length, puzzles.length);
+  const groups = puzzles.length > 1 ? puzzles.map(([title, group]) => words("total_of_puzzle", title, solvedIn(group), group.length)) : [];
+  return [[total, ...sentences].join(" · "), ...groups].join("\n");
+}
+
+/**
+ * The pasted columns, followed by the results. Columns that no row fills in are left out.
+ * @param {import("./list.js").List} list
+ * @param {Result[]} results
+ * @param {Words} words
+ * @returns {{ headings: string[], rows: string[][], pastedColumns: number }}
+ */
+export function report({ headings, isChat, rows }, results, words) {
+  const pasted = headings ?? (isChat ? [words("name"), words("link")] : rows[0].cells.map((_, column) => words("column", column + 1)));
+  /** @type {[string, (result: Result) => string | undefined][]} */
+  const columns = [
+    ["result", ({ grade, status }) => (status === "remark" ? "" : words(grade?.verdict ?? "no_link"))],
+    ["moves", ({ grade }) => grade?.moves?.toString()],
+    ["note", (result) => note(result, words)],
+    ["name_in_link", ({ grade }) => grade?.name],
+    ["answer", ({ grade }) => grade?.answer],
+    ["puzzle", ({ grade }) => grade?.puzzle],
+  ];
+  const added = columns.filter(([name, cell]) => name === "moves" || results.some(cell));
+  const cellsOf = (/** @type {Result} */ { row, name }) => (isChat && name ? row.cells.with(0, name) : row.cells);
+  return {
+    headings: [...pasted, ...added.map(([name]) => words(name))],
+    rows: results.map((result) => [...cellsOf(result), ...added.map(([, cell]) => cell(result) ?? "")]),
+    pastedColumns: pasted.length,
+  };
+}
+
+/**
+ * @param {Result} result
+ * @param {Words} words
+ */
+function note({ row, grade, name, status, submissions, hasOtherName, twins }, words) {
+  const others = twins.slice(0, TWINS_NAMED_MAX).map((twin) => twin.name || "?").join(", ") + (twins.length > TWINS_NAMED_MAX ? ", …" : "");
+  const sentences = [
+    status === "unclear" && words("unclear"),
+    status === "repeat" && words("repeat"),
+    status === "counted" && submissions > 1 && words("best_of", submissions),
+    isDamaged(name) && words("damaged_name"),
+    row.links.length > 1 && words("several_links", row.links.length),
+    grade?.reason,
+    hasOtherName && words("other_name", grade?.name ?? ""),
+    twins.length > 0 && (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", others)),
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/**
+ * @param {{ headings: string[], rows: string[][] }} table
+ * @param {"," | "\t"} delimiter
+ */
+export const asText = ({ headings, rows }, delimiter) => Papa.unparse([headings, ...rows], { delimiter, escapeFormulae: FORMULA });
+
+/**
+ * Without the byte order mark, Excel would not read the file as UTF-8.
+ * @param {{ headings: string[], rows: string[][] }} table
+ */
+export const asCsvFile = (table) => `\ufeff${asText(table, ",")}\r\n`;
