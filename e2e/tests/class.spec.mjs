@@ -67,7 +67,7 @@ test('a link is rejoined wherever it breaks, and the next name is left alone @ch
 });
 
 test('names agree in any order, and damaged or guessed ones never merge two students @chromium', () => {
-  for (const [one, other] of [['Lee, Ann', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
+  for (const [one, other] of [['Lee, A.', 'ann lee'], ['José <j@x.edu>', 'Jose Díaz'], ['2023001 王伟', '王 伟'], ['s1234567', 'Ann']]) {
     expect.soft(differ(one, other), one).toBe(false);
   }
   expect([differ('Ann Lee', 'Ann Kim'), differ('王伟', '王伟杰')]).toEqual([true, true]);

@@ -35,7 +35,7 @@ crate::macros::texts! {
     stopped_by(zones: Vec<crate::Text>) = "The cluster cannot survive the loss of {zones}.", "一宕机就会让集群停摆的机房：{zones}。";
     stopped_by_any = "Losing any one zone stops the cluster.", "任何一个机房宕机，集群都无法写入。";
     unstable = "Any one zone could fail and leave a majority, but elections do not always succeed.", "任何一个机房宕机，多数派都还在，但不一定选得出 Leader。";
-    survives_servers(servers) = "The cluster survives the loss of any {servers} {servers|server|servers}, but no more.", "最多可以有 {servers} 个节点宕机，再多就无法写入。";
+    survives_servers(servers) = "The cluster survives the loss of {servers} {servers|server|servers}, but no more.", "最多可以有 {servers} 个节点宕机，再多就无法写入。";
     stopped_by_any_server = "Losing any one voter stops the cluster.", "任何一个投票成员宕机，集群都无法写入。";
     quorum(needed, voters, spare) = "Elections and writes need {needed} of {voters} {voters|voter|voters}, so {spare} can fail. Failed voters still count toward the {voters}.",
         "选主和写入都需要 {voters} 个投票成员中的 {needed} 个，可容忍 {spare} 个宕机；宕机的也算在这 {voters} 个里。";
@@ -46,7 +46,7 @@ crate::macros::texts! {
     writes = "Can write?", "能否写入";
     write_time = "Write time in ms, by leader’s zone", "写入耗时（ms），按 Leader 所在机房";
     no_failure = "None", "无故障";
-    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个节点宕机";
+    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个宕机";
     is_down(name: &str) = "{name} down", "{name} 宕机";
     is_cut_off(name: &str) = "{name} cut off", "{name} 断网";
     and_server(server) = "+ S{server} down", "+ S{server} 宕机";

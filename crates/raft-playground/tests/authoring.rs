@@ -246,9 +246,12 @@ fn captions_say_what_did_not_happen_and_which_terms_were_chosen() {
     );
     assert_eq!(&*missed[1], "Replaced.");
 
-    let mut exam = captions("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
-    let caption = exam.next().unwrap();
-    assert!(caption.contains("S1 in term 5, S2 in term 4"), "{caption}");
+    let exam = played("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
+    let first = &exam.example.stops[0];
+    assert!(
+        first.us == 0 && first.text.contains("S1 in term 5, S2 in term 4"),
+        "{first:?}"
+    );
 }
 
 #[test]

@@ -358,8 +358,8 @@ fn file_encoding_is_detected() {
 fn other_file_formats_get_a_hint() {
     for (bytes, message) in [
         (
-            &b"title: \xe9\x80\x89\xe4\xb8\xbe\ntext: Caf\xe9\nat 0 ms: crash S1"[..],
-            "line 2: \"text: Caf\u{fffd}\" has characters that cannot be read; save the file as UTF-8",
+            &b"title: \xe9\x80\x89\xe4\xb8\xbe\ntext: Zo\xeb\nat 0 ms: crash S1"[..],
+            "line 2: \"text: Zo\u{fffd}\" has characters that cannot be read; save the file as UTF-8",
         ),
         (
             b"title: t\nat 0 \0ms: crash S1",

@@ -72,7 +72,7 @@ journey('an operator asks how many servers one site can lose', async ({ page, st
   await stop('the menu without zones');
   await operator.item('Which failures').click();
   const table = operator.host.locator('.failures');
-  await expect(table).toContainText('survives the loss of any 2 servers');
+  await expect(table).toContainText('survives the loss of 2 servers');
   await table.getByLabel('servers per zone').fill('4');
   await page.keyboard.press('Enter');
   await expect(table).toContainText('4 voters survive no more failed servers than 3');

@@ -21,13 +21,15 @@ export function mayBeName(text) {
 export const isDamaged = (name) => /[\ufffd?]/.test(name);
 
 /**
- * Whether two names cannot be one person's. Order, case, accents, IDs, addresses and a missing part make no difference.
+ * Whether two names cannot be one person's. Order, case, accents, initials, IDs, addresses and a missing part make no difference.
  * @param {string} one
  * @param {string} other
  */
 export function differ(one, other) {
   const [fewer, more] = [one, other].map(partsOf).sort((first, second) => first.length - second.length);
-  return ![one, other].some(isDamaged) && !fewer.every((part) => more.includes(part)) && fewer.join("") !== more.join("");
+  const isInitial = (/** @type {string} */ short, /** @type {string} */ long) => /^[a-z]$/.test(short) && long.startsWith(short);
+  const isShared = (/** @type {string} */ part) => more.some((it) => it === part || isInitial(it, part) || isInitial(part, it));
+  return ![one, other].some(isDamaged) && !fewer.every(isShared) && fewer.join("") !== more.join("");
 }
 
 /** @param {string} name */

@@ -240,7 +240,8 @@ pub(super) fn to_example(
         ..at(stop.moment)
     };
     let mut stops: Vec<Stop> = stops.iter().map(stop).collect_vec();
-    if stops.is_empty() {
+    let has_captions = !stops.is_empty();
+    if !has_captions {
         // A scenario without captions is shown to its end.
         stops.push(Stop {
             text: local(&scenario.text),
@@ -252,6 +253,12 @@ pub(super) fn to_example(
         let disks = scenario.config.initial_disks.iter();
         let terms = words::chosen_terms(disks.map(|it| words::term_of(it.server.0, it.term.0)).collect());
         stops[0].text = [&*stops[0].text, &terms.text(lang)].join("\n").trim_start().into();
+        // The run changes the logs, so they are first shown as they were given.
+        if !has_captions && end != Moment::default() {
+            let text = stops[0].text.clone();
+            let start = at(Moment::default());
+            stops.insert(0, Stop { text, ..start });
+        }
     }
     let questions = scenario.questions.iter();
     let also = questions.clone().map(|it| &it.question).chain([&scenario.title]);
