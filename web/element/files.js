@@ -1,7 +1,6 @@
 // Opens files that the reader picks, drops or pastes, and the trace named in the URL.
 
 import { originOf } from "./address.js";
-import { guessEncoding } from "./encoding.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
@@ -81,7 +80,6 @@ export async function openFile(file, opener) {
   const bytes = new Uint8Array(buffer);
   return opener.file({
     bytes,
-    guess: await guessEncoding(bytes),
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.scenario(text),
     other: (text, encoding) => openLink(text, opener) || opener.classList({ text, guessed: encoding ? { bytes, encoding } : undefined }) || opener.link(text) || trace(),

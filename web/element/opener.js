@@ -2,6 +2,7 @@
 
 import { keep, linkedExample, linksToTable, parseLink, query, restored } from "./address.js";
 import { asked } from "./attributes.js";
+import { guessEncoding } from "./encoding.js";
 import { openAddress } from "./files.js";
 import { addEntry } from "./history.js";
 import { opened, pack, unpack } from "./scenario.js";
@@ -173,10 +174,11 @@ export class Opener {
 
   /**
    * Lets the program detect the file's type and open it.
-   * @param {import("./web.js").ShortFile} file
+   * @param {Omit<import("./web.js").ShortFile, "guess">} file
    */
-  file(file) {
-    this.#instance.playground?.openFile(file);
+  async file(file) {
+    const guess = await guessEncoding(file.bytes);
+    this.#instance.playground?.openFile({ ...file, guess });
   }
 
   /** @param {import("./web.js").TraceSource} source */
