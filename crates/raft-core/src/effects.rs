@@ -36,7 +36,8 @@ pub enum Input<C> {
         to: NodeId,
     },
     /// The host has written a snapshot of the state machine after `index`, so the node may compact its log up to there
-    /// (§7). The node ignores it if it has a later snapshot.
+    /// (§7). The node ignores it if it has a later snapshot, or does not
+    /// [know the members](crate::Node::knows_members_at) at that index.
     Compact {
         /// The last entry in the snapshot. The state machine must have applied it.
         index: Index,

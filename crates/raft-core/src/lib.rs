@@ -53,7 +53,9 @@
 //!    [sessions](session::Sessions::iter), and pass it in with [`Input::Compact`]. The node keeps
 //!    [the most recent log entries](Settings::compaction_keeps) and sends the snapshot to followers that need earlier
 //!    ones. If you append writes to a file, you can keep the file short by rewriting the whole [`Stable`] at each
-//!    snapshot, as the example does.
+//!    snapshot, as the example does. A server that has joined with the default configuration cannot compact the entries
+//!    before the first membership change ([`Node::knows_members_at`]), unless you tell it the cluster's initial members
+//!    with [`Node::set_initial_configuration`]. To keep fewer entries for other servers, call [`Node::compact`] instead.
 //! 8. **Change the membership** with [`Input::ChangeMembers`], one change at a time. A change affects either a single
 //!    server ([`Change::AddVoter`], [`Change::AddLearner`], [`Change::Remove`]) or any number of servers through joint
 //!    consensus ([`Change::Replace`]). Add a new server as a learner, and promote it to a voter once
@@ -65,7 +67,8 @@
 //! 10. **After a crash**, start again from step 1. Writes that were not yet durable are lost. A server that has lost
 //!     its disk must rejoin as a new member with a new [`NodeId`], because it has forgotten its votes and the entries
 //!     it acknowledged. Under its old ID, it would get the log back, but it could help elect a leader that is missing
-//!     committed entries.
+//!     committed entries. This is true even if it was removed first: while it replays the log, it acts on old
+//!     configurations that contain its ID, and can elect itself under one of them.
 //!
 //! # Three servers
 //!
@@ -174,6 +177,10 @@
 //! - The latest snapshot, the log since that snapshot and any snapshot being received are kept in memory. Compacted
 //!   entries also stay in memory for two election timeouts, in case the leader changes. They stay longer while there is
 //!   no leader or while one of a new leader's followers needs them.
+//! - A leader that has sent TimeoutNow gets no more leases in that term, even if the transfer fails. Its lease reads then
+//!   cost a round of heartbeats.
+//! - A removed learner that is unreachable until ten election timeouts after its removal has been compacted never learns
+//!   of the removal. It disrupts nothing, and the host must shut it down.
 //! - The host decides when to compact the log, when a learner has caught up and which sessions to
 //!   [remove](session::Sessions::forget). Sessions do not expire on their own.
 //! - A follower refuses writes and linearizable reads rather than forwarding them to the leader.
@@ -196,6 +203,7 @@
 //! | `node/reads.rs`, `node/membership.rs`, `node/snapshots.rs`, `node/transfer.rs` | reads, membership changes, snapshots and leadership transfer |
 //! | `node/backpressure.rs`, `node/window.rs` | flow control: the limits on uncommitted bytes and on messages in flight |
 //! | `node/tracking.rs`, `node/reserve.rs`, `node/lost_entries.rs` | leader state beyond figure 2, recently compacted entries and followers that have lost their disks |
+//! | `node/absent_followers.rs`, `node/initial_members.rs`, `node/removed_learners.rs` | silent followers that need a snapshot, servers that do not know the initial members and learners that must be told of their removal |
 //! | `node/persistence.rs`, `node/timers.rs`, `node/status.rs` | disk writes and commits, the election timer and the public accessors |
 //! | `role.rs` | [`Role`]: the state that is specific to a follower, candidate or leader |
 //! | `message.rs`, `effects.rs`, `sink.rs` | messages between servers, a node's inputs and effects, and where the effects go |
@@ -263,6 +271,6 @@ pub use role::{Candidate, Follower, Leader, PendingRead, PreCandidate, Role, Tra
 pub use rules::{Rule, Rules};
 pub use settings::{ElectionStyle, Settings, SettingsError};
 pub use sink::Sink;
-pub use snapshot::Snapshot;
+pub use snapshot::{Retention, Snapshot};
 pub use stable::{HardState, SnapshotWrite, Stable, Suffix, Write};
 pub use time::{Instant, Timer};

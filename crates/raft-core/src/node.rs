@@ -6,18 +6,22 @@
 //! - The log: `replication` is the leader's side, with its messages in `replicator`, and `follower` the follower's.
 //!   `persistence` issues writes.
 //! - One capability each: `check_quorum`, `reads`, `membership`, `snapshots` and `transfer`.
-//! - Beyond the paper: `backpressure`, `window` and `lost_entries`, with their state in `tracking`, and `reserve`.
+//! - Beyond the paper: `absent_followers`, `backpressure`, `window` and `lost_entries`, with their state in `tracking`,
+//!   and `initial_members`, `removed_learners` and `reserve`.
 //! - `status` has what can be read from outside.
 
+mod absent_followers;
 mod backpressure;
 mod check_quorum;
 mod election;
 mod follower;
+mod initial_members;
 mod lost_entries;
 mod membership;
 pub(crate) mod missing_rules;
 mod persistence;
 mod reads;
+mod removed_learners;
 mod replication;
 mod replicator;
 mod reserve;
@@ -37,7 +41,7 @@ use crate::durability::Durability;
 use crate::role::{Candidate, Follower, Leader, PreCandidate, Role};
 use crate::{
     Body, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, Instant, Log, Message, NodeId,
-    Payload, Random, Reason, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer, Write,
+    Payload, Random, Reason, Retention, Rule, Seq, Settings, SettingsError, Sink, Snapshot, Stable, Term, Timer, Write,
 };
 
 /// One server of a cluster.
@@ -67,6 +71,8 @@ pub struct Node<C> {
     had_unwritten_vote: bool,
     /// The removal of this server, if it knows of it from another server only.
     reported_removal: Option<membership::ReportedRemoval>,
+    /// Removed learners whose last configuration was compacted a moment ago.
+    former_learners: removed_learners::FormerLearners,
     /// What a leader remembers besides the state in its role.
     tracking: tracking::LeaderTracking,
     /// A snapshot of which the leader has sent the first chunks.
@@ -114,6 +120,7 @@ impl<C: Command> Node<C> {
             has_just_started: true,
             had_unwritten_vote: false,
             reported_removal: None,
+            former_learners: removed_learners::FormerLearners::new(),
             tracking: tracking::LeaderTracking::default(),
             incoming_snapshot: None,
             reserve: None,
@@ -148,7 +155,7 @@ impl<C: Command> Node<C> {
             Input::Read { id, mode } => self.read(now, id, mode, effects),
             Input::ChangeMembers(change) => self.change_members(now, &change, effects),
             Input::TransferLeadership { to } => self.transfer_leadership(now, to, effects),
-            Input::Compact { index, data } => self.compact(now, index, data, effects),
+            Input::Compact { index, data } => self.compact(now, index, data, Retention::ForNextLeader, effects),
         }
         self.check_invariants();
     }

@@ -75,6 +75,13 @@ impl Configuration {
         })
     }
 
+    /// Whether this is the default configuration, which a server has until it learns of the members. Every real
+    /// configuration has a voter.
+    #[inline]
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.voters().is_empty()
+    }
+
     /// This configuration with these learners instead of its own. Learners receive the log but do not vote
     /// (dissertation, §4.2.1). Voters in the list are left out.
     #[must_use]

@@ -18,3 +18,17 @@ pub struct Snapshot {
     #[cfg_attr(feature = "serde", serde(with = "crate::encoding::bytes"))]
     pub data: Vec<u8>,
 }
+
+/// Which of the entries in a new snapshot a server keeps, besides
+/// [`compaction_keeps`](crate::Settings::compaction_keeps) and those that are not durable yet. The fewer it keeps, the
+/// sooner a follower needs the snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Retention {
+    /// None.
+    Nothing,
+    /// On a leader, those that its responsive followers lack.
+    ForFollowers,
+    /// Also, on any server and for two election timeouts, those that the followers of the next leader may lack. This is
+    /// what [`Input::Compact`](crate::Input::Compact) keeps.
+    ForNextLeader,
+}

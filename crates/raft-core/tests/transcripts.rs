@@ -92,6 +92,7 @@ transcripts! {
     compaction_keeps_entries_for_slow_follower
     compaction_reserve_skips_conflicting_term
     compaction_reserve_spares_snapshot
+    compaction_waits_for_members
     crash_between_write_and_confirmation
     crash_keeps_durable_vote
     crash_loses_snapshot_before_write
@@ -116,6 +117,7 @@ transcripts! {
     learner_does_not_vote
     lease_ended_by_transfer
     lease_expired
+    lease_kept_by_transfer_to_silent_server
     lease_not_renewed_by_late_rejection
     lease_read
     lease_read_refused_when_off
@@ -170,6 +172,7 @@ transcripts! {
     removal_in_snapshot
     removal_known_after_restart
     removal_missed_by_server
+    removal_not_reported_without_members
     removal_of_crashed_server
     removal_of_leader_and_others
     removal_reported_by_followers
@@ -198,12 +201,15 @@ transcripts! {
     snapshot_keeps_later_entries
     snapshot_not_durable_during_election
     snapshot_of_earlier_term
+    snapshot_postponed_for_silent_follower
     snapshot_replaces_conflicting_log
     snapshot_reply_outdated
     snapshot_restarted_by_new_leader
     snapshot_restarts_election_timer
     snapshot_sent_after_restart
     snapshot_sent_in_chunks
+    snapshot_without_members_keeps_configuration
+    snapshot_without_members_repaired_by_leader
     term_adopted_by_candidate_keeps_timer
     term_adopted_with_denied_vote
     term_higher_in_reply_deposes_leader

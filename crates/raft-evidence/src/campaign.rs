@@ -6,10 +6,13 @@
 //!    wasted messages.
 //! 4. One staged fault strains the cluster: an erased disk, slow disks, a large write or a deposed leader.
 //! 5. Everything is repaired. The cluster must elect a leader, agree, and answer a client.
+//!
+//! In the first four phases, `surprises` can hit any server at any step.
 
 pub(crate) mod returns;
 mod standing;
 pub(crate) mod strains;
+mod surprises;
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -17,14 +20,16 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use raft_core::session::ClientId;
 use raft_core::{Change, Configuration, Random, ReadMode};
 use raft_sim::{
-    Command, Config, DiskConfig, Instant, Links, MessageId, Moment, NodeId, Operation, Properties, Property, Recording,
-    Server, Violation, World, kv,
+    Command, Config, DiskConfig, Event, Instant, Links, MessageId, Moment, NodeId, Observer, Operation, Properties,
+    Property, Recording, Server, Violation, World, kv,
 };
 
 use crate::cost::Usages;
 use crate::liveness::{LivenessChecker, Outage};
+use crate::members::{MembersChecker, WrongMembers};
 use crate::reproduce::before_last_step;
 use crate::swarm::{Fault, Swarm, coin, pick};
+use surprises::Surprises;
 
 const MS: u64 = 1_000;
 
@@ -63,6 +68,8 @@ pub enum Finding {
     Violated(Violation),
     /// In phases 2 to 4, the cluster did not do what a working majority must do, or wasted messages.
     Outage(Outage),
+    /// The members of a server contradicted the log.
+    WrongMembers(WrongMembers),
     /// The cluster worked, but a client got no answer.
     NoAnswer,
     /// After the repair, the cluster was not healthy.
@@ -77,6 +84,7 @@ impl Finding {
         match self {
             Finding::Violated(violation) => format!("{} was violated", violation.property.id()),
             Finding::Outage(outage) => outage.describe().to_owned(),
+            Finding::WrongMembers(wrong) => wrong.describe().to_owned(),
             Finding::NoAnswer => "no faults remained, but a client got no answer".to_owned(),
             Finding::NotHealthy => "the cluster did not recover after all faults were repaired".to_owned(),
             Finding::Panicked(words) => format!("an assertion failed: {words}"),
@@ -107,14 +115,14 @@ pub fn run_for(seed: u64, safety_us: u64) -> Result<Summary, Box<FailedCampaign>
     let mut random = Random::new(seed);
     let mut swarm = Swarm::draw(&mut random);
     swarm.safety_us = safety_us;
-    run_swarm(swarm, random, seed)
+    let surprises = Surprises::draw(seed, &mut swarm.config);
+    let mut campaign = Campaign::new(swarm, random, seed);
+    campaign.surprises = Some(surprises);
+    run_campaign(campaign, seed)
 }
 
-pub(crate) fn run_swarm(swarm: Swarm, random: Random, seed: u64) -> Result<Summary, Box<FailedCampaign>> {
-    run_campaign(Campaign::new(swarm, random, seed), seed)
-}
-
-/// Like [`run_swarm`], but stops only for this property: without a rule, the cluster can violate others first.
+/// Runs a campaign without surprises, which stops only for this property: without a rule, the cluster can violate others
+/// first.
 pub(crate) fn run_for_property(
     swarm: Swarm,
     random: Random,
@@ -171,11 +179,41 @@ pub(crate) struct Campaign {
     target: Option<Property>,
     /// Checks liveness and cost in phases 2 to 4.
     liveness: Option<LivenessChecker>,
+    members: MembersChecker,
+    surprises: Option<Surprises>,
     /// The highest usages of the checkers so far.
     usages: Usages,
 }
 
 type PhaseResult = Result<(), Finding>;
+
+/// Passes the events on to the checkers, and notes which server has acted last.
+struct Checkers<'a> {
+    liveness: &'a mut Option<LivenessChecker>,
+    members: &'a mut MembersChecker,
+    server: Option<NodeId>,
+}
+
+impl Observer for Checkers<'_> {
+    fn observe(&mut self, event: Event) {
+        if let Some(liveness) = self.liveness {
+            liveness.record(&event);
+        }
+        self.members.record(&event);
+        self.server = event.server.or(self.server);
+    }
+}
+
+impl<'a> Checkers<'a> {
+    fn new(liveness: &'a mut Option<LivenessChecker>, members: &'a mut MembersChecker) -> Checkers<'a> {
+        let server = None;
+        Checkers {
+            liveness,
+            members,
+            server,
+        }
+    }
+}
 
 impl Campaign {
     pub(crate) fn new(swarm: Swarm, random: Random, seed: u64) -> Campaign {
@@ -188,6 +226,8 @@ impl Campaign {
             values: 0,
             target: None,
             liveness: None,
+            members: MembersChecker::default(),
+            surprises: None,
             usages: Usages::default(),
         }
     }
@@ -242,7 +282,7 @@ impl Campaign {
             if self.world.now() >= deadline && self.waits(FRESH_CLIENT) {
                 return Err(Finding::NoAnswer);
             }
-            self.advance_us(10 * MS)?;
+            self.wait_us(10 * MS)?;
         }
         Ok(())
     }
@@ -289,17 +329,53 @@ impl Campaign {
         }
     }
 
+    /// Lets time pass, with surprises.
     fn advance_us(&mut self, us: u64) -> PhaseResult {
+        self.run_for_us(us, Campaign::maybe_surprise)
+    }
+
+    /// Lets time pass without surprises, each of which would restart the time that the cluster has to agree.
+    fn wait_us(&mut self, us: u64) -> PhaseResult {
+        self.run_for_us(us, |_, _| ())
+    }
+
+    /// Checks the world after each step, and calls `after_step` with the server that took it.
+    fn run_for_us(&mut self, us: u64, after_step: impl Fn(&mut Campaign, NodeId)) -> PhaseResult {
         let until = self.world.now().after_us(us);
-        match &mut self.liveness {
-            Some(liveness) => liveness.advance(&mut self.world, until).map_err(Finding::Outage)?,
-            None => self.world.advance_to(until, &mut ()),
+        self.check_step()?;
+        let mut next = self.world.next_step_at();
+        while next.is_some_and(|next| next <= until) {
+            let mut checkers = Checkers::new(&mut self.liveness, &mut self.members);
+            self.world.step(&mut checkers);
+            let (server, commands) = (checkers.server, self.recording.commands.len());
+            self.check_step()?;
+            next = self.world.next_step_at();
+            // A replay by time carries out a command after all steps of its time.
+            if let Some(server) = server.filter(|_| next != Some(self.world.now())) {
+                after_step(self, server);
+            }
+            if self.recording.commands.len() > commands {
+                self.check_step()?;
+                next = self.world.next_step_at();
+            }
         }
+        self.world.idle_until(until);
+        self.check_step()?;
         let mut violations = self.properties().violations();
         let is_sought = |violation: &&Violation| self.target.is_none_or(|target| violation.property == target);
         match violations.find(is_sought) {
             Some(&violation) => Err(Finding::Violated(violation)),
             None => Ok(()),
+        }
+    }
+
+    fn check_step(&mut self) -> PhaseResult {
+        if let Some(liveness) = &mut self.liveness {
+            liveness.check(&self.world).map_err(Finding::Outage)?;
+        }
+        match self.target {
+            None => self.members.check(&self.world).map_err(Finding::WrongMembers),
+            Some(_) => Ok(()),
         }
     }
 
@@ -311,10 +387,8 @@ impl Campaign {
             .commands
             .last()
             .expect("the command has just been recorded");
-        match &mut self.liveness {
-            Some(liveness) => self.world.command(command, liveness),
-            None => self.world.command(command, &mut ()),
-        }
+        let mut checkers = Checkers::new(&mut self.liveness, &mut self.members);
+        self.world.command(command, &mut checkers);
     }
 }
 
@@ -558,14 +632,18 @@ impl Campaign {
     }
 
     fn change_members(&mut self) -> Command {
+        let change = self.random_change();
+        Command::ChangeMembers { change }
+    }
+
+    fn random_change(&mut self) -> Change {
         let any = NodeId(self.random.between(1, Config::SERVERS_MAX));
-        let change = match self.random.between(0, 4) {
+        match self.random.between(0, 4) {
             0 => Change::AddLearner(any),
             1 | 2 => Change::AddVoter(any),
             3 => Change::Remove(self.random_server_or_leader()),
             _ => Change::Replace(self.configuration()),
-        };
-        Command::ChangeMembers { change }
+        }
     }
 
     /// A random configuration with at least one voter.
@@ -654,6 +732,14 @@ mod tests {
 
     #[test]
     fn rare_cases_pass() {
+        // These seeds were found without surprises.
+        let run = |seed| {
+            let mut random = Random::new(seed);
+            run_campaign(Campaign::new(Swarm::draw(&mut random), random, seed), seed)
+        };
+        run(31407962).expect("a removed server is no member, even if a member that is behind still names it");
+        run(31411327).expect("such a server starts anew when it is added again");
+        run(31410262).expect("progress counts anew when the members change");
         run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
         run(55492).expect("a deposed leader may send entries that its follower has");
         run(630008872).expect("a removed server with a higher term gets no endless chunks");

@@ -169,8 +169,8 @@ impl Usage {
 }
 
 impl CostChecker {
-    /// Begins to count.
-    pub fn new(world: &World) -> CostChecker {
+    /// Begins to count. A server that is not among `members` starts anew when it joins.
+    pub fn new(world: &World, members: Vec<NodeId>) -> CostChecker {
         let nodes = || world.running_nodes();
         let account = |node: &raft_core::Node<kv::Command>| {
             // A deposed leader, too, sends what it believes to be missing.
@@ -188,7 +188,7 @@ impl CostChecker {
             since: world.now(),
             counted: world.messages(),
             accounts: nodes().map(|node| (node.id(), account(node))).collect(),
-            members: world.members(),
+            members,
             appended: Volume::default(),
             unsized_entries: Vec::new(),
             elected: 0,
@@ -426,7 +426,7 @@ mod tests {
         let mut world = three_servers(|_| ());
         world.command(&Command::TimeOut { server: NodeId(1) }, &mut ());
         world.advance_to(Instant(1_000_000), &mut ());
-        let mut cost = CostChecker::new(&world);
+        let mut cost = CostChecker::new(&world, world.members());
         let usages = usages_after(&mut world, &mut cost, Instant(1_750_000));
         let spent: Vec<u64> = usages.iter().map(|(_, usage)| usage.spent).collect();
         assert_eq!(spent, [10, 0, 0, 0, 0]);
@@ -449,7 +449,7 @@ mod tests {
         let (on, ppm) = (Links::All, 500_000);
         world.command(&Command::SetDuplication { on, ppm }, &mut ());
         world.command(&Command::Restart { server }, &mut ());
-        let mut cost = CostChecker::new(&world);
+        let mut cost = CostChecker::new(&world, world.members());
         let usages = usages_after(&mut world, &mut cost, Instant(10_000_000));
         let (_, chunks) = usages
             .iter()
@@ -463,7 +463,7 @@ mod tests {
     fn endless_elections_are_a_waste() {
         // With this rule off, no server wins an election while all logs are equal.
         let mut world = three_servers(|config| config.raft.rules = Rules::ALL.without(Rule::EqualLogsMayWin));
-        let mut cost = CostChecker::new(&world);
+        let mut cost = CostChecker::new(&world, world.members());
         let soon = Instant(world.liveness_timeout_us());
         assert_eq!(usages_after(&mut world, &mut cost, soon).exceeded(), None);
         let late = Instant(20 * soon.0);

@@ -12,6 +12,7 @@ pub mod cost;
 pub mod figure16;
 pub mod jobs;
 pub mod liveness;
+pub mod members;
 pub mod report;
 pub mod reproduce;
 pub mod rules;

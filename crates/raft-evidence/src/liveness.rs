@@ -279,8 +279,11 @@ impl LivenessChecker {
     }
 
     fn check_cost(&mut self, world: &World) -> Result<(), Outage> {
-        let cost = self.cost.get_or_insert_with(|| CostChecker::new(world));
-        let members = world.members();
+        // Not `World::members`, which also counts a removed server while a member that is behind still names it.
+        let members: Vec<NodeId> = self.configurations(world).flat_map(Configuration::members).collect();
+        let cost = self
+            .cost
+            .get_or_insert_with(|| CostChecker::new(world, members.clone()));
         for (id, usages) in cost.usages(world) {
             if self.group.contains(&id) && members.contains(&id) {
                 self.highest.raise(&usages);

@@ -26,7 +26,8 @@ fn main() -> ExitCode {
         ["rules"] => run_rules(None),
         ["rule", id] => run_rule(id),
         ["rules", path] => run_rules(Some(path)),
-        ["verify"] => ExitCode::from(u8::from(!verify::verify())),
+        ["verify"] => ExitCode::from(u8::from(!verify::verify(false))),
+        ["verify", "--large"] => ExitCode::from(u8::from(!verify::verify(true))),
         [] => usage("no command given"),
         [other, ..] => usage(&format!("`{other}` is not a command or has the wrong arguments")),
     }
@@ -34,7 +35,7 @@ fn main() -> ExitCode {
 
 fn usage(problem: &str) -> ExitCode {
     eprintln!(
-        "{problem}\nusage: raft-evidence bench [--wasm FILE] | figure16 | fuzz [--seeds N] [--from SEED] [--jobs J] | rules [FILE] | rule ID | verify"
+        "{problem}\nusage: raft-evidence bench [--wasm FILE] | figure16 | fuzz [--seeds N] [--from SEED] [--jobs J] | rules [FILE] | rule ID | verify [--large]"
     );
     ExitCode::from(2)
 }

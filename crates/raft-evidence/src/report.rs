@@ -25,6 +25,7 @@ pub fn report(counterexample: &Counterexample) -> String {
     match counterexample.goal {
         Goal::Panics => lines.push("An assertion fails in the next step.".to_owned()),
         Goal::Outage(outage) => lines.push(format!("{} at {seconds:.6} s.", outage.describe())),
+        Goal::WrongMembers(wrong) => lines.push(format!("{} at {seconds:.6} s.", wrong.describe())),
         _ => (),
     }
     let (lines, link) = (

@@ -9,6 +9,7 @@ use crate::campaign::returns::may_lose_disk;
 use crate::campaign::strains::is_redundant_follower;
 use crate::campaign::{self, Finding};
 use crate::liveness::{LivenessChecker, Outage};
+use crate::members::{MembersChecker, WrongMembers};
 use crate::script::TimedHistory;
 
 /// The problem that must occur again.
@@ -18,6 +19,8 @@ pub enum Goal {
     Violates(Property),
     /// This guarantee is violated while some faults stay.
     Outage(Outage),
+    /// The members of a server contradict the log in this way.
+    WrongMembers(WrongMembers),
     /// The cluster is healthy, and a client has been waiting for as long as an election and agreement can take.
     NoAnswer,
     /// The cluster is not healthy after everything has been repaired.
@@ -32,6 +35,7 @@ impl Goal {
         match problem {
             Finding::Violated(violation) => Goal::Violates(violation.property),
             Finding::Outage(outage) => Goal::Outage(*outage),
+            Finding::WrongMembers(wrong) => Goal::WrongMembers(*wrong),
             Finding::NoAnswer => Goal::NoAnswer,
             Finding::NotHealthy => Goal::NotHealthy,
             Finding::Panicked(_) => Goal::Panics,
@@ -80,6 +84,7 @@ pub fn play_observed(
         goal,
         called_at: BTreeMap::new(),
         liveness: matches!(goal, Goal::Outage(_)).then(LivenessChecker::default),
+        members: MembersChecker::default(),
     };
     // An assertion that fails while another problem is wanted does not count.
     let played = catch_unwind(AssertUnwindSafe(|| player.play(script, until, observer)));
@@ -102,12 +107,14 @@ struct Reproducer {
     called_at: BTreeMap<ClientId, Instant>,
     /// For outages only.
     liveness: Option<LivenessChecker>,
+    members: MembersChecker,
 }
 
-/// Passes the events on to the liveness checker and an observer, and notes when clients start calls.
+/// Passes the events on to the checkers and an observer, and notes when clients start calls.
 struct Observers<'a, O> {
     called_at: &'a mut BTreeMap<ClientId, Instant>,
     liveness: &'a mut Option<LivenessChecker>,
+    members: &'a mut MembersChecker,
     observer: &'a mut O,
 }
 
@@ -119,6 +126,7 @@ impl<O: Observer> Observer for Observers<'_, O> {
         if let Some(liveness) = self.liveness {
             liveness.record(&event);
         }
+        self.members.record(&event);
         self.observer.observe(event);
     }
 }
@@ -138,7 +146,7 @@ impl Reproducer {
             return true;
         }
         match self.goal {
-            Goal::Violates(_) | Goal::Outage(_) | Goal::Panics => false,
+            Goal::Violates(_) | Goal::Outage(_) | Goal::WrongMembers(_) | Goal::Panics => false,
             Goal::NoAnswer => self.world.is_healthy() && self.has_waiting_client(),
             Goal::NotHealthy => {
                 let repairs = campaign::repairs(&self.world);
@@ -161,6 +169,7 @@ impl Reproducer {
         let mut observers = Observers {
             called_at: &mut self.called_at,
             liveness: &mut self.liveness,
+            members: &mut self.members,
             observer,
         };
         self.world.command(command, &mut observers);
@@ -171,6 +180,7 @@ impl Reproducer {
             let mut observers = Observers {
                 called_at: &mut self.called_at,
                 liveness: &mut self.liveness,
+                members: &mut self.members,
                 observer,
             };
             self.world.step(&mut observers);
@@ -192,6 +202,7 @@ impl Reproducer {
                 let liveness = self.liveness.as_mut();
                 liveness.is_some_and(|liveness| liveness.check(&self.world) == Err(outage))
             }
+            Goal::WrongMembers(wrong) => self.members.check(&self.world) == Err(wrong),
             Goal::NoAnswer | Goal::NotHealthy | Goal::Panics => false,
         }
     }

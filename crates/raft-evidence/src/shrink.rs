@@ -84,7 +84,7 @@ impl Shrinker {
         let is_late = match self.goal {
             Goal::Violates(property) => property.kind() == PropertyKind::Eventually,
             Goal::NoAnswer | Goal::Outage(Outage::NothingCommitted) => true,
-            Goal::Outage(_) | Goal::NotHealthy | Goal::Panics => false,
+            Goal::Outage(_) | Goal::WrongMembers(_) | Goal::NotHealthy | Goal::Panics => false,
         };
         if is_late {
             script.last_command_at().after_us(liveness_us)

@@ -3,7 +3,7 @@
 //! This is swarm testing (Groce and others, 2012): a swarm has only some kinds of faults, each with a random weight. So
 //! rare combinations occur undisturbed by all other faults.
 
-use raft_core::{ElectionStyle, Random, ReadMode};
+use raft_core::{ElectionStyle, Random, ReadMode, Retention};
 use raft_sim::{Command, Config, Instant, Workload};
 
 const MS: u64 = 1_000;
@@ -179,6 +179,7 @@ fn draw_config(random: &mut Random) -> Config {
         servers: random.between(1, Config::SERVERS_MAX),
         client_timeout_us: random.between(100, 1_000) * MS,
         snapshot_every: coin(random).then(|| random.between(2, 50)),
+        manual_retention: Retention::ForNextLeader,
         ..Config::default()
     };
     draw_options(&mut config, random);
@@ -190,8 +191,7 @@ fn draw_config(random: &mut Random) -> Config {
     network.reordering_ppm = some_ppm(random);
     config.disk.write_us_max = random.between(config.disk.write_us_min, 30 * MS);
     config.workload = coin(random).then(|| draw_workload(&config, random));
-    // With a new snapshot, the leader sends it from the start again. If busy clients cause snapshots all the time, one
-    // in many chunks would never arrive.
+    // Busy clients would outrun a snapshot in many chunks. The third phase has such snapshots in any case.
     if config.workload.is_some() && config.snapshot_every.is_some() {
         config.raft.snapshot_chunk_bytes = 64 * 1024;
     }

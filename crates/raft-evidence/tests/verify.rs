@@ -1,7 +1,7 @@
 //! Explores smaller bounds than `cargo xtask verify`, and tests some of the rules that it shows to be necessary.
 
 use raft_core::Rule;
-use raft_evidence::verify::{NeededRule, SearchOrder, needed_rules, run, small_bounds};
+use raft_evidence::verify::{Bound, NeededRule, SearchOrder, bounds, needed_rules, run, small_bounds};
 
 #[test]
 fn small_bounds_hold_every_property() {
@@ -13,6 +13,25 @@ fn small_bounds_hold_every_property() {
         assert_eq!(bound.name.contains("read"), reads == 1);
         assert!(outcome.seen.contains(&"two candidates at once") || bound.timeouts == 1);
     }
+}
+
+#[test]
+fn a_new_server_compacts_in_a_prepared_cluster() {
+    let bound = bounds()
+        .into_iter()
+        .find(|bound| bound.name == "a snapshot and a new server");
+    let bound = Bound {
+        crashes: 0,
+        ..bound.expect("the bound is listed")
+    };
+    let outcome = run(&bound, SearchOrder::Everything, &mut |_| ());
+    assert!(outcome.holds(), "{outcome:?}");
+    assert!(outcome.held.contains(&"Members match the log"));
+    assert!(
+        outcome
+            .seen
+            .contains(&"a new server is asked to compact before it knows the members")
+    );
 }
 
 /// The rules whose violation is found fastest.

@@ -253,6 +253,8 @@ impl Head {
         let puzzle = self.puzzle.finish(&mut script, last_line)?;
         // A stored solution counts only for the very cluster in which it was found.
         config.former_leaders_answer = puzzle.is_none();
+        // A script names no release. `Attempts` lowers this for one that fails.
+        config.manual_retention = raft_core::Retention::ForNextLeader;
         Ok(Scenario {
             puzzle,
             title,

@@ -81,6 +81,7 @@
 
 mod advice;
 mod allowed;
+mod attempts;
 mod caption;
 mod chinese;
 #[doc(hidden)]
@@ -121,6 +122,7 @@ mod times;
 use raft_core::{Instant, Rules};
 
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
+pub use attempts::{Attempts, Judged};
 pub use caption::{Caption, Highlight, Stop};
 pub use chinese::in_chinese;
 pub use completion::{Completions, completions};

@@ -10,6 +10,7 @@ mod homework;
 mod long_scripts;
 mod needless_waits;
 mod puzzles;
+mod releases;
 mod returning_servers;
 mod same_bits;
 mod scenario_files;

@@ -327,3 +327,73 @@ fn a_stalled_disk_does_not_block_elections() {
         );
     }
 }
+
+const BUSY: &str = "servers: 3\nsnapshot every: 20 entries\nworkload: 4 clients every 50 ms";
+
+#[test]
+fn a_follower_that_was_down_gets_one_snapshot() {
+    holds(
+        BUSY,
+        "at 0 ms: crash S3; time out S1\n\
+         +4 s: expect not S1 sent snapshot to S3\n\
+         then: restart S3\n\
+         +2 s: stop the workload\n\
+         when S3 has the log of S1: expect S3 installed a snapshot once\n",
+    );
+}
+
+#[test]
+fn an_interrupted_transfer_is_replaced_by_a_current_one() {
+    for (leave, come_back) in [("crash S3", "restart S3"), ("isolate S3", "rejoin S3")] {
+        holds(
+            &format!("{BUSY}\nsnapshot chunk: 16 bytes\noptions: pre-vote, check-quorum"),
+            &format!(
+                "at 0 ms: crash S3; time out S1\n\
+                 +2 s: restart S3\n\
+                 when S3 got snapshot from S1\n\
+                 +100 ms: {leave}\n\
+                 +2 s: {come_back}\n\
+                 +3 s: stop the workload\n\
+                 when S3 has the log of S1: expect S3 installed a snapshot once\n"
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_slow_transfer_finishes_despite_lost_messages() {
+    holds(
+        &format!("{BUSY}\nsnapshot chunk: 8 bytes\noptions: pre-vote, check-quorum\nloss: 15%"),
+        "at 0 ms: crash S3\n\
+         when the leader has committed 60 within 60 s: restart S3\n\
+         when S3 installed a snapshot within 20 s\n",
+    );
+}
+
+/// S4 compacts before it knows that the entry that adds it is committed, and sends that snapshot to S3.
+#[test]
+fn a_newcomers_snapshot_names_the_members() {
+    holds(
+        "servers: 3\ncompaction keeps: 0 entries\nlatency: 10 ms",
+        "at 0 ms: time out S1\n\
+         when S1 has all matched: crash S3; write x=1 by c1 to S1\n\
+         when S2 has x=1: cut S1 -> S2; add voter S4\n\
+         when S4 has entry 3 on disk: take a snapshot on S4\n\
+         +8 ms: crash S1, S4; restart S3, S4; time out S4\n\
+         when S4 leads: cut S4 -> S2\n\
+         when S3 installed a snapshot: crash S4; expect S3 believes S3 is a voter\n\
+         when S2 or S3 leads\n",
+    );
+}
+
+#[test]
+fn a_distant_learner_hears_of_its_removal_from_the_next_leader() {
+    holds(
+        "zones: near: 3 + far: 1L @ 1000 ms\noptions: pre-vote, check-quorum\n\
+         snapshot every: 5 entries\nworkload: 4 clients every 50 ms",
+        "at 0 ms: time out S1\n\
+         +3 s: cut S1 -> S4; remove S4\n\
+         +300 ms: transfer leadership to S2\n\
+         when S4 believes S4 is no member within 10 s\n",
+    );
+}

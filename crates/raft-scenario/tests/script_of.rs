@@ -20,6 +20,7 @@ fn reproduces(recording: &Recording, end: Moment) -> String {
         "{text}"
     );
     scenario.config.former_leaders_answer = recording.config.former_leaders_answer;
+    scenario.config.manual_retention = recording.config.manual_retention;
     let play = scenario.play();
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(end);
@@ -94,6 +95,23 @@ fn random_recordings_are_reproduced() {
     ] {
         assert!(texts.contains(rare), "{rare}");
     }
+}
+
+#[test]
+fn a_manual_snapshot_is_sent_in_the_script_too() {
+    let text = "title: t\nservers: 3\ncompaction keeps: 0 entries\nat 0 ms: crash S3; time out S1\n\
+        +400 ms: take a snapshot on S1; restart S3\nwhen S3 installed a snapshot";
+    let play = Scenario::parse(text).unwrap().play_as_written();
+    assert_eq!(
+        play.recording.config.manual_retention,
+        Config::default().manual_retention
+    );
+    let text = script_of(&play.recording, play.end, "t");
+    assert_eq!(
+        Scenario::parse(&text).unwrap().play_as_written().trace_hash,
+        play.trace_hash,
+        "{text}"
+    );
 }
 
 #[test]

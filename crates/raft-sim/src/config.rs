@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use raft_core::{ReadMode, Settings, SettingsError};
+use raft_core::{ReadMode, Retention, Settings, SettingsError};
 
 use crate::{InitialDisk, InitialDiskError, Zones, ZonesError, initial_disk};
 
@@ -27,6 +27,12 @@ pub struct Config {
     /// Whether a leader that steps down tells its waiting writers at once to try again. It is off in links from before
     /// engine 8 and in puzzles, whose stored histories let those clients wait for their timeout.
     pub former_leaders_answer: bool,
+    /// Which entries a server keeps when it takes a snapshot on command. Whoever asks for a snapshot usually wants to see
+    /// it sent, so the default is fewer than for automatic snapshots. Links from before engine 9 and puzzles keep as many.
+    pub manual_retention: Retention,
+    /// Whether the host of a server that joins later knows the cluster's initial members. If not, that server takes no
+    /// snapshot until it has learned of the members from the leader.
+    pub newcomers_know_initial_members: bool,
     /// What servers find on their disks when the cluster starts. All other servers start with an empty disk.
     pub initial_disks: Vec<InitialDisk>,
     /// Where the servers are. The latencies between them override those of `network`.
@@ -121,6 +127,8 @@ impl Default for Config {
             workload: None,
             snapshot_every: None,
             former_leaders_answer: true,
+            manual_retention: Retention::ForFollowers,
+            newcomers_know_initial_members: true,
             initial_disks: Vec::new(),
             zones: Zones::default(),
         }

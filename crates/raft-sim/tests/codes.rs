@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use raft_core::session::ClientId;
-use raft_core::{Change, Configuration, ElectionStyle, Random, ReadMode, Rule, Rules, Settings};
+use raft_core::{Change, Configuration, ElectionStyle, Random, ReadMode, Retention, Rule, Rules, Settings};
 use raft_sim::{
     Code, CodeError, CodeProblem, CodeSection, Command, Config, ConfigError, DiskConfig, ENGINE, InitialDisk, Instant,
     Links, MessageId, Moment, NetworkConfig, NodeId, Operation, Recording, Term, TraceHash, Workload, kv,
@@ -300,6 +300,9 @@ fn config() -> BoxedStrategy<Config> {
         }
         Config {
             former_leaders_answer: false,
+            manual_retention: [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader]
+                [servers as usize % 3],
+            newcomers_know_initial_members: servers % 2 == 0,
             servers,
             raft,
             network,

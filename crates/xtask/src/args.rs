@@ -205,7 +205,8 @@ fn commands() -> Vec<(Command, CommandFn)> {
         ),
         (
             Command::new("verify")
-                .about("Explore every interleaving of small clusters with a model checker, with and without each rule"),
+                .about("Explore every interleaving of small clusters with a model checker, with and without each rule")
+                .arg(switch("large", "Also explore the large bounds, which take hours")),
             verify::run,
         ),
         (

@@ -2,12 +2,17 @@
 //! without each one.
 
 use crate::args::Flags;
+use crate::campaign::EVIDENCE;
 use crate::process::{self, TaskResult};
 use crate::say;
 
-pub(crate) fn run(_: &Flags) -> TaskResult {
-    say::step("model checking the core: about 2 minutes to build, and possibly hours to run on two cores");
-    process::run(process::cargo(
-        "run --release --locked --package raft-evidence -- verify",
-    ))
+pub(crate) fn run(flags: &Flags) -> TaskResult {
+    let (flag, duration) = match flags.get_flag("large") {
+        true => (" --large", "hours"),
+        false => ("", "a few minutes"),
+    };
+    say::step(&format!(
+        "model checking the core: about 2 minutes to build, and {duration} to run on two cores"
+    ));
+    process::run(process::cargo(&format!("{EVIDENCE} verify{flag}")))
 }

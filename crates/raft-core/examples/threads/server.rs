@@ -206,7 +206,8 @@ impl Server {
     /// Duty 7: compact the log from time to time. Write a large state machine on another thread.
     fn maybe_compact(&mut self) {
         let index = self.counters.applied;
-        if index.0 >= self.node.snapshot().last.index.0 + ENTRIES_PER_SNAPSHOT {
+        let is_due = index.0 >= self.node.snapshot().last.index.0 + ENTRIES_PER_SNAPSHOT;
+        if is_due && self.node.knows_members_at(index) {
             let data = self.counters.to_snapshot();
             self.step(Input::Compact { index, data });
         }

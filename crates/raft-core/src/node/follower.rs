@@ -29,6 +29,9 @@ impl<C: Command> Node<C> {
         if !self.follow_leader(now, from, effects) {
             return;
         }
+        if self.has_lost_members() {
+            self.ask_for_initial_members(from, request.round, effects);
+        }
         // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3).
         if let Some(by) = self.check_consistency(request.previous) {
             effects.because(Reason::EntriesRejected { from, by });

@@ -80,6 +80,16 @@ impl<'a, C: Command> Replicator<'a, C> {
         }
     }
 
+    /// Whether the next entry for a follower has been compacted.
+    pub(super) fn needs_snapshot(&self, peer: &Progress) -> bool {
+        peer.next_index < self.log_for(peer, peer.next_index).first_index()
+    }
+
+    /// Whether entries after this snapshot have been compacted, so that a follower would need another one after it.
+    pub(super) fn is_outdated(&self, snapshot: &Snapshot) -> bool {
+        snapshot.last.index < self.log.base().index
+    }
+
     /// How many AppendEntries with entries may be in flight to a follower.
     fn window_to(&self, id: NodeId) -> usize {
         let window = self.narrow_windows.and_then(|windows| windows.get(id));

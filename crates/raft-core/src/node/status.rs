@@ -40,6 +40,12 @@ impl<C> Node<C> {
         committed.unwrap_or(&self.configurations[0])
     }
 
+    /// The configuration in force at the entry at `index`; the snapshot's for an earlier entry.
+    pub(super) fn configuration_at(&self, index: Index) -> &Configuration {
+        let in_force = self.configurations.partition_point(|&(at, _)| at <= index);
+        &self.configurations[in_force.saturating_sub(1)].1
+    }
+
     /// The latest term this server has seen (figure 2).
     #[must_use]
     pub fn current_term(&self) -> Term {

@@ -12,7 +12,8 @@ pub(super) struct LeaderTracking {
     pub(super) joined: ByNode<Round>,
     /// The index that each removed server must have before the leader stops sending to it.
     pub(super) leaving: ByNode<Index>,
-    /// The round in which the leader last sent each follower a chunk of a snapshot.
+    /// The round in which the leader last sent each follower a chunk of a snapshot; zero while the snapshot is
+    /// postponed.
     pub(super) chunk_rounds: ByNode<Round>,
     /// The followers that get fewer messages at once, because the messages arrive out of order.
     pub(super) narrow_windows: ByNode<Window>,

@@ -27,6 +27,11 @@ impl<C: Command> Node<C> {
     pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
         let last_index = self.log.last_index();
         let election_timeout_us = self.settings.election_timeout_us_max;
+        // TimeoutNow ends the lease for the rest of the term, so a leader with leases waits for a silent successor.
+        let peer = self.expect_leader().progress.get(from);
+        if self.settings.lease_us().is_some() && peer.is_some_and(|peer| peer.is_silent(now, &self.settings)) {
+            return;
+        }
         let leader = self.expect_leader_mut();
         let is_up_to_date = |peer: &Progress| peer.match_index == last_index;
         if let Some(transfer) = &mut leader.transfer
@@ -43,10 +48,12 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Repeats TimeoutNow with each heartbeat, because the first one may have been lost.
-    pub(super) fn resend_timeout_now(&mut self, effects: &mut impl Sink<C>) {
-        if let Some(Transfer { to, told: true, .. }) = self.expect_leader().transfer {
-            self.send(to, || Body::TimeoutNow, Seq(0), effects);
+    /// Repeats TimeoutNow with each heartbeat, because the first one may have been lost or the successor was silent.
+    pub(super) fn resend_timeout_now(&mut self, now: Instant, effects: &mut impl Sink<C>) {
+        match self.expect_leader().transfer {
+            Some(Transfer { to, told: true, .. }) => self.send(to, || Body::TimeoutNow, Seq(0), effects),
+            Some(Transfer { to, .. }) => self.maybe_send_timeout_now(now, to, effects),
+            None => {}
         }
     }
 

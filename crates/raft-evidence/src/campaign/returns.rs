@@ -169,7 +169,7 @@ impl Campaign {
     pub(super) fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
             self.end_overload();
-            self.advance_us(10 * MS)?;
+            self.wait_us(10 * MS)?;
         }
         Ok(())
     }
@@ -204,6 +204,9 @@ impl Campaign {
 /// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
 /// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
 /// it sent before arrive later: it could acknowledge entries that are lost.
+///
+/// Even then the server could act on an old configuration while it replays the log. The campaign avoids that only by
+/// causing no faults until it has caught up.
 pub(crate) fn may_lose_disk(world: &World, gone: NodeId) -> bool {
     let committed = world.properties().expect("campaigns check the properties").committed();
     let changes = committed.iter_from(committed.first_index());

@@ -23,13 +23,24 @@ pub struct Bound {
     pub heartbeats: u8,
     /// How many crashes there are. Servers restart immediately.
     pub crashes: u8,
+    /// How many times a server compacts its log up to its commit index. Any server can do so at any time.
+    pub compactions: u8,
     /// The requests to leaders, in this order. Each can come at any time.
     pub requests: Vec<LeaderRequest>,
     /// Whether disk writes take time, so that a crash can lose them. If not, they are durable immediately.
     pub slow_disks: bool,
     /// The entries of earlier terms in the logs at the start, from server 1 on.
     pub logs: Vec<Vec<Entry<u64>>>,
+    /// What has happened before the exploration begins, if anything.
+    pub start: Option<Start>,
     pub settings: Settings,
+}
+
+/// A prepared state: S1 has been elected and has committed its no-op, and no message is in flight.
+#[derive(Clone, Copy, Debug)]
+pub struct Start {
+    /// How many servers, from 1 on, have taken part. The others have missed everything.
+    pub servers: u64,
 }
 
 /// A request to a leader.
@@ -39,8 +50,6 @@ pub enum LeaderRequest {
     Write,
     /// A membership change.
     Members(Change),
-    /// A compaction of the log up to the commit index.
-    Compact,
     /// A transfer of leadership.
     Transfer(NodeId),
     /// A linearizable read (§8).
@@ -58,9 +67,11 @@ impl Bound {
             timeouts: 0,
             heartbeats: 0,
             crashes: 0,
+            compactions: 0,
             requests: Vec::new(),
             slow_disks: false,
             logs: Vec::new(),
+            start: None,
             settings: Settings {
                 election_style,
                 ..Settings::default()
@@ -80,16 +91,16 @@ impl Bound {
 
     /// Whether the servers differ only in their numbers.
     pub(super) fn servers_are_alike(&self) -> bool {
-        let names_nobody = |request: &LeaderRequest| {
-            matches!(
-                request,
-                LeaderRequest::Write | LeaderRequest::Compact | LeaderRequest::Read
-            )
-        };
+        let names_nobody = |request: &LeaderRequest| matches!(request, LeaderRequest::Write | LeaderRequest::Read);
         self.voters == self.servers
             && self.campaigners == self.servers
             && self.logs.is_empty()
+            && self.start.is_none()
             && self.requests.iter().all(names_nobody)
+    }
+
+    pub(super) fn initial_members(&self) -> Configuration {
+        Configuration::new((1..=self.voters).map(NodeId))
     }
 
     /// The disk of a server at the start.
@@ -97,7 +108,7 @@ impl Bound {
         if id.0 > self.voters {
             return Stable::new(Configuration::default());
         }
-        let mut disk = Stable::new(Configuration::new((1..=self.voters).map(NodeId)));
+        let mut disk = Stable::new(self.initial_members());
         for entry in self.logs.get(server_slot(id)).into_iter().flatten() {
             disk.log.append(entry.clone());
         }
@@ -127,6 +138,13 @@ impl fmt::Display for Bound {
         }
         write!(f, ", {}", count(*heartbeats, "heartbeat", "heartbeats"))?;
         write!(f, ", {}", count(*crashes, "crash", "crashes"))?;
+        if self.compactions > 0 {
+            write!(
+                f,
+                ", {} on any server",
+                count(self.compactions, "compaction", "compactions")
+            )?;
+        }
         for request in &self.requests {
             write!(f, ", {request}")?;
         }
@@ -134,6 +152,9 @@ impl fmt::Display for Bound {
             true => "; writes take time and are lost in crashes",
             false => "; writes are durable immediately",
         })?;
+        if let Some(start) = self.start {
+            write!(f, "; at the start, servers 1 to {} have elected S1", start.servers)?;
+        }
         if !self.logs.is_empty() {
             let terms = |log: &Vec<Entry<u64>>| log.iter().map(|entry| entry.term.0).collect::<Vec<_>>();
             let logs: Vec<_> = self.logs.iter().map(terms).collect();
@@ -162,7 +183,6 @@ impl fmt::Display for LeaderRequest {
                 f.write_str("a change that sets the voters to")?;
                 next.voters().iter().try_for_each(|id| write!(f, " S{id}"))
             }
-            LeaderRequest::Compact => f.write_str("a compaction"),
             LeaderRequest::Transfer(to) => write!(f, "a leadership transfer to S{to}"),
             LeaderRequest::Read => f.write_str("a read"),
         }

@@ -2,7 +2,7 @@
 
 use raft_core::{Change, Configuration, ElectionStyle, Entry, NodeId, Payload, Rule, Rules, Term};
 
-use super::bound::{Bound, LeaderRequest};
+use super::bound::{Bound, LeaderRequest, Start};
 
 /// A rule, and a bound in which a property is violated without it.
 #[derive(Clone, Debug)]
@@ -27,6 +27,83 @@ const LINEARIZABLE_READS: &str = "Linearizable reads";
 
 /// The bounds that are explored with all rules on.
 pub fn bounds() -> Vec<Bound> {
+    let elections = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| Bound {
+        timeouts: 2,
+        crashes: 1,
+        ..Bound::new("elections with a crash", style)
+    });
+    let mut pre_votes = Bound {
+        timeouts: 2,
+        crashes: 1,
+        ..Bound::new("PreVote and CheckQuorum", ElectionStyle::Standard)
+    };
+    (pre_votes.settings.pre_vote, pre_votes.settings.check_quorum) = (true, true);
+    let change = |change| vec![LeaderRequest::Members(change)];
+    let with_a_leader = [
+        Bound {
+            timeouts: 0,
+            heartbeats: 1,
+            crashes: 1,
+            slow_disks: true,
+            requests: vec![LeaderRequest::Write],
+            ..led("a write with slow disks and a crash", 3)
+        },
+        Bound {
+            requests: vec![LeaderRequest::Write, LeaderRequest::Read],
+            ..led("a read after a write", 3)
+        },
+        compacting(Bound {
+            heartbeats: 1,
+            crashes: 1,
+            ..led("a snapshot", 2)
+        }),
+        Bound {
+            requests: vec![LeaderRequest::Write, LeaderRequest::Transfer(NodeId(2))],
+            ..led("a leadership transfer", 3)
+        },
+        Bound {
+            servers: 4,
+            campaigners: 4,
+            requests: change(Change::AddVoter(NodeId(4))),
+            ..led("adding a voter", 3)
+        },
+        Bound {
+            crashes: 1,
+            requests: change(Change::Remove(NodeId(1))),
+            ..led("removing the leader", 3)
+        },
+        Bound {
+            crashes: 1,
+            requests: change(Change::Replace(Configuration::new([NodeId(2)]))),
+            ..led("joint consensus", 3)
+        },
+        compacting(Bound {
+            timeouts: 0,
+            heartbeats: 1,
+            crashes: 1,
+            requests: change(Change::Remove(NodeId(2))),
+            ..led("a snapshot and a removal", 2)
+        }),
+        compacting(Bound {
+            voters: 2,
+            requests: change(Change::AddVoter(NodeId(3))),
+            ..led("a snapshot, a new server and an election", 2)
+        }),
+        compacting(Bound {
+            voters: 2,
+            timeouts: 0,
+            heartbeats: 1,
+            crashes: 1,
+            requests: change(Change::AddVoter(NodeId(3))),
+            ..led("a snapshot and a new server", 2)
+        }),
+    ];
+    let from_scratch = small_bounds().into_iter().chain(elections).chain([pre_votes]);
+    from_scratch.chain(with_a_leader).collect()
+}
+
+/// Bounds that begin with empty disks, and together take hours.
+pub fn large_bounds() -> Vec<Bound> {
     let of_either_style = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| {
         let bound = |name| Bound::new(name, style);
         [
@@ -74,7 +151,6 @@ pub fn bounds() -> Vec<Bound> {
         compacting(Bound {
             timeouts: 2,
             heartbeats: 1,
-            requests: vec![LeaderRequest::Compact],
             ..bound("a snapshot")
         }),
         Bound {
@@ -162,7 +238,14 @@ pub fn needed_rules() -> Vec<NeededRule> {
         ),
         needed(Rule::Majority, ELECTION_SAFETY, elections(2)),
         needed(Rule::LogUpToDate, LEADER_COMPLETENESS, elections(2)),
-        needed(Rule::CompareTermFirst, LEADER_COMPLETENESS, elections(3)),
+        needed(
+            Rule::CompareTermFirst,
+            LEADER_COMPLETENESS,
+            Bound {
+                logs: vec![no_ops(&[1, 1])],
+                ..elections(2)
+            },
+        ),
         // Figure 8 from step (c) on: S1 was the leader of term 1, S3 the leader of term 2.
         needed(
             Rule::CommitOwnTermOnly,
@@ -173,8 +256,15 @@ pub fn needed_rules() -> Vec<NeededRule> {
             }),
         ),
         needed(Rule::AdoptHigherTerm, LEADER_COMPLETENESS, writes(2, 1)),
-        needed(Rule::RefuseLowerTerm, LEADER_COMPLETENESS, elections(3)),
-        needed(Rule::CheckPreviousEntry, LOG_MATCHING, elections(3)),
+        needed(Rule::RefuseLowerTerm, LEADER_COMPLETENESS, with_leader(writes(2, 1), 3)),
+        needed(
+            Rule::CheckPreviousEntry,
+            LOG_MATCHING,
+            Bound {
+                logs: vec![no_ops(&[1]), no_ops(&[2])],
+                ..elections(1)
+            },
+        ),
         needed(
             Rule::TruncateOnlyOnConflict,
             LEADER_COMPLETENESS,
@@ -229,7 +319,7 @@ pub fn needed_rules() -> Vec<NeededRule> {
             Bound {
                 crashes: 1,
                 requests: vec![LeaderRequest::Members(Change::Replace(Configuration::new([NodeId(1)])))],
-                ..elections(3)
+                ..with_leader(elections(2), 3)
             },
         ),
         // S3 has been removed, and S1 has started to remove S2.
@@ -267,7 +357,18 @@ fn entry_by_entry(mut bound: Bound) -> Bound {
     bound
 }
 
+/// One election timeout in a cluster of three, in which the first `servers` have elected S1.
+fn led(name: &'static str, servers: u64) -> Bound {
+    with_leader(Bound { name, ..elections(1) }, servers)
+}
+
+fn with_leader(mut bound: Bound, servers: u64) -> Bound {
+    bound.start = Some(Start { servers });
+    bound
+}
+
 fn compacting(mut bound: Bound) -> Bound {
+    bound.compactions = 1;
     bound.settings.compaction_keeps = 0;
     bound
 }

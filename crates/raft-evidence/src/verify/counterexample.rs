@@ -48,6 +48,7 @@ fn event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> St
             let lost = state.server(server).writes.len() - written;
             format!("S{server} crashed and restarted; pending writes: {written} saved, {lost} lost")
         }
+        Transition::Compact(id) => format!("The host of S{id} took a snapshot"),
         Transition::Request(id) => {
             let request = &cluster.bound.requests[usize::from(state.used.requests)];
             format!("S{id} received a request for {request}")
@@ -89,6 +90,18 @@ fn violation(property: &str, end: &ClusterState) -> String {
     let committed: Vec<String> = committed.collect();
     match property {
         "Election Safety" => format!("leaders were {}", led.join(", ")),
+        "Members match the log" => {
+            let members = end.servers.iter().map(|server| {
+                let snapshot = server.node.snapshot();
+                format!(
+                    "S{} {} up to {}",
+                    server.node.id(),
+                    snapshot.configuration,
+                    snapshot.last.index
+                )
+            });
+            format!("snapshots name {}", members.collect::<Vec<_>>().join(", "))
+        }
         "Log Matching" => format!("logs are {}", logs.join(", ")),
         _ => format!(
             "leaders were {}; committed entries are from terms {}; logs are {}",

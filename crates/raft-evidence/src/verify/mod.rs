@@ -2,8 +2,9 @@
 //!
 //! `stateright` explores the states. A state contains the nodes, their disks with the writes in progress, the messages,
 //! and what an observer remembers; two states are equal if all of this is equal. An action is an expired timer, an
-//! arriving message, a disk write that becomes durable, a crash with what it leaves on disk, or a request to a leader.
-//! A [`Bound`] limits only the number of timeouts, crashes and requests. `catalogue` lists the bounds, and the rules
+//! arriving message, a disk write that becomes durable, a crash with what it leaves on disk, a compaction or a request
+//! to a leader. A [`Bound`] limits only the number of timeouts, crashes, compactions and requests, and may begin with a
+//! prepared state ([`Start`]). `catalogue` lists the bounds, and the rules
 //! that are shown to be necessary.
 //!
 //! # Why these simplifications lose nothing
@@ -32,6 +33,7 @@
 //! - Leases and CheckQuorum, which depend on durations. A server that has heard from a leader denies its vote until its
 //!   own timer expires.
 //! - The reserve of compacted entries, which expires at once at the end of time.
+//! - Followers that count as silent, because no time passes.
 //! - Liveness, which the simulation checks.
 
 mod bound;
@@ -44,10 +46,11 @@ mod properties;
 mod report;
 mod run;
 mod server;
+mod start;
 mod state;
 
-pub use bound::{Bound, LeaderRequest};
-pub use catalogue::{NeededRule, bounds, needed_rules, small_bounds};
+pub use bound::{Bound, LeaderRequest, Start};
+pub use catalogue::{NeededRule, bounds, large_bounds, needed_rules, small_bounds};
 pub use model::{ClusterModel, Transition};
 pub use network::Envelope;
 pub use report::verify;

@@ -14,6 +14,7 @@ use super::fingerprint::Fingerprinted;
 use super::network::{Envelope, Messages, SentMessages};
 use super::properties::{self, Discoveries};
 use super::server::{CallContext, ModelServer, SharedServer};
+use super::start;
 use super::state::{BoundUsage, ClusterState, Committed, ObservedPast, server_slot};
 
 /// A cluster within a bound.
@@ -44,6 +45,8 @@ pub enum Transition {
         /// How many of its writes in progress are on disk, oldest first.
         written: usize,
     },
+    /// The host of a server takes a snapshot at the commit index.
+    Compact(NodeId),
     /// A server receives the next request.
     Request(NodeId),
 }
@@ -55,6 +58,11 @@ pub(super) struct Coverage {
     pub(super) hidden_write: AtomicBool,
     pub(super) duplicated: AtomicBool,
     pub(super) snapshot: AtomicBool,
+    pub(super) snapshot_with_new_members: AtomicBool,
+    pub(super) early_compaction: AtomicBool,
+    pub(super) pre_vote_granted: AtomicBool,
+    pub(super) pre_vote_denied: AtomicBool,
+    pub(super) successor_elected: AtomicBool,
 }
 
 impl ClusterModel {
@@ -86,7 +94,8 @@ impl ClusterModel {
                 let message = self.messages.message(envelope);
                 (message.to, Some(Input::Message(message)))
             }
-            Transition::Request(id) => (id, Some(self.request(state, id))),
+            Transition::Compact(id) => (id, Some(compaction(state, id))),
+            Transition::Request(id) => (id, Some(self.request(state))),
         };
         let before = state.server(id);
         let mut after = ModelServer::clone(before);
@@ -94,6 +103,11 @@ impl ClusterModel {
         if let Some(Input::Read { id, .. }) = input {
             let committed = Index(history.committed.len() as u64);
             history.to_mut().reads.push((id, committed));
+        }
+        if let Some(Input::Compact { index, .. }) = input
+            && !before.node.knows_members_at(index)
+        {
+            self.seen.early_compaction.store(true, Ordering::Relaxed);
         }
         let mut refused = false;
         let envelope = |message: Message<u64>| self.messages.envelope(message);
@@ -104,9 +118,7 @@ impl ClusterModel {
             observe: &mut |node, effect| {
                 observe(node, &effect);
                 refused |= matches!(effect, Effect::Refused { .. });
-                if let Effect::Restore { .. } = effect {
-                    self.seen.snapshot.store(true, Ordering::Relaxed);
-                }
+                self.record_coverage(&before.node, &effect);
                 record_effect(&mut history, node, effect);
             },
         };
@@ -216,21 +228,24 @@ impl ClusterModel {
         }
     }
 
-    fn request(&self, state: &ClusterState, id: NodeId) -> Input<u64> {
+    fn request(&self, state: &ClusterState) -> Input<u64> {
         let number = state.used.requests;
         match &self.bound.requests[usize::from(number)] {
             LeaderRequest::Write => Input::Propose(u64::from(number) + 1),
             LeaderRequest::Members(change) => Input::ChangeMembers(change.clone()),
-            LeaderRequest::Compact => Input::Compact {
-                index: state.server(id).node.commit_index(),
-                data: Vec::new(),
-            },
             LeaderRequest::Transfer(to) => Input::TransferLeadership { to: *to },
             LeaderRequest::Read => Input::Read {
                 id: ReadId(u64::from(number)),
                 mode: ReadMode::ReadIndex,
             },
         }
+    }
+}
+
+fn compaction(state: &ClusterState, id: NodeId) -> Input<u64> {
+    Input::Compact {
+        index: state.server(id).node.commit_index(),
+        data: Vec::new(),
     }
 }
 
@@ -242,6 +257,7 @@ fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> B
         // The delay of a two-stage election belongs to the timeout before it.
         (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
         (Transition::Timer(_), _) => used.timeouts += 1,
+        (Transition::Compact(_), _) => used.compactions += 1,
         (Transition::Request(_), _) => used.requests += 1,
         (Transition::Crash { .. }, _) => used.crashes += 1,
         (Transition::Arrival(_) | Transition::Durable(_), _) => {}
@@ -306,11 +322,15 @@ impl Model for ClusterModel {
             let server = ModelServer::start(id, self.bound.settings.clone(), self.bound.disk(id));
             Fingerprinted::new(server)
         };
-        vec![ClusterState {
+        let state = ClusterState {
             servers: self.bound.ids().map(start).collect(),
             network: Arc::default(),
             used: BoundUsage::default(),
             history: Fingerprinted::new(ObservedPast::default()),
+        };
+        vec![match self.bound.start {
+            Some(start) => start::prepare(&self.bound, start, state),
+            None => state,
         }]
     }
 
@@ -324,6 +344,10 @@ impl Model for ClusterModel {
             }
             if !server.writes.is_empty() {
                 actions.push(Transition::Durable(id));
+            }
+            let can_compact = server.node.commit_index() > server.node.snapshot().last.index;
+            if can_compact && state.used.compactions < self.bound.compactions {
+                actions.push(Transition::Compact(id));
             }
             if server.node.leader_state().is_some() && usize::from(state.used.requests) < self.bound.requests.len() {
                 actions.push(Transition::Request(id));
@@ -362,6 +386,24 @@ impl Model for ClusterModel {
 }
 
 impl ClusterModel {
+    /// Notes what an effect shows to be covered. `before` is the node before the call.
+    fn record_coverage(&self, before: &Node<u64>, effect: &Effect<u64>) {
+        let seen = &self.seen;
+        let was_told_to_campaign = || before.candidate_state().is_some_and(|candidate| candidate.transfer);
+        let flag = match effect {
+            Effect::Restore { snapshot } if snapshot.configuration != self.bound.initial_members() => {
+                seen.snapshot.store(true, Ordering::Relaxed);
+                &seen.snapshot_with_new_members
+            }
+            Effect::Restore { .. } => &seen.snapshot,
+            Effect::Because(Reason::PreVoteGranted { .. }) => &seen.pre_vote_granted,
+            Effect::Because(Reason::PreVoteDenied { .. }) => &seen.pre_vote_denied,
+            Effect::Because(Reason::Elected { .. }) if was_told_to_campaign() => &seen.successor_elected,
+            _ => return,
+        };
+        flag.store(true, Ordering::Relaxed);
+    }
+
     /// Notes if a message still has an effect when it arrives a second time.
     fn record_duplicate(&self, next: &ClusterState, action: Transition) {
         if let Transition::Arrival(_) = action

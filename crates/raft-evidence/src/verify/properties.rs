@@ -3,7 +3,7 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use raft_core::{Index, Log, Role};
+use raft_core::{Configuration, Entry, Index, Log, Payload, Role, Rule};
 use stateright::Property;
 
 use super::bound::{Bound, LeaderRequest};
@@ -21,18 +21,19 @@ pub(super) struct Discoveries {
 
 type StateCheck = fn(&ClusterModel, &ClusterState) -> bool;
 
-/// The safety properties of figure 3, and the linearizability of reads (§8).
-const ALWAYS: [(&str, StateCheck); 6] = [
+/// The safety properties of figure 3, the linearizability of reads (§8), and the members (§6, §7).
+const ALWAYS: [(&str, StateCheck); 7] = [
     ("Election Safety", election_safety),
     ("Leader Append-Only", |_, state| !state.history.rewrote),
     ("Log Matching", log_matching),
     ("Leader Completeness", leader_completeness),
     ("State Machine Safety", |_, state| !state.history.diverged),
     ("Linearizable reads", |_, state| !state.history.stale),
+    ("Members match the log", members_match_log),
 ];
 
 /// Examples that a run must see.
-const SOMETIMES: [(&str, StateCheck); 10] = [
+const SOMETIMES: [(&str, StateCheck); 16] = [
     ("a server leads", |_, state| !state.history.leaders.is_empty()),
     ("an entry is committed", |_, state| !state.history.committed.is_empty()),
     ("a duplicate message has an effect", |cluster, _| {
@@ -54,6 +55,26 @@ const SOMETIMES: [(&str, StateCheck); 10] = [
         cluster.seen.snapshot.load(Ordering::Relaxed)
     }),
     ("a read is answered", |_, state| state.history.read),
+    ("a membership change is completed", |_, state| {
+        let mut committed = state.history.committed.iter();
+        committed.any(|known| configuration_in(&known.entry).is_some_and(|members| !members.is_joint()))
+    }),
+    ("a snapshot changes a server's members", |cluster, _| {
+        cluster.seen.snapshot_with_new_members.load(Ordering::Relaxed)
+    }),
+    (
+        "a new server is asked to compact before it knows the members",
+        |cluster, _| cluster.seen.early_compaction.load(Ordering::Relaxed),
+    ),
+    ("a pre-vote is granted", |cluster, _| {
+        cluster.seen.pre_vote_granted.load(Ordering::Relaxed)
+    }),
+    ("a pre-vote is denied", |cluster, _| {
+        cluster.seen.pre_vote_denied.load(Ordering::Relaxed)
+    }),
+    ("a successor is elected after TimeoutNow", |cluster, _| {
+        cluster.seen.successor_elected.load(Ordering::Relaxed)
+    }),
 ];
 
 /// All properties of a run.
@@ -61,6 +82,13 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<ClusterModel>> {
     let two_elections = bound.timeouts > 1;
     let slow_crashes = bound.crashes > 0 && bound.slow_disks;
     let reads = bound.requests.contains(&LeaderRequest::Read);
+    let two_leaders = two_elections || (bound.timeouts > 0 && bound.start.is_some());
+    let has_request = |is_meant: fn(&LeaderRequest) -> bool| bound.requests.iter().any(is_meant);
+    let changes = has_request(|request| matches!(request, LeaderRequest::Members(_)));
+    let transfers = has_request(|request| matches!(request, LeaderRequest::Transfer(_)));
+    let compacts = bound.compactions > 0;
+    let newcomer_compacts = compacts && bound.voters < bound.servers;
+    let checks_members = (changes || compacts) && bound.settings.rules.has(Rule::ConfigurationWhenAppended);
     vec![
         always::<0>(),
         always::<1>(),
@@ -70,16 +98,23 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<ClusterModel>> {
     ]
     .into_iter()
     .chain(reads.then(always::<5>))
+    .chain(checks_members.then(always::<6>))
     .chain([sometimes::<0>(), sometimes::<1>()])
     // With fast disks a duplicate can never have an effect: a voter replies once, and a granted vote stays granted.
     .chain(bound.slow_disks.then(sometimes::<2>))
     .chain(two_elections.then(sometimes::<3>))
-    .chain(two_elections.then(sometimes::<4>))
+    .chain(two_leaders.then(sometimes::<4>))
     .chain(slow_crashes.then(sometimes::<5>))
     .chain(slow_crashes.then(sometimes::<6>))
     .chain((!bound.requests.is_empty()).then(sometimes::<7>))
-    .chain(bound.requests.contains(&LeaderRequest::Compact).then(sometimes::<8>))
+    .chain(compacts.then(sometimes::<8>))
     .chain(reads.then(sometimes::<9>))
+    .chain(changes.then(sometimes::<10>))
+    .chain((changes && compacts).then(sometimes::<11>))
+    .chain(newcomer_compacts.then(sometimes::<12>))
+    .chain(bound.settings.pre_vote.then(sometimes::<13>))
+    .chain(bound.settings.pre_vote.then(sometimes::<14>))
+    .chain(transfers.then(sometimes::<15>))
     .collect()
 }
 
@@ -150,6 +185,29 @@ pub(super) fn continues(after: &Log<u64>, before: &Log<u64>) -> bool {
             .iter_from(first)
             .zip(after.iter_from(first))
             .all(|(before, after)| before == after)
+}
+
+/// Each snapshot names the committed configuration at its index (§7), and each server uses the latest configuration in
+/// its log or snapshot (§6). Only the empty first snapshot of a new server names nobody.
+fn members_match_log(cluster: &ClusterModel, state: &ClusterState) -> bool {
+    state.servers.iter().all(|server| {
+        let (node, snapshot) = (&server.node, server.node.snapshot());
+        let covered = (1..=snapshot.last.index.0).zip(&state.history.committed);
+        let is_snapshot_right = match covered.filter_map(|(_, known)| configuration_in(&known.entry)).last() {
+            Some(committed) => snapshot.configuration == *committed,
+            None => snapshot.last.index == Index(0) || snapshot.configuration == cluster.bound.initial_members(),
+        };
+        let entries = node.log().iter_from(snapshot.last.index.next());
+        let latest = entries.filter_map(|(_, entry)| configuration_in(entry)).last();
+        is_snapshot_right && node.configuration() == latest.unwrap_or(&snapshot.configuration)
+    })
+}
+
+fn configuration_in(entry: &Entry<u64>) -> Option<&Configuration> {
+    match &entry.payload {
+        Payload::Configuration(configuration) => Some(configuration),
+        Payload::NoOp | Payload::Command(_) => None,
+    }
 }
 
 fn two_candidates_at_once(_: &ClusterModel, state: &ClusterState) -> bool {

@@ -5,14 +5,17 @@ use std::time::{Duration, Instant as Clock};
 use raft_core::ElectionStyle;
 
 use super::bound::Bound;
-use super::catalogue::{NeededRule, bounds, needed_rules};
+use super::catalogue::{NeededRule, bounds, large_bounds, needed_rules};
 use super::run::{Exploration, Explored, SearchOrder, run};
 
-/// Runs everything. Returns whether all results are as expected: no violation with all rules on, all examples seen, and
+/// Runs everything; the large bounds only if `is_large`. Returns whether all results are as expected: no violation with all rules on, all examples seen, and
 /// a violation without each rule.
-pub fn verify() -> bool {
+pub fn verify(is_large: bool) -> bool {
     let started = Clock::now();
-    let (bounds, needed_rules) = (bounds(), needed_rules());
+    let (mut bounds, needed_rules) = (bounds(), needed_rules());
+    if is_large {
+        bounds.extend(large_bounds());
+    }
     println!("With all rules on: exploring every interleaving within each bound, using the real node implementation.");
     println!("Messages are lost, delayed, reordered and duplicated without limit.");
     let explored: Vec<Exploration> = bounds.iter().map(explore).collect();

@@ -24,6 +24,7 @@ pub(super) struct BoundUsage {
     pub(super) timeouts: u8,
     pub(super) heartbeats: u8,
     pub(super) crashes: u8,
+    pub(super) compactions: u8,
     pub(super) requests: u8,
     /// The last server that has acted; zero if there is none.
     pub(super) last_actor: u64,

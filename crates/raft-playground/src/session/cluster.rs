@@ -103,6 +103,7 @@ impl Session {
             network: self.world().network().all().clone(),
             disk: slowest_disk(self.world()),
             former_leaders_answer: true,
+            manual_retention: Config::default().manual_retention,
             initial_disks: Vec::new(),
             ..self.timeline.recording().config.clone()
         }

@@ -1,7 +1,7 @@
 //! Plays the text of a scenario piece by piece, so that the page stays responsive.
 
 use playground_text::{Lang, Text, examples as words, problems};
-use raft_scenario::{Failure, FailureKind, Play, Playing, Scenario, in_chinese};
+use raft_scenario::{Attempts, Failure, FailureKind, Judged, Play, Playing, Scenario, in_chinese};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines};
@@ -16,9 +16,9 @@ const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 
 /// A scenario that is being played.
 pub struct ScenarioRun {
-    scenario: Scenario,
+    attempts: Attempts,
     phase: ScriptPhase,
-    /// The first run, if it failed and the script is being played as for an old link.
+    /// The best run so far, if the script has failed and is being played again.
     failed_run: Option<Box<ScriptReplay>>,
 }
 
@@ -69,7 +69,7 @@ impl ScenarioRun {
     fn of(scenario: Scenario) -> ScenarioRun {
         ScenarioRun {
             phase: ScriptPhase::Playing(Some(Box::new(scenario.begin()))),
-            scenario,
+            attempts: Attempts::new(scenario),
             failed_run: None,
         }
     }
@@ -89,20 +89,15 @@ impl ScenarioRun {
         }
     }
 
-    /// A script in an old link may expect a former leader to let its writers wait. So one that fails is played again with
-    /// that behaviour, and this second run is shown if it meets all expectations.
+    /// Begins the next attempt after a run, or else replays the best one.
     fn phase_after(&mut self, run: Box<ScriptReplay>) -> ScriptPhase {
-        let failures = &run.play.failures;
-        let config = &mut self.scenario.config;
-        if failures.is_empty() {
-            return ScriptPhase::Replaying(run);
+        let Judged { is_best, is_last } = self.attempts.judge(&run.play);
+        let best = self.failed_run.take().filter(|_| !is_best).unwrap_or(run);
+        if is_last {
+            return ScriptPhase::Replaying(best);
         }
-        if config.former_leaders_answer && !failures.iter().any(is_stop) {
-            config.former_leaders_answer = false;
-            self.failed_run = Some(run);
-            return ScriptPhase::Playing(Some(Box::new(self.scenario.begin())));
-        }
-        ScriptPhase::Replaying(self.failed_run.take().unwrap_or(run))
+        self.failed_run = Some(best);
+        ScriptPhase::Playing(Some(Box::new(self.attempts.scenario().begin())))
     }
 
     pub fn progress(&self) -> Text {
@@ -140,7 +135,7 @@ impl ScenarioRun {
             Some(failure) => describe(failure, lang),
             None => problems::bad_file(&error.to_string()),
         })?;
-        let mut example = to_example(&self.scenario, &play.stops, last, code.into(), lang);
+        let mut example = to_example(self.attempts.scenario(), &play.stops, last, code.into(), lang);
         if let ([], [end]) = (&*play.stops, &mut *example.stops) {
             let result = match failure {
                 Some(_) if is_stopped => words::stopped_before(),

@@ -100,7 +100,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         scenario = scenario.with_all_rules();
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
-    let play = scenario.play();
+    let play = scenario.play_as_written();
     if let Some(file) = &options.trace {
         let mut trace = String::new();
         play.recording.write_trace(play.end, |_, lines| trace += lines);

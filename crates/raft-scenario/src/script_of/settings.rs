@@ -74,6 +74,8 @@ fn cluster(config: &Config) -> Vec<String> {
         workload,
         snapshot_every,
         former_leaders_answer,
+        manual_retention: _,
+        newcomers_know_initial_members,
         initial_disks: _,
         zones,
     } = config;
@@ -106,6 +108,11 @@ fn cluster(config: &Config) -> Vec<String> {
     if !former_leaders_answer {
         lines.push(
             "# In the original, a leader that steps down lets its clients time out. Here it answers them.".to_string(),
+        );
+    }
+    if !newcomers_know_initial_members {
+        lines.push(
+            "# In the original, a new server takes no snapshot until the leader has named the members.".to_string(),
         );
     }
     lines

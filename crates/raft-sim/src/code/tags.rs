@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{Change, Configuration, ElectionStyle, NodeId, ReadMode, Rule, Rules, Settings};
+use raft_core::{Change, Configuration, ElectionStyle, NodeId, ReadMode, Retention, Rule, Rules, Settings};
 
 use super::CodeProblem;
 use super::codec::{Codec, Reader, Writer};
@@ -158,6 +158,12 @@ by_tag!(ElectionStyle, "election style", 0, {
     1 = TwoStage { heartbeat_timeout_us },
 } {});
 
+by_tag!(Retention, "retention", 0, {
+    0 = ForFollowers {},
+    1 = Nothing {},
+    2 = ForNextLeader {},
+} {});
+
 by_field!(Config, "configuration field", usual_config(), {
     1 = servers,
     2 = raft,
@@ -169,6 +175,8 @@ by_field!(Config, "configuration field", usual_config(), {
     8 = former_leaders_answer,
     9 = initial_disks,
     10 = zones,
+    11 = manual_retention,
+    12 = newcomers_know_initial_members,
 });
 
 by_field!(Zones, "zones field", Zones::default(), {
@@ -248,6 +256,8 @@ fn usual_config() -> Config {
         workload: None,
         snapshot_every: None,
         former_leaders_answer: false,
+        manual_retention: Retention::ForNextLeader,
+        newcomers_know_initial_members: true,
         initial_disks: Vec::new(),
         zones: Zones::default(),
     }

@@ -1,9 +1,9 @@
 //! Checks liveness: a cluster in which everything works elects a leader, and its members agree.
 
-use raft_core::{Configuration, Index, Instant, Node, NodeId, Role, Term};
+use raft_core::{Index, Instant, Node, NodeId, Role, Term};
 
 use super::{Contradiction, Properties};
-use crate::{Fact, Property, Server};
+use crate::{Fact, Property, Server, kv};
 
 /// The progress of a cluster in which everything works.
 #[derive(Clone, Copy, Debug)]
@@ -13,6 +13,8 @@ pub(super) struct LivenessWatch {
     closer_at: Instant,
     /// How close they were then: see [`agreement`].
     agreement: (u64, u64),
+    /// The members that `agreement` counts, one bit for each.
+    members: u64,
     /// The leader that all members follow, its term, and the last index of its log when they had all begun to follow.
     leader: Option<(NodeId, Term, Index)>,
 }
@@ -24,6 +26,7 @@ impl Properties {
             since: now,
             closer_at: now,
             agreement: (0, 0),
+            members: 0,
             leader: None,
         });
     }
@@ -52,6 +55,11 @@ impl Properties {
             let agreement = agreement(servers, id, end);
             if agreement > progress.agreement {
                 (progress.agreement, progress.closer_at) = (agreement, now);
+            }
+            // Fewer members have applied fewer entries together, so their progress counts from here.
+            let members = members(servers, id).fold(0, |bits, node| bits | 1 << node.id().0);
+            if std::mem::replace(&mut progress.members, members) != members {
+                progress.agreement = agreement;
             }
             member_behind(servers, id, end)
         });
@@ -84,24 +92,26 @@ fn leader_of_all(servers: &[Server]) -> Option<(NodeId, Term, Index)> {
 /// How many entries up to `end` all members have applied together, and how many bytes of snapshots they are still
 /// receiving.
 fn agreement(servers: &[Server], leader: NodeId, end: Index) -> (u64, u64) {
-    let nodes = || servers.iter().filter_map(Server::node);
-    let Some(leader) = nodes().find(|node| node.id() == leader) else {
-        return (0, 0);
-    };
-    let members = || nodes().filter(|node| leader.configuration().contains(node.id()));
-    let applied = members().map(|node| node.commit_index().min(end).0).sum();
-    let received = members().map(Node::snapshot_bytes_received).sum();
+    let applied = members(servers, leader)
+        .map(|node| node.commit_index().min(end).0)
+        .sum();
+    let received = members(servers, leader).map(Node::snapshot_bytes_received).sum();
     (applied, received)
 }
 
 /// A member that has not applied all entries up to `end`.
 fn member_behind(servers: &[Server], leader: NodeId, end: Index) -> Option<Fact> {
-    let nodes = || servers.iter().filter_map(Server::node);
-    let members: &Configuration = nodes().find(|node| node.id() == leader)?.configuration();
-    let mut behind = nodes().filter(|node| members.contains(node.id()) && node.commit_index() < end);
-    behind.next().map(|node| Fact::Behind {
-        server: node.id(),
-        applied: node.commit_index(),
+    let behind = members(servers, leader).find(|node| node.commit_index() < end)?;
+    Some(Fact::Behind {
+        server: behind.id(),
+        applied: behind.commit_index(),
         of: end,
     })
+}
+
+/// The running members of the leader's configuration.
+fn members(servers: &[Server], leader: NodeId) -> impl Iterator<Item = &Node<kv::Command>> {
+    let nodes = || servers.iter().filter_map(Server::node);
+    let leader = nodes().find(|node| node.id() == leader);
+    nodes().filter(move |node| leader.is_some_and(|leader| leader.configuration().contains(node.id())))
 }

@@ -49,7 +49,7 @@ impl World {
             Command::EraseDisk { server } => self.erase_disk(*server, cause, observer),
             Command::TakeSnapshot { server } => {
                 if let Some(pos) = self.position(*server).filter(|&pos| self.servers[pos].is_active()) {
-                    self.take_snapshot(pos, cause, observer);
+                    self.take_snapshot(pos, self.config.manual_retention, cause, observer);
                 }
             }
             Command::Cut { from, to } => self.cut([(*from, *to)], cause, observer),

@@ -1,6 +1,6 @@
 //! Calls the Raft nodes: at their start, with an input, or because a timer has expired.
 
-use raft_core::{Index, Input, Instant, MissingRules, Node, Role, Term};
+use raft_core::{Effects, Index, Input, Instant, MissingRules, Node, Retention, Role, Term};
 
 use super::{InputCause, World};
 use crate::{EventId, EventKind, Observer, Properties, Server, kv};
@@ -35,23 +35,38 @@ impl World {
         observer: &mut dyn Observer,
     ) {
         let cause = cause.into();
+        let wants_missing_rules = observer.wants_missing_rules();
+        self.run_node(pos, cause, observer, |node, now, effects| {
+            let missing = match wants_missing_rules {
+                true => node.missing_rules(now, input.as_ref()),
+                false => MissingRules::NONE,
+            };
+            match input {
+                Some(input) => node.step(now, input, effects),
+                None => node.tick(now, effects),
+            }
+            missing
+        });
+        self.maybe_take_snapshot(pos, cause.event, observer);
+    }
+
+    /// Makes one call to a node, and carries out the effects.
+    fn run_node(
+        &mut self,
+        pos: usize,
+        cause: InputCause,
+        observer: &mut dyn Observer,
+        call: impl FnOnce(&mut Node<kv::Command>, Instant, &mut Effects<kv::Command>) -> MissingRules<kv::Command>,
+    ) {
         let mut effects = std::mem::take(&mut self.effects);
         let server = &mut self.servers[pos];
         let now = server.clock.shows_at(self.now);
         let running = server.running.as_mut().expect("only a running node is called");
         let led_before = leadership(&running.node);
-        let missing = match observer.wants_missing_rules() {
-            true => running.node.missing_rules(now, input.as_ref()),
-            false => MissingRules::NONE,
-        };
-        match input {
-            Some(input) => running.node.step(now, input, &mut effects),
-            None => running.node.tick(now, &mut effects),
-        }
+        let missing = call(&mut running.node, now, &mut effects);
         self.interpret(pos, &mut effects, &missing, led_before, cause, observer);
         self.effects = effects;
         self.update_timer(pos, cause.event);
-        self.maybe_take_snapshot(pos, cause.event, observer);
     }
 
     /// Takes a snapshot if enough entries have been applied since the last one.
@@ -61,19 +76,34 @@ impl World {
         };
         let node = self.servers[pos].node().expect("the node has just been called");
         if node.commit_index().0 >= node.snapshot().last.index.0.saturating_add(every) {
-            self.take_snapshot(pos, cause, observer);
+            self.take_snapshot(pos, Retention::ForNextLeader, cause, observer);
         }
     }
 
-    pub(super) fn take_snapshot(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
+    pub(super) fn take_snapshot(
+        &mut self,
+        pos: usize,
+        retention: Retention,
+        cause: EventId,
+        observer: &mut dyn Observer,
+    ) {
         let Some(running) = &self.servers[pos].running else {
             return;
         };
         let index = running.node.commit_index();
-        if index > running.node.snapshot().last.index {
-            let data = running.state.snapshot();
-            self.call_node(pos, Some(Input::Compact { index, data }), cause, observer);
+        if index <= running.node.snapshot().last.index {
+            return;
         }
+        let tells_members = self.config.newcomers_know_initial_members && !running.node.knows_members_at(index);
+        let initial_members = tells_members.then(|| self.config.initial_members());
+        let data = running.state.snapshot();
+        self.run_node(pos, cause.into(), observer, |node, now, effects| {
+            if let Some(members) = initial_members {
+                node.set_initial_configuration(members, effects);
+            }
+            node.compact(now, index, data, retention, effects);
+            MissingRules::NONE
+        });
     }
 }
 

@@ -1,6 +1,6 @@
 //! Random histories: any cluster, any fault, any client.
 
-use raft_core::{Change, ElectionStyle, Random, ReadMode, Rule, Settings};
+use raft_core::{Change, ElectionStyle, Random, ReadMode, Retention, Rule, Settings};
 use raft_sim::{
     ClientId, Command, Config, DiskConfig, Instant, Links, MessageId, Moment, NodeId, Operation, Recording, Timeline,
     Workload, kv,
@@ -26,6 +26,7 @@ fn config(random: &mut Random) -> Config {
     let mut config = Config {
         servers: random.between(1, Config::SERVERS_MAX),
         former_leaders_answer: false,
+        manual_retention: Retention::ForNextLeader,
         ..Config::default()
     };
     let raft = &mut config.raft;

@@ -1,0 +1,90 @@
+//! Servers that do not know the cluster's initial members.
+//!
+//! The initial configuration is in no log entry, so a server that joins with an empty disk and receives the log from the
+//! start knows no members before the first configuration entry. It takes no snapshot there and reports no removal.
+//!
+//! Earlier releases did take such snapshots, and hosts may still have them. A snapshot without members covers no
+//! configuration entry, so it stands for the initial members. A server that installs one keeps the members that it
+//! knows, and a server that has one asks its leader.
+
+use alloc::sync::Arc;
+
+use super::Node;
+use crate::{Body, Command, Configuration, Index, InstallSnapshot, NodeId, Round, Seq, Sink, Snapshot, SnapshotWrite};
+
+/// A reply about the snapshot at this index asks for the members. No leader sends that snapshot.
+pub(super) const INITIAL_SNAPSHOT: Index = Index(0);
+
+impl<C: Command> Node<C> {
+    /// Whether this server knows the members as of the entry at `index`. If not, it ignores
+    /// [`Input::Compact`](crate::Input::Compact) for that index, because a snapshot must name the members (§7).
+    #[must_use]
+    pub fn knows_members_at(&self, index: Index) -> bool {
+        !self.configuration_at(index).is_unknown()
+    }
+
+    /// Tells a server that has joined later which configuration the cluster started with, so that it can compact its log
+    /// at any index. If its snapshot names no members, the node writes it again with these. Any other server ignores
+    /// the call.
+    pub fn set_initial_configuration(&mut self, configuration: Configuration, effects: &mut impl Sink<C>) {
+        if !self.snapshot.configuration.is_unknown() || configuration.is_unknown() {
+            return;
+        }
+        self.configurations[0].1 = configuration.clone();
+        self.snapshot = Arc::new(Snapshot {
+            configuration,
+            ..Snapshot::clone(&self.snapshot)
+        });
+        if self.snapshot.last.index > INITIAL_SNAPSHOT {
+            self.pending_write.snapshot = Some(SnapshotWrite {
+                snapshot: self.snapshot.clone(),
+                keep_after: Some(self.log.base().index),
+            });
+            self.persist_changes(effects);
+        }
+    }
+
+    /// The configuration of a snapshot that this server installs, given the one that the leader named.
+    pub(super) fn configuration_to_install(&self, named: Configuration) -> Configuration {
+        if named.is_unknown() {
+            self.snapshot.configuration.clone()
+        } else {
+            named
+        }
+    }
+
+    /// Whether the snapshot names no members, and no committed entry has named them since.
+    #[inline]
+    pub(super) fn has_lost_members(&self) -> bool {
+        self.snapshot.last.index > INITIAL_SNAPSHOT
+            && self.snapshot.configuration.is_unknown()
+            && !self.knows_members_at(self.commit_index)
+    }
+
+    /// Asks the leader for the members, in reply to its message of `round`. Leaders of earlier releases ignore the
+    /// question.
+    #[cold]
+    pub(super) fn ask_for_initial_members(&self, leader: NodeId, round: Round, effects: &mut impl Sink<C>) {
+        let question = || Body::InstallSnapshotReply {
+            last_index: INITIAL_SNAPSHOT,
+            next_offset: 0,
+            round,
+        };
+        self.send(leader, question, Seq(0), effects);
+    }
+
+    /// The leader's side: answers with its committed configuration.
+    pub(super) fn report_members(&self, to: NodeId, effects: &mut impl Sink<C>) {
+        if let Some(report) = self.configuration_report() {
+            self.send(to, || Body::InstallSnapshot(report), Seq(0), effects);
+        }
+    }
+
+    /// Whether a report names the initial members that this server has lost: it is about an entry that this server has,
+    /// with no configuration entry up to there.
+    pub(super) fn names_lost_members(&self, report: &InstallSnapshot) -> bool {
+        let last = report.last;
+        let has_entry = last.index <= self.commit_index || self.log.position_at(last.index) == Some(last);
+        self.has_lost_members() && has_entry && !self.knows_members_at(last.index)
+    }
+}

@@ -1,0 +1,79 @@
+//! Removed learners. A learner never campaigns, so it cannot ask whether it is still a member: the leader must tell it.
+
+use alloc::vec::Vec;
+
+use super::Node;
+use crate::{ByNode, Command, Index, Instant, NodeId, Progress, Timer};
+
+/// Learners that are in no configuration any more, each with the time for which a leader still tries to reach it.
+pub(super) type FormerLearners = ByNode<Timer>;
+
+/// For how many election timeouts a learner is remembered after its last configuration has been compacted. A distant
+/// learner can need several to answer.
+const REMEMBERED_TIMEOUTS: u64 = 10;
+
+impl<C: Command> Node<C> {
+    /// A new leader cannot know whether a removed learner has learned of its removal. So it tells each one that is still
+    /// in a configuration of its log or snapshot, or was until a moment ago.
+    pub(super) fn track_removed_learners(&mut self, now: Instant) {
+        let progress = Progress::new(self.log.last_index(), now);
+        for id in self.learners(now) {
+            // It needs nothing after the configuration that removed it, if that is committed.
+            let later = self
+                .configurations
+                .iter()
+                .rev()
+                .take_while(|(_, next)| !next.contains(id));
+            if let Some(&(removed_at, _)) = later.last().filter(|_| !self.is_member(id)) {
+                self.tracking.leaving.insert(id, removed_at);
+            }
+            self.expect_leader_mut().progress.insert_if_new(id, progress.clone());
+        }
+    }
+
+    /// Remembers the learners that will be in no configuration once the log is compacted up to `index`.
+    pub(super) fn remember_removed_learners(&mut self, now: Instant, index: Index) {
+        let duration_us = self
+            .settings
+            .election_timeout_us_max
+            .saturating_mul(REMEMBERED_TIMEOUTS);
+        let mut learners = self.learners(now);
+        learners.retain(|&id| !self.configuration_at(index).contains(id));
+        let remembered = |id| {
+            self.former_learners
+                .get(id)
+                .filter(|_| self.last_role_is_voter(id).is_none())
+        };
+        let timer = |id| remembered(id).copied().unwrap_or(Timer::start(now, duration_us));
+        self.former_learners = learners.into_iter().map(|id| (id, timer(id))).collect();
+    }
+
+    /// Whether another server was a learner in the last configuration that contained it.
+    pub(super) fn was_learner(&self, now: Instant, id: NodeId) -> bool {
+        let is_remembered = || self.former_learners.get(id).is_some_and(|timer| !timer.is_due(now));
+        id != self.id
+            && self
+                .last_role_is_voter(id)
+                .map_or_else(is_remembered, |is_voter| !is_voter)
+    }
+
+    /// The other servers that are learners, or were when they were removed. A server can occur more than once.
+    fn learners(&self, now: Instant) -> Vec<NodeId> {
+        let configurations = self.configurations.iter().map(|(_, configuration)| configuration);
+        let named = configurations
+            .flat_map(|configuration| configuration.learners())
+            .copied();
+        let remembered = self.former_learners.iter().map(|(id, _)| id);
+        named
+            .chain(remembered)
+            .filter(|&id| self.was_learner(now, id))
+            .collect()
+    }
+
+    /// Whether a server is a voter in the last configuration that contains it; `None` if there is no such configuration.
+    fn last_role_is_voter(&self, id: NodeId) -> Option<bool> {
+        let mut configurations = self.configurations.iter().map(|(_, configuration)| configuration);
+        let last_with_it = configurations.rfind(|configuration| configuration.contains(id));
+        last_with_it.map(|configuration| configuration.is_voter(id))
+    }
+}

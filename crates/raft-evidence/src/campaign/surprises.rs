@@ -1,0 +1,86 @@
+//! Surprises: actions that can hit any server right after any of its steps.
+//!
+//! The phases of a campaign act at times that have nothing to do with what a server is doing, and mostly on the leader.
+//! They rarely meet a state that lasts a few milliseconds, such as that of a new server that has only part of the log.
+
+use raft_core::{Random, Retention};
+use raft_sim::{Command, Config, NodeId};
+
+use super::Campaign;
+use crate::swarm::{coin, pick};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Surprise {
+    /// The server takes a snapshot. This is the only surprise that can also come after the first phase.
+    Snapshot,
+    /// The server crashes in the middle of a disk write, and restarts.
+    TornWrite,
+    /// The server is asked to change the members, even if it is a follower or a deposed leader.
+    Members,
+    /// The same for a leadership transfer.
+    Transfer,
+    /// The server's timer expires, unless there are leases.
+    TimeOut,
+}
+
+/// The surprises of one campaign.
+#[derive(Clone, Debug)]
+pub(super) struct Surprises {
+    /// A generator of their own, so that a seed determines the same swarm with and without surprises.
+    random: Random,
+    kinds: Vec<Surprise>,
+    /// There is one surprise in this many steps, on average.
+    one_in: u64,
+}
+
+impl Surprises {
+    /// Draws the surprises of a seed, and the ways in which its hosts handle snapshots.
+    pub(super) fn draw(seed: u64, config: &mut Config) -> Surprises {
+        use Surprise::{Members, Snapshot, TimeOut, TornWrite, Transfer};
+        let mut random = Random::new(!seed);
+        // Without the entries for its followers, a leader cannot avoid sending one snapshot after another.
+        config.manual_retention = [Retention::ForFollowers, Retention::ForNextLeader][pick(&mut random, 2)];
+        config.newcomers_know_initial_members = coin(&mut random);
+        let mut kinds = vec![Snapshot, TornWrite, Members, Transfer, TimeOut];
+        kinds.retain(|&kind| random.between(0, 3) < if kind == Snapshot { 3 } else { 1 });
+        kinds.retain(|&kind| kind != TimeOut || config.raft.lease_drift_ppm_max.is_none());
+        let one_in = 64 << random.between(0, 4);
+        Surprises { random, kinds, one_in }
+    }
+}
+
+impl Campaign {
+    /// May surprise a server that has just taken a step.
+    pub(super) fn maybe_surprise(&mut self, server: NodeId) {
+        let Some(surprises) = &mut self.surprises else { return };
+        let Some(node) = self.world.node_of(server) else { return };
+        // A new server is in this state for only a few steps.
+        let is_new = node.commit_index().0 > 0 && !node.knows_members_at(node.commit_index());
+        let one_in = if is_new { 8 } else { surprises.one_in };
+        if surprises.random.between(1, one_in) > 1 {
+            return;
+        }
+        let kind = surprises.kinds.get(pick(&mut surprises.random, surprises.kinds.len()));
+        let is_first_phase = self.liveness.is_none() && self.world.now().0 < self.swarm.safety_us;
+        let Some(&kind) = kind.filter(|&&kind| is_first_phase || kind == Surprise::Snapshot) else {
+            return;
+        };
+        let command = match kind {
+            Surprise::Snapshot => Command::TakeSnapshot { server },
+            Surprise::TornWrite => {
+                self.command(Command::CrashWhileWriting { server });
+                Command::Restart { server }
+            }
+            Surprise::Members => {
+                let change = self.random_change();
+                Command::ChangeMembersAt { server, change }
+            }
+            Surprise::Transfer => {
+                let to = self.random_server();
+                Command::TransferLeadershipAt { server, to }
+            }
+            Surprise::TimeOut => Command::TimeOut { server },
+        };
+        self.command(command);
+    }
+}
