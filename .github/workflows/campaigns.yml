@@ -21,7 +21,7 @@ jobs:
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
-      - run: PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-scenario --test integration puzzles::
+      - run: "PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-scenario --test integration puzzles::"
 
   libraries:
     runs-on: ubuntu-latest

@@ -56,8 +56,7 @@ jobs:
               cargo run -p playground-text --example missing de
     runs-on: ubuntu-latest
     container: rust:1.95-bookworm
-    # `verify` takes hours.
-    timeout-minutes: 360
+    timeout-minutes: 120
     env:
       # Firefox starts only in a home of its own user.
       HOME: /root

@@ -7,6 +7,7 @@ mod architecture;
 mod layers;
 mod licences;
 mod tidy;
+mod workflows;
 
 use std::time::Instant;
 
@@ -31,6 +32,10 @@ const CHECKS: &[Check] = &[
     Check {
         name: "tidy",
         run: || verdict(&tidy::problems()?),
+    },
+    Check {
+        name: "workflows",
+        run: || verdict(&workflows::problems()?),
     },
     Check {
         name: "spelling",
