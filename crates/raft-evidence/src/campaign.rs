@@ -750,6 +750,12 @@ mod tests {
         run(850091622).expect("a removed server is told although another change follows at once");
     }
 
+    #[test]
+    fn limits_of_raft_are_not_reported() {
+        run(1280061741).expect("a server that was once the only voter keeps its disk");
+        run(1280062822).expect("a former member that is added again passes on a removed server's term");
+    }
+
     /// The cases need the history in which former leaders let their writers wait.
     #[test]
     fn what_raft_allows_is_not_reported() {

@@ -337,6 +337,13 @@ impl LivenessChecker {
                 if self.removed_terms.iter().any(must_pass_on) {
                     self.removed_terms.retain(|&(term, _)| term != theirs);
                 }
+                // A former member that lacks the entry takes the term too, and passes it on if it is added again.
+                let is_unaware = |&(term, removed): &(Term, NodeId)| {
+                    term == theirs && last_index < self.removed_at.get(&removed).copied()
+                };
+                if !is_member && self.removed_terms.iter().any(is_unaware) {
+                    self.removed_terms.push((theirs, server));
+                }
                 let is_removed_term = self.removed_terms.iter().any(|&(term, _)| term == theirs);
                 if self.leader == Some((server, mine)) && is_removed_term {
                     return Err(Outage::RemovedDeposes);

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::Node;
-use crate::{ByNode, Command, Index, Instant, NodeId, Progress, Timer};
+use crate::{ByNode, Command, Configuration, Index, Instant, NodeId, Progress, Timer};
 
 /// Learners that are in no configuration any more, each with the time for which a leader still tries to reach it.
 pub(super) type FormerLearners = ByNode<Timer>;
@@ -60,9 +60,7 @@ impl<C: Command> Node<C> {
     /// The other servers that are learners, or were when they were removed. A server can occur more than once.
     fn learners(&self, now: Instant) -> Vec<NodeId> {
         let configurations = self.configurations.iter().map(|(_, configuration)| configuration);
-        let named = configurations
-            .flat_map(|configuration| configuration.learners())
-            .copied();
+        let named = configurations.flat_map(Configuration::learners).copied();
         let remembered = self.former_learners.iter().map(|(id, _)| id);
         named
             .chain(remembered)

@@ -204,10 +204,10 @@ impl Campaign {
 /// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
 /// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
 /// it sent before arrive later: it could acknowledge entries that are lost.
-///
-/// Even then the server could act on an old configuration while it replays the log. The campaign avoids that only by
-/// causing no faults until it has caught up.
 pub(crate) fn may_lose_disk(world: &World, gone: NodeId) -> bool {
+    if was_only_voter(world, gone) {
+        return false;
+    }
     let committed = world.properties().expect("campaigns check the properties").committed();
     let changes = committed.iter_from(committed.first_index());
     let changes = changes.filter(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
@@ -225,4 +225,13 @@ pub(crate) fn may_lose_disk(world: &World, gone: NodeId) -> bool {
                 || !node.configuration().contains(node.id())
         }) && !server.configuration().contains(gone)
     })
+}
+
+/// Whether a server has ever been the only voter. With an empty disk, it could elect itself under that old configuration.
+pub(super) fn was_only_voter(world: &World, id: NodeId) -> bool {
+    let committed = world.properties().expect("campaigns check the properties").committed();
+    let mut entries = committed.iter_from(committed.first_index());
+    world.config().initial_members().voters() == [id]
+        || entries
+            .any(|(_, entry)| matches!(&entry.payload, Payload::Configuration(members) if members.voters() == [id]))
 }

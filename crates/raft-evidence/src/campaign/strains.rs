@@ -4,6 +4,7 @@
 use raft_core::{Body, ElectionStyle};
 use raft_sim::{ClientId, Command, DiskConfig, InFlight, MessageId, NodeId, Packet, Server, World};
 
+use super::returns::was_only_voter;
 use super::standing::WRITERS;
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, is_led};
@@ -155,5 +156,8 @@ pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
         other.is_some_and(|other| other.durable_index() >= follower.log().last_index())
     };
     let everybody = world.servers().iter().map(Server::id).collect();
-    world.is_healthy() && is_led(world, &everybody) && world.members().iter().all(has_its_entries)
+    !was_only_voter(world, id)
+        && world.is_healthy()
+        && is_led(world, &everybody)
+        && world.members().iter().all(has_its_entries)
 }
