@@ -127,7 +127,10 @@ fn pre_vote_row() -> String {
 /// Five servers with a leader. Then server 4 reaches only server 2, and server 5 only server 3.
 pub fn partly_connected() -> Recording {
     let mut script = TimedHistory {
-        config: Config::default(),
+        config: Config {
+            manual_retention: raft_core::Retention::ForNextLeader,
+            ..Config::default()
+        },
         seed: 0,
         commands: Vec::new(),
     };
