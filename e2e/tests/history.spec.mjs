@@ -56,6 +56,10 @@ test('Back and the table’s button return from a row to the failure table @chro
     await expect(table).toContainText('The cluster cannot survive the loss of A.');
     await expectShown(playground, own);
   }
+  await table.locator('tbody tr', { hasText: 'A down' }).first().click();
+  await expect(playground.label(1)).toContainText('crashed');
+  await page.goBack();
+  await expect(table).toBeVisible();
   await page.goForward();
   await expect(playground.label(1), 'Forward returns to the row').toContainText('crashed');
   await playground.button('Back to the table').click();

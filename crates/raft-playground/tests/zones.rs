@@ -251,7 +251,10 @@ fn zones_survive_a_reload_and_a_script() {
     });
     let (recording, moment) = session.recorded();
     let script = script_of(&recording, moment, "t");
-    assert_eq!(Scenario::parse(&script).expect(&script).play().recording, recording);
+    let mut scenario = Scenario::parse(&script).expect(&script);
+    // It only affects snapshots taken by hand, so a script without any does not mention it.
+    scenario.config.manual_retention = recording.config.manual_retention;
+    assert_eq!(scenario.play().recording, recording);
 }
 
 #[test]

@@ -88,7 +88,7 @@ journey('a teacher writes a puzzle, sets it as homework and grades it', async ({
   await stop('the empty list');
   const easier = String(inflateRawSync(Buffer.from(packed, 'base64url'))).replace(/goal: [^|]+/g, 'goal: S1 is down ');
   const edited = unfinished.replace(packed, deflateRawSync(easier).toString('base64url'));
-  const otherPuzzle = solution.replace(/s1\.[\w-]+/, 'not-yet').replace(/&by=.*/, '');
+  const otherPuzzle = unfinished.replace(/s1\.[\w-]+/, 'not-yet').replace(/&by=.*/, '');
   await teacher.paste(`Name\tLink\nRow 1\t${solution}\nRow 2\t${unfinished}\nRow 3\t${otherPuzzle}\nRow 4\t\nRow 5\t${edited}\nRow 6\t${solution}\n`);
   const row = (name) => dialog.getByRole('row', { name: new RegExp(`^${name}`) });
   await expect(row('Row 5'), 'nobody is called right or wrong yet').toContainText('Solves its own puzzle');

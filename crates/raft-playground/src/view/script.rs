@@ -136,7 +136,7 @@ impl ScenarioRun {
             None => problems::bad_file(&error.to_string()),
         })?;
         let mut example = to_example(self.attempts.scenario(), &play.stops, last, code.into(), lang);
-        if let ([], [end]) = (&*play.stops, &mut *example.stops) {
+        if let ([], [.., end]) = (&*play.stops, &mut *example.stops) {
             let result = match failure {
                 Some(_) if is_stopped => words::stopped_before(),
                 Some(_) => words::not_as_expected(),
