@@ -50,7 +50,7 @@ export async function openClass(instance, file) {
     const { lang } = instance.locale;
     const files = [loadScript("class.js"), loadScript(`examples.${lang.replace("zh-CN", "zh")}.js`)];
     const [web, { ClassDialog }, examples] = await Promise.all([loadProgram(), ...files]);
-    if (!tools.has(box)) tools.set(box, new ClassDialog(box));
+    if (!tools.has(box)) tools.set(box, new ClassDialog(box, homeworkLink));
     tools.get(box).open(lang, new web.Grader(lang, examples.default), file);
   });
 }

@@ -26,6 +26,7 @@ const SIGNS = { solved: "✓ ", unconfirmed: "", unsolved: "✗ ", different: "�
 export class ClassDialog {
   #dialog;
   #homework = html("input", { spellcheck: "false", autocomplete: "off" });
+  #homeworkLink;
   #homeworkStatus = html("p", { class: "hint", "aria-live": "polite" });
   #encoding = html("p");
   #field = html("textarea", { rows: "6", wrap: "off", spellcheck: "false", autocomplete: "off" });
@@ -37,9 +38,13 @@ export class ClassDialog {
   /** @type {AbortController | undefined} */
   #checking;
 
-  /** @param {HTMLDialogElement} dialog empty, inside the playground */
-  constructor(dialog) {
+  /**
+   * @param {HTMLDialogElement} dialog empty, inside the playground
+   * @param {(source: string) => Promise<string>} homeworkLink makes the link to a puzzle without its solution
+   */
+  constructor(dialog, homeworkLink) {
     this.#dialog = dialog;
+    this.#homeworkLink = homeworkLink;
     adoptSheet(dialog, css);
     this.#field.addEventListener("input", () => {
       // The text is no longer the file's, so another encoding would undo the edit.
@@ -66,7 +71,7 @@ export class ClassDialog {
       this.#field.value = file.text;
       this.#encoding.replaceChildren(...(file.guessed ? [encodingMenu(file.guessed, words, fill(this.#field))] : []));
     }
-    const menu = homeworkMenu(grader, lang, words, fill(this.#homework));
+    const menu = homeworkMenu(grader, lang, words, this.#homeworkLink, fill(this.#homework));
     this.#homework.oninput = () => (menu.selectedIndex = 0);
     this.#homework.placeholder = words("homework_link");
     const homework = html("div", { class: "homework" }, html("label", {}, words("homework"), this.#homework), menu);

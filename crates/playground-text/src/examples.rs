@@ -81,8 +81,8 @@ crate::macros::texts! {
     // At the end of a user's file that has no captions of its own.
     missed_caption(line, caption: &str) = "What line {line} waits for did not happen, so this caption does not apply: “{caption}”",
         "第 {line} 行等待的事没有发生，所以这段解说不适用：“{caption}”";
-    chosen_terms(terms: Vec<Text>) = "Current terms were not given, so the lowest that explain these logs were chosen: {terms}.",
-        "脚本没有给出当前任期，已取能解释这些日志的最小值：{terms}。";
+    chosen_terms(terms: Vec<Text>) = "The script gives no terms, so the servers start with the lowest that explain these logs: {terms}. A candidate may need several timeouts to get past them.",
+        "脚本没有给出任期，各节点的初始任期取能解释这些日志的最小值：{terms}。Candidate 可能要超时几次，任期才能超过它们。";
     term_of(server, term) = "S{server} in term {term}", "S{server} 为 {term}";
     as_expected = "The script has finished. Everything happened as expected.", "脚本到此结束，一切都符合预期。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";

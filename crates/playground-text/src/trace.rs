@@ -62,8 +62,8 @@ crate::macros::texts! {
     // Other kinds of logs.
     with_hint(hint: Text, no_events: Text) = "{hint} {no_events}", "{hint}{no_events}";
     log_of_etcd(etcd: &str, tag: &str) =
-        "This looks like {etcd}’s ordinary log, which is too coarse to check: record a state trace by building {etcd}’s Raft library with the tag {tag}.",
-        "这像是 {etcd} 的普通日志，信息太少，无法检查：请用构建标签 {tag} 编译 {etcd} 的 Raft 库，记录状态变化。";
+        "This looks like {etcd}’s ordinary log, which is too coarse to check: search the playground’s examples for the symptom, or build {etcd}’s Raft library with the tag “{tag}” to record a trace.",
+        "这像是 {etcd} 的普通日志，信息太少，无法检查：可以按故障现象搜索演练场的示例，或用构建标签 {tag} 编译 {etcd} 的 Raft 库，记录状态变化。";
     log_of_hashicorp(consul: &str, vault: &str, nomad: &str) =
         "This looks like a log of {consul}, {vault} or {nomad}, which is too coarse to check: search the playground’s examples for the symptom, or recreate the outage with its zones.",
         "这像是 {consul}、{vault} 或 {nomad} 的日志，信息太少，无法检查：可以按故障现象搜索演练场的示例，或用机房布局重现这次故障。";

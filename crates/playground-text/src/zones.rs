@@ -39,14 +39,14 @@ crate::macros::texts! {
     stopped_by_any_server = "Losing any one voter stops the cluster.", "任何一个投票成员宕机，集群都无法写入。";
     quorum(needed, voters, spare) = "Elections and writes need {needed} of {voters} {voters|voter|voters}, so {spare} can fail. Failed voters still count toward the {voters}.",
         "选主和写入都需要 {voters} 个投票成员中的 {needed} 个，可容忍 {spare} 个宕机；宕机的也算在这 {voters} 个里。";
-    even_voters(even, odd, needed, next) = "{even} voters survive no more failed servers than {odd}, because their majority grows to {needed}. Surviving one more takes {next} voters.",
+    even_voters(even, odd, needed, next) = "A cluster of {even} voters is no safer than one of {odd}, because its majority grows to {needed}. Surviving one more failure takes {next} voters.",
         "{even} 个投票成员能容忍的宕机数并不比 {odd} 个多，因为多数派也涨到了 {needed} 个。想多容忍一个，需要 {next} 个投票成员。";
     failure = "Failure", "故障";
     voters = "Voters left", "可用票数";
     writes = "Can write?", "能否写入";
     write_time = "Write time in ms, by leader’s zone", "写入耗时（ms），按 Leader 所在机房";
     no_failure = "None", "无故障";
-    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个宕机";
+    servers_down(servers) = "{servers} {servers|server|servers} down", "{servers} 个节点宕机";
     is_down(name: &str) = "{name} down", "{name} 宕机";
     is_cut_off(name: &str) = "{name} cut off", "{name} 断网";
     and_server(server) = "+ S{server} down", "+ S{server} 宕机";

@@ -102,7 +102,7 @@ fn one_site_survives_the_loss_of_a_minority() {
     }
     let note = table(&mut session("4")).notes()[0].text(Lang::En);
     assert!(
-        note.starts_with("4 voters survive no more failed servers than 3"),
+        note.starts_with("A cluster of 4 voters is no safer than one of 3"),
         "{note}"
     );
 }

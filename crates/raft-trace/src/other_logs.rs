@@ -6,10 +6,20 @@ use playground_text::{Text, trace as words};
 pub(crate) const LINES_MAX: u32 = 2_000;
 
 /// A line is of a kind if it contains one mark of each group.
-const MARKS: [(OtherLog, &[&[&str]]); 8] = [
+const MARKS: [(OtherLog, &[&[&str]]); 9] = [
     (OtherLog::Maelstrom, &[&["\"src\"", ":src "], &["\"dest\"", ":dest "]]),
     (OtherLog::Jepsen, &[&[":invoke", "\"invoke\""]]),
-    (OtherLog::Etcd, &[&["etcdserver", "etcdmain", "rafthttp"]]),
+    (
+        OtherLog::Etcd,
+        &[&[
+            "etcdserver",
+            "etcdmain",
+            "rafthttp",
+            "\"caller\":\"wal/",
+            "\"caller\":\"mvcc/",
+            "\"caller\":\"embed/",
+        ]],
+    ),
     (
         OtherLog::Etcd,
         &[&["\"logger\":\"raft\"", "raft20", " raft: "], &[" at term ", "[term: "]],
@@ -22,6 +32,7 @@ const MARKS: [(OtherLog, &[&[&str]]); 8] = [
             "nomad.raft",
             "Consul agent",
             "Vault server",
+            "core: vault ",
         ]],
     ),
     (OtherLog::HashiCorp, &[&["] raft: ", "]  raft: "]]),
@@ -35,6 +46,13 @@ const MARKS: [(OtherLog, &[&[&str]]); 8] = [
             "6.824/",
             "TestInitialElection",
         ]],
+    ),
+    (
+        OtherLog::Course,
+        &[
+            &["--- FAIL: Test", "--- PASS: Test"],
+            &["2A ", "2B ", "2C ", "2D ", "3A ", "3B ", "3C ", "3D "],
+        ],
     ),
     // The topics of the debug format that the course recommends, as in `008258 VOTE S1 …`.
     (

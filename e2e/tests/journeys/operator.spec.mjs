@@ -75,7 +75,7 @@ journey('an operator asks how many servers one site can lose', async ({ page, st
   await expect(table).toContainText('survives the loss of 2 servers');
   await table.getByLabel('servers per zone').fill('4');
   await page.keyboard.press('Enter');
-  await expect(table).toContainText('4 voters survive no more failed servers than 3');
+  await expect(table).toContainText('A cluster of 4 voters is no safer than one of 3');
   await expect(table.locator('tbody tr')).toContainText([/None.*Yes/, /1 server down.*Yes/, /2 servers down.*No/]);
   await stop('four servers');
   await row(operator, '2 servers down').click();

@@ -16,7 +16,8 @@ import { mayBeName } from "./names.js";
 const LINK = "\uFFFC";
 const WEEKDAY = String.raw`(?:today|yesterday|今天|昨天|(?:星期|周)[一二三四五六日天]|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b)`;
 const DATE = String.raw`(?:(?:\d{1,4}[/.年-])?\d{1,2}[/.月-]\d{1,4}日?|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]* \d{1,2}(?:, \d{4})?)`;
-const CLOCK = String.raw`(?:[上下中]午|晚上|早上|凌晨)? ?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?`;
+const CLOCK = String.raw`(?:[上下中]午|晚上|早上|凌晨)? ?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]\.?m\b\.?)?`;
+const ZONE = String.raw`(?:[+-]\d{4}|(?:[ECMP][SD]T|CES?T|BST|UTC|GMT)(?:[+-]\d+)?)`;
 const TIME = String.raw`[[(]?(?:${WEEKDAY},? ?)?(?:${DATE},? ?)?(?:at )?${CLOCK}[\])]?`;
 /** How programs name a sender. Some put the message on the same line. */
 const HEADERS = [
@@ -30,7 +31,8 @@ const HEADERS = [
 ].map((pattern) => new RegExp(pattern, "i"));
 /** How a reply names the author of the mail that it quotes. */
 const ATTRIBUTIONS = [
-  String.raw`^(?:On |在).*?${CLOCK}(?: [+-]\d{4})?[,， ]+(?<name>.+?)[, ]*(?:wrote|写道)[:：]$`,
+  String.raw`^(?:On |Le |El |在).*?${CLOCK}(?: ${ZONE})?[,， ]+(?<name>.+?)[, ]*(?:wrote|a écrit ?|escribió|写道)[:：]$`,
+  String.raw`^Am .*\d.* schrieb (?<name>.+?):$`,
   String.raw`^On .*\d, (?<name>.+?) wrote:$`,
   String.raw`^(?<name>.+?) ?于 ?\d{4}.*写道[:：]$`,
 ].map((pattern) => new RegExp(pattern, "i"));
@@ -85,7 +87,11 @@ class Chat {
    * @type {string[]}
    */
   #quoted = [];
-  #followsAttribution = false;
+  /**
+   * The depth of the previous line, if it was an attribution.
+   * @type {number | undefined}
+   */
+  #attributionDepth;
   /**
    * The lines since the last link or sender, including empty ones.
    * @type {string[]}
@@ -96,9 +102,12 @@ class Chat {
   read(line) {
     const { text, depth, addresses } = line;
     const author = nameIn(text, ATTRIBUTIONS)?.name;
-    // A mail that is copied from a browser has lost the marks of its quotation.
-    if (text && this.#followsAttribution && depth === 0) this.#begin(this.#quoted[1], "header");
-    if (text) this.#followsAttribution = Boolean(author) && depth === 0;
+    // A mail that is copied from a browser has lost the marks of its quotation, and Apple Mail quotes the attribution too.
+    if (text && !author && this.#attributionDepth === depth) {
+      if (depth === 0) this.#begin(this.#quoted[1], "header");
+      else this.#quoted[depth] = this.#quoted[depth + 1];
+    }
+    if (text) this.#attributionDepth = author ? depth : undefined;
     if (author) this.#quoted = Object.assign(this.#quoted.slice(0, depth + 1), { [depth + 1]: author });
     else if (depth > 0) this.#readQuoted(line);
     else if (ONLY_TIME.test(text)) this.#readTime();
@@ -197,8 +206,9 @@ class Chat {
    */
   #addRows(addresses, student, isGuess = false, clues = []) {
     const name = student || clues.filter(Boolean).join(" / ");
+    const isLaterLink = student === this.#sender?.name && this.#sender.hasSentLink;
     for (const address of new Set(addresses)) {
-      this.rows.push({ cells: [name, address], links: linksIn(address), student, isGuess, isSenderUnclear: !student });
+      this.rows.push({ cells: [name, address], links: linksIn(address), student, isGuess, isLaterLink, isSenderUnclear: !student });
     }
   }
 }

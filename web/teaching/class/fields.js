@@ -1,6 +1,5 @@
 // The fields around the list: the homework that was set, and the encoding of a dropped file.
 
-import { pack } from "../../element/scenario.js";
 import { html } from "../../experiments/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
 
@@ -14,18 +13,19 @@ const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", "windows-874", ...[0, 1
  * @param {import("../../element/web.js").Grader} grader
  * @param {string} lang
  * @param {Words} words
+ * @param {(source: string) => Promise<string>} homeworkLink
  * @param {(link: string) => void} onPick
  */
-export function homeworkMenu(grader, lang, words, onPick) {
+export function homeworkMenu(grader, lang, words, homeworkLink, onPick) {
   const drafts = storedDrafts().filter(({ playable }) => /^(goal|目标)\s*[:：]/im.test(playable));
-  const own = drafts.map((draft) => ({ title: titleOf(draft, lang.startsWith("zh")), id: () => pack(draft.playable) }));
-  const builtIn = grader.puzzles().map(([id, title]) => ({ title, id: async () => id }));
+  const own = drafts.map((draft) => ({ title: titleOf(draft, lang.startsWith("zh")), link: () => homeworkLink(draft.playable) }));
+  const builtIn = grader.puzzles().map(([id, title]) => ({ title, link: async () => `#puzzle=${id}` }));
   const group = (/** @type {string} */ name, /** @type {{ title: string }[]} */ puzzles) =>
     puzzles.length > 0 ? [html("optgroup", { label: words(name) }, ...puzzles.map(({ title }) => html("option", {}, title)))] : [];
   const menu = html("select", { "aria-label": words("pick") }, html("option", {}, words("pick")), ...group("own", own), ...group("built_in", builtIn));
   menu.addEventListener("change", async () => {
     const puzzle = [...own, ...builtIn][menu.selectedIndex - 1];
-    onPick(puzzle ? `#puzzle=${await puzzle.id()}` : "");
+    onPick(puzzle ? await puzzle.link() : "");
   });
   return menu;
 }

@@ -9,6 +9,7 @@ import { readTable } from "./table.js";
  * @property {string[]} cells as they were pasted
  * @property {string[]} links the fragment of each link
  * @property {string} student the same for all rows of one student; empty if unknown
+ * @property {boolean} [isLaterLink] whether it follows another link under the same header, so that a header may have been missed
  * @property {boolean} [isSenderUnclear] whether the chat leaves open who sent the link
  * @property {boolean} [isGuess] whether the student is only what stands next to the link
  * @property {boolean} [isRemark] whether the row is no student's, like a grade book's row of points

@@ -64,7 +64,7 @@ function resultOf(row, grades) {
   const [link] = row.links.toSorted((one, other) => compare(grades.get(one), grades.get(other)));
   const grade = grades.get(link);
   const signed = grade?.name ?? "";
-  const name = row.student || signed;
+  const name = row.isLaterLink && differ(row.student, signed) ? signed : row.student || signed;
   const status = row.isRemark ? "remark" : row.isSenderUnclear && !name ? "unclear" : "repeat";
   return { row, grade, link, name, status, submissions: 1, hasOtherName: differ(name, signed), twins: [] };
 }

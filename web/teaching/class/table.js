@@ -13,7 +13,7 @@ const HEADING = new RegExp(`${IDENTIFYING.source}|链接|序号|\\b(link|url)\\b
 /** What teachers write where a link is missing. */
 const MISSING = /^(|-+|\/|n\/?a|none|missing|absent|sick|无|未交|没交|缺交?|请假)$/i;
 /** The rows that grade books and teachers add to a list of students. */
-const REMARK = /^(points possible|manual posting|muted|total|sum|average|mean|median|max(imum)?( points| grade)?|满分|可能的分数|合计|总计|平均分?)[:：]?$/i;
+const REMARK = /^(points possible|manual posting|muted|total|average|mean|median|maximum|max(imum)? (points|grade)|满分|可能的分数|合计|总计|平均分?)[:：]?$/i;
 const STUDENT_ID = /^[a-z]{0,3}\d{4,}$|^\S+@\S+\.\S+$/i;
 const TIME = /\d[:/.年-]\d{1,2}[:/.月 -]|^\d{1,2}[:/]\d\d?$/;
 

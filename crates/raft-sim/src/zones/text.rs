@@ -69,9 +69,18 @@ fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
     Ok(list)
 }
 
-/// Adds the usual signs to `2-2-1`, `2/2/1`, `dc1 3 + dc2 2` or `北京2 上海2`. `None` for any other form.
+/// Adds the usual signs to `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2`. `None` for any other form.
 fn with_signs(text: &str) -> Option<String> {
-    let sizes: Vec<&str> = text.split(['-', '/']).map(str::trim).collect();
+    const UNITS: [&str; 8] = ["nodes", "node", "servers", "server", "voters", "voter", "个节点", "台"];
+    let sizes: Vec<&str> = (text.split(['-', '/', '+']).map(str::trim))
+        .map(|size| {
+            UNITS
+                .iter()
+                .find_map(|unit| size.strip_suffix(unit))
+                .unwrap_or(size)
+                .trim()
+        })
+        .collect();
     if sizes.iter().all(|size| size.parse::<u64>().is_ok()) {
         return Some(sizes.join("+"));
     }
