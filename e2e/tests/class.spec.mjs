@@ -44,6 +44,7 @@ const LISTS = {
   'a forwarded mail': ['---------- Forwarded message ---------\nFrom: Ann Lee\nSubject: Raft\n\n@', 'Ann Lee'],
   'replies': ['On Fri, 18 Dec 2026 at 15:10, Ann Lee <a1§x.edu> wrote:\n@\n\nOn Fri, Dec 18, 2026 at 3:11 PM Bo <b§x.edu>\nwrote:\n> @\n\n在 2026-12-18 15:12:00，王伟 写道：\n> @', 'Ann Lee <a1@x.edu>, Bo <b@x.edu>, 王伟'],
   'replies from other mail programs': ['> On Dec 18, 2026, at 3:10 p.m., Ann Lee wrote:\n>\n> @\n\nOn 18 Dec 2026 at 03:11:02 PM EST, Cy Do wrote:\n@\n\nAm 18.12.2026 um 15:11 schrieb Jörg:\n@\n\nLe 18 déc. 2026 à 15:12, Zoé a écrit :\n@', 'Ann Lee, Cy Do, Jörg, Zoé'],
+  'an unmarked quotation of the assignment': [`From: Ann\n@\nOn 12/18/26 15:10, Dr. Wu wrote:\n${PAGE.slice(0, -1)}`, 'Ann'],
   'names like totals': ['First name,Last name,Link\nMax,Müller,\nSum,Wong,\nAnn,Lee,@', 'Max Müller-, Sum Wong-, Ann Lee'],
   'a reply below the assignment': [`From: Ann\nOn 12/18/26 15:10, Dr. Wu wrote:\n> ${PAGE.slice(0, -1)}\n\n@`, 'Ann'],
   'markup as a name': ['<b>x</b> @\n"Bo" <@>', '<b>x</b>, "Bo"'],
@@ -64,6 +65,13 @@ test('a later link with another name is not credited to the previous sender @chr
   const grades = new Map([[rows[0].links[0], { verdict: 'unsolved' }], [rows[1].links[0], { verdict: 'solved', name: 'Alice Ng' }]]);
   const results = resultsOf(rows, grades, true).map(({ name, status, grade }) => [name, status, grade.verdict]);
   expect(results).toEqual([['Ann Lee', 'counted', 'unsolved'], ['Alice Ng', 'counted', 'solved']]);
+});
+
+test('the name in a link wins over a guess, unless the link may be a copy @chromium', async () => {
+  const { rows } = await readList(`Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`, isWhole);
+  const grades = new Map([[rows[0].links[0], { verdict: 'unsolved', name: 'Cy' }], [rows[1].links[0], { verdict: 'solved', name: 'Ann' }]]);
+  const results = resultsOf(rows, grades, true).map(({ name, hasOtherName }) => [name, hasOtherName]);
+  expect(results).toEqual([['Cy', false], ['Ann', false], ['Bo', true]]);
 });
 
 test('a link is rejoined wherever it breaks, and the next name is left alone @chromium', async () => {

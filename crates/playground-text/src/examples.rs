@@ -84,7 +84,7 @@ crate::macros::texts! {
     chosen_terms(terms: Vec<Text>) = "The script gives no terms, so the servers start with the lowest that explain these logs: {terms}. A candidate may need several timeouts to get past them.",
         "脚本没有给出任期，各节点的初始任期取能解释这些日志的最小值：{terms}。Candidate 可能要超时几次，任期才能超过它们。";
     term_of(server, term) = "S{server} in term {term}", "S{server} 为 {term}";
-    as_expected = "The script has finished. Everything happened as expected.", "脚本到此结束，一切都符合预期。";
+    as_expected = "The script has finished.", "脚本到此结束。";
     not_as_expected = "The script has finished, but not everything happened as expected.", "脚本到此结束，但有的地方不符合预期。";
     stopped_before = "The script was stopped because its next line is too expensive to run. Press Play to see what happens.", "下一行的运行量过大，脚本已停止。点“播放”可以看到后续过程。";
     // While a user's file is played.

@@ -79,7 +79,7 @@ class Chat {
   rows = [];
   /**
    * Who sent the current message, and how the text says so: by a program's header, or by a name and a colon on a line of their own.
-   * @type {{ name: string, by: "header" | "colon", hasSentLink?: boolean } | undefined}
+   * @type {{ name: string, by: "header" | "colon", hasSentLink?: boolean, isQuoted?: boolean } | undefined}
    */
   #sender;
   /**
@@ -104,7 +104,7 @@ class Chat {
     const author = nameIn(text, ATTRIBUTIONS)?.name;
     // A mail that is copied from a browser has lost the marks of its quotation, and Apple Mail quotes the attribution too.
     if (text && !author && this.#attributionDepth === depth) {
-      if (depth === 0) this.#begin(this.#quoted[1], "header");
+      if (depth === 0) this.#begin(this.#quoted[1], "header", true);
       else this.#quoted[depth] = this.#quoted[depth + 1];
     }
     if (text) this.#attributionDepth = author ? depth : undefined;
@@ -126,8 +126,6 @@ class Chat {
   #readQuoted({ depth, addresses }) {
     const student = this.#quoted[depth] ?? "";
     const isListed = (/** @type {string} */ address) => this.rows.some((row) => row.cells[1] === address && (!student || row.student === student));
-    // A puzzle without moves is the assignment that is being answered.
-    const isWork = (/** @type {string} */ address) => linksIn(address).some((link) => /(^|&)v\d+\./.test(link));
     this.#addRows(addresses.filter((address) => isWork(address) && !isListed(address)), student);
   }
 
@@ -160,10 +158,11 @@ class Chat {
   /**
    * @param {string} name
    * @param {"header" | "colon"} by
+   * @param {boolean} isQuoted
    */
-  #begin(name, by) {
+  #begin(name, by, isQuoted = false) {
     this.endMessage();
-    [this.#sender, this.#quoted] = [{ name: trimmed(name), by }, []];
+    [this.#sender, this.#quoted] = [{ name: trimmed(name), by, isQuoted }, []];
   }
 
   /**
@@ -188,7 +187,7 @@ class Chat {
     } else {
       // Without headers, another name may well begin another student's message.
       const isUnclear = sender.by === "colon" && ((mayBeName(beside) && NAME_AND_COLON.test(message)) || (sender.hasSentLink && above.length > 0));
-      this.#addRows(addresses, isUnclear ? "" : sender.name, false, [sender.name, ...above, beside]);
+      this.#addRows(sender.isQuoted ? addresses.filter(isWork) : addresses, isUnclear ? "" : sender.name, false, [sender.name, ...above, beside]);
     }
     if (sender) sender.hasSentLink = true;
     this.#above = [];
@@ -212,6 +211,12 @@ class Chat {
     }
   }
 }
+
+/**
+ * In a quotation, a puzzle without moves is the assignment that is being answered.
+ * @param {string} address
+ */
+const isWork = (address) => linksIn(address).some((link) => /(^|&)v\d+\./.test(link));
 
 /**
  * The name and the message that the first fitting pattern finds.

@@ -27,6 +27,11 @@ const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "un
  */
 export function resultsOf(rows, grades, hasHomework) {
   const results = rows.map((row) => resultOf(row, grades));
+  results.filter(({ row, hasOtherName }) => row.isLaterLink && hasOtherName).forEach(creditToSigner);
+  // A guessed name may be a greeting, so the name in the link wins. But if another row has that name too, this may be a copy.
+  for (const [first, ...others] of groupsOf(results, (result) => result.grade?.name || result)) {
+    if (first.row.isGuess && first.hasOtherName && others.length === 0) creditToSigner(first);
+  }
   const hasSeveralPuzzles = !hasHomework && puzzlesIn(results).length > 1;
   const listed = results.filter(({ status }) => status === "repeat");
   const students = new Map(listed.map((result) => [result, studentOf(result)]));
@@ -64,9 +69,18 @@ function resultOf(row, grades) {
   const [link] = row.links.toSorted((one, other) => compare(grades.get(one), grades.get(other)));
   const grade = grades.get(link);
   const signed = grade?.name ?? "";
-  const name = row.isLaterLink && differ(row.student, signed) ? signed : row.student || signed;
+  const name = row.student || signed;
   const status = row.isRemark ? "remark" : row.isSenderUnclear && !name ? "unclear" : "repeat";
   return { row, grade, link, name, status, submissions: 1, hasOtherName: differ(name, signed), twins: [] };
+}
+
+/**
+ * Gives a row of a chat the name in its link.
+ * @param {Result} result
+ */
+function creditToSigner(result) {
+  const name = result.grade?.name ?? "";
+  Object.assign(result, { name, hasOtherName: false, row: { ...result.row, cells: result.row.cells.with(0, name) } });
 }
 
 /**
