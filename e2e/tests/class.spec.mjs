@@ -91,7 +91,7 @@ test('names agree in any order, and damaged or guessed ones never merge two stud
 
   const grades = new Map(['Ann', 'Bo', ''].map((name) => [name, { verdict: 'solved', name }]));
   const counted = (student, links, isGuess) => {
-    const results = resultsOf(links.map((link) => ({ student, links: [link], isGuess })), grades, true);
+    const results = resultsOf(links.map((link) => ({ student, cells: [student, link], links: [link], isGuess })), grades, true);
     return results.filter(({ status }) => status === 'counted').length;
   };
   expect(['李芳', '李?', '李\ufffd'].map((name) => counted(name, ['', '']))).toEqual([1, 2, 2]);
