@@ -20,7 +20,7 @@ test('the page unpacks scenarios from any writer, and the program reads what thi
   const { name, proof } = table.puzzle;
   const packed = await call('pack', await call('unpack', name));
   await host.getByLabel('Names and links').fill(`#puzzle=${packed}&${proof}${table.handIn.suffix}`);
-  await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(new RegExp(`Solved1.*${table.handIn.name}`));
+  await expect(host.getByRole('row', { name: 'Let S2 lead' })).toContainText(new RegExp(`Solves its own puzzle1.*${table.handIn.name}`));
 });
 
 test('link targets and solutions are parsed as in the Rust code @chromium', () => {
