@@ -597,7 +597,18 @@ fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> Cau
         (term, log.last_index())
     };
     let election = Election::of(history, term, lacks.event);
-    if let Some(cause) = elected_by_minority(history, &election, term, lacks) {
+    // An entry can be committed after the election of a leader that lacks it.
+    let is_election = |&event: &u32| {
+        let event = event as usize;
+        history.events()[event].server == lacks.server && history.changes(event).contains(&Change::Role(Role::Leader))
+    };
+    let event = (0..=lacks.event).rfind(is_election);
+    let event = event.filter(|&it| history.state(it as usize + 1).server(lacks.server).term == Some(term));
+    let elected = Step {
+        event: event.unwrap_or(lacks.event),
+        ..*lacks
+    };
+    if let Some(cause) = elected_by_minority(history, &election, term, &elected) {
         return cause;
     }
     let candidacy = election.for_candidate(lacks.server).map(|vote| vote.event).min();

@@ -6,6 +6,7 @@ mod html;
 mod lab;
 mod locale;
 mod page;
+mod picture;
 mod run;
 mod search;
 mod signals;

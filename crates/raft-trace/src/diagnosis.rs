@@ -1,14 +1,18 @@
 //! Puts together the explanation of a violation: its steps, the first mistake behind it, and the bugs that fit.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
 use raft_core::Rule;
 
 use crate::describe::{blame, sentence};
-use crate::history::{Change, History, MessageKind, Role};
-use crate::mistake::{self, Scope};
+use crate::history::{Change, History, MessageKind, Role, ServerId};
+use crate::mistake::{self, Mistake, Reach, Scope};
 use crate::{Fact, Guarantee, Step, Violation};
+
+/// A trace with this `event` gets no causes, so that a course can let its students see the picture.
+pub(crate) const NO_HINTS: &str = "no hints";
 
 /// A bug that fits the evidence in a trace.
 #[derive(Clone, Debug)]
@@ -30,11 +34,25 @@ pub struct Diagnosis {
     pub causes: Vec<Cause>,
     /// Whether one of the steps shows a server breaking the rule. Otherwise the causes are inferred from the effects.
     pub shows_mistake: bool,
+    #[cfg_attr(
+        target_arch = "wasm32",
+        expect(dead_code, reason = "only the command looks for its line")
+    )]
+    pub(crate) mistake: Option<Mistake>,
 }
 
 /// Explains one of `all` violations in a history. `names` has one name for each server.
 #[must_use]
 pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all: &[Violation]) -> Diagnosis {
+    if history.notes.iter().any(|note| note == NO_HINTS) {
+        let steps = violation.contradiction.iter();
+        return Diagnosis {
+            steps: steps.map(|step| (step.event, sentence(history, names, step))).collect(),
+            causes: Vec::new(),
+            shows_mistake: false,
+            mistake: None,
+        };
+    }
     let first = all.iter().find(|it| Some(it.guarantee) == violation.follows_from);
     let first = first.unwrap_or(violation);
     let mistake = match first.guarantee {
@@ -42,7 +60,8 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
         Guarantee::ElectionSafety | Guarantee::OneVotePerTerm => Some(Scope::Elections),
         _ => Some(Scope::Logs),
     };
-    let mistake = mistake.and_then(|scope| mistake::find(history, names, first.event, scope));
+    let is_cause = |mistake: &Mistake| explains(history, mistake, first);
+    let mistake = mistake.and_then(|scope| mistake::find(history, names, first.event, scope, &is_cause));
     let mut steps = violation.steps();
     if let Some(mistake) = &mistake {
         // The mistake replaces what was inferred about the same event, and any count of servers.
@@ -51,7 +70,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     }
     let steps = steps.iter().map(|step| (step.event, sentence(history, names, step)));
     let (mut steps, shows_mistake) = (steps.collect::<Vec<_>>(), mistake.is_some());
-    let causes = match mistake {
+    let causes = match mistake.clone() {
         Some(mistake) => {
             // The violation stays the last step.
             let slot = steps.partition_point(|&(event, _)| event <= mistake.event && event < violation.event);
@@ -64,7 +83,49 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
         steps,
         causes,
         shows_mistake,
+        mistake,
     }
+}
+
+/// Whether the violation is within the mistake's reach. A program can have several bugs, and some do no harm in a run.
+fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
+    let contested_term = violation.contradiction.iter().find_map(|step| match step.fact {
+        Fact::Elected { term } | Fact::Voted { term, .. } => Some(term),
+        _ => None,
+    });
+    let is_about_votes = matches!(
+        violation.guarantee,
+        Guarantee::ElectionSafety | Guarantee::OneVotePerTerm
+    );
+    match &mistake.reach {
+        Reach::SecondVote(term) | Reach::Leadership(term) if is_about_votes => Some(*term) == contested_term,
+        Reach::Leadership(term) => has_led(history, history.events()[mistake.event as usize].server, *term),
+        Reach::Entries(reached) => {
+            indexes(violation).is_none_or(|it| it.start() <= reached.end() && reached.start() <= it.end())
+        }
+        Reach::SecondVote(_) | Reach::Refusals => false,
+    }
+}
+
+/// The entries that a violation is about.
+pub(crate) fn indexes(violation: &Violation) -> Option<RangeInclusive<u64>> {
+    Some(match violation.contradiction.last()?.fact {
+        Fact::Committed { index, .. } | Fact::Lacks { index } => index..=index,
+        Fact::Has { index, .. } => index.saturating_sub(1)..=index,
+        Fact::Removed { first, last } => first..=last,
+        Fact::CommitFell { from, to } => to.saturating_add(1)..=from,
+        _ => return None,
+    })
+}
+
+pub(crate) fn has_led(history: &History, id: ServerId, term: u64) -> bool {
+    let mut state = history.state(0);
+    while state.advance(history) {
+        if (state.server(id).role, state.server(id).term) == (Role::Leader, Some(term)) {
+            return true;
+        }
+    }
+    false
 }
 
 impl Diagnosis {

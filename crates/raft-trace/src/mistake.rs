@@ -6,6 +6,7 @@
 mod commits;
 mod logs;
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
@@ -26,12 +27,25 @@ pub struct Mistake {
     pub what: Text,
     /// The bugs that fit the evidence. There is at least one.
     pub causes: Vec<Cause>,
+    pub(crate) reach: Reach,
+}
+
+/// What a mistake can affect. It explains only a failure within its reach.
+#[derive(Clone, Debug)]
+pub(crate) enum Reach {
+    /// The server can vote twice in this term.
+    SecondVote(u64),
+    /// The server refuses votes that it should grant.
+    Refusals,
+    /// The server can lead this term without having won it fairly.
+    Leadership(u64),
+    Entries(RangeInclusive<u64>),
 }
 
 /// The first mistake that a history shows, even if no guarantee was broken. `names` has one name for each server.
 #[must_use]
 pub fn first_mistake(history: &History, names: &[Rc<str>]) -> Option<Mistake> {
-    find(history, names, u32::MAX, Scope::Everything)
+    find(history, names, u32::MAX, Scope::Everything, &|_| true)
 }
 
 /// The kinds of mistakes that can explain a failure.
@@ -43,8 +57,14 @@ pub(crate) enum Scope {
     Everything,
 }
 
-/// The first mistake that is evident by the event `until`.
-pub(crate) fn find(history: &History, names: &[Rc<str>], until: u32, scope: Scope) -> Option<Mistake> {
+/// The first wanted mistake that is evident by the event `until`.
+pub(crate) fn find(
+    history: &History,
+    names: &[Rc<str>],
+    until: u32,
+    scope: Scope,
+    is_wanted: &dyn Fn(&Mistake) -> bool,
+) -> Option<Mistake> {
     let mut scan = Scan {
         history,
         names,
@@ -69,7 +89,7 @@ pub(crate) fn find(history: &History, names: &[Rc<str>], until: u32, scope: Scop
                 .or_else(|| scan.wrong_acceptance())
                 .or_else(|| scan.early_commit(&before));
         }
-        if found.is_some() {
+        if found.as_ref().is_some_and(is_wanted) {
             return found;
         }
     }
@@ -155,7 +175,7 @@ impl<'a> Scan<'a> {
             (Vote::None, Vote::For(second)) => {
                 let (event, first) = self.record().cleared.filter(|&(_, first)| first != second)?;
                 let what = words::cleared_vote(self.name(self.id), self.name(first), term?);
-                let mistake = self.mistake(what, Cause::new(words::blame_cleared_vote()));
+                let mistake = self.mistake(what, Cause::new(words::blame_cleared_vote()), Reach::SecondVote(term?));
                 return Some(Mistake { event, ..mistake });
             }
             _ => (),
@@ -176,7 +196,7 @@ impl<'a> Scan<'a> {
             Role::Candidate if is_told && has_other_vote => words::stayed_candidate(self.name(self.id), term),
             _ => return None,
         };
-        Some(self.mistake(what, Cause::new(words::blame_kept_role())))
+        Some(self.mistake(what, Cause::new(words::blame_kept_role()), Reach::Leadership(term)))
     }
 
     fn carried_vote(&self, before: &Before) -> Option<Mistake> {
@@ -187,7 +207,7 @@ impl<'a> Scan<'a> {
         let may_have_asked = candidate != self.id && self.state.server(candidate).term? >= term;
         (now.vote == before.vote && now.role == Role::Follower && is_asked_by_another && !may_have_asked).then(|| {
             let what = words::carried_vote(self.name(self.id), self.name(candidate), term);
-            self.mistake(what, Cause::new(words::blame_carried_vote()))
+            self.mistake(what, Cause::new(words::blame_carried_vote()), Reach::Refusals)
         })
     }
 
@@ -202,7 +222,7 @@ impl<'a> Scan<'a> {
         let (term, last) = (Some(now.term?), now.log.last_index());
         (before.is_running && last < before.last_index && before.last_term == term && request.term == term).then(|| {
             let what = describe::removed(self.name(self.id), last + 1, before.last_index);
-            self.mistake(what, Cause::of(rule))
+            self.mistake(what, Cause::of(rule), Reach::Entries(last + 1..=before.last_index))
         })
     }
 
@@ -233,7 +253,7 @@ impl<'a> Scan<'a> {
         let (name, last) = (self.name(self.id), previous.saturating_add(request.entries.into()));
         if lacks(previous) {
             let what = words::accepted_without(name, previous);
-            return Some(self.mistake(what, Cause::of(Rule::CheckPreviousEntry)));
+            return Some(self.mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
         }
         (lacks(last) && last <= now.log.last_index()).then(|| {
             let what = words::acknowledged_without(name, last);
@@ -243,7 +263,7 @@ impl<'a> Scan<'a> {
                 true => words::blame_altered_entries(),
                 false => words::blame_kept_conflict(),
             };
-            self.mistake(what, Cause::new(cause))
+            self.mistake(what, Cause::new(cause), Reach::Entries(previous..=last))
         })
     }
 
@@ -293,11 +313,12 @@ impl<'a> Scan<'a> {
         self.names.get(usize::from(id.0)).map_or("?", |name| name)
     }
 
-    fn mistake(&self, what: Text, cause: Cause) -> Mistake {
+    fn mistake(&self, what: Text, cause: Cause, reach: Reach) -> Mistake {
         Mistake {
             event: self.event,
             what,
             causes: vec![cause],
+            reach,
         }
     }
 }

@@ -81,19 +81,11 @@ fn add_violation(history: &History, violation: &Violation, all: &[Violation], li
         let line = history.events()[later.event as usize].line;
         let label = indented(&words::consequences());
         lines.push(localized!(
-            "{label}: {guarantee}. {headline}, line {line}",
-            "{label}：{guarantee}。{headline}，第 {line} 行"
+            "{label}: {guarantee}. {headline}, trace line {line}",
+            "{label}：{guarantee}。{headline}，事件记录第 {line} 行"
         ));
     }
     lines.push(String::new());
-}
-
-/// One violation with its steps, causes and consequences.
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn violation_text(history: &History, violation: &Violation, all: &[Violation]) -> String {
-    let mut lines = Vec::new();
-    add_violation(history, violation, all, &mut lines);
-    lines.join("\n").trim().to_owned()
 }
 
 /// What happened in an event, between its time and its line.
@@ -102,7 +94,7 @@ pub(crate) fn step_line(history: &History, event: usize, what: &str) -> String {
     let (s, ms) = (event.at_us / 1_000_000, event.at_us / 1_000 % 1_000);
     // A Chinese character takes two columns.
     let width = 60_usize.saturating_sub(what.chars().filter(|&char| char >= '\u{2e80}').count());
-    let line = localized!("line {}", "第 {} 行", event.line);
+    let line = localized!("trace line {}", "事件记录第 {} 行", event.line);
     format!("{s:>6}.{ms:03} s  {what:<width$}  {line}")
 }
 

@@ -275,15 +275,28 @@ mod signals {
     }
 
     #[test]
-    fn a_finding_ends_with_how_to_view_it() {
-        let expected = option_env!("RAFT_TRACE_PAGE_URL").unwrap_or("cargo xtask serve");
+    fn a_report_ends_with_its_finding_and_names_a_picture() {
+        let folder = folder_with_server("view");
         let text = expect(
-            &folder_with_server("view"),
+            &folder,
             &format!("{RUN} -- sh server.sh missing"),
             1,
-            expected,
+            "raft-failure.html",
         );
-        assert!(text.lines().last().unwrap().contains("#trace="), "{text}");
+        let finding = text.rsplit("\n\n").next().unwrap();
+        assert!(finding.starts_with("Election Safety is broken"), "{text}");
+        assert!(finding.contains("trace line") && !text.contains("#trace="), "{text}");
         assert_eq!(text.matches("Seed 1 fails").count(), 1, "{text}");
+        let trace = fs::read(folder.join("raft-failure.jsonl")).unwrap();
+        let picture = fs::read_to_string(folder.join("raft-failure.html")).unwrap();
+        assert!(picture.contains(&format!("#trace={}\"", raft_trace::link::encode(&trace))));
+    }
+
+    #[test]
+    fn a_link_is_printed_on_request() {
+        let words = format!("{RUN} --page https://example.org/ -- sh server.sh missing");
+        let folder = folder_with_server("link");
+        expect(&folder, &words, 1, "View it: https://example.org/#trace=");
+        assert!(!folder.join("raft-failure.html").exists());
     }
 }

@@ -250,7 +250,7 @@ func (s *solution) writePackages() error {
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			name := filepath.Join(strings.TrimPrefix(p.path, s.module.name), path.Base(f.name))
-			if err := s.write(name, s.rewriteFile(f)); err != nil {
+			if err := s.write(name, addProbes(s.rewriteFile(f))); err != nil {
 				return err
 			}
 		}

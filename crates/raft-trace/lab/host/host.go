@@ -44,6 +44,9 @@ func Main(adapter Adapter) {
 	// The command shows virtual times instead.
 	log.SetFlags(0)
 	c := &cluster{adapter: adapter}
+	if sim.Settings.KeepsJournal {
+		sim.OnProbe = c.probe
+	}
 	lines, answers := bufio.NewScanner(os.Stdin), json.NewEncoder(sim.Answers)
 	for lines.Scan() {
 		words := strings.Fields(lines.Text())
@@ -125,6 +128,7 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 }
 
 func (c *cluster) settle(server int, now int64) {
+	changes.us = now / 1_000
 	sim.Settle()
 	if text := sim.NewOutput(); text != "" {
 		c.printed = append(c.printed, printed{Server: server, Us: now / 1_000, Text: text})
@@ -148,6 +152,7 @@ func (c *cluster) report(server *Server, now int64) *answer {
 // complete adds what concerns the whole cluster.
 func (c *cluster) complete(reported *answer) *answer {
 	reported.Harm, reported.Printed, c.printed = harm(), c.printed, nil
+	reported.Writes, changes.writes = changes.writes, nil
 	consider := func(at int64, exists bool) {
 		if us := (at + 999) / 1_000; exists && (reported.NextUs == nil || us < *reported.NextUs) {
 			reported.NextUs = &us

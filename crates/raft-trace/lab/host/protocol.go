@@ -16,6 +16,8 @@ type State struct {
 	Vote   int  `json:"vote"`
 	Commit int  `json:"commit"`
 	Log    *Log `json:"log,omitempty"`
+	// IsUnadmitted is set for a leader that acts as one, although its GetState does not say so yet.
+	IsUnadmitted bool `json:"is_unadmitted,omitempty"`
 }
 
 // Log holds the entries after an index. Each is a term and a command, which is 0 if no client has sent it.
@@ -48,8 +50,9 @@ type Harm struct {
 	// This is the delivery that does not fit, and Other is the one that it contradicts.
 	This  *Delivery `json:"this,omitempty"`
 	Other *Delivery `json:"other,omitempty"`
-	// IsOvertaken is set if what a gap has skipped arrives later.
-	IsOvertaken bool `json:"is_overtaken,omitempty"`
+	// IsOvertaken is set if what a gap has skipped arrives later, from LateAt.
+	LateAt      []string `json:"late_at,omitempty"`
+	IsOvertaken bool     `json:"is_overtaken,omitempty"`
 	// SendersDiffer is set if This comes from another goroutine than the late delivery, or else than Other.
 	SendersDiffer bool `json:"senders_differ,omitempty"`
 }
@@ -76,6 +79,7 @@ type answer struct {
 	Applied int        `json:"applied,omitempty"`
 	Harm    *Harm      `json:"harm,omitempty"`
 	Printed []printed  `json:"printed,omitempty"`
+	Writes  []Write    `json:"writes,omitempty"`
 }
 
 // Summary is the last answer of a run.

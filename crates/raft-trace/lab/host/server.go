@@ -14,6 +14,8 @@ type Server struct {
 	hasNews bool
 	// reportedLog is the log that the command knows.
 	reportedLog *Log
+	// roots are what the journal follows.
+	roots []watchedRoot
 	service
 }
 

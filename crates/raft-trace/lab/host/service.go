@@ -103,6 +103,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 func (s *Server) isAfterGap(index int, sent sim.Sent) bool {
 	if s.gap != nil && !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
 		s.gap.IsOvertaken, s.gap.SendersDiffer = true, sent.Task != s.gap.This.sender
+		s.gap.LateAt = sent.Site.Lines()
 	}
 	return s.gap != nil
 }

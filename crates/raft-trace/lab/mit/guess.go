@@ -21,6 +21,8 @@ type guess struct {
 	IsOffsetUnsure bool `json:"is_offset_unsure"`
 	// HasIndexes is set if the indexes in messages agree with the log.
 	HasIndexes bool `json:"has_indexes"`
+	// Rejected says what is wrong with a field that the user has named: missing, type, ahead or behind.
+	Rejected map[string]string `json:"rejected,omitempty"`
 }
 
 // guesser finds the fields during the survey, a calm run. It starts with every field of a fitting type, and drops those
@@ -36,7 +38,7 @@ type guesser struct {
 func newGuesser() *guesser {
 	g := &guesser{}
 	if g.isSurvey = sim.Settings.Guess == nil; g.isSurvey {
-		g.HasIndexes = true
+		g.HasIndexes, g.Rejected = true, map[string]string{}
 		return g
 	}
 	if err := json.Unmarshal(sim.Settings.Guess, &g.guess); err != nil {
@@ -136,6 +138,9 @@ func (g *guesser) eliminate(known evidence) {
 		g.hasCandidates = true
 		g.listCandidates(known.raft)
 	}
+	if known.applied > 0 && known.started > 0 && len(snapshotIndexes) == 0 {
+		g.checkChoices(known.raft)
+	}
 	fitting := slices.DeleteFunc(slices.Clone(g.logs), func(l logLayout) bool { return !known.allows(l) })
 	if len(fitting) == 0 && len(snapshotIndexes) > 0 {
 		g.IsOffsetUnsure = true
@@ -160,10 +165,34 @@ func (g *guesser) eliminate(known evidence) {
 			return r.commit != nil && *r.commit-1+field.offset > commit
 		})
 		// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
-		return known.started > 0 && (commit > slices.Max(lastIndexes) || commit < known.applied || isBehindMessage)
+		problem := ""
+		if known.started > 0 && commit > slices.Max(lastIndexes) {
+			problem = "ahead"
+		} else if known.started > 0 && (commit < known.applied || isBehindMessage) {
+			problem = "behind"
+		}
+		if field.text == sim.Settings.Fields["commit"] && g.Rejected["commit"] == "" {
+			g.Rejected["commit"] = problem
+		}
+		return problem != ""
 	})
 	for _, request := range known.sent {
 		g.HasIndexes = g.HasIndexes && request.agreesWith(lastIndexes, g.shift())
+	}
+}
+
+// checkChoices looks at a leader with entries, in which no path leads through an empty log.
+func (g *guesser) checkChoices(raft reflect.Value) {
+	for role, chosen := range sim.Settings.Fields {
+		path, fits := parsePath(chosen), isInt
+		if role == "log" {
+			fits = isLog
+		}
+		if field := path.in(raft); !field.IsValid() {
+			g.Rejected[role] = "missing"
+		} else if !fits(field.Type()) && (len(path.names) > 0 || role != "offset") {
+			g.Rejected[role] = "type"
+		}
 	}
 }
 

@@ -17,8 +17,11 @@ type adapter struct {
 	disks   map[int]disk
 	guesser *guesser
 	// granted is each server's last vote, according to its messages.
-	granted    map[int]vote
-	replicates bool
+	granted map[int]vote
+	// voters has a bit for each server that has cast the vote.
+	voters      map[vote]uint
+	clusterSize int
+	replicates  bool
 }
 
 type raft interface {
@@ -44,11 +47,12 @@ type node struct {
 
 // Main takes the solution's Make function.
 func Main(make any) {
-	host.Main(&adapter{make: reflect.ValueOf(make), disks: map[int]disk{}, granted: map[int]vote{}, guesser: newGuesser()})
+	host.Main(&adapter{make: reflect.ValueOf(make), disks: map[int]disk{}, granted: map[int]vote{}, voters: map[vote]uint{}, guesser: newGuesser()})
 }
 
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	signature := a.make.Type()
+	a.clusterSize = clusterSize
 	if a.disks[server.Index] == nil {
 		a.disks[server.Index] = reflect.New(signature.In(2).Elem()).Interface().(disk)
 	}
@@ -64,6 +68,8 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	server.Go("Make", func() {
 		args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(server.Index), reflect.ValueOf(n.disk), applyCh}
 		n.raft = a.make.Call(args)[0].Interface().(raft)
+		n.watchDisk()
+		server.Watch(n.raft)
 		// As in the course's tester, nobody reads applyCh before Make has returned.
 		server.Go("", func() { n.serve(receive) })
 	})

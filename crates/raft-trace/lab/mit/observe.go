@@ -1,6 +1,7 @@
 package mit
 
 import (
+	"math/bits"
 	"reflect"
 
 	"rafttrace/lab/host"
@@ -15,13 +16,14 @@ type observer struct {
 	sent []sentRequest
 	// hasNewVote is set if the server has voted since the last observation.
 	hasNewVote bool
-	// The last terms in which it has asked for votes, led, and accepted a leader.
-	campaignedIn, ledIn, followedIn int
+	// The last terms in which it has asked for votes, sent entries, claimed to lead, and accepted a leader.
+	campaignedIn, replicatedIn, ledIn, followedIn int
 }
 
 type vote struct{ term, candidate int }
 
 func (n *node) cast(v vote) {
+	n.voters[v] |= 1 << n.server.Index
 	if v.term >= n.granted[n.server.Index].term {
 		n.granted[n.server.Index], n.hasNewVote = v, true
 	}
@@ -50,12 +52,26 @@ func (n *node) Observe() *host.State {
 	if isLeader {
 		state.Role, n.ledIn = "leader", term
 		known.started = n.startedIn(term)
+	} else if n.actsAsLeader(term) {
+		state.Role, state.IsUnadmitted = "leader", true
 	} else if state.Vote == n.server.Index && term == n.campaignedIn && term > max(n.ledIn, n.followedIn) {
 		state.Role = "candidate"
 	}
 	state.Log, state.Commit = n.guesser.read(known)
 	n.sent, n.hasNewVote = nil, false
 	return state
+}
+
+// actsAsLeader tells whether the server has won the term and sends entries in it. Some solutions' GetState admits that
+// only after a first commit.
+func (n *node) actsAsLeader(term int) bool {
+	for _, request := range n.sent {
+		if message := request.described; message.Type == "AppendEntries" && message.Term != nil {
+			n.replicatedIn = max(n.replicatedIn, *message.Term)
+		}
+	}
+	hasWon := bits.OnesCount(n.voters[vote{term, n.server.Index}])*2 > n.clusterSize
+	return hasWon && term == n.campaignedIn && term == n.replicatedIn && term > max(n.ledIn, n.followedIn)
 }
 
 // noteCandidacy tells real requests for votes from pre-votes, which are about a term that the server has not reached.

@@ -56,13 +56,14 @@ func (n *node) handle(c *call) {
 		sim.Yield()
 		found := n.handler(c.method)
 		reply := reflect.New(found.function.Type().In(2).Elem())
+		watched := host.WatchReply(c.method, reply)
 		// A request that arrives twice must not share memory with its twin.
 		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), mustCopy(c.method, c.args), reply})
 		slot := slices.Index(n.handling, c)
 		n.handling = slices.Delete(n.handling, slot, slot+1)
 		reply = mustCopy(c.method, reply.Interface())
 		described := n.describeReply(c, reply)
-		described.Source = found.position
+		described.Source = watched.Source(found.position)
 		n.server.Send(c.caller.server.Index, described, host.Parcel{Fail: c.fail, Arrive: func(host.Node) { c.end(reply) }})
 	})
 }

@@ -20,6 +20,8 @@ type RunSettings struct {
 	IgnoresRepeats bool `json:"ignores_repeats"`
 	// OutputFile collects what the solution prints or logs, if the user wants to see it.
 	OutputFile string `json:"output_file"`
+	// KeepsJournal is set while a failure is replayed for its report.
+	KeepsJournal bool `json:"keeps_journal"`
 	// Fields are the user's corrections, and Guess is the result of the survey. The survey itself has no Guess.
 	Fields map[string]string
 	Guess  json.RawMessage

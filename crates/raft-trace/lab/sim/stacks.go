@@ -9,7 +9,7 @@ import (
 // The builder's line directives put this before the names of the solution's files.
 const marker = "@solution/"
 
-const linesMax = 6
+const linesMax = 8
 
 // Site is the top of a stack. Taking one is cheap enough to do for every lock and message.
 type Site [3]uintptr

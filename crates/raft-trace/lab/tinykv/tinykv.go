@@ -80,6 +80,7 @@ func (n *node) run() {
 	if raw == nil || raw.Raft == nil {
 		sim.Fail("unfinished", "NewRawNode")
 	}
+	n.server.Watch(raw.Raft)
 	for n.raw = raw; ; {
 		for count := 0; raw.HasReady(); count++ {
 			if count == readysMax {

@@ -88,6 +88,10 @@ fn lab() -> Command {
         "Replay it with the solution's own debug output",
         "重放该脚本，并显示你自己的调试输出",
     );
+    let no_hints_help = pick(
+        "Show a failure and its replay, but neither its cause nor any line of code",
+        "只显示失败的现象和重放，不给出原因和代码位置",
+    );
     Command::new("lab")
         .about(pick(
             "Test an unedited solution of MIT's 6.5840 or of TinyKV in virtual time, with faults chosen by a random seed",
@@ -103,6 +107,7 @@ fn lab() -> Command {
         .arg(option("part", "PART", part_help).value_parser(part))
         .arg(switch("replay", replay_help))
         .arg(switch("debug", debug_help))
+        .arg(switch("no-hints", no_hints_help))
         .arg(list("fields", "FIELDS", fields_help).value_parser(field))
         .arg(list("with", "FAULTS", with_help).value_parser(PossibleValuesParser::new(OPTIONAL_FAULTS.map(Fault::id))))
         .args(search(lab::TIME_LIMIT, pick("3 or 5", "3 或 5")))
@@ -192,7 +197,7 @@ fn page_address() -> Arg {
     option(
         "page",
         "ADDRESS",
-        pick("The URL of the page that the link opens", "链接所打开的页面地址"),
+        pick("Print a link to the page at this URL", "输出指向这个页面地址的链接"),
     )
     .default_value(page::PUBLISHED.unwrap_or(page::LOCAL))
 }

@@ -61,6 +61,16 @@ impl HtmlReport {
         }))
     }
 
+    /// A report with the page that a release contains.
+    pub(super) fn built_in(file: &Path) -> Option<HtmlReport> {
+        let (head, body) = split(page::built_in()?)?;
+        Some(HtmlReport {
+            file: file.to_owned(),
+            head: head.to_owned(),
+            body: body.to_owned(),
+        })
+    }
+
     /// Writes the report. Either way, the result is a sentence for the user.
     pub(super) fn write(&self, title: &str, text: &str, trace: &[u8]) -> Result<String, String> {
         let finding = format!(
@@ -96,13 +106,16 @@ fn split(page: &str) -> Option<(&str, &str)> {
     (has_program && !body.contains(FINDING)).then_some((head, body))
 }
 
-fn is_same_file(a: &Path, b: &Path) -> bool {
+pub(super) fn is_same_file(a: &Path, b: &Path) -> bool {
     // A file that does not exist yet has no canonical path.
     let resolve = |file| fs::canonicalize(file).or_else(|_| path::absolute(file)).ok();
     resolve(a).is_some_and(|a| Some(a) == resolve(b))
 }
 
-/// For the content of an element, not for attributes.
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+/// For the content of an element, or an attribute in double quotes.
+pub(super) fn escape(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
 }

@@ -27,6 +27,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         part: flags.get_one("part").copied(),
         fields: flags.get_many("fields").into_iter().flatten().cloned().collect(),
         debug,
+        withholds_hints: flags.get_flag("no-hints"),
         wait: Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default()),
     };
     search::with_reporter(flags, |reporter| {
@@ -38,6 +39,9 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
             "正在编译 {} 的副本",
             file_name(&package)
         ));
+        if let Some(remark) = only_raft(folder, &package) {
+            say(&remark);
+        }
         let lab = match Lab::prepare(&package, settings) {
             // The signal has probably ended Go or the solution.
             _ if reporter.is_interrupted() => return Ok(ExitCode::SUCCESS),
@@ -77,7 +81,19 @@ fn search(lab: &Lab, script_file: &Path, flags: &ArgMatches, reporter: &Reporter
         ),
         _ => "",
     };
-    Ok(reporter.failed(&found, &format!("{}\n{about_seed}{next}", found.details())))
+    Ok(reporter.failed(&found, &format!("{about_seed}{next}"), &found.details()))
+}
+
+/// For a user who has named another lab's folder, such as `kvraft`, and may think that its code is tested.
+fn only_raft(folder: &Path, package: &Path) -> Option<String> {
+    let (folder, package) = (fs::canonicalize(folder).ok()?, fs::canonicalize(package).ok()?);
+    let name = file_name(Path::new(folder.file_name()?));
+    (!package.starts_with(&folder) && !folder.starts_with(&package)).then(|| {
+        localized!(
+            "This tests only Raft. None of the code in {name} is run.",
+            "只测试 Raft，不会运行 {name} 里的任何代码。"
+        )
+    })
 }
 
 fn describe(totals: &Totals) -> String {
@@ -130,5 +146,5 @@ fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Done
         "种子 {seed} 的脚本未通过。\n\n{}",
         found.story()
     );
-    Ok(reporter.failed(&found, &text))
+    Ok(reporter.failed(&found, "", &text))
 }

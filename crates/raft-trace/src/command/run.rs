@@ -31,7 +31,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
                     "要重现，请在同样的选项后加上 --from {} --seeds 1",
                     found.seed
                 );
-                Ok(reporter.failed(&found, &format!("{}\n{reproduce}", found.details())))
+                Ok(reporter.failed(&found, &reproduce, &found.details()))
             }
         }
     })

@@ -8,15 +8,17 @@ use std::time::{Duration, Instant};
 use std::{fs, thread};
 
 use clap::ArgMatches;
+use clap::parser::ValueSource;
 use raft_trace::describe::grouped;
 use raft_trace::language::pick;
 use raft_trace::localized;
-use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals};
+use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals, Warned};
 
+use super::Done;
 use super::console::{Status, file_name, say};
 use super::html::HtmlReport;
+use super::picture::Picture;
 use super::signals::Signals;
-use super::{Done, page};
 
 const DEFAULT_SEEDS: u64 = 1_000;
 /// How often the progress is shown and signals are noticed.
@@ -93,12 +95,9 @@ impl Reporter<'_> {
     ) -> Result<Outcome, String> {
         let (status, trace_file) = (self.status, self.trace_file);
         let show_progress = |progress| status.set(describe_progress(progress, options));
-        let warn = |seed, text: &str| {
+        let warn = |warnings: &[Warned], has_failed| {
             status.clear();
-            say(&localized!(
-                "Warning from seed {seed}, where no harm followed:\n{text}\n",
-                "种子 {seed} 的警告（没有造成后果）：\n{text}\n"
-            ));
+            self.warn(warnings, has_failed);
         };
         let announce = |found: &Found| {
             status.clear();
@@ -113,7 +112,7 @@ impl Reporter<'_> {
             .time_limit((!self.flags.contains_id("seeds")).then_some(time_limit))
             .interrupted_by(self.signals.flag())
             .on_progress(&show_progress)
-            .on_warning(&warn)
+            .on_warnings(&warn)
             .before_shrinking(&announce)
             .run();
         status.clear();
@@ -146,36 +145,62 @@ impl Reporter<'_> {
         ExitCode::SUCCESS
     }
 
-    /// Prints the text, saves the trace, and says how to see it.
-    pub(super) fn failed(&self, found: &Found, text: &str) -> ExitCode {
+    /// Saves the trace and its picture, says how to go on (`next`), and ends with the report.
+    pub(super) fn failed(&self, found: &Found, next: &str, report: &str) -> ExitCode {
         if self.is_interrupted() {
             say(pick(
                 "Interrupted before shrinking was complete.",
                 "精简还没完成就被中断了。",
             ));
         }
-        say(text);
-        let name = file_name(self.trace_file);
-        match fs::write(self.trace_file, &found.trace) {
-            Ok(()) => say(&localized!("The trace is in {name}", "事件记录已保存到 {name}")),
-            Err(error) => say(&localized!(
-                "The trace could not be written to {name}: {error}",
-                "事件记录无法写入 {name}：{error}"
-            )),
+        let title = localized!("Seed {} fails", "种子 {} 未通过", found.seed);
+        let picture = Picture {
+            title: &title,
+            text: report,
+            trace: &found.trace,
+        };
+        say(&picture.save(self.trace_file, self.html.as_ref(), self.flags));
+        if !next.is_empty() {
+            say(next);
         }
-        let trace = found.trace.as_bytes();
-        let written = self
-            .html
-            .as_ref()
-            .map(|html| html.write(&localized!("Seed {} fails", "种子 {} 未通过", found.seed), text, trace));
-        if let Some(Ok(sentence) | Err(sentence)) = &written {
-            say(sentence);
-        }
-        // With a report, nobody needs to be told how to start the page.
-        if page::is_known(self.flags) || !matches!(written, Some(Ok(_))) {
-            say(&page::how_to_view(self.flags, trace));
-        }
+        say(report.trim_end());
         ExitCode::FAILURE
+    }
+
+    /// Next to a failure, each warning gets one line. Otherwise the first is shown in full, and its trace is saved.
+    fn warn(&self, warnings: &[Warned], has_failed: bool) {
+        let in_full = warnings.first().filter(|_| !has_failed);
+        for Warned { seed, summary, .. } in &warnings[usize::from(in_full.is_some())..] {
+            say(&localized!(
+                "Warning from seed {seed}: {summary}",
+                "种子 {seed} 的警告：{summary}"
+            ));
+        }
+        let Some(Warned { seed, text, trace, .. }) = in_full else {
+            return;
+        };
+        let title = localized!(
+            "Warning from seed {seed}, where no harm followed",
+            "种子 {seed} 的警告（没有造成后果）"
+        );
+        say(&localized!("{title}:\n{text}", "{title}：\n{text}"));
+        // A search that passes leaves no files behind unless the user asks for them.
+        let is_asked = |flag| self.flags.value_source(flag) == Some(ValueSource::CommandLine);
+        say(&match is_asked("trace") || is_asked("html") {
+            true => {
+                Picture {
+                    title: &title,
+                    text,
+                    trace,
+                }
+                .save(self.trace_file, self.html.as_ref(), self.flags)
+                    + "\n"
+            }
+            false => localized!(
+                "To save its trace and picture, add --trace warning.jsonl --from {seed} --seeds 1\n",
+                "要保存它的事件记录和图示，请加上 --trace warning.jsonl --from {seed} --seeds 1\n"
+            ),
+        });
     }
 }
 

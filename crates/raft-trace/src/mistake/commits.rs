@@ -3,7 +3,7 @@
 use playground_text::trace as words;
 use raft_core::Rule;
 
-use super::{Before, Mistake, Scan, is_replication_reply};
+use super::{Before, Mistake, Reach, Scan, is_replication_reply};
 use crate::cause::voters;
 use crate::diagnosis::Cause;
 use crate::history::{Change, EntryId, Flight, Message, MessageKind, Role, ServerId};
@@ -51,6 +51,7 @@ impl Scan<'_> {
         // Without replies, the trace does not show what was acknowledged.
         let mut flights = self.history.messages().iter();
         flights.find(|flight| flight.arrived && is_replication_reply(&flight.message))?;
+        let reach = Reach::Entries(before.commit.unwrap_or(0) + 1..=index);
         let mut excuses = Vec::new();
         let mut had = all - lacking.len();
         for follower in lacking {
@@ -62,7 +63,7 @@ impl Scan<'_> {
             }
             if let Some(&Excuse::FalselyAcknowledged(event)) = excuses.last() {
                 let what = words::acknowledged_without(self.name(follower), index);
-                let mistake = self.mistake(what, Cause::of(Rule::AcknowledgeOnlyTheRequest));
+                let mistake = self.mistake(what, Cause::of(Rule::AcknowledgeOnlyTheRequest), reach);
                 return Some(Mistake { event, ..mistake });
             }
         }
@@ -70,6 +71,7 @@ impl Scan<'_> {
             event: self.event,
             what: words::committed_early(self.name(self.id), index, had as u64, all as u64),
             causes: causes(&excuses, had, all),
+            reach,
         })
     }
 

@@ -2,7 +2,7 @@
 
 use playground_text::trace as words;
 
-use super::{Before, Mistake, Scan};
+use super::{Before, Mistake, Reach, Scan};
 use crate::cause::voters;
 use crate::describe;
 use crate::diagnosis::Cause;
@@ -26,7 +26,11 @@ impl Scan<'_> {
             && self.received()?.kind == MessageKind::RequestVoteReply;
         (is_elected && last < before.last_index).then(|| {
             let what = describe::removed(self.name(self.id), last + 1, before.last_index);
-            self.mistake(what, Cause::new(words::blame_leader_truncates()))
+            self.mistake(
+                what,
+                Cause::new(words::blame_leader_truncates()),
+                Reach::Entries(last + 1..=before.last_index),
+            )
         })
     }
 
@@ -42,7 +46,11 @@ impl Scan<'_> {
         let holders = self.state.servers().iter().filter(|it| self.has(it, last, entry));
         (holders.count() == 1).then(|| {
             let what = words::appended_without_leading(self.name(self.id), last);
-            self.mistake(what, Cause::new(words::blame_follower_appends()))
+            self.mistake(
+                what,
+                Cause::new(words::blame_follower_appends()),
+                Reach::Entries(last..=u64::MAX),
+            )
         })
     }
 
@@ -55,7 +63,11 @@ impl Scan<'_> {
         let is_from_leader = self.has(self.state.server(request.from?), again, new);
         (request.kind == MessageKind::AppendEntries && is_copy && !is_from_leader).then(|| {
             let what = words::appended_twice(self.name(self.id), first, again);
-            self.mistake(what, Cause::new(words::blame_appends_blindly()))
+            self.mistake(
+                what,
+                Cause::new(words::blame_appends_blindly()),
+                Reach::Entries(again..=u64::MAX),
+            )
         })
     }
 
@@ -66,9 +78,10 @@ impl Scan<'_> {
         let is_about_log = self.records[usize::from(self.id.0)].has_log && index == now.log.last_index();
         // Some programs give an empty log term 1.
         let actual = if index == 0 { 1 } else { self.term_at(now, index)? };
+        let reach = Reach::Leadership(request.term.or(now.term)?);
         (request.kind == MessageKind::RequestVote && is_about_log && claimed > actual).then(|| {
             let what = words::misreported_last_term(self.name(self.id), claimed);
-            self.mistake(what, Cause::new(words::blame_wrong_last_term()))
+            self.mistake(what, Cause::new(words::blame_wrong_last_term()), reach)
         })
     }
 
@@ -84,7 +97,11 @@ impl Scan<'_> {
         let is_new = self.changes().contains(&Change::Commit(index));
         (is_new && lacking * 2 > all && self.history.members().len() <= 1).then(|| {
             let what = words::committed_early(self.name(self.id), index, (all - lacking) as u64, all as u64);
-            self.mistake(what, Cause::new(words::blame_commit_on_start()))
+            self.mistake(
+                what,
+                Cause::new(words::blame_commit_on_start()),
+                Reach::Entries(1..=index),
+            )
         })
     }
 }

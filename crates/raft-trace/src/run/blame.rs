@@ -6,13 +6,13 @@ use super::clients::Contradiction;
 use super::judge::timed;
 use super::recovery::Stuck;
 use super::server::name;
-use super::stall;
+use super::stall::{self, Evidence, Exchange};
 use super::world::PlayedRun;
 use crate::language::{Phrase, shown};
 use crate::localized;
-use crate::mistake::{self, Scope};
+use crate::mistake::{self, Mistake, Reach, Scope};
 use crate::report::{cause_text, conclusion, names, step_line};
-use crate::{Cause, History, Role, Violation};
+use crate::{Cause, History, Role, ServerId, State, Violation};
 
 const NEVER_SAVES: Phrase = Phrase(
     "no answer in this run had `save`, so a server that restarts has forgotten everything. If \
@@ -40,6 +40,10 @@ const WRONG_APPLY: Phrase = Phrase(
     "a server does not apply each committed entry exactly once and in order",
     "节点没有做到按顺序把每个已提交的条目恰好应用一次",
 );
+const NOT_ANSWERED: Phrase = Phrase(
+    "a server does not reply to a committed write",
+    "写入提交后，节点没有回复客户端",
+);
 const POSTPONED: Phrase = Phrase(
     "a server resets its election timer when it refuses a vote, so candidates that cannot win keep \
                          the others from running. Reset it only when granting a vote",
@@ -66,11 +70,16 @@ pub(super) fn wrong_reply(played: &PlayedRun, history: &History, wrong: &Contrad
         Some(Some(Role::Follower | Role::Candidate)) => listed(&[FOLLOWER_READS], true),
         Some(Some(Role::Leader)) => listed(&[UNCONFIRMED_READ], true),
         Some(_) => listed(&[FOLLOWER_READS, UNCONFIRMED_READ], false),
-        None => first_mistake(history, history.position_at(wrong.at_us) as u32, Scope::Logs).unwrap_or_else(|| {
+        None => {
+            let until = history.position_at(wrong.at_us) as u32;
+            let can_lose_writes = |it: &Mistake| !matches!(it.reach, Reach::SecondVote(_));
+            if let Some(mistake) = mistake::find(history, &names(history), until, Scope::Logs, &can_lose_writes) {
+                return describe_mistake(history, &mistake);
+            }
             let mut causes = vec![EARLY_WRITE, UNCONFIRMED_READ, WRONG_REQUEST, WRONG_APPLY];
             causes.extend(never_saves(played).then_some(NEVER_SAVES));
             checklist(&causes)
-        }),
+        }
     }
 }
 
@@ -83,64 +92,108 @@ pub(super) fn stuck(played: &PlayedRun, history: &History, stuck: &Stuck) -> Str
         );
         return timed(&[(at_us, what)]) + &listed(&[POSTPONED], true);
     }
-    let not_answered = Phrase(
-        "a server does not reply to a committed write",
-        "写入提交后，节点没有回复客户端",
-    );
-    stuck_evidence(played, history, stuck)
-        .unwrap_or_else(|| stuck_checklist(stuck, not_answered, never_saves(played).then_some(NEVER_SAVES)))
-}
-
-pub(super) fn stuck_evidence(played: &PlayedRun, history: &History, stuck: &Stuck) -> Option<String> {
-    let (scope, evidence) = match stuck.has_leader {
-        true => (Scope::Logs, stall::without_progress(history)),
-        false => (Scope::Elections, stall::stuck_candidate(history, played.healed_us)),
+    let stall = Stall::of(played, history, stuck);
+    let exchange = stall.exchange.as_ref().map(|it| it.describe(history));
+    let cause = match (&stall.mistake, &stall.evidence) {
+        (Some(mistake), _) => describe_mistake(history, mistake),
+        (_, Some(evidence)) => {
+            step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&evidence.causes, true)
+        }
+        _ if never_saves(played) => listed(&[NEVER_SAVES], false),
+        _ if exchange.is_some() => String::new(),
+        _ => stuck_checklist(stuck),
     };
-    // The last check can happen to fall between two elections.
-    let evidence = evidence.or_else(|| stall::without_leader(history, played.healed_us, played.timeout_us));
-    first_mistake(history, u32::MAX, scope).or(evidence.map(|it| describe(history, &it)))
+    (exchange.unwrap_or_default() + &cause).trim_end().to_owned()
 }
 
-/// Why the last leader makes no progress.
-pub(super) fn stuck_on_leader(history: &History) -> Option<String> {
-    stall::without_progress(history).map(|it| describe(history, &it))
+/// What the trace shows of why a cluster does not recover.
+pub(super) struct Stall {
+    /// A mistake whose effect has lasted until the end.
+    pub(super) mistake: Option<Mistake>,
+    pub(super) evidence: Option<Evidence>,
+    pub(super) exchange: Option<Exchange>,
 }
 
-fn describe(history: &History, evidence: &stall::Evidence) -> String {
-    step_line(history, evidence.event, &evidence.what) + "\n" + &listed(&evidence.causes, true)
+impl Stall {
+    pub(super) fn of(played: &PlayedRun, history: &History, stuck: &Stuck) -> Stall {
+        let (healed_us, timeout_us) = (played.healed_us, played.timeout_us);
+        let evidence = match stuck.has_leader {
+            true => stall::without_progress(history),
+            false => {
+                stall::stuck_candidate(history, healed_us).or_else(|| stall::lockstep(history, healed_us, timeout_us))
+            }
+        };
+        // The last check can happen to fall between two elections.
+        let evidence = evidence.or_else(|| stall::without_leader(history, healed_us, timeout_us));
+        let end = history.state(history.events().len());
+        let is_cause = |mistake: &Mistake| has_lasted(history, &end, mistake, healed_us, stuck.has_leader);
+        let suspect = evidence.as_ref().map(|it| history.events()[it.event].server);
+        let lagging = stuck.lagging.map(|server| ServerId(server as u16));
+        Stall {
+            mistake: mistake::find(history, &names(history), u32::MAX, Scope::Everything, &is_cause),
+            exchange: Exchange::find(history, healed_us, lagging.or(suspect)),
+            evidence,
+        }
+    }
+
+    /// Why servers flood the network.
+    pub(super) fn of_flood(played: &PlayedRun, history: &History) -> Stall {
+        Stall {
+            mistake: None,
+            evidence: stall::without_progress(history),
+            exchange: Exchange::find(history, played.healed_us, None),
+        }
+    }
 }
 
-/// `after_commit` is what can go wrong once a write is committed, and `other` applies in any case.
-pub(super) fn stuck_checklist(stuck: &Stuck, after_commit: Phrase, other: Option<Phrase>) -> String {
-    let mut causes = match stuck.has_leader {
-        true => vec![
+/// Whether a mistake can be what keeps the cluster from recovering.
+fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
+    let happened = history.events()[mistake.event as usize];
+    let (server, is_recent) = (end.server(happened.server), happened.at_us >= healed_us);
+    match &mistake.reach {
+        Reach::SecondVote(_) => false,
+        Reach::Refusals => is_recent && !has_leader,
+        Reach::Leadership(term) => server.term == Some(*term) || is_recent && !has_leader,
+        Reach::Entries(reached) => {
+            let leader = end.servers().iter().find(|it| it.role == Role::Leader);
+            let mut entries = leader.into_iter().flat_map(|it| it.log.iter_from(*reached.start()));
+            let lacks = |index, entry| {
+                index > server.log.base() && server.log.get(index).is_none_or(|own| !history.are_same(own, entry))
+            };
+            has_leader && entries.any(|(index, entry)| reached.contains(&index) && lacks(index, entry))
+        }
+    }
+}
+
+/// For a cluster in which no exchange repeats.
+fn stuck_checklist(stuck: &Stuck) -> String {
+    checklist(match (stuck.shows_roles, stuck.has_leader) {
+        (false, _) => &[
+            Phrase("a server ignores the clients' requests", "节点没有处理客户端的请求"),
+            NOT_ANSWERED,
+            Phrase("no leader is elected", "没有选出 Leader"),
+        ],
+        (_, true) => &[
             Phrase("a leader does not resend lost entries", "Leader 没有重发丢失的条目"),
             Phrase(
                 "a leader does not advance its commit index, or followers do not adopt it",
                 "Leader 没有推进提交位置，或者 Follower 没有跟进",
             ),
-            after_commit,
+            NOT_ANSWERED,
         ],
-        false => vec![
+        (_, false) => &[
             Phrase("election timeouts are not randomized", "选举超时没有随机化"),
-            Phrase(
-                "a candidate that tries again does not increase its term",
-                "Candidate 再次参选时没有增加任期",
-            ),
             Phrase("a timer is not reset", "某个计时器没有重置"),
             Phrase("votes are not granted or not counted", "节点不投票，或者选票没有被计入"),
             Phrase("an old leader never steps down", "旧 Leader 始终不退位"),
         ],
-    };
-    causes.extend(other);
-    checklist(&causes)
+    })
 }
 
-/// The line of the first mistake, followed by its causes.
-pub(super) fn first_mistake(history: &History, until: u32, scope: Scope) -> Option<String> {
-    let mistake = mistake::find(history, &names(history), until, scope)?;
+/// The line of a mistake, followed by its causes.
+fn describe_mistake(history: &History, mistake: &Mistake) -> String {
     let causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
-    Some(step_line(history, mistake.event as usize, &shown(&mistake.what)) + "\n" + &conclusion(&causes, true)?)
+    step_line(history, mistake.event as usize, &shown(&mistake.what)) + "\n" + &listed(&causes, true)
 }
 
 fn never_saves(played: &PlayedRun) -> bool {
@@ -148,7 +201,7 @@ fn never_saves(played: &PlayedRun) -> bool {
 }
 
 /// Common bugs, for a failure whose cause the run does not show.
-pub(super) fn checklist(bugs: &[Phrase]) -> String {
+fn checklist(bugs: &[Phrase]) -> String {
     let heading = localized!(
         "  The trace does not show the cause. Check for these common bugs:",
         "  从事件记录里看不出原因。可以先排查这些常见错误："

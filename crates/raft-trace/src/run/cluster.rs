@@ -33,6 +33,8 @@ pub(super) struct RunningCluster<'a> {
     servers: Vec<Option<Box<dyn Server>>>,
     /// The solution's process, during a run.
     pub(super) lab: Option<LabProcess>,
+    /// Whether a solution records which line changes which field. That is slow, so only the run for a report does it.
+    pub(super) keeps_journal: bool,
     /// How many calls there have been.
     pub(super) work: u64,
     /// Records every call while it is `Some`.
@@ -52,6 +54,7 @@ impl<'a> RunningCluster<'a> {
             subject,
             servers: Vec::new(),
             lab: None,
+            keeps_journal: false,
             work: 0,
             calls: None,
         }
@@ -62,9 +65,17 @@ impl<'a> RunningCluster<'a> {
         RunningCluster::new(self.subject)
     }
 
+    /// A fresh cluster whose runs can say where in a solution's code things happen.
+    pub(super) fn with_journal(&self) -> RunningCluster<'a> {
+        RunningCluster {
+            keeps_journal: true,
+            ..self.fresh()
+        }
+    }
+
     pub(super) fn begin_run(&mut self, script: &FaultScript) {
         if let Subject::Lab(lab) = self.subject {
-            self.lab = Some(LabProcess::start(lab, script));
+            self.lab = Some(LabProcess::start(lab, script, self.keeps_journal));
         }
     }
 

@@ -34,6 +34,7 @@ pub(super) struct Judged {
 /// A mistake that has done no harm. Only the first of each kind is shown.
 pub(super) struct Warning {
     pub(super) kind: String,
+    pub(super) summary: String,
     pub(super) text: String,
 }
 
@@ -43,6 +44,8 @@ pub(super) struct Judgement {
     pub(super) kind: String,
     pub(super) at_us: u64,
     pub(super) text: String,
+    /// Other mistakes in the run, and remarks. A report shows them first, so that it ends with the finding.
+    pub(super) asides: String,
     /// The server that gets a note in the trace, if the trace alone would not show the finding.
     pub(super) noted_at: Option<usize>,
 }
@@ -71,6 +74,7 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
             kind: String::new(),
             at_us: history.events()[first.event as usize].at_us,
             text: lines[..lines.len().saturating_sub(1)].join("\n").trim().to_string(),
+            asides: String::new(),
             noted_at: None,
         }));
     }
@@ -87,6 +91,7 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
             kind: String::new(),
             at_us: wrong.at_us,
             text,
+            asides: String::new(),
             noted_at: Some(wrong.server),
         }));
     }
@@ -94,7 +99,12 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
         None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
         Some(Halt::Stopped(server, text)) => (Finding::Stopped, *server, text.clone()),
-        Some(Halt::Flood(server, text)) => (Finding::Flood, *server, text.clone()),
+        Some(Halt::Flood(server, text, None)) => (Finding::Flood, *server, text.clone()),
+        Some(Halt::Flood(server, text, Some(cause))) => (
+            Finding::Flood,
+            *server,
+            format!("{text}\n{}", blame::listed(&[cause], true)),
+        ),
         Some(Halt::Stuck(stuck)) => (
             stuck.finding(),
             0,
@@ -106,6 +116,7 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
         kind: String::new(),
         at_us: played.end_us,
         text,
+        asides: String::new(),
         noted_at: Some(server),
     }))
 }

@@ -6,27 +6,42 @@
 //!
 //! Only what the course's tests can see makes a seed fail (`verdict`), and none of that depends on a guessed field.
 //! The guesses serve the picture and the causes.
+//!
+//! For its report, a failure is played once more with a `journal` of which line changes which field. `harm`,
+//! `deliveries`, `deadlock`, `stalls`, `rules` and `lost_state` each turn one kind of failure into an `explanation`,
+//! which quotes the solution's `source`.
 
 mod build;
 mod deadlock;
+mod deliveries;
+mod explanation;
 mod harm;
+mod journal;
+mod lost_state;
 mod package;
 pub(super) mod protocol;
 mod replay;
+mod rules;
+mod source;
+mod stalls;
+pub(super) mod stricter;
 mod survey;
 pub(super) mod verdict;
 mod work_folder;
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 
 use self::build::Built;
 pub use self::package::find_package;
 pub use self::replay::Replay;
+use self::source::Sources;
 use self::survey::Survey;
 use super::server::Error;
 use super::swarm::Fault;
+use crate::language::pick;
 
 /// The faults that the course's network does not have. Its disk takes no time.
 pub const OPTIONAL_FAULTS: [Fault; 2] = [Fault::Pauses, Fault::Repeats];
@@ -39,6 +54,7 @@ pub struct Lab {
     built: Built,
     settings: LabOptions,
     survey: Survey,
+    sources: Arc<Sources>,
 }
 
 /// What the user has chosen.
@@ -50,6 +66,8 @@ pub struct LabOptions {
     pub fields: BTreeMap<String, String>,
     /// Whether to switch the solution's `Debug` constant on, and collect what it prints.
     pub debug: bool,
+    /// Whether reports and traces leave out causes and lines of code.
+    pub withholds_hints: bool,
     /// How long the program may take to answer.
     pub wait: Duration,
 }
@@ -78,6 +96,7 @@ impl Lab {
             built: build::build(package, settings.debug)?,
             settings,
             survey: Survey::default(),
+            sources: Arc::new(Sources::new(package)),
         };
         lab.survey = survey::take(&lab)?;
         Ok(lab)
@@ -109,5 +128,13 @@ impl Lab {
     /// The survey's script counts as seed 0, because a failure there could have hidden a part from the survey.
     pub(super) fn first_script(&self) -> super::script::FaultScript {
         survey::script(self.timeout_us(), self.part())
+    }
+}
+
+/// Says how the reports' names map to the solution's own numbers.
+pub(super) fn numbering(is_tinykv: bool) -> &'static str {
+    match is_tinykv {
+        true => pick("S1 is the server whose id is 1.", "S1 是 id 为 1 的节点。"),
+        false => pick("S1 is the server whose `me` is 0.", "S1 是 `me` 为 0 的节点。"),
     }
 }

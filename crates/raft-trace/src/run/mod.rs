@@ -56,6 +56,8 @@ mod world;
 pub use judge::Finding;
 pub use maelstrom::Maelstrom;
 pub use program::Program;
+#[doc(hidden)]
+pub use search::Warned;
 pub use search::{Found, Options, Outcome, Progress, Search, Totals, search};
 pub use serde_json::{Value, json};
 pub use server::{Answer, Entry, Error, Failure, Input, Log, Reply, Server};

@@ -18,6 +18,8 @@ pub(super) struct Recorder {
 #[derive(Clone, Default)]
 pub(super) struct TracedState {
     pub(super) role: Role,
+    /// Until it has, `role` is only the follower that a reader assumes.
+    pub(super) has_shown_role: bool,
     pub(super) term: Option<u64>,
     pub(super) commit: Option<u64>,
     vote: Option<Option<String>>,
@@ -61,6 +63,7 @@ impl Recorder {
         if starts {
             traced.role = Role::Follower;
         }
+        traced.has_shown_role |= answer.role.is_some();
         let has_new_term = update(&mut traced.term, answer.term.as_ref());
         // A reader treats a new term without a role or vote as a follower that has not voted.
         if let Some(role) = answer.role.filter(|&role| role != traced.role || has_new_term) {

@@ -27,6 +27,7 @@ pub(super) struct Recovery {
     /// The minority that stays cut off.
     pub(super) absent: Group,
     healed_us: u64,
+    timeout_us: u64,
     checks: u64,
     has_had_leader: bool,
     /// The servers that were candidates at any check.
@@ -58,10 +59,15 @@ pub(super) enum RecoveryStep {
 pub(super) struct Stuck {
     pub(super) has_leader: bool,
     pub(super) headline: String,
+    pub(super) at_us: u64,
     /// How many election timeouts have passed.
     pub(super) timeouts: u64,
     /// Whether the wait was cut short because of postponed timers.
     pub(super) is_postponed: bool,
+    /// Whether the servers reveal their roles.
+    pub(super) shows_roles: bool,
+    /// The first server that is behind the leader.
+    pub(super) lagging: Option<usize>,
     /// The state of each server.
     pub(super) servers: Vec<String>,
 }
@@ -76,9 +82,10 @@ impl Stuck {
 }
 
 impl Recovery {
-    pub(super) fn new(healed_us: u64) -> Recovery {
+    pub(super) fn new(healed_us: u64, timeout_us: u64) -> Recovery {
         Recovery {
             healed_us,
+            timeout_us,
             absent: 0,
             checks: 0,
             has_had_leader: false,
@@ -122,11 +129,21 @@ impl Recovery {
             && !self.has_had_leader
             && self.checks == POSTPONED_TIMEOUTS_MAX
             && self.is_newest_waiting(servers, &present);
+        let lagging = match (leader, lab) {
+            (Some(leader), Some(goal)) => self.unmet(goal, servers, &present, leader, clients),
+            _ => self.lagging(servers, &present),
+        };
+        let (lagging, lag) = lagging.unzip();
         let problem = match leader {
-            None if reports_roles => Some(localized!("there is no single leader", "没有唯一的 Leader")),
+            None if clients.replies() == 0 && !habits.shows_roles() => {
+                Some(localized!("no request gets a reply", "任何请求都得不到回复"))
+            }
+            None if reports_roles && habits.shows_roles() => {
+                Some(localized!("there is no single leader", "没有唯一的 Leader"))
+            }
             Some(_) if is_new || !is_steady => Some(localized!("the leader keeps changing", "Leader 不断更换")),
-            Some(leader) if let Some(goal) = lab => self.unmet(goal, servers, &present, leader, clients),
-            _ => self.lagging(servers, &present).or_else(|| {
+            Some(_) if lab.is_some() => lag,
+            _ => lag.or_else(|| {
                 let is_mute = clients.replies() > 0 && !clients.has_written_since(self.healed_us);
                 is_mute.then(|| localized!("no write gets a reply", "写入都得不到回复"))
             }),
@@ -136,9 +153,18 @@ impl Recovery {
             (Some(headline), _) if self.checks >= TIMEOUTS_MAX || is_postponed => RecoveryStep::Stuck(Stuck {
                 has_leader: leader.is_some() && !is_new && is_steady,
                 headline,
+                at_us: self.healed_us + self.checks * self.timeout_us,
                 timeouts: self.checks,
                 is_postponed,
-                servers: servers.iter().enumerate().map(describe).collect(),
+                shows_roles: habits.shows_roles(),
+                lagging,
+                servers: match habits.shows_roles() {
+                    true => servers.iter().enumerate().map(describe).collect(),
+                    false => vec![localized!(
+                        "The servers' roles are unknown, because their output does not reveal them.",
+                        "从节点的输出里看不出它们的角色。"
+                    )],
+                },
             }),
             (_, Some(leader)) if is_new || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
                 RecoveryStep::SendRequests(leader)
@@ -163,33 +189,55 @@ impl Recovery {
         present: &[usize],
         leader: usize,
         clients: &Clients,
-    ) -> Option<String> {
-        let first = |is_behind: &dyn Fn(usize) -> bool| present.iter().copied().find(|&it| is_behind(it)).map(name);
+    ) -> Option<(usize, String)> {
+        let first = |is_behind: &dyn Fn(usize) -> bool| {
+            let found = present.iter().copied().find(|&it| is_behind(it));
+            found.map(|it| (it, name(it)))
+        };
         match goal {
-            LabGoal::SteadyLeader => first(&|server| servers[server].term != servers[leader].term)
-                .map(|server| localized!("{server} is not in the leader's term", "{server} 的任期与 Leader 不同")),
-            LabGoal::Applied(applied) => first(&|server| applied[server] < clients.first_after(self.healed_us))
-                .map(|server| localized!("{server} applies no new write", "{server} 没有应用任何新的写入")),
+            LabGoal::SteadyLeader => {
+                first(&|server| servers[server].term != servers[leader].term).map(|(it, server)| {
+                    (
+                        it,
+                        localized!("{server} is not in the leader's term", "{server} 的任期与 Leader 不同"),
+                    )
+                })
+            }
+            LabGoal::Applied(applied) => {
+                first(&|server| applied[server] < clients.first_after(self.healed_us)).map(|(it, server)| {
+                    (
+                        it,
+                        localized!("{server} applies no new write", "{server} 没有应用任何新的写入"),
+                    )
+                })
+            }
         }
     }
 
-    fn lagging(&self, servers: &[TracedState], present: &[usize]) -> Option<String> {
+    fn lagging(&self, servers: &[TracedState], present: &[usize]) -> Option<(usize, String)> {
         let goal = self.goal?;
         let first = |is_behind: &dyn Fn(&TracedState) -> bool| {
             present
                 .iter()
                 .copied()
                 .find(|&server| is_behind(&servers[server]))
-                .map(name)
+                .map(|it| (it, name(it)))
         };
         let lacks = first(&|server| server.last_index().is_some_and(|last| last < goal));
         let uncommitted = first(&|server| server.commit.is_some_and(|commit| commit < goal));
-        let lacks =
-            lacks.map(|server| localized!("{server} is still missing entry {goal}", "{server} 仍然缺少条目 {goal}"));
-        lacks.or(uncommitted.map(|server| {
-            localized!(
-                "{server} has not committed entry {goal}",
-                "{server} 还没有提交条目 {goal}"
+        let lacks = lacks.map(|(it, server)| {
+            (
+                it,
+                localized!("{server} is still missing entry {goal}", "{server} 仍然缺少条目 {goal}"),
+            )
+        });
+        lacks.or(uncommitted.map(|(it, server)| {
+            (
+                it,
+                localized!(
+                    "{server} has not committed entry {goal}",
+                    "{server} 还没有提交条目 {goal}"
+                ),
             )
         }))
     }
@@ -205,5 +253,9 @@ fn describe((index, server): (usize, &TracedState)) -> String {
         .iter()
         .filter_map(|(what, number)| Some(localized!(", {what} {}", "，{what} {}", (*number)?)));
     let numbers: String = numbers.collect();
-    format!("{}: {}{numbers}", name(index), role_name(server.role))
+    let role = match server.has_shown_role {
+        true => role_name(server.role),
+        false => pick("role unknown", "角色未知"),
+    };
+    format!("{}: {role}{numbers}", name(index))
 }

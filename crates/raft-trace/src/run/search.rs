@@ -2,6 +2,7 @@
 
 mod interrupt;
 mod outcome;
+mod story;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -11,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use self::interrupt::Interrupt;
-pub use self::outcome::{Found, Totals};
+pub use self::outcome::{Found, Totals, Warned};
 use super::cluster::{RunningCluster, Subject};
 use super::judge::{Judged, judge};
 use super::lab::Lab;
@@ -78,7 +79,7 @@ pub enum Outcome {
 pub struct Search<'a> {
     options: &'a Options,
     subject: Subject<'a>,
-    warn: &'a (dyn Fn(u64, &str) + Sync),
+    warn: &'a (dyn Fn(&[Warned], bool) + Sync),
     progress: &'a (dyn Fn(Progress) + Sync),
     before_shrinking: &'a (dyn Fn(&Found) + Sync),
     time_limit: Option<Duration>,
@@ -91,8 +92,8 @@ struct SharedState {
     seeds: Range<u64>,
     totals: Totals,
     failed: Option<Result<Case, Error>>,
-    /// The lowest seed and its text, for each kind of warning.
-    warnings: BTreeMap<String, (u64, String)>,
+    /// The script with the lowest seed, for each kind of warning.
+    warnings: BTreeMap<String, FaultScript>,
 }
 
 /// Tests the servers that `make` returns. Each is reused for many seeds.
@@ -163,9 +164,10 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Passes the first seed and the text of each kind of harmless mistake to `warn`, once all seeds have been played.
+    /// Once all seeds have been played, passes the first harmless mistake of each kind to `warn`, and whether a seed has
+    /// failed.
     #[doc(hidden)]
-    pub fn on_warning(self, warn: &'a (dyn Fn(u64, &str) + Sync)) -> Self {
+    pub fn on_warnings(self, warn: &'a (dyn Fn(&[Warned], bool) + Sync)) -> Self {
         Search { warn, ..self }
     }
 
@@ -228,9 +230,9 @@ impl<'a> Search<'a> {
             warnings,
         } = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
         // Whether a seed after the failing one was played depends on the jobs.
-        for (seed, text) in warnings.values().filter(|(seed, _)| *seed <= seeds.end) {
-            (self.warn)(*seed, text);
-        }
+        let warnings = warnings.iter().filter(|(_, script)| script.seed <= seeds.end);
+        let warnings = warnings.filter_map(|(kind, script)| locate_warning(kind, script, &cluster));
+        (self.warn)(&warnings.collect::<Vec<_>>(), failed.is_some());
         let Some(case) = failed.transpose()? else {
             return Ok(Outcome::Passed(totals));
         };
@@ -244,7 +246,7 @@ impl<'a> Search<'a> {
         let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
         let servers = self.options.servers.unwrap_or(3);
         let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
-        Ok(Outcome::Found(Found::new(&case, steps)))
+        Ok(Outcome::Found(Found::new(&locate(case, &cluster), steps)))
     }
 
     /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
@@ -294,9 +296,8 @@ impl<'a> Search<'a> {
                 warnings,
             }) => {
                 for warning in warnings {
-                    let first = shared.warnings.entry(warning.kind).or_insert((u64::MAX, String::new()));
-                    if seed < first.0 {
-                        *first = (seed, warning.text);
+                    if shared.warnings.get(&warning.kind).is_none_or(|first| seed < first.seed) {
+                        shared.warnings.insert(warning.kind, script.clone());
                     }
                 }
                 if self.options.seeds.contains(&seed) {
@@ -322,6 +323,34 @@ impl<'a> Search<'a> {
 
 fn lock(shared: &Mutex<SharedState>) -> MutexGuard<'_, SharedState> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Plays a solution's failure once more, to find the lines of code behind it.
+fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
+    if case.script.lab.is_none() {
+        return case;
+    }
+    let played = play(&case.script, &mut cluster.with_journal());
+    match judge(&played).ok().and_then(|judged| judged.failure) {
+        Some(verdict) if (verdict.finding, &verdict.kind) == (case.verdict.finding, &case.verdict.kind) => Case {
+            played,
+            verdict,
+            ..case
+        },
+        // An interrupt has ended the process.
+        _ => case,
+    }
+}
+
+fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
+    let played = play(script, &mut cluster.with_journal());
+    let warning = judge(&played).ok()?.warnings.into_iter().find(|it| it.kind == kind)?;
+    Some(Warned {
+        seed: script.seed,
+        summary: warning.summary,
+        text: warning.text,
+        trace: played.trace,
+    })
 }
 
 /// Checks that fresh servers fail in the same way.

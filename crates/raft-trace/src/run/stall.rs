@@ -1,10 +1,12 @@
 //! Looks for evidence of why a cluster does not recover. Only behavior that repeats after the faults have ended counts.
 
+mod exchange;
 mod repeats;
 
 use std::collections::BTreeMap;
 
-pub(super) use self::repeats::stuck_candidate;
+pub(super) use self::exchange::Exchange;
+pub(super) use self::repeats::{lockstep, stuck_candidate};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 use crate::language::Phrase;
 use crate::localized;
@@ -59,6 +61,30 @@ pub(super) struct Evidence {
     pub(super) event: usize,
     pub(super) what: String,
     pub(super) causes: Vec<Phrase>,
+}
+
+impl Evidence {
+    /// Whether the likeliest bug is in the server that answers the requests, rather than in their sender.
+    pub(super) fn blames_receiver(&self) -> bool {
+        let of_receivers = [
+            TIMER_NOT_RESET,
+            BOTH_TERM_AND_LENGTH,
+            REFUSES_UP_TO_DATE,
+            BEFORE_SNAPSHOT,
+            REJECTS_FIRST,
+            ACKNOWLEDGES_TOO_MUCH,
+            repeats::NOT_ADOPTED,
+        ];
+        self.causes.first().is_some_and(|cause| of_receivers.contains(cause))
+    }
+
+    pub(super) fn is_lockstep(&self) -> bool {
+        self.causes == [repeats::NOT_RANDOM]
+    }
+
+    pub(super) fn is_about_committing(&self) -> bool {
+        self.causes == [repeats::NOT_COMMITTED]
+    }
 }
 
 /// Why leaders are not elected, or do not last.

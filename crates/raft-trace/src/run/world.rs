@@ -16,6 +16,7 @@ use super::recorder::Recorder;
 use super::recovery::{Recovery, RecoveryStep, Stuck};
 use super::script::{FaultScript, Group, NetworkFaults, StepAction, Trigger};
 use super::server::Error;
+use crate::language::Phrase;
 use hosts::ServerHost;
 use lab::WriteSeries;
 use network::Packet;
@@ -27,8 +28,7 @@ pub(super) struct PlayedRun {
     /// Why it ended early or badly.
     pub(super) halt: Option<Halt>,
     pub(super) clients: Clients,
-    /// The faults and requests that took effect, in words.
-    pub(super) story: Vec<(u64, String)>,
+    pub(super) story: Vec<StoryLine>,
     pub(super) counts: Counts,
     pub(super) habits: Habits,
     /// When the faults ended, and a typical election timeout.
@@ -37,12 +37,29 @@ pub(super) struct PlayedRun {
     pub(super) lab: Option<LabRun>,
 }
 
+/// A fault or a request that took effect, in words.
+pub(super) struct StoryLine {
+    pub(super) at_us: u64,
+    pub(super) what: String,
+    pub(super) is_request: bool,
+}
+
 /// What the servers' answers reveal, but the trace does not.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Habits {
     pub(super) has_saved: bool,
     /// The time and server at which refusing a vote first postponed an election timer.
     pub(super) postponed: Option<(u64, usize)>,
+    has_shown_role: bool,
+    has_shown_leader: bool,
+    /// A Maelstrom node's role is inferred from its messages, and any that we cannot read may be a leader's.
+    has_unreadable_messages: bool,
+}
+
+impl Habits {
+    pub(super) fn shows_roles(self) -> bool {
+        self.has_shown_leader || self.has_shown_role && !self.has_unreadable_messages
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -56,8 +73,8 @@ pub(super) struct Counts {
 pub(super) enum Halt {
     /// A server exited with this output.
     Stopped(usize, String),
-    /// A server sends messages endlessly.
-    Flood(usize, String),
+    /// A server sends messages endlessly, perhaps for a known reason.
+    Flood(usize, String, Option<Phrase>),
     Stuck(Stuck),
     /// A course's solution has done something that [`PlayedRun::lab`] describes.
     Harm,
@@ -96,7 +113,7 @@ struct VirtualWorld<'a, 'b> {
     waiting: Vec<(Trigger, StepAction)>,
     recorder: Recorder,
     clients: Clients,
-    story: Vec<(u64, String)>,
+    story: Vec<StoryLine>,
     counts: Counts,
     habits: Habits,
     /// Whether the script's remaining steps are skipped, because a commit is being tested.
@@ -133,7 +150,7 @@ pub(super) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
     let lab = world.cluster.end_run(world.now_us);
     PlayedRun {
         trace: match &lab {
-            Some(lab) => lab.trustworthy(world.recorder.text),
+            Some(lab) => lab.finish_trace(world.recorder.text),
             None => world.recorder.text,
         },
         end_us: world.now_us,
@@ -157,7 +174,7 @@ impl VirtualWorld<'_, '_> {
             self.schedule(step.at_us, ScheduledEvent::ScriptStep(index));
         }
         self.schedule(self.script.end_us, ScheduledEvent::Heal);
-        let mut recovery = Recovery::new(self.script.end_us);
+        let mut recovery = Recovery::new(self.script.end_us, self.script.timeout_us);
         loop {
             self.run_timers()?;
             let Some(((at_us, _), event)) = self.queue.pop_first() else {
@@ -185,7 +202,7 @@ impl VirtualWorld<'_, '_> {
                     self.schedule(self.script.timeout_us, ScheduledEvent::CheckRecovery);
                 }
                 ScheduledEvent::CheckRecovery => {
-                    match recovery.check(&self.recorder.servers, &self.clients, self.habits, self.lab_goal()) {
+                    match recovery.check(&self.admitted_states(), &self.clients, self.habits, self.lab_goal()) {
                         RecoveryStep::Done => break,
                         RecoveryStep::Stuck(stuck) => return Err(Halt::Stuck(stuck)),
                         RecoveryStep::SendRequests(server) if self.script.has_clients() => {

@@ -68,12 +68,46 @@ fn a_wrong_guess_accuses_nobody_in_a_lab() {
     let text = project.expect(
         "--seeds 30 --fields offset=base+1,commit=term",
         0,
-        "offset=base+1 is ignored",
+        "offset=base+1 is ignored, because with it, the first run's entries were not at",
     );
     assert!(
         text.contains("commit=term is ignored") && !text.contains("Warning"),
         "{text}"
     );
+    let text = project.expect("--seeds 1 --fields log=next,commit=absent", 0, "not a slice of structs");
+    assert!(
+        text.contains("commit=absent is ignored, because your Raft struct has no such"),
+        "{text}"
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn another_labs_folder_is_not_tested_in_a_lab() {
+    let project = Project::new("kvraft", Style::Conditions);
+    project.write("../kvraft/server.go", "package kvraft\n");
+    project.expect(
+        "../kvraft --seeds 1",
+        0,
+        "This tests only Raft. None of the code in kvraft is run.",
+    );
+    assert!(!project.expect(".. --seeds 1", 0, "Nothing found").contains("only Raft"));
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn no_hints_withholds_causes_and_lines_in_a_lab() {
+    let project = Project::new("no-hints", Style::Polling);
+    project.edit("raft.go", "rf.persist() // the vote", "");
+    for words in ["--no-hints --seeds 1000", "--no-hints --replay"] {
+        let text = project.expect(words, 1, "voted twice");
+        assert!(!text.contains("cause") && !text.contains(".go:"), "{text}");
+        let trace = project.read("raft-failure.jsonl");
+        let report = raft_trace::report(&raft_trace::read(trace.as_bytes()).unwrap()).text;
+        assert!(report.contains("voted twice") && !report.contains("cause"), "{report}");
+        assert!(!trace.contains(".go:"));
+    }
+    project.expect("--replay", 1, "The cause:");
 }
 
 #[test]
@@ -128,7 +162,10 @@ fn a_withdrawn_candidacy_is_only_a_warning_in_a_lab() {
         "&& reply.Success {",
         "&& reply.Success && rf.votedFor == rf.me {",
     );
-    project.expect("--seeds 60", 0, "gave up its candidacy");
+    let text = project.expect("--seeds 60 --trace warning.jsonl", 0, "gave up its candidacy");
+    assert!(text.contains(&project.position("rf.votedFor = -1")), "{text}");
+    let trace = raft_trace::read(project.read("warning.jsonl").as_bytes()).unwrap();
+    assert!(raft_trace::report(&trace).text.contains("voted twice"));
 }
 
 #[test]

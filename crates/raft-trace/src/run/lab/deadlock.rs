@@ -4,10 +4,11 @@ use std::iter::successors;
 
 use serde::Deserialize;
 
+use super::explanation::{Explanation, Place};
+use super::source::Sources;
 use crate::describe::plain;
 use crate::language::{Phrase, pick};
 use crate::localized;
-use crate::run::blame::listed;
 use crate::run::server::name;
 
 const NOT_UNLOCKED: Phrase = Phrase(
@@ -58,21 +59,21 @@ pub(super) struct Wait {
 }
 
 /// The server and the explanation, if the waits amount to a deadlock.
-pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
+pub(super) fn explain(waits: &[Wait], sources: &Sources) -> Option<(usize, Explanation)> {
     // The service explains the most, because it is what a send on applyCh waits for.
     let rank = |wait: &&Wait| (wait.what != "lock", !wait.name.ends_with("Snapshot"), !wait.is_self);
     let counts = |wait: &&Wait| wait.what == "lock" || API.contains(&&*wait.name) || waits.len() >= HANDLERS_MIN;
     let first = waits.iter().filter(counts).min_by_key(rank)?;
     let chain: Vec<&Wait> = successors(Some(first), |wait| wait.holder.as_deref()).collect();
     let last = chain[chain.len() - 1];
-    let mut lines = vec![localized!("Deadlock on {}", "{} 发生死锁", name(first.server))];
+    let mut lines = Vec::new();
     let mut who = match first.name.as_str() {
         "" => pick("A goroutine", "一个 goroutine ").to_owned(),
         function => plain(function) + pick("()", "() "),
     };
     for wait in &chain {
-        lines.push(localized!("  {who} {}", "  {who}{}", wait.activity()));
-        let locked_at = positions(&wait.locked_at);
+        lines.push(localized!("  {who} {}", "  {who}{}", wait.activity(sources)));
+        let locked_at = sources.describe(&wait.locked_at);
         who = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
             None | Some("") => localized!(
                 "That lock was taken at {locked_at} by a goroutine that",
@@ -86,7 +87,7 @@ pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
         };
     }
     if last.what == "lock" {
-        let locked_at = positions(&last.locked_at);
+        let locked_at = sources.describe(&last.locked_at);
         lines.push(match last.is_self {
             true => localized!(
                 "  It has taken that lock itself, at {locked_at}",
@@ -122,8 +123,22 @@ pub(super) fn describe(waits: &[Wait]) -> Option<(usize, String)> {
         "call" => &[CALLS_LOCKED],
         _ => &[WAITS_LOCKED, NOT_UNLOCKED],
     };
-    lines.push(listed(causes, chain.len() > 1 || last.is_self));
-    Some((first.server, lines.join("\n")))
+    let place = match chain.iter().rev().nth(1) {
+        Some(waiter) if last.what == "ended" => {
+            Place::new(localized!("The lock was taken", "获取这把锁"), &waiter.locked_at)
+        }
+        _ => Place::new(
+            localized!("The wait that never ends is", "永远等不到结果"),
+            last.at.as_deref().unwrap_or_default(),
+        ),
+    };
+    let found = Explanation {
+        headline: localized!("Deadlock on {}", "{} 发生死锁", name(first.server)),
+        evidence: lines.join("\n") + "\n",
+        places: vec![place],
+        ..Explanation::default()
+    };
+    Some((first.server, found.with_causes(causes, chain.len() > 1 || last.is_self)))
 }
 
 impl Wait {
@@ -131,7 +146,7 @@ impl Wait {
         self.at.as_ref()?.first().map(|line| plain(line))
     }
 
-    fn activity(&self) -> String {
+    fn activity(&self, sources: &Sources) -> String {
         let what = match self.what.as_str() {
             "ended" => return localized!("has ended", "已经结束"),
             "lock" => pick("waits for a lock", "等待一把锁"),
@@ -143,12 +158,7 @@ impl Wait {
             "call" => pick("waits for the reply to an RPC", "等待 RPC 的回复"),
             _ => pick("sleeps", "休眠"),
         };
-        let at = positions(self.at.as_deref().unwrap_or_default());
+        let at = sources.describe(self.at.as_deref().unwrap_or_default());
         localized!("{what} at {at}", "在 {at} {what}")
     }
-}
-
-/// The innermost position, and those that have called it.
-fn positions(lines: &[String]) -> String {
-    plain(&lines[..lines.len().min(3)].join(" ← "))
 }

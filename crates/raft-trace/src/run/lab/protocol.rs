@@ -13,6 +13,7 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::process::Command;
+use std::sync::Arc;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -21,7 +22,10 @@ use serde_json::{Value, json};
 use super::Lab;
 use super::deadlock::Wait;
 use super::harm::Harm;
+use super::journal::{Journal, Write};
+use super::source::Sources;
 use super::survey::Guess;
+use crate::diagnosis::NO_HINTS;
 use crate::run::process::Process;
 use crate::run::script::{FaultScript, Group};
 use crate::run::server::{Answer, Entry, Failure, Input, Log, name};
@@ -38,6 +42,8 @@ pub(in crate::run) struct LabProcess {
     pending: Option<Result<Answer, Failure>>,
     /// The newest command that each server has applied since it started.
     pub(in crate::run) applied: Vec<u64>,
+    /// The leaders whose `GetState` does not admit it yet.
+    pub(in crate::run) unadmitted_leaders: Group,
     pub(in crate::run) run: LabRun,
 }
 
@@ -47,9 +53,12 @@ pub(in crate::run) struct LabRun {
     pub(super) harm: Option<Harm>,
     pub(super) printed: Vec<Printed>,
     pub(super) summary: Summary,
-    pub(super) is_tinykv: bool,
-    pub(super) has_clients: bool,
+    pub(in crate::run) is_tinykv: bool,
     pub(super) has_snapshots: bool,
+    pub(super) withholds_hints: bool,
+    /// Empty unless the run is played for a report.
+    pub(super) journal: Journal,
+    pub(super) sources: Arc<Sources>,
 }
 
 #[derive(Default, Deserialize)]
@@ -92,6 +101,7 @@ struct Settings<'a> {
     go_version: u32,
     ignores_repeats: bool,
     output_file: &'a str,
+    keeps_journal: bool,
     fields: &'a BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     guess: Option<&'a Guess>,
@@ -108,10 +118,13 @@ struct Reply {
     applied: u64,
     harm: Option<Harm>,
     printed: Vec<Printed>,
+    writes: Vec<Write>,
 }
 
 #[derive(Deserialize)]
 struct State {
+    #[serde(default)]
+    is_unadmitted: bool,
     role: String,
     term: u64,
     vote: i64,
@@ -128,7 +141,7 @@ struct LogChange {
 }
 
 impl LabProcess {
-    pub(in crate::run) fn start(lab: &Lab, script: &FaultScript) -> LabProcess {
+    pub(in crate::run) fn start(lab: &Lab, script: &FaultScript, keeps_journal: bool) -> LabProcess {
         let (built, conditions) = (&lab.built, script.lab.unwrap_or_default());
         let output_file = built.folder.path().join("output.txt");
         // The program appends to it.
@@ -140,6 +153,7 @@ impl LabProcess {
             go_version: built.description.go_version,
             ignores_repeats: built.description.ignores_repeats,
             output_file: if lab.settings.debug { "output.txt" } else { "" },
+            keeps_journal,
             fields: &lab.settings.fields,
             guess: lab.survey.guess.as_ref(),
         };
@@ -154,9 +168,15 @@ impl LabProcess {
             next_us: None,
             pending: None,
             applied: vec![0; script.servers],
+            unadmitted_leaders: 0,
             run: LabRun {
                 is_tinykv: built.description.is_tinykv,
-                has_clients: conditions.has_clients,
+                withholds_hints: lab.settings.withholds_hints,
+                journal: Journal::new(
+                    lab.survey.guess.clone().unwrap_or_default(),
+                    built.description.is_tinykv,
+                ),
+                sources: Arc::clone(&lab.sources),
                 has_snapshots: conditions.snapshot_interval > 0,
                 ..LabRun::default()
             },
@@ -229,9 +249,19 @@ impl LabProcess {
         reply.inspect_err(|failure| self.process = Err(failure.clone()))
     }
 
-    fn accept(&mut self, reply: Reply) -> Answer {
+    fn accept(&mut self, mut reply: Reply) -> Answer {
         (self.next_us, self.run.harm) = (reply.next_us, reply.harm);
         self.run.printed.extend(reply.printed);
+        self.run.journal.extend(reply.writes);
+        if let (Some(server), Some(state)) = (reply.server, &reply.state) {
+            self.unadmitted_leaders &= !(1 << server);
+            self.unadmitted_leaders |= Group::from(state.is_unadmitted) << server;
+        }
+        if self.run.withholds_hints {
+            for message in reply.send.iter_mut().filter_map(Value::as_object_mut) {
+                message.remove("sent_at");
+            }
+        }
         if let Some(applied) = reply.server.and_then(|server| self.applied.get_mut(server)) {
             *applied = reply.applied;
         }
@@ -273,8 +303,16 @@ impl LabRun {
         self.harm.is_some()
     }
 
-    /// Removes the guessed state from the trace of a run that contradicts the guess, so that it accuses nobody.
-    pub(in crate::run) fn trustworthy(&self, trace: String) -> String {
+    /// Removes the guessed state from the trace of a run that contradicts the guess, so that it accuses nobody. Also
+    /// tells the trace's readers if they must not name causes.
+    pub(in crate::run) fn finish_trace(&self, mut trace: String) -> String {
+        // The run's name and S1's start come first.
+        if let Some((end, _)) = trace.match_indices('\n').nth(1).filter(|_| self.withholds_hints) {
+            trace.insert_str(
+                end + 1,
+                &format!("{{\"us\":0,\"server\":\"S1\",\"event\":\"{NO_HINTS}\"}}\n"),
+            );
+        }
         if !self.summary.is_guess_wrong {
             return trace;
         }

@@ -1,9 +1,9 @@
 //! Plays a saved script again, after a fix or to see the solution's own output.
 
 use super::Lab;
+use super::numbering;
 use super::protocol::Printed;
 use crate::describe::plain;
-use crate::language::pick;
 use crate::localized;
 use crate::run::cluster::{RunningCluster, Subject};
 use crate::run::judge::{judge, timed};
@@ -38,20 +38,16 @@ impl Lab {
         })?;
         // A shrunk script ends at its failure, so a failure that merely comes later would go unnoticed.
         let script = FaultScript { heals: true, ..script };
-        let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)));
+        let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)).with_journal());
         let printed = played.lab.iter().flat_map(|run| &run.printed);
         let mut lines: Vec<(u64, String)> = printed.flat_map(lines).collect();
         let output = (!lines.is_empty()).then(|| {
             lines.splice(
                 0..0,
-                played.story.iter().map(|(at_us, what)| (*at_us, format!("--  {what}"))),
+                played.story.iter().map(|it| (it.at_us, format!("--  {}", it.what))),
             );
             lines.sort_by_key(|&(at_us, _)| at_us);
-            let numbering = match self.built.description.is_tinykv {
-                true => "",
-                false => pick("S1 is the server whose `me` is 0.\n", "S1 是 `me` 为 0 的节点。\n"),
-            };
-            numbering.to_owned() + &timed(&lines)
+            format!("{}\n{}", numbering(self.built.description.is_tinykv), timed(&lines))
         });
         let (seed, steps) = (script.seed, script.steps.len());
         let found = judge(&played)?.failure.map(|verdict| {

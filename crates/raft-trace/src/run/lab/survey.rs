@@ -1,5 +1,7 @@
 //! Gets to know a solution in two gentle runs: its election timeout, the parts that it implements, and its fields.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Lab, Part};
@@ -24,15 +26,17 @@ pub(super) struct Survey {
 }
 
 /// Mirrors `guess` in `lab/mit/guess.go`. An empty name means that no field fits.
-#[derive(Default, Deserialize, Serialize)]
+#[derive(Clone, Default, Deserialize, Serialize)]
 pub(super) struct Guess {
-    log: String,
+    pub(super) log: String,
     offset: String,
     last: String,
-    commit: String,
-    vote: String,
+    pub(super) commit: String,
+    pub(super) vote: String,
     is_offset_unsure: bool,
     has_indexes: bool,
+    #[serde(default)]
+    rejected: BTreeMap<String, String>,
 }
 
 impl Default for Survey {
@@ -202,6 +206,17 @@ pub(super) fn describe(lab: &Lab) -> String {
     };
     if let Some(guess) = lab.survey.guess.as_ref().filter(|_| !is_tinykv && part > Part::A) {
         text += &describe_guess(guess, lab);
+    } else if !lab.settings.fields.is_empty() {
+        text += match is_tinykv {
+            true => pick(
+                "\n--fields is ignored, because TinyKV's fields have fixed names.",
+                "\nTinyKV 的字段名是固定的，已忽略 --fields。",
+            ),
+            false => pick(
+                "\n--fields is ignored, because part A has no log.",
+                "\nA 部分不涉及日志，已忽略 --fields。",
+            ),
+        };
     }
     text
 }
@@ -230,9 +245,10 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
     let is_rejected = |(name, field): &(&String, &String)| !known.contains(&format!("{name}={}", plain(field)));
     for (name, field) in lab.settings.fields.iter().filter(is_rejected) {
         text += &localized!(
-            "\n{name}={} is ignored, because there is no such field or it does not fit what the solution does.",
-            "\n{name}={} 不存在或与代码的行为不符，已忽略。",
-            plain(field)
+            "\n{name}={} is ignored, because {}.",
+            "\n已忽略 {name}={}，因为{}。",
+            plain(field),
+            rejection(guess, name)
         );
     }
     let unsure: Vec<&str> = super::FIELDS.into_iter().filter(|name| is_unsure(name)).collect();
@@ -246,4 +262,32 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
         );
     }
     text
+}
+
+/// Why the survey has not kept the user's choice for this name.
+fn rejection(guess: &Guess, name: &str) -> &'static str {
+    match (guess.rejected.get(name).map_or("", String::as_str), name) {
+        ("missing", _) => pick("your Raft struct has no such field", " Raft 结构体里没有这个字段"),
+        ("type", "log") => pick(
+            "it is not a slice of structs with a term and a command",
+            "它不是由带任期和命令的结构体组成的切片",
+        ),
+        ("type", _) => pick("it is not an integer", "它不是整数"),
+        ("ahead", _) => pick(
+            "on a leader, it was beyond the end of the log",
+            "它在 Leader 上超出了日志末尾",
+        ),
+        ("behind", _) => pick(
+            "on a leader, it was below an index that had been applied or sent as committed",
+            "它在 Leader 上小于已应用或已作为提交位置发出的索引",
+        ),
+        (_, "commit" | "offset") if guess.log.is_empty() => pick(
+            "it cannot be checked until the log is known",
+            "不知道日志字段就无法核对它",
+        ),
+        _ => pick(
+            "with it, the first run's entries were not at the indexes that Start and applyCh gave them",
+            "按它推算，首次运行中条目的位置与 Start 和 applyCh 给出的索引不符",
+        ),
+    }
 }

@@ -1,63 +1,32 @@
 //! Decides whether a run of a solution fails. A broken rule that does no harm is only a warning.
 
-use raft_core::Rule;
-
+use super::explanation::{Explanation, Place};
+use super::harm::{self, Harm};
 use super::protocol::{LabRun, Note};
-use super::{deadlock, harm};
+use super::rules::Inquiry;
+use super::{deadlock, deliveries, stalls};
 use crate::describe::plain;
-use crate::language::Phrase;
-use crate::mistake::Scope;
-use crate::report::violation_text;
-use crate::run::blame;
+use crate::diagnosis::indexes;
+use crate::mistake::{self, Mistake, Scope};
+use crate::report::{cause_text, names};
+use crate::run::blame::Stall;
 use crate::run::judge::{Finding, Judged, Judgement, Warning, read, stuck_headline};
-use crate::run::recovery::Stuck;
 use crate::run::server::Error;
 use crate::run::world::{Halt, PlayedRun};
 use crate::{Change, Fact, Guarantee, History, Role, ServerId, Violation, check, localized};
-
-const NOT_APPLIED: Phrase = Phrase(
-    "committed entries are not sent to applyCh, because the goroutine that sends them is not woken or has ended",
-    "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有被唤醒，或者已经退出",
-);
-const NOT_HANDED_OUT: Phrase = Phrase(
-    "Ready does not contain the committed entries, or HasReady does not notice them",
-    "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
-);
-
-const HEARTBEAT_COMMIT: Phrase = Phrase(
-    "\n  If the commit index came in a heartbeat, which a follower cannot check, the leader is at fault instead: it sends more \
-     than the follower's Match, or Match is too high.",
-    "\n  如果这个提交位置来自心跳，Follower 无从核对，那么问题出在 Leader：它发送的值超过了该 Follower 的 Match，或者 Match 本身偏大。",
-);
-const NOT_RESTORED: Phrase = Phrase(
-    "\n  It looks the same if the state is saved, but not restored when the server starts.",
-    "\n  如果状态已经持久化，只是启动时没有恢复，现象也是一样的。",
-);
-const KEEPS_TERM: Phrase = Phrase(
-    "a server does not adopt the higher term in a request or a reply",
-    "节点没有采用请求或回复里更高的任期",
-);
-const ENDLESS_RETRY: Phrase = Phrase(
-    "a reply makes the sender try again at once, but never changes nextIndex or the follower's log",
-    "收到回复后立即重试，而 nextIndex 和 Follower 的日志始终没有变化",
-);
 
 pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     let trace = read(&played.trace);
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
-    let violations = check(history);
-    let at_end = |finding, kind: &str, server, text| Judgement {
+    let (inquiry, violations) = (Inquiry { run, history }, check(history));
+    let judgement = |finding, kind: &str, noted_at, found: Explanation| Judgement {
         finding,
         kind: kind.to_owned(),
         at_us: played.end_us,
-        text: text
-            + if run.summary.is_guess_wrong {
-                guess_was_wrong()
-            } else {
-                ""
-            },
-        noted_at: Some(server),
+        text: found.text(run),
+        asides: asides(inquiry, &found),
+        noted_at,
     };
     let failure = match (
         violations.iter().find(|it| is_harmful(it, history)),
@@ -67,41 +36,140 @@ pub(in crate::run) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, 
         (_, Some(Halt::Unusable(error)), _) => return Err(error.clone()),
         (_, _, Some(harm)) if harm.is_ours() => return Err(harm.as_error()),
         (Some(violation), _, _) => Some(Judgement {
-            finding: Finding::Broken(violation.guarantee),
-            kind: String::new(),
             at_us: history.events()[violation.event as usize].at_us,
-            text: explain(history, violation, &violations),
-            noted_at: None,
+            ..judgement(
+                Finding::Broken(violation.guarantee),
+                "",
+                None,
+                inquiry.violation(violation, &violations),
+            )
         }),
         (_, _, Some(harm)) => {
-            let text = harm::describe(harm, run, earlier_cause(history, &violations, run.is_tinykv));
-            Some(at_end(Finding::Stopped, &harm.kind, harm.server, text))
+            let found = explain_harm(inquiry, harm, &violations, played.end_us);
+            Some(judgement(Finding::Stopped, &harm.kind, Some(harm.server), found))
         }
-        (_, Some(Halt::Stopped(server, text)), _) => Some(at_end(Finding::Stopped, "", *server, text.clone())),
+        (_, Some(Halt::Stopped(server, text)), _) => Some(judgement(
+            Finding::Stopped,
+            "",
+            Some(*server),
+            beneath(text, Explanation::default()),
+        )),
         // Calls fail sooner here than in the course, which can multiply the retries of a solution that passes there.
         (_, Some(Halt::Flood(..)), _) if played.end_us <= played.healed_us => None,
-        (_, Some(Halt::Flood(server, text)), _) => {
-            let cause = blame::stuck_on_leader(history).unwrap_or_else(|| blame::checklist(&[ENDLESS_RETRY]));
-            Some(at_end(Finding::Flood, "", *server, format!("{text}\n{cause}")))
+        (_, Some(Halt::Flood(server, text, cause)), _) => {
+            let stall = Stall::of_flood(played, history);
+            let found = match (cause, &stall.exchange) {
+                (None, Some(_)) => stalls::explain(inquiry, &stall, None),
+                _ => stalls::flood(history, *server, *cause),
+            };
+            Some(judgement(Finding::Flood, "", Some(*server), beneath(text, found)))
         }
-        (_, Some(Halt::Stuck(stuck)), _) => Some(match deadlock::describe(&run.summary.waits) {
-            Some((server, text)) => at_end(Finding::NoProgress, "deadlock", server, text),
-            None => at_end(stuck.finding(), "", 0, describe_stuck(played, run, history, stuck)),
+        (_, Some(Halt::Stuck(stuck)), _) => Some(match deadlock::explain(&run.summary.waits, &run.sources) {
+            Some((server, found)) => judgement(Finding::NoProgress, "deadlock", Some(server), found),
+            None => {
+                let found = stalls::explain(inquiry, &Stall::of(played, history, stuck), Some(stuck));
+                judgement(stuck.finding(), "", Some(0), beneath(&stuck_headline(stuck), found))
+            }
         }),
         (_, Some(Halt::Harm) | None, _) => None,
     };
+    Ok(Judged {
+        failure,
+        warnings: warnings(inquiry, played, &violations),
+    })
+}
+
+/// Only a disagreement can be explained by the logs, and only by what has happened to them up to its index.
+fn explain_harm(inquiry: Inquiry<'_>, harm: &Harm, violations: &[Violation], at_us: u64) -> Explanation {
+    let run = inquiry.run;
+    match harm.kind.as_str() {
+        "gap" | "repeat" => deliveries::disorder(harm, run),
+        "snapshot" => deliveries::damaged_snapshot(harm, run),
+        "disagreement" => {
+            let (found, index) = (
+                deliveries::disagreement(harm),
+                u64::try_from(harm.this.index).unwrap_or(0),
+            );
+            let is_cause =
+                |it: &&Violation| it.guarantee.is_about_logs() && indexes(it).is_some_and(|it| *it.start() <= index);
+            let reaches =
+                |it: &Mistake| matches!(&it.reach, mistake::Reach::Entries(reached) if reached.contains(&index));
+            let earlier = violations
+                .iter()
+                .find(is_cause)
+                .map(|it| inquiry.cause(it, violations, &[]));
+            let earlier = earlier.or_else(|| Some(inquiry.mistake(&find_mistake(inquiry.history, &reaches)?)));
+            match earlier {
+                Some(earlier) => Explanation {
+                    places: Vec::new(),
+                    ..found
+                }
+                .because_of(earlier),
+                None => found,
+            }
+        }
+        _ => harm::stop(harm, run, at_us),
+    }
+}
+
+/// What else is wrong in a failing run, in lines that each end with a newline.
+fn asides(inquiry: Inquiry<'_>, found: &Explanation) -> String {
+    let Inquiry { run, history } = inquiry;
+    if run.withholds_hints {
+        return String::new();
+    }
+    let is_another = |it: &Mistake| it.causes.iter().all(|cause| !found.causes.contains(&cause_text(cause)));
+    let mistake = find_mistake(history, &is_another).map(|it| inquiry.mistake(&it));
+    let others = mistake
+        .into_iter()
+        .chain(run.summary.warnings.iter().map(|note| explain_note(note, run)));
+    let line = |it: Explanation| localized!("  Also found: {}\n", "  另外还发现：{}\n", it.summary(run));
+    let remark = if run.summary.is_guess_wrong {
+        guess_was_wrong()
+    } else {
+        ""
+    };
+    others.map(line).collect::<String>() + remark
+}
+
+fn find_mistake(history: &History, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
+    mistake::find(history, &names(history), u32::MAX, Scope::Everything, is_wanted)
+}
+
+fn warnings(inquiry: Inquiry<'_>, played: &PlayedRun, violations: &[Violation]) -> Vec<Warning> {
+    let Inquiry { run, history } = inquiry;
+    let warning = |kind: &str, found: Explanation| Warning {
+        kind: kind.to_owned(),
+        summary: found.summary(run),
+        text: found.text(run),
+    };
     // applyCh has shown that the state machines agree, whatever the guessed logs suggest.
     let is_shown = |it: &&Violation| it.follows_from.is_none() && it.guarantee != Guarantee::StateMachineSafety;
-    let broken = violations.iter().filter(is_shown).map(|it| Warning {
-        kind: it.guarantee.id().to_owned(),
-        text: withdrawn_vote(history, it).unwrap_or_else(|| explain(history, it, &violations)),
+    let broken = violations.iter().filter(is_shown).map(|it| {
+        let found = inquiry.violation(it, violations);
+        let headline = withdrawn_vote(history, it).unwrap_or_else(|| found.headline.clone());
+        warning(it.guarantee.id(), Explanation { headline, ..found })
     });
-    let mut warnings: Vec<Warning> = broken.chain(run.summary.warnings.iter().map(warning)).collect();
-    if let Some(Halt::Flood(_, text)) = &played.halt {
-        let (kind, text) = ("flood".to_owned(), text.clone());
-        warnings.push(Warning { kind, text });
+    let noted = run
+        .summary
+        .warnings
+        .iter()
+        .map(|note| warning(&note.kind, explain_note(note, run)));
+    let mut warnings: Vec<Warning> = broken.chain(noted).collect();
+    if let Some(Halt::Flood(server, text, cause)) = &played.halt {
+        warnings.push(warning("flood", beneath(text, stalls::flood(history, *server, *cause))));
     }
-    Ok(Judged { failure, warnings })
+    warnings
+}
+
+/// Puts a headline and facts above an explanation.
+fn beneath(text: &str, found: Explanation) -> Explanation {
+    let mut lines = text.lines();
+    Explanation {
+        headline: lines.next().unwrap_or_default().to_owned(),
+        facts: lines.flat_map(|line| [line, "\n"]).collect::<String>() + &found.facts,
+        ..found
+    }
 }
 
 /// Two leaders in a term, or two votes that can both count. These need no guessed field. A candidate that has given up
@@ -138,71 +206,44 @@ fn withdrawn_vote(history: &History, violation: &Violation) -> Option<String> {
     let (server, candidate) = (history.name(first.server), history.name(candidate));
     (own == first.server).then(|| {
         localized!(
-            "{server} gave up its candidacy in term {term}, and then voted for {candidate} in the same term. Figure 2 \
-             allows one vote per term: keep votedFor until the term changes, and save it",
-            "{server} 在任期 {term} 放弃竞选后，又在同一任期投票给了 {candidate}。按照图 2，每个任期只能投一票：任期不变就应保留 votedFor，并将其持久化"
+            "{server} gave up its candidacy in term {term}, and then voted for {candidate} in the same term",
+            "{server} 在任期 {term} 放弃竞选后，又在同一任期投票给了 {candidate}"
         )
     })
 }
 
-/// Leaves out a harmless second vote, which would otherwise be taken for the cause of whatever follows.
-fn explain(history: &History, violation: &Violation, all: &[Violation]) -> String {
-    let is_related =
-        |it: &&Violation| it.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
-    let related: Vec<Violation> = all.iter().filter(is_related).cloned().collect();
-    let text = violation_text(history, violation, &related);
-    match violation.rule {
-        Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge) => text + &NOT_RESTORED.to_string(),
-        _ => text,
-    }
-}
-
-/// What the logs show of the cause of a harm.
-fn earlier_cause(history: &History, violations: &[Violation], is_tinykv: bool) -> Option<String> {
-    let violation = violations.iter().find(|it| it.guarantee.is_about_logs());
-    let explained = violation.map(|it| match is_tinykv && it.rule == Some(Rule::BoundCommitByMatch) {
-        true => explain(history, it, violations) + &HEARTBEAT_COMMIT.to_string(),
-        false => explain(history, it, violations),
-    });
-    explained.or_else(|| blame::first_mistake(history, u32::MAX, Scope::Logs))
-}
-
-fn describe_stuck(played: &PlayedRun, run: &LabRun, history: &History, stuck: &Stuck) -> String {
-    let noted = run.summary.warnings.first();
-    let noted = noted.map(|note| localized!("  The usual cause: {}", "  常见原因：{}", warning(note).text));
-    let last_resort = || match stuck.has_leader && !run.has_clients {
-        true => blame::checklist(&[KEEPS_TERM]),
-        false => blame::stuck_checklist(
-            stuck,
-            if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED },
-            Some(KEEPS_TERM),
-        ),
-    };
-    let cause = noted.or_else(|| blame::stuck_evidence(played, history, stuck));
-    stuck_headline(stuck) + &cause.unwrap_or_else(last_resort)
-}
-
-fn warning(note: &Note) -> Warning {
+fn explain_note(note: &Note, run: &LabRun) -> Explanation {
     let text = plain(&note.text);
-    Warning {
-        kind: note.kind.clone(),
-        text: match text.split_once(' ') {
-            Some((promised, actual)) if note.kind == "promise" => localized!(
+    match text.split_once(' ') {
+        Some((promised, actual)) if note.kind == "promise" => Explanation {
+            headline: localized!(
                 "Start returned index {promised} for a command that was then applied at index {actual}",
                 "Start 为一条命令返回了索引 {promised}，但它后来在索引 {actual} 处被应用"
             ),
-            _ => localized!(
+            places: vec![Place::new(
+                localized!("Start is", "Start "),
+                &run.sources.function(&["Start"]),
+            )],
+            ..Explanation::default()
+        },
+        _ => Explanation {
+            headline: localized!(
                 "gob neither sends nor saves the field {text}, because its name begins with a lowercase letter",
                 "字段 {text} 以小写字母开头，gob 既不会发送也不会保存它"
             ),
+            places: vec![Place::new(
+                localized!("It is declared", "声明该字段"),
+                &run.sources.field(&note.text),
+            )],
+            ..Explanation::default()
         },
     }
 }
 
 fn guess_was_wrong() -> &'static str {
     crate::language::pick(
-        "\n  After a snapshot in this run, entries were not at the indexes that Start had returned. Either the solution \
-         computes its offset wrongly, or the guessed offset is wrong, so the picture shows no logs.",
-        "\n  这次运行生成快照之后，条目的位置与 Start 返回的索引不符。可能是你的代码算错了偏移，也可能是猜测的 offset 不对，所以图中不显示日志。",
+        "  After a snapshot in this run, entries were not at the indexes that Start had returned. Either the solution \
+         computes its offset wrongly, or the guessed offset is wrong, so the picture shows no logs.\n",
+        "  这次运行生成快照之后，条目的位置与 Start 返回的索引不符。可能是你的代码算错了偏移，也可能是猜测的 offset 不对，所以图中不显示日志。\n",
     )
 }

@@ -2,10 +2,11 @@
 
 use std::fmt;
 
+use super::story;
 use crate::describe::grouped;
 use crate::language::pick;
 use crate::localized;
-use crate::run::judge::{Finding, timed};
+use crate::run::judge::Finding;
 use crate::run::script::FaultScript;
 use crate::run::shrink::Case;
 use crate::run::world::PlayedRun;
@@ -38,8 +39,23 @@ pub struct Found {
     pub steps: [usize; 2],
     /// The trace, for the page and for [`read`](crate::read).
     pub trace: String,
+    /// With all steps, and with those that matter most.
     report: String,
+    short_report: String,
     script: FaultScript,
+}
+
+/// A mistake of a course's solution that has done no harm.
+#[derive(Clone, Debug)]
+pub struct Warned {
+    /// The first seed that shows it.
+    pub seed: u64,
+    /// The mistake in one line.
+    pub summary: String,
+    /// The mistake, with its cause and its code.
+    pub text: String,
+    /// The trace of that seed.
+    pub trace: String,
 }
 
 impl Found {
@@ -50,12 +66,8 @@ impl Found {
             steps: [steps_before, case.script.steps.len()],
             trace: case.verdict.trace(&case.played),
             script: case.script.clone(),
-            report: format!(
-                "{}\n{}\n{}\n",
-                describe_conditions(&case.script),
-                timed(&case.played.story),
-                case.verdict.text
-            ),
+            report: story::report(case, usize::MAX),
+            short_report: story::report(case, story::STEPS_MAX),
         }
     }
 
@@ -80,52 +92,9 @@ impl Found {
         localized!(
             "Shrinking took it from {before} steps to {after}; one step can combine a fault and a request.\n\n{}",
             "已从 {before} 步精简到 {after} 步；一步可以同时包含一次故障和一个请求。\n\n{}",
-            self.report
+            self.short_report
         )
     }
-}
-
-/// The size of the cluster, and the faults that last for the whole script.
-fn describe_conditions(script: &FaultScript) -> String {
-    let network = script.network;
-    let share = |percent: u64, fate: &str| {
-        (
-            percent,
-            localized!("{percent}% of messages {fate}", "{percent}% 的消息{fate}"),
-        )
-    };
-    let disk_ms = script.disk_us.div_ceil(1_000);
-    let lab = script.lab.unwrap_or_default();
-    let facts = [
-        share(network.loss_percent, pick("are lost", "丢失")),
-        share(network.repeat_percent, pick("arrive twice", "重复送达")),
-        share(network.late_percent, pick("are late", "迟到")),
-        (
-            network.jitter_us,
-            localized!("messages can be reordered", "消息可能乱序"),
-        ),
-        (
-            script.disk_us,
-            localized!("saving takes {disk_ms} ms", "写盘耗时 {disk_ms} ms"),
-        ),
-        (
-            u64::from(lab.stalls),
-            localized!("goroutines can be held up for 20 ms", "goroutine 可能被延迟最多 20 ms"),
-        ),
-        (
-            lab.snapshot_interval,
-            localized!(
-                "a snapshot every {} entries",
-                "每 {} 个条目生成一次快照",
-                lab.snapshot_interval
-            ),
-        ),
-    ];
-    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
-    localized!("{} servers", "{} 个节点", script.servers)
-        + &facts
-            .map(|(_, fact)| localized!("; {fact}", "；{fact}"))
-            .collect::<String>()
 }
 
 impl Totals {

@@ -1,5 +1,7 @@
 //! Evidence from what the last leader or a candidate keeps sending, and from the replies that it keeps getting.
 
+use std::collections::BTreeMap;
+
 use super::{Evidence, REJECTS_FIRST, REPEATS_MIN};
 use crate::history::{Flight, History, MessageKind, Role, ServerId, State};
 use crate::language::Phrase;
@@ -13,11 +15,15 @@ const WRONG_PREVIOUS_TERM: Phrase = Phrase(
     "a leader's prevLogTerm is not the term of its entry at prevLogIndex",
     "Leader 发送的 prevLogTerm 不是 prevLogIndex 处条目的任期",
 );
-const NOT_COMMITTED: Phrase = Phrase(
+pub(super) const NOT_COMMITTED: Phrase = Phrase(
     "a leader does not commit an entry from its own term once a majority, itself included, has it",
     "包括 Leader 在内的多数节点已有本任期的条目，Leader 却没有提交",
 );
-const NOT_ADOPTED: Phrase = Phrase(
+pub(super) const NOT_RANDOM: Phrase = Phrase(
+    "election timeouts are not randomized, so the candidates split the vote in every term",
+    "选举超时没有随机化，每个任期的选票都被几个 Candidate 瓜分",
+);
+pub(super) const NOT_ADOPTED: Phrase = Phrase(
     "a follower does not adopt the leader's commit index",
     "Follower 没有跟进 Leader 的提交位置",
 );
@@ -41,6 +47,45 @@ pub(in crate::run) fn stuck_candidate(history: &History, healed_us: u64) -> Opti
             ),
             causes: vec![SAME_TERM],
         })
+    })
+}
+
+/// In almost every term since the faults ended, several servers ask for votes at nearly the same time, and nobody wins.
+pub(in crate::run) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
+    let healed = history.position_at(healed_us);
+    for flight in history.messages().iter().filter(|it| it.sent >= Some(healed as u32)) {
+        match (
+            flight.message.kind,
+            flight.message.term,
+            flight.message.from,
+            flight.sent,
+        ) {
+            (MessageKind::RequestVote, Some(term), Some(from), Some(sent)) => {
+                terms.entry(term).or_default().entry(from).or_insert(sent);
+            }
+            (MessageKind::AppendEntries, Some(term), ..) if terms.contains_key(&term) => return None,
+            _ => (),
+        }
+    }
+    let is_tie = |candidates: &&BTreeMap<ServerId, u32>| {
+        let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
+        let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
+        candidates.len() > 1 && spread_us <= timeout_us / 10
+    };
+    let ties: Vec<_> = terms.values().filter(is_tie).collect();
+    let last = ties
+        .last()
+        .filter(|_| ties.len() >= REPEATS_MIN && ties.len() * 10 >= terms.len() * 9)?;
+    Some(Evidence {
+        event: *last.values().max()? as usize,
+        what: localized!(
+            "{} servers campaigned at the same moment, as in {} earlier terms",
+            "{} 个节点同时参选，此前已有 {} 个任期如此",
+            last.len(),
+            ties.len() - 1
+        ),
+        causes: vec![NOT_RANDOM],
     })
 }
 

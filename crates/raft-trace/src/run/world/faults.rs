@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::hosts::HostTask;
-use super::{Halt, ScheduledEvent, VirtualWorld};
+use super::{Halt, ScheduledEvent, StoryLine, VirtualWorld};
 use crate::Role;
 use crate::language::pick;
 use crate::localized;
@@ -103,8 +103,7 @@ impl VirtualWorld<'_, '_> {
             }
             StepAction::Heal => {
                 if self.set_links(|_, _| 0) {
-                    self.story
-                        .push((self.now_us, localized!("all links work again", "所有链路恢复")));
+                    self.tell(localized!("all links work again", "所有链路恢复"), false);
                 }
             }
         }
@@ -119,9 +118,11 @@ impl VirtualWorld<'_, '_> {
             (pick("read", "读请求"), Input::Read(id))
         };
         if self.now_us <= self.script.end_us && !self.extends_write_series(server, id) {
-            self.narrate(1 << server, |target| {
-                localized!("{kind} {id} to {target}", "向 {target} 发出{kind} {id}")
-            });
+            let target = name(server);
+            self.tell(
+                localized!("{kind} {id} to {target}", "向 {target} 发出{kind} {id}"),
+                true,
+            );
         }
         self.deliver(server, HostTask { input, message: None })
     }
@@ -155,7 +156,7 @@ impl VirtualWorld<'_, '_> {
                 self.names(others).join(", ")
             ),
         };
-        self.story.push((self.now_us, ending));
+        self.tell(ending, false);
         self.waiting.clear();
         self.set_links(|server, _| if absent >> server & 1 == 1 { others } else { absent });
         self.network = NetworkFaults {
@@ -203,8 +204,17 @@ impl VirtualWorld<'_, '_> {
 
     fn narrate(&mut self, group: Group, describe: impl FnOnce(&str) -> String) {
         if group != 0 {
-            self.story.push((self.now_us, describe(&self.names(group).join(", "))));
+            self.tell(describe(&self.names(group).join(", ")), false);
         }
+    }
+
+    fn tell(&mut self, what: String, is_request: bool) {
+        let at_us = self.now_us;
+        self.story.push(StoryLine {
+            at_us,
+            what,
+            is_request,
+        });
     }
 }
 

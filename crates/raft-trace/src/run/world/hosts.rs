@@ -10,7 +10,6 @@ use crate::Role;
 use crate::describe::grouped;
 use crate::language::Phrase;
 use crate::localized;
-use crate::run::blame::listed;
 use crate::run::clients::ReplyOrigin;
 use crate::run::cluster::{USE_VIRTUAL_TIME, error};
 use crate::run::protocol::short;
@@ -243,18 +242,21 @@ impl VirtualWorld<'_, '_> {
             return Ok(());
         }
         let text = localized!(
-            "{} has started {} elections within {} election timeouts\n{}",
-            "{0} 在 {2} 个选举超时内发起了 {1} 次选举\n{3}",
+            "{} has started {} elections within {} election timeouts",
+            "{0} 在 {2} 个选举超时内发起了 {1} 次选举",
             name(server),
             grouped(CAMPAIGNS_MAX),
-            self.now_us.div_ceil(self.script.timeout_us),
-            listed(&[RESTLESS], true)
+            self.now_us.div_ceil(self.script.timeout_us)
         );
-        Err(Halt::Flood(server, text))
+        Err(Halt::Flood(server, text, Some(RESTLESS)))
     }
 
     fn note_habits(&mut self, server: usize, input: &Input, answer: &Answer) {
         self.habits.has_saved |= answer.save.is_some();
+        self.habits.has_shown_role |= answer.role.is_some();
+        self.habits.has_shown_leader |= answer.role == Some(Role::Leader);
+        let is_unreadable = |message: &Value| message["line"].is_object() && message["type"].is_null();
+        self.habits.has_unreadable_messages |= answer.send.iter().any(is_unreadable);
         let (Input::Receive(request), [reply]) = (input, &answer.send[..]) else {
             return;
         };

@@ -1,13 +1,17 @@
 //! What is different when the servers are a course's solution: they keep their own timers, and a lost message makes a
 //! call fail.
 
+use std::borrow::Cow;
+
 use serde_json::Value;
 
 use super::hosts::HostTask;
 use super::{Halt, VirtualWorld};
-use crate::localized;
+use crate::run::recorder::TracedState;
 use crate::run::recovery::LabGoal;
+use crate::run::script::members;
 use crate::run::server::{Input, name};
+use crate::{Role, localized};
 
 /// The course's network takes up to this long to fail a call to a server that cannot be reached.
 const FAILURE_US_MAX: u64 = 7_000_000;
@@ -69,9 +73,19 @@ impl VirtualWorld<'_, '_> {
             return false;
         };
         let (first, server) = (series.first_id, name(server));
-        self.story[series.slot].1 =
+        self.story[series.slot].what =
             localized!("writes {first}–{id} to {server}", "向 {server} 发出写请求 {first}–{id}");
         true
+    }
+
+    /// The servers' states as the course's tests see them: only `GetState` makes a leader.
+    pub(super) fn admitted_states(&self) -> Cow<'_, [TracedState]> {
+        let mut states = Cow::from(&self.recorder.servers);
+        let unadmitted = self.cluster.lab.as_ref().map_or(0, |lab| lab.unadmitted_leaders);
+        for server in members(unadmitted, self.script.servers) {
+            states.to_mut()[server].role = Role::Candidate;
+        }
+        states
     }
 
     pub(super) fn lab_goal(&self) -> Option<LabGoal<'_>> {

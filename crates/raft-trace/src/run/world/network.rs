@@ -112,6 +112,7 @@ impl VirtualWorld<'_, '_> {
                 "{} 不停地发送消息：{how_many}\n  最后一条：{last}",
                 name(from)
             ),
+            None,
         ))
     }
 

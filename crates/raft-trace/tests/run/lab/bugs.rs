@@ -2,12 +2,24 @@
 
 use super::projects::{Project, Style};
 
-/// Replaces a text in a file, and expects a failure with all of these words.
-fn check(project: &Project, (file, from, to): (&str, &str, &str), words: &[&str]) {
+/// A terminal of a laptop's height.
+const SCREEN_LINES: usize = 50;
+
+/// Replaces a text in a file, and expects a failure with all of these words. The last of them is part of the line of
+/// code that the report must mark.
+fn check(project: &Project, (file, from, to): (&str, &str, &str), words: &[&str]) -> String {
     project.edit(file, from, to);
     let text = project.expect("--seeds 1000", 1, words[0]);
     assert!(words.iter().all(|word| text.contains(word)), "{words:?}\n{text}");
-    println!("{}", text.lines().find(|line| line.starts_with("Seed ")).unwrap());
+    let marked = text.lines().find(|line| line.starts_with("    > "));
+    assert!(
+        marked.is_some_and(|line| line.contains(words[words.len() - 1])),
+        "{words:?}\n{text}"
+    );
+    let report = text.lines().filter(|line| !line.starts_with("After "));
+    assert!(report.count() <= SCREEN_LINES && !text.contains("trace line"), "{text}");
+    println!("{text}");
+    text
 }
 
 macro_rules! bugs {
@@ -22,41 +34,100 @@ macro_rules! bugs {
 
 bugs! {
     figure_8_with_channels_in_a_lab: Channels, "raft.go", " && rf.termAt(index) == rf.term" => "",
-        ["Two different commands are applied at index", "(rule commit-own-term-only)"];
+        ["Two different commands are applied at index", "(rule commit-own-term-only)", "in commit", "rf.commitIndex = index"];
     figure_8_with_conditions_in_a_lab: Conditions, "raft.go", " && rf.termAt(index) == rf.term" => "",
-        ["Two different commands are applied at index", "(rule commit-own-term-only)"];
+        ["Two different commands are applied at index", "(rule commit-own-term-only)", "in commit", "rf.commitIndex = index"];
     an_unsaved_vote_in_a_lab: Polling, "raft.go", "rf.persist() // the vote" => "",
-        ["voted twice", "(rule persist-vote)"];
+        ["voted twice", "(rule persist-vote)", "did not save", "in RequestVote", "rf.votedFor, reply.Success ="];
     unsaved_entries_in_a_lab: Conditions, "raft.go", "rf.persist() // the entries" => "",
-        ["(rule persist-before-acknowledge)"];
+        ["(rule persist-before-acknowledge)", "in AppendEntries", "rf.log = append("];
     a_vote_for_an_outdated_log_in_a_lab: Channels, "raft.go", " && isUpToDate {" => " && (isUpToDate || true) {",
-        ["(rule log-up-to-date)"];
+        ["(rule log-up-to-date)", "in RequestVote", "reply.Success = args.Candidate, true"];
     votes_from_an_earlier_term_in_a_lab: Polling, "raft.go", "rf.sees(reply.Term) && rf.term == args.Term && reply" => "reply",
-        ["Two leaders in term", "(rule match-vote-term)"];
+        ["Two leaders in term", "(rule match-vote-term)", "in campaignIfDue", "lead"];
     a_leader_that_stays_in_a_lab: Channels, "raft.go", "rf.isLeader = term, -1, false" => "rf.isLeader = term, -1, rf.isLeader",
-        ["The cause: a server does not become a follower when it sees a higher term"];
+        ["The cause: a server does not become a follower when it sees a higher term", "in sees", "rf.isLeader = term"];
     a_late_request_that_cuts_the_log_in_a_lab: Conditions, "raft.go", "index > rf.base && rf.termAt(index) != added.Term" => "index > rf.base && added.Term > 0",
-        ["(rule truncate-only-on-conflict)"];
+        ["(rule truncate-only-on-conflict)", "sent the AppendEntries at", "rf.log = append("];
     a_next_index_that_never_falls_in_a_lab: Polling, "raft.go", "rf.next[peer] = rf.match[peer] + 1" => "",
-        ["applies no new write", "does not lower nextIndex"];
+        ["applies no new write", "does not lower nextIndex", "This exchange has happened", "refuses", "Call(method"];
     a_lowercase_field_in_a_lab: Polling, "raft.go", "LeaderCommit" => "leaderCommit",
-        ["gob neither sends nor saves the field AppendArgs.leaderCommit"];
+        ["gob neither sends nor saves the field AppendArgs.leaderCommit", "Call(method"];
     a_lock_that_is_not_released_in_a_lab: Polling, "style.go", "go every(100," => "time.AfterFunc(time.Second, func() { rf.mu.Lock() })\ngo every(100,",
-        ["Deadlock on S", "waits for a lock at style.go:20", "taken at style.go:27 by a goroutine that has ended", "without releasing the lock"];
+        ["Deadlock on S", "waits for a lock at style.go:20", "taken at style.go:27 in run by a goroutine that has ended", "without releasing the lock", "rf.mu.Lock()"];
     a_lock_that_is_taken_twice_in_a_lab: Conditions, "raft.go", "rf.commit(last)" => "rf.GetState()",
-        ["Deadlock on S", "a goroutine takes a lock that it already holds"];
+        ["Deadlock on S", "a goroutine takes a lock that it already holds", "in replicate", "rf.GetState()"];
     applying_under_the_lock_in_a_lab: Polling, "style.go", "messages = rf.takeCommitted() })" => "rf.deliver(rf.takeCommitted()) })",
-        ["Snapshot() waits for a lock", "waits to send on a channel at raft.go:", "Unlock before sending"];
+        ["Snapshot() waits for a lock", "waits to send on a channel at raft.go:", "Unlock before sending", "rf.deliver("];
     two_goroutines_that_apply_in_a_lab: Conditions, "style.go", "rf.deliver(messages)" => "go rf.deliver(messages)",
-        ["skips an entry on applyCh", "two goroutines send on applyCh"];
+        ["skips an entry on applyCh", "two goroutines send on applyCh", "rf.applyCh <- message"];
     an_entry_that_is_applied_twice_in_a_lab: Channels, "style.go", "batch = nil" => "batch = batch[len(batch)-1:]; if batch[0].CommandIndex != 3 { batch = nil }",
-        ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next"];
+        ["repeats an entry on applyCh", "it hands over entry 3 when 4 is next", "rf.applyCh <- message"];
     a_snapshot_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "",
-        ["started without a snapshot", "the disk has no snapshot"];
+        ["started without a snapshot", "the disk has no snapshot", "in persist", "rf.persister.Save("];
     a_snapshot_that_is_not_applied_in_a_lab: Channels, "raft.go", "rf.snapshot = index, index, args.Data" => "rf.snapshot, rf.lastApplied = index, index, args.Data, index",
-        ["skips an entry on applyCh", "installs a snapshot without handing it over"];
+        ["skips an entry on applyCh", "installs a snapshot without handing it over", "in InstallSnapshot", "rf.lastApplied = index"];
     an_outdated_snapshot_in_a_lab: Conditions, "raft.go", " || index <= rf.commitIndex" => "",
-        ["panics: runtime error: index out of range", "at raft.go:"];
+        ["panics: runtime error: index out of range", "at raft.go:", "in InstallSnapshot", "rf.termAt(index)"];
+    a_vote_that_is_not_recorded_in_a_lab: Polling, "raft.go", "rf.votedFor, reply.Success = args.Candidate, true" => "if reply.Success = true; rf.term%2 == 1 {\nrf.votedFor = args.Candidate\n}",
+        ["voted twice", "The cause: a server grants its vote without recording it", "if reply.Success = true"];
+    a_vote_that_is_not_checked_in_a_lab: Polling, "raft.go", " && (rf.votedFor == -1 || rf.votedFor == args.Candidate)" => " && rf.votedFor != rf.me",
+        ["voted twice", "(rule one-vote-per-term)", "reply.Success = args.Candidate, true"];
+    a_vote_that_is_not_restored_in_a_lab: Polling, "raft.go", "rf.snapshot = persister.ReadSnapshot()" => "rf.snapshot, rf.votedFor = persister.ReadSnapshot(), -1",
+        ["voted twice", "is not read back", "func Make("];
+    a_new_term_for_the_winner_in_a_lab: Polling, "raft.go", "func (rf *Raft) lead() {" => "func (rf *Raft) lead() {\nrf.term++\nrf.persist()",
+        ["changes its term when it wins", "rf.term++"];
+    a_match_index_that_starts_too_high_in_a_lab: Polling, "raft.go", "rf.next = append(rf.next, rf.last()+1)" => "rf.next = append(rf.next, rf.last()+1)\nrf.match[len(rf.next)-1] = rf.last()",
+        ["in lead", "rf.match[len(rf.next)-1] = rf.last()"];
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn figure_8_with_a_late_get_state_in_a_lab() {
+    let project = Project::new("late-get-state", Style::Polling);
+    project.edit("raft.go", "next, match ", "confirmedIn int\nnext, match ");
+    project.edit(
+        "raft.go",
+        "= rf.term, rf.isLeader })",
+        "= rf.term, rf.isLeader && rf.confirmedIn == rf.term })",
+    );
+    project.edit(
+        "raft.go",
+        "rf.lastApplied++",
+        "rf.lastApplied++\nif rf.isLeader {\nrf.confirmedIn = rf.term\n}",
+    );
+    let bug = ("raft.go", " && rf.termAt(index) == rf.term", "");
+    check(
+        &project,
+        bug,
+        &["(rule commit-own-term-only)", "rf.commitIndex = index"],
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_panic_is_not_blamed_on_another_mistake_in_a_lab() {
+    let project = Project::new("unrelated", Style::Polling);
+    let cuts = "if len(args.Entries) > 0 && previous+len(args.Entries) >= rf.lastApplied {\n\
+                rf.log = rf.log[:previous+1-rf.base]\n}\nfor i, added :=";
+    project.edit("raft.go", "for i, added :=", cuts);
+    let bug = ("raft.go", "previous >= rf.base && ", "");
+    let text = check(&project, bug, &["panics", "base last went from", "rf.termAt(previous)"]);
+    assert!(!text.contains("cause"), "{text}");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn candidates_in_lockstep_in_a_lab() {
+    let project = Project::new("lockstep", Style::Polling);
+    let bug = ("raft.go", "300+rand.Intn(300)", "300+rand.Intn(1)");
+    let words = [
+        "not randomized",
+        "start at the same instant",
+        "RequestVote term=",
+        "Call(\"Raft.RequestVote\"",
+    ];
+    check(&project, bug, &words);
 }
 
 #[test]
@@ -66,7 +137,7 @@ fn figure_8_in_tinykv_in_a_lab() {
     let project = Project::tinykv("tinykv-figure-8");
     // Otherwise every acknowledgement includes the leader's own entry.
     project.edit("raft.go", "return rn.Propose(nil)", "r.replicate()");
-    check(&project, bug, &["(rule commit-own-term-only)"]);
+    check(&project, bug, &["(rule commit-own-term-only)", "commit"]);
     assert!(
         project
             .read("raft-failure.jsonl")
@@ -78,7 +149,11 @@ fn figure_8_in_tinykv_in_a_lab() {
 #[ignore = "needs Go 1.21"]
 fn an_overwritten_entry_that_is_not_saved_in_tinykv_in_a_lab() {
     let bug = ("raft.go", "r.stabled = entry.Index - 1", "r.stabled = entry.Index");
-    check(&Project::tinykv("tinykv-stabled"), bug, &["`stabled` is not lowered"]);
+    check(
+        &Project::tinykv("tinykv-stabled"),
+        bug,
+        &["`stabled` is not lowered", "entries"],
+    );
 }
 
 #[test]
@@ -88,6 +163,6 @@ fn a_snapshot_that_is_not_handed_out_in_tinykv_in_a_lab() {
     check(
         &Project::tinykv("tinykv-snapshot"),
         bug,
-        &["installs a snapshot without handing it over"],
+        &["installs a snapshot without handing it over", "applied"],
     );
 }

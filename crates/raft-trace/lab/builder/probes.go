@@ -1,0 +1,119 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"sort"
+	"strings"
+)
+
+// addProbes makes a rewritten file call sim.Wrote after each statement that can change a field, and sim.Returns before
+// each early return. That is how a report finds the line behind a change. Probes are not scheduling points.
+func addProbes(text string) string {
+	p := &prober{positions: token.NewFileSet()}
+	file, err := parser.ParseFile(p.positions, "", text, parser.SkipObjectResolution)
+	if err != nil {
+		// The compiler's message is more useful.
+		return text
+	}
+	ast.Inspect(file, p.visit)
+	sort.SliceStable(p.insertions, func(i, j int) bool { return p.insertions[i].offset < p.insertions[j].offset })
+	var probed strings.Builder
+	from := 0
+	for _, insertion := range p.insertions {
+		probed.WriteString(text[from:insertion.offset] + insertion.text)
+		from = insertion.offset
+	}
+	return probed.String() + text[from:]
+}
+
+type prober struct {
+	positions  *token.FileSet
+	insertions []insertion
+	// last is the last statement of the function that is being visited. A return there is not early.
+	last ast.Stmt
+}
+
+type insertion struct {
+	offset int
+	text   string
+}
+
+func (p *prober) visit(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.FuncDecl:
+		if node.Body != nil && len(node.Body.List) > 0 {
+			p.last = node.Body.List[len(node.Body.List)-1]
+		}
+	case *ast.BlockStmt:
+		p.probeList(node.List)
+	case *ast.CaseClause:
+		p.probeList(node.Body)
+	case *ast.ForStmt:
+		p.probeHeader(node.Init)
+		p.probeHeader(node.Post)
+	case *ast.IfStmt:
+		p.probeHeader(node.Init)
+	}
+	return true
+}
+
+func (p *prober) probeList(statements []ast.Stmt) {
+	for _, statement := range statements {
+		if exit, isReturn := statement.(*ast.ReturnStmt); isReturn && len(exit.Results) == 0 && statement != p.last {
+			p.insert(exit.Pos(), p.call("Returns", exit)+";")
+		} else if assignsField(statement) || isReturningCall(statement) {
+			p.insert(statement.End(), ";"+p.call("Wrote", statement))
+		}
+	}
+}
+
+// probeHeader needs a closure, because a header has room for only one statement.
+func (p *prober) probeHeader(statement ast.Stmt) {
+	if assignsField(statement) {
+		p.insert(statement.Pos(), "func(){")
+		p.insert(statement.End(), ";"+p.call("Wrote", statement)+"}()")
+	}
+}
+
+// call passes the statement's first line, which can differ from the line of the probe.
+func (p *prober) call(function string, statement ast.Stmt) string {
+	return fmt.Sprintf("_sim.%s(%d)", function, p.positions.Position(statement.Pos()).Line)
+}
+
+func (p *prober) insert(position token.Pos, text string) {
+	p.insertions = append(p.insertions, insertion{p.positions.PositionFor(position, false).Offset, text})
+}
+
+// assignsField tells whether a statement assigns to anything but plain variables.
+func assignsField(statement ast.Stmt) bool {
+	var targets []ast.Expr
+	switch statement := statement.(type) {
+	case *ast.AssignStmt:
+		targets = statement.Lhs
+	case *ast.IncDecStmt:
+		targets = []ast.Expr{statement.X}
+	}
+	for _, target := range targets {
+		if _, isVariable := target.(*ast.Ident); !isVariable {
+			return true
+		}
+	}
+	return false
+}
+
+// isReturningCall leaves out panic, which must stay the last statement of a function with results.
+func isReturningCall(statement ast.Stmt) bool {
+	expression, _ := statement.(*ast.ExprStmt)
+	if expression == nil {
+		return false
+	}
+	call, isCall := expression.X.(*ast.CallExpr)
+	if !isCall {
+		return false
+	}
+	name, isName := call.Fun.(*ast.Ident)
+	return !isName || name.Name != "panic"
+}

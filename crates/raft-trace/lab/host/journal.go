@@ -1,0 +1,137 @@
+package host
+
+import (
+	"reflect"
+	"regexp"
+	"strings"
+
+	"rafttrace/lab/sim"
+)
+
+// Write is a change to one of a server's fields, and the statement that has made it. It mirrors Write in
+// src/run/lab/journal.rs.
+type Write struct {
+	Server int    `json:"server"`
+	Us     int64  `json:"us"`
+	Field  string `json:"field"`
+	// For a log, Old and New are lengths, and Kept is the number of leading entries that are unchanged.
+	Old   int  `json:"old"`
+	New   int  `json:"new"`
+	IsLog bool `json:"is_log,omitempty"`
+	Kept  int  `json:"kept,omitempty"`
+	// IsFirst is set for the first value in this life of the server.
+	IsFirst bool     `json:"is_first,omitempty"`
+	At      []string `json:"at,omitempty"`
+}
+
+// journal records which statement changes which field. It is kept only while a failure is replayed for its report.
+type journal struct {
+	// us is the time of the current step.
+	us int64
+	// writes have not been reported yet.
+	writes  []Write
+	replies map[*sim.Task]*Reply
+}
+
+// Reply follows an RPC handler, to find the statement that decides its answer.
+type Reply struct {
+	method string
+	value  reflect.Value
+	watched
+	// accepted is where a flag was set, returned is the handler's early return, and changed is the last other change.
+	accepted, returned, changed []string
+}
+
+var verdictPattern = regexp.MustCompile(`grant|succe|^(is)?(ok|voted?|accept(ed)?|agree)$`)
+
+var changes = journal{replies: map[*sim.Task]*Reply{}}
+
+// Watch has the journal follow the fields of a Raft, and any other structs.
+func (s *Server) Watch(roots ...any) {
+	if sim.OnProbe == nil {
+		return
+	}
+	for _, root := range roots {
+		s.roots = append(s.roots, watchedRoot{value: reflect.ValueOf(root)})
+	}
+	s.recordChanges(func() []string { return nil })
+}
+
+// WatchNumber has the journal follow a number that is not a field.
+func (s *Server) WatchNumber(name string, read func() int) {
+	if sim.OnProbe != nil {
+		s.roots = append(s.roots, watchedRoot{read: read, watched: watched{path: name}})
+	}
+}
+
+type watchedRoot struct {
+	value reflect.Value
+	read  func() int
+	watched
+}
+
+func (s *Server) recordChanges(lines func() []string) {
+	found := func(write Write) {
+		write.Server, write.Us, write.At = s.Index, changes.us, lines()
+		changes.writes = append(changes.writes, write)
+	}
+	for i := range s.roots {
+		if root := &s.roots[i]; root.read != nil {
+			root.set(root.read(), found)
+		} else {
+			root.compare(root.value, found)
+		}
+	}
+}
+
+func (c *cluster) probe(probe sim.Probe) {
+	if probe.Server < 0 || c.servers[probe.Server] == nil {
+		return
+	}
+	c.servers[probe.Server].recordChanges(probe.Lines)
+	if reply := changes.replies[sim.Current()]; reply != nil {
+		reply.probe(probe)
+	}
+}
+
+// WatchReply follows the running task until the call to Source. It returns nil unless the journal is kept.
+func WatchReply(method string, value reflect.Value) *Reply {
+	if sim.OnProbe == nil {
+		return nil
+	}
+	reply := &Reply{method: method, value: value}
+	reply.compare(value, func(Write) {})
+	changes.replies[sim.Current()] = reply
+	return reply
+}
+
+func (r *Reply) probe(probe sim.Probe) {
+	if probe.IsReturn && probe.IsIn(r.method) {
+		r.returned = probe.Lines()
+	}
+	r.compare(r.value, func(write Write) {
+		name := strings.ToLower(write.Field)
+		isVerdict := verdictPattern.MatchString(name)
+		switch {
+		case isVerdict && write.New == 1:
+			r.accepted = probe.Lines()
+		case isVerdict:
+			r.accepted, r.changed = nil, probe.Lines()
+		case r.changed == nil || name != "term":
+			r.changed = probe.Lines()
+		}
+	})
+}
+
+// Source returns the statement that has decided the reply, or else the given position of the handler.
+func (r *Reply) Source(handler string) string {
+	if r != nil {
+		delete(changes.replies, sim.Current())
+		for _, lines := range [][]string{r.accepted, r.returned, r.changed} {
+			if len(lines) > 0 {
+				return strings.Join(lines, " ← ")
+			}
+		}
+	}
+	return handler
+}

@@ -1,0 +1,54 @@
+package sim
+
+import (
+	"runtime"
+	"strconv"
+	"strings"
+)
+
+// Probe is a statement that the running task has reached. It can be examined only during the call to OnProbe.
+type Probe struct {
+	// Server is the index of the task's server.
+	Server   int
+	IsReturn bool
+	line     int
+}
+
+// OnProbe is set only while a failure is replayed for its report, so probes cost a search almost nothing.
+var OnProbe func(Probe)
+
+// Wrote follows each statement that can change a field.
+func Wrote(line int) {
+	if OnProbe != nil {
+		OnProbe(Probe{Server: current.server.Index, line: line})
+	}
+}
+
+// Returns precedes each early return without results.
+func Returns(line int) {
+	if OnProbe != nil {
+		OnProbe(Probe{Server: current.server.Index, IsReturn: true, line: line})
+	}
+}
+
+// Lines returns the statement's position and those of its callers, innermost first.
+func (p Probe) Lines() []string {
+	lines := fullStack()
+	if len(lines) > 0 {
+		lines[0] = lines[0][:strings.LastIndex(lines[0], ":")+1] + strconv.Itoa(p.line)
+	}
+	return lines
+}
+
+// IsIn tells whether the statement belongs to the named method, or to a closure in it.
+func (p Probe) IsIn(method string) bool {
+	counters := make([]uintptr, 8)
+	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		if frame, hasMore = frames.Next(); position(frame.File, frame.Line) != "" {
+			return strings.Contains(frame.Function+".", ")."+method+".")
+		}
+	}
+	return false
+}

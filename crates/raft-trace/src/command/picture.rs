@@ -1,0 +1,99 @@
+//! Saves a finding's trace, and next to it a file that opens the trace in a browser. A link has thousands of characters,
+//! so it is printed only on request.
+
+use std::fs;
+use std::path::Path;
+
+use clap::ArgMatches;
+use raft_trace::language::pick;
+use raft_trace::{link, localized};
+
+use super::console::file_name;
+use super::html::{HtmlReport, escape, is_same_file};
+use super::page;
+
+pub(super) struct Picture<'a> {
+    pub(super) title: &'a str,
+    pub(super) text: &'a str,
+    pub(super) trace: &'a str,
+}
+
+impl Picture<'_> {
+    /// Returns the lines that tell the user where everything is. `html` is the report that the user has asked for.
+    pub(super) fn save(&self, trace_file: &Path, html: Option<&HtmlReport>, flags: &ArgMatches) -> String {
+        let name = file_name(trace_file);
+        let mut lines = vec![match fs::write(trace_file, self.trace) {
+            Ok(()) => localized!("The trace is in {name}", "事件记录已保存到 {name}"),
+            Err(error) => localized!(
+                "The trace could not be written to {name}: {error}",
+                "事件记录无法写入 {name}：{error}"
+            ),
+        }];
+        lines.extend(html.map(|html| self.write_report(html)));
+        if page::is_requested(flags) {
+            lines.push(match link::to(page::address(flags), self.trace.as_bytes()) {
+                Some(link) => localized!("View it: {link}", "查看：{link}"),
+                None => drop_it(flags),
+            });
+        } else if html.is_none() {
+            lines.push(self.write_beside(trace_file, flags).unwrap_or_else(|| drop_it(flags)));
+        }
+        lines.join("\n")
+    }
+
+    fn write_report(&self, html: &HtmlReport) -> String {
+        let (Ok(sentence) | Err(sentence)) = html.write(self.title, self.text, self.trace.as_bytes());
+        sentence
+    }
+
+    /// A release writes a whole report. A build from source lacks the page, so its file only redirects to the link.
+    fn write_beside(&self, trace_file: &Path, flags: &ArgMatches) -> Option<String> {
+        let file = trace_file.with_extension("html");
+        // The trace may have gone to a pipe or a device.
+        if !fs::symlink_metadata(trace_file).is_ok_and(|it| it.is_file()) || is_same_file(&file, trace_file) {
+            return None;
+        }
+        if let Some(html) = HtmlReport::built_in(&file) {
+            return Some(self.write_report(&html));
+        }
+        let (link, title) = (
+            link::to(page::address(flags), self.trace.as_bytes()),
+            escape(self.title),
+        );
+        // Without a link, the file is still replaced, so that it does not open an earlier finding.
+        let body = match link.as_deref().map(escape) {
+            Some(link) => {
+                format!("<meta http-equiv=\"refresh\" content=\"0; url={link}\">\n<a href=\"{link}\">{title}</a>")
+            }
+            None => format!("<p>{}</p>\n<pre>{}</pre>", escape(&drop_it(flags)), escape(self.text)),
+        };
+        let head = format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>{title}</title>");
+        fs::write(&file, format!("{head}\n{body}\n")).ok().and(link)?;
+        let name = file_name(&file);
+        Some(match page::is_known(flags) {
+            true => localized!(
+                "To see the picture, open {name} in a browser.",
+                "要看图示，请用浏览器打开 {name}。"
+            ),
+            false => localized!(
+                "To see the picture, run `cargo xtask serve` in the source tree and open {name} in a browser.",
+                "要看图示，请在源码目录里运行 `cargo xtask serve`，再用浏览器打开 {name}。"
+            ),
+        })
+    }
+}
+
+/// For a trace that has no link.
+fn drop_it(flags: &ArgMatches) -> String {
+    let page = match page::is_known(flags) {
+        true => page::address(flags),
+        false => pick(
+            "a release's raft-playground.html, or the page of `cargo xtask serve`",
+            "发布版的 raft-playground.html 或 `cargo xtask serve` 启动的",
+        ),
+    };
+    localized!(
+        "To see the picture, drop the trace onto {page}",
+        "要看图示，请把事件记录拖到 {page} 页面上"
+    )
+}

@@ -1,0 +1,148 @@
+//! Which line of a solution has changed which field, and when. `lab/host/journal.go` records this.
+
+use serde::Deserialize;
+
+use super::survey::Guess;
+
+#[derive(Default)]
+pub(super) struct Journal {
+    /// Oldest first.
+    writes: Vec<Write>,
+    guess: Guess,
+    /// The number by which the solution calls S1.
+    first_id: i64,
+}
+
+/// Mirrors `Write` in `lab/host/journal.go`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Write {
+    pub(super) server: usize,
+    pub(super) us: u64,
+    pub(super) field: String,
+    /// For a log, these are lengths, and `kept` is the number of leading entries that are unchanged.
+    pub(super) old: i64,
+    pub(super) new: i64,
+    pub(super) is_log: bool,
+    pub(super) kept: i64,
+    /// Whether this is the field's first value in a life of the server.
+    pub(super) is_first: bool,
+    /// Empty for the values that a server has when it has started.
+    pub(super) at: Vec<String>,
+    #[serde(skip)]
+    pub(super) kind: Field,
+}
+
+/// What a field is for, judging by its name.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum Field {
+    Term,
+    Vote,
+    Role,
+    Log,
+    Commit,
+    Applied,
+    Next,
+    Match,
+    /// How often the state has been saved.
+    Saves,
+    /// The size of the snapshot on the disk.
+    SavedSnapshot,
+    #[default]
+    Other,
+}
+
+impl Journal {
+    pub(super) fn new(guess: Guess, is_tinykv: bool) -> Journal {
+        Journal {
+            writes: Vec::new(),
+            guess,
+            first_id: is_tinykv.into(),
+        }
+    }
+
+    pub(super) fn extend(&mut self, writes: Vec<Write>) {
+        for write in writes {
+            let kind = self.kind_of(&write);
+            self.writes.push(Write { kind, ..write });
+        }
+    }
+
+    /// The writes of the server's life at this time, from its start to its crash.
+    pub(super) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
+        let mut life: Vec<&Write> = Vec::new();
+        for write in self.writes.iter().filter(|it| it.server == server) {
+            let is_initial = |it: &Write| it.is_first && it.at.is_empty();
+            if is_initial(write) && life.last().is_some_and(|last| !is_initial(last) || last.us < write.us) {
+                if write.us > at_us {
+                    break;
+                }
+                life.clear();
+            }
+            life.push(write);
+        }
+        life
+    }
+
+    /// The writes of that life up to this time, newest first.
+    pub(super) fn before(&self, server: usize, at_us: u64) -> impl Iterator<Item = &Write> + Clone {
+        self.life(server, at_us)
+            .into_iter()
+            .rev()
+            .filter(move |it| it.us <= at_us)
+    }
+
+    pub(super) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
+        self.before(server, at_us).find(|it| it.kind == kind)
+    }
+
+    /// The writes of all servers, oldest first.
+    pub(super) fn all(&self) -> &[Write] {
+        &self.writes
+    }
+
+    /// The number by which the solution calls a server.
+    pub(super) fn id(&self, server: usize) -> i64 {
+        self.first_id + i64::try_from(server).unwrap_or(0)
+    }
+
+    /// Whether the field is one server's element of a slice or a map.
+    pub(super) fn is_about(&self, write: &Write, server: usize) -> bool {
+        write.field.contains(&format!("[{}]", self.id(server)))
+    }
+
+    fn kind_of(&self, write: &Write) -> Field {
+        let is_guessed = |guess: &str| guess.trim_start_matches("rf.").trim_end_matches("+1") == write.field;
+        let name = write.name().to_lowercase().replace('_', "");
+        let (has, is_per_server) = (|part| name.contains(part), write.field.contains('['));
+        match name.as_str() {
+            "(saves)" => Field::Saves,
+            "(snapshot)" => Field::SavedSnapshot,
+            _ if write.is_log && (self.guess.log.is_empty() || is_guessed(&self.guess.log)) => Field::Log,
+            _ if write.is_log => Field::Other,
+            _ if is_per_server && has("next") => Field::Next,
+            _ if is_per_server && has("match") => Field::Match,
+            _ if is_per_server => Field::Other,
+            _ if is_guessed(&self.guess.commit) || self.guess.commit.is_empty() && has("commit") => Field::Commit,
+            _ if is_guessed(&self.guess.vote) => Field::Vote,
+            "vote" | "votedfor" | "votefor" | "votedto" | "voteto" => Field::Vote,
+            "term" | "currentterm" | "curterm" | "currterm" => Field::Term,
+            _ if has("applied") || has("apply") && (has("last") || has("index") || has("idx")) => Field::Applied,
+            "isleader" | "identity" => Field::Role,
+            _ if has("role") || name.ends_with("state") || name.ends_with("status") => Field::Role,
+            _ => Field::Other,
+        }
+    }
+}
+
+impl Write {
+    /// The last name in the field's path, without a subscript.
+    pub(super) fn name(&self) -> &str {
+        let last = self.field.rsplit('.').next().unwrap_or_default();
+        last.split('[').next().unwrap_or_default()
+    }
+
+    pub(super) fn removes_entries(&self) -> bool {
+        self.is_log && self.kept < self.old
+    }
+}

@@ -1,0 +1,182 @@
+//! Explains a solution's cluster that does not recover, although nothing is deadlocked.
+
+use super::explanation::{Explanation, Place};
+use super::journal::Field;
+use super::rules::Inquiry;
+use super::stricter;
+use crate::history::{Flight, History, MessageKind, Role};
+use crate::language::Phrase;
+use crate::localized;
+use crate::run::blame::Stall;
+use crate::run::judge::timed;
+use crate::run::recovery::Stuck;
+use crate::run::server::name;
+use crate::run::stall::Evidence;
+
+const NOT_APPLIED: Phrase = Phrase(
+    "committed entries are not sent to applyCh, because the goroutine that sends them is not woken, is blocked or has ended",
+    "已提交的条目没有发送到 applyCh：负责发送的 goroutine 没有被唤醒、被阻塞，或者已经退出",
+);
+const NOT_HANDED_OUT: Phrase = Phrase(
+    "Ready does not contain the committed entries, or HasReady does not notice them",
+    "Ready 里没有包含已提交的条目，或者 HasReady 没有察觉到它们",
+);
+const NO_NEW_ELECTION: Phrase = Phrase(
+    "the election timer is not started again, or the goroutine that watches it is blocked or has ended",
+    "选举计时器没有重新启动，或者负责计时的 goroutine 被阻塞或已经退出",
+);
+
+/// The hints for a cluster that is `stuck`, or else floods the network.
+pub(super) fn explain(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
+    let history = inquiry.history;
+    let found = match (&stall.mistake, &stall.evidence, stuck) {
+        (Some(mistake), ..) => Some(inquiry.mistake(mistake)),
+        (_, _, Some(stuck)) if let Some(found) = unapplied(inquiry, stuck) => return found,
+        (_, Some(evidence), _) => Some(from_evidence(inquiry, evidence, stall)),
+        (_, _, Some(stuck)) if stall.exchange.is_none() => silence(inquiry, stuck),
+        _ => None,
+    };
+    let Some(exchange) = &stall.exchange else {
+        return found.unwrap_or_default();
+    };
+    let mut messages: Vec<Flight> = [Some(exchange.request), exchange.reply].into_iter().flatten().collect();
+    if stall
+        .evidence
+        .as_ref()
+        .map_or(exchange.is_refused(), Evidence::blames_receiver)
+    {
+        messages.reverse();
+    }
+    let repeated = Explanation {
+        facts: exchange.describe(history),
+        places: messages.iter().map(|it| Place::of_message(history, it)).collect(),
+        ..Explanation::default()
+    };
+    repeated.because_of(found.unwrap_or_default())
+}
+
+/// The hints for a server that never stops sending, when no exchange repeats.
+pub(super) fn flood(history: &History, server: usize, cause: Option<Phrase>) -> Explanation {
+    let is_request =
+        |it: &&Flight| it.message.from.is_some_and(|id| usize::from(id.0) == server) && it.message.accepts.is_none();
+    let last = history.messages().iter().rfind(is_request);
+    let found = Explanation {
+        places: Vec::from_iter(last.map(|it| Place::of_message(history, it))),
+        ..Explanation::default()
+    };
+    found.with_causes(cause.as_slice(), true)
+}
+
+fn from_evidence(inquiry: Inquiry<'_>, evidence: &Evidence, stall: &Stall) -> Explanation {
+    let (history, journal) = (inquiry.history, &inquiry.run.journal);
+    let happened = history.events()[evidence.event];
+    let (server, id) = (usize::from(happened.server.0), Some(happened.server));
+    let end_us = history.events().last().map_or(0, |it| it.at_us);
+    let follower = stall
+        .exchange
+        .as_ref()
+        .filter(|it| it.is_refused())
+        .and_then(|it| it.request.message.to);
+    let last_set = match follower {
+        _ if evidence.blames_receiver() => None,
+        _ if evidence.is_about_committing() => journal
+            .last(server, end_us, Field::Commit)
+            .filter(|it| history.state(history.position_at(it.us)).server(happened.server).role == Role::Leader),
+        Some(to) => journal
+            .before(server, end_us)
+            .find(|it| it.kind == Field::Next && journal.is_about(it, to.0.into())),
+        None => None,
+    };
+    let last_set = last_set.filter(|it| !it.is_first && (it.kind == Field::Commit || it.old != 0));
+    let mut places: Vec<Place> = Vec::from_iter(last_set.map(|it| {
+        Place::new(
+            localized!(
+                "{} last set {} to {}",
+                "{} 最后一次把 {} 改为 {} ",
+                name(server),
+                it.field,
+                it.new
+            ),
+            &it.at,
+        )
+    }));
+    if stall.exchange.is_none() {
+        let is_related = |it: &&Flight| match evidence.blames_receiver() {
+            true => it.message.from == id && it.message.accepts.is_some(),
+            false => matches!(it.message.kind, MessageKind::AppendEntries | MessageKind::RequestVote),
+        };
+        let mut earlier = history
+            .messages()
+            .iter()
+            .filter(|it| it.sent <= Some(evidence.event as u32));
+        places.extend(earlier.rfind(is_related).map(|it| Place::of_message(history, it)));
+    }
+    let remark = if evidence.is_lockstep() {
+        stricter::simultaneous_start()
+    } else {
+        ""
+    };
+    Explanation {
+        evidence: timed(&[(happened.at_us, evidence.what.clone())]) + remark,
+        places,
+        ..Explanation::default()
+    }
+    .with_causes(&evidence.causes, true)
+}
+
+/// The lagging server has committed the leader's whole log, so only its state machine is behind.
+fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
+    let Inquiry { run, history } = inquiry;
+    let (server, end) = (stuck.lagging?, history.state(history.events().len()));
+    let leader = end.servers().iter().find(|it| it.role == Role::Leader)?;
+    // The newest writes may still be on their way.
+    let commit = end
+        .servers()
+        .get(server)?
+        .commit
+        .filter(|&commit| commit + 2 >= leader.log.last_index())?;
+    let end_us = history.events().last()?.at_us;
+    let applied = run.journal.last(server, end_us, Field::Applied)?;
+    let committed = run.journal.last(server, end_us, Field::Commit)?;
+    let who = name(server);
+    let found = Explanation {
+        evidence: localized!(
+            "  {who} has committed entry {commit}, but its {} stays at {}.\n",
+            "  {who} 已提交条目 {commit}，但 {} 停在 {}。\n",
+            applied.field,
+            applied.new
+        ),
+        places: vec![
+            Place::new(
+                localized!("{who} last changed {}", "{who} 最后一次修改 {} ", applied.field),
+                &applied.at,
+            ),
+            Place::new(
+                localized!("{who} last changed {}", "{who} 最后一次修改 {} ", committed.field),
+                &committed.at,
+            ),
+        ],
+        ..Explanation::default()
+    };
+    let cause = if run.is_tinykv { NOT_HANDED_OUT } else { NOT_APPLIED };
+    (applied.new + 2 < committed.new).then(|| found.with_causes(&[cause], true))
+}
+
+/// Nobody leads, and nobody has sent anything for a long time.
+fn silence(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
+    let history = inquiry.history;
+    let last = history
+        .messages()
+        .iter()
+        .rfind(|it| it.message.kind == MessageKind::RequestVote)?;
+    let last_us = history.events()[history.messages().last()?.sent? as usize].at_us;
+    let found = Explanation {
+        evidence: timed(&[(
+            last_us,
+            localized!("the last message of the run was sent", "发出了整次运行的最后一条消息"),
+        )]),
+        places: vec![Place::of_message(history, last)],
+        ..Explanation::default()
+    };
+    (!stuck.has_leader && last_us < stuck.at_us / 2).then(|| found.with_causes(&[NO_NEW_ELECTION], true))
+}
