@@ -79,6 +79,8 @@ crate::macros::texts! {
     bad_count(max) = "use 1 to {max} zones, as in 5 or 3+2", "机房数应为 1 到 {max}，如 5 或 3+2";
     bad_name(nth, max) = "zone {nth} needs a name of its own, with up to {max} letters or digits", "第 {nth} 个机房的名称不能与别的重复，且最多 {max} 个文字或数字";
     bad_size(nth) = "zone {nth} needs a size such as 3, east:3, or 2/1L for two voters and a learner", "第 {nth} 个机房应写成 3、北京:3，或 2/1L（两个投票成员加一个 Learner）";
+    no_witnesses = "the simulator has no witnesses, so count each as a voter, as in 2+2+1; the majorities are the same",
+        "模拟器没有见证节点，请把它算作投票成员，如 2+2+1；多数派的算法不变";
     bad_total(max) = "use at least one voter and at most {max} servers", "至少要有一个投票成员，最多 {max} 个节点";
     no_round_trips = "“@” gives the round trips between zones, so it needs at least two", "“@”后面是机房之间的往返时间，至少要有两个机房";
     bad_round_trips(pairs) = "after “@”, give one round trip for all pairs of zones or one per pair ({pairs} in all), each up to 1000 ms",

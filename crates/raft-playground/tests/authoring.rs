@@ -123,7 +123,7 @@ fn homework_has_nothing_to_show_but_can_be_solved() {
         moments: vec![Moment::at(target)],
         ..Lesson::default()
     };
-    let LinkTarget::Puzzle { id, proof: None } = &lesson.homework(0).unwrap().moments[0].target else {
+    let LinkTarget::Puzzle { id, proof: None } = &lesson.homework(0, None).unwrap().moments[0].target else {
         panic!("homework opens at the task");
     };
     let text = example_text(id).unwrap();
@@ -231,9 +231,33 @@ fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
             moments: vec![Moment::at(LinkTarget::Puzzle { id: id.into(), proof })],
             ..Lesson::default()
         };
-        assert_eq!(lesson.has_solution(), has_solution);
-        assert!(!lesson.homework(0).unwrap().has_solution());
+        assert_eq!(lesson.has_solution(None), has_solution);
+        assert!(!lesson.homework(0, None).unwrap().has_solution(None));
     }
+}
+
+#[test]
+fn homework_leaves_out_a_step_of_a_built_in_solution() {
+    let library = library(Lang::En);
+    let lesson_at = |id: &str| Lesson {
+        moments: vec![Moment::at(LinkTarget::Example {
+            id: id.into(),
+            step: 2,
+            us: None,
+        })],
+        ..Lesson::default()
+    };
+    assert!(!lesson_at("figure-8").has_solution(Some(&library)));
+    let lesson = lesson_at("next-in-line");
+    assert!(lesson.has_solution(Some(&library)));
+    let homework = lesson.homework(0, Some(&library)).unwrap();
+    assert_eq!(homework.moments[0].target.to_string(), "puzzle=next-in-line");
+}
+
+#[test]
+fn given_logs_open_without_any_step() {
+    let played = played("title: t\nservers: 3\nlog of S1: 1 1 2\nlog of S2: 1 1");
+    assert_eq!((played.example.stops.len(), played.failure.is_some()), (1, false));
 }
 
 #[test]

@@ -119,6 +119,7 @@ const ADVICE: &[(&[&str], &str)] = &[
     ),
     (&["at most one"], "write \"not two servers lead\""),
     // Settings.
+    (&["S# # #"], "to give a server a log, write \"log of S1: 1 1 2\""),
     (
         &["learners"],
         "start with learners by writing \"zones: 2/1L\", or add one in a step, like \"then: add learner S4\"",

@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 
 use raft_core::Retention;
-use raft_sim::Command;
+use raft_sim::{Command, Recording};
 
 use crate::{FailureKind, Play, Scenario};
 
@@ -67,11 +67,16 @@ pub struct Judged {
 impl Attempts {
     /// Prepares the first attempt.
     pub fn new(scenario: Scenario) -> Attempts {
-        // A stored solution counts only for the very cluster in which it was found.
-        let untried = match scenario.puzzle {
-            Some(_) => VecDeque::new(),
-            None => BEHAVIORS.into(),
-        };
+        let config = &scenario.config;
+        let mut untried = VecDeque::from(BEHAVIORS);
+        if scenario.puzzle.is_some() {
+            // A stored solution counts only if former leaders behave as they did when it was found.
+            untried.retain(|&(answers, retention)| !answers && retention != config.manual_retention);
+        }
+        if config.manual_retention != Retention::ForNextLeader {
+            // The script has chosen its reserve.
+            untried.retain(|&(answers, retention)| !answers && retention == config.manual_retention);
+        }
         Attempts {
             answers_at_first: scenario.config.former_leaders_answer,
             scenario,
@@ -101,8 +106,7 @@ impl Attempts {
         if is_best {
             self.best_line = Some(failure.line);
         }
-        let mut commands = play.recording.commands.iter();
-        if !commands.any(|(_, command)| matches!(command, Command::TakeSnapshot { .. })) {
+        if !has_manual_snapshot(&play.recording) {
             self.untried
                 .retain(|&(_, retention)| retention == config.manual_retention);
         }
@@ -117,4 +121,10 @@ impl Attempts {
             is_last: next.is_none(),
         }
     }
+}
+
+/// Whether [`Config::manual_retention`](raft_sim::Config::manual_retention) can affect the history.
+pub(crate) fn has_manual_snapshot(recording: &Recording) -> bool {
+    let mut commands = recording.commands.iter();
+    commands.any(|(_, command)| matches!(command, Command::TakeSnapshot { .. }))
 }

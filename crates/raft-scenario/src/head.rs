@@ -236,6 +236,16 @@ impl Head {
             let hint = "each question needs an answer in the same languages";
             missing(first_unpaired_line.unwrap_or(last_line), "an answer", hint)
         })?;
+        if script.is_empty() && !config.initial_disks.is_empty() {
+            // Given logs are worth looking at even before anything happens.
+            script.push(ScriptStep {
+                line: last_line,
+                text: String::new(),
+                when: When::At(Instant(0)),
+                wait_us_max: None,
+                actions: Vec::new(),
+            });
+        }
         if script.is_empty() {
             let hint = "add a step, like \"at 0 ms: time out S1\"";
             return Err(missing(last_line, "the script", hint));
@@ -253,8 +263,6 @@ impl Head {
         let puzzle = self.puzzle.finish(&mut script, last_line)?;
         // A stored solution counts only for the very cluster in which it was found.
         config.former_leaders_answer = puzzle.is_none();
-        // A script names no release. `Attempts` lowers this for one that fails.
-        config.manual_retention = raft_core::Retention::ForNextLeader;
         Ok(Scenario {
             puzzle,
             title,
@@ -272,7 +280,11 @@ impl Head {
     /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
     /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
     fn config(&self) -> Result<(Config, bool), ParseError> {
-        let mut config = Config::default();
+        let mut config = Config {
+            // A script names no release. `Attempts` lowers this for one that fails.
+            manual_retention: raft_core::Retention::ForNextLeader,
+            ..Config::default()
+        };
         let mut errors = Vec::new();
         // Zones set the number of servers too. They come first, so that a different number is reported.
         let (zones, others): (Vec<_>, Vec<_>) = self
@@ -293,7 +305,16 @@ impl Head {
         }
         match errors.into_iter().find(|(_, error)| in_the_end == Err(*error)) {
             None => Ok((config, has_chosen_terms == Ok(true))),
-            Some((line, error)) => Err(ParseError::in_line(line, ParseErrorKind::Config(error))),
+            Some((line, error)) => {
+                let mut mistake = ParseError::in_line(line, ParseErrorKind::Config(error));
+                if let ConfigError::InitialDisk(of_disk) = error
+                    && of_disk.server.0 > config.servers
+                {
+                    let last = config.initial_disks.iter().map(|disk| disk.server).max();
+                    mistake = mistake.with_hint(format!("write \"servers: {}\"", last.unwrap_or(of_disk.server)));
+                }
+                Err(mistake)
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 use crate::head::heading_names;
 use crate::line::{Line, SourceLine};
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
+use crate::setting::reserve_line;
 use crate::{Scenario, ScriptAction, ScriptStep};
 
 /// The headings that students may see. Any other heading is secret.
@@ -20,6 +21,11 @@ pub fn without_solution(text: &str) -> Option<String> {
     let text = without_byte_order_mark(text);
     let mut parser = Parser::new(text);
     let mut public = String::new();
+    // Without its solution, the script could not show which reserve it needs.
+    let retention = scenario.play_as_written().recording.config.manual_retention;
+    if retention != scenario.config.manual_retention {
+        public = reserve_line(retention) + "\n";
+    }
     // A blank line is only kept if a line follows it.
     let mut gap = "";
     let mut is_secret = false;

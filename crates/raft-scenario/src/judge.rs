@@ -3,7 +3,7 @@
 use crate::allowed::{Allowed, Objection};
 use crate::progress::{Forged, GoalProgress};
 use crate::task::Task;
-use raft_sim::{Command, Moment, Recording};
+use raft_sim::{Command, Config, Moment, Recording};
 
 /// Judges any recording at any moment. Calls for later moments of the same history cost only what is new.
 #[derive(Clone, Debug)]
@@ -105,7 +105,12 @@ impl Judge {
     fn own_commands<'a>(&self, recording: &'a Recording) -> Option<&'a [(Moment, Command)]> {
         let own = recording.commands.strip_prefix(&*self.start.commands)?;
         let is_later = |(moment, _): &(Moment, Command)| moment.step >= self.begin.step && moment.at >= self.begin.at;
-        let is_same_cluster = (&recording.config, recording.seed) == (&self.start.config, self.start.seed);
+        // Releases differ in the reserve that a manual snapshot keeps, and a solution from any of them counts.
+        let config = Config {
+            manual_retention: self.start.config.manual_retention,
+            ..recording.config.clone()
+        };
+        let is_same_cluster = (&config, recording.seed) == (&self.start.config, self.start.seed);
         (is_same_cluster && own.iter().all(is_later)).then_some(own)
     }
 

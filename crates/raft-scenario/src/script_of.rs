@@ -6,14 +6,14 @@
 mod settings;
 mod wordings;
 
-use std::collections::BTreeSet;
+use raft_core::{Instant, Retention};
+use raft_sim::{Command, Moment, Recording, Replayer, World};
 
-use raft_core::{Instant, NodeId, Reason, Retention};
-use raft_sim::{Command, Event, EventKind, Moment, Recording, Replayer, World};
-
+use crate::attempts::has_manual_snapshot;
 use crate::instruction::Instruction;
 use crate::line::{SourceLine, TIME_US_MAX};
 use crate::refusal::refusal;
+use crate::setting::reserve_line;
 use crate::spelling::in_ascii;
 use wordings::wordings;
 
@@ -31,7 +31,6 @@ pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
         actions: Vec::new(),
         written_until: None,
         steps_now: 0,
-        transfers: BTreeSet::new(),
     };
     let last = end.at.min(Instant(TIME_US_MAX));
     while writer.player.world.steps() < end.step && writer.player.next_step_at(recording).is_some_and(|at| at <= last) {
@@ -61,6 +60,10 @@ fn head(recording: &Recording, title: &str) -> String {
     for line in settings::of_config(&recording.config) {
         text.extend([&line, "\n"]);
     }
+    let retention = recording.config.manual_retention;
+    if retention != Retention::ForNextLeader && has_manual_snapshot(recording) {
+        text.extend([&reserve_line(retention), "\n"]);
+    }
     text + "\n"
 }
 
@@ -81,15 +84,12 @@ struct ScriptWriter<'a> {
     written_until: Option<Moment>,
     /// How many steps the simulator has taken at the current time, since the last command.
     steps_now: u64,
-    /// Who has sent a snapshot to whom.
-    transfers: BTreeSet<(NodeId, NodeId)>,
 }
 
 impl ScriptWriter<'_> {
     fn step(&mut self) {
         let before = self.player.world.now();
-        let mut transfers = Transfers(&mut self.transfers);
-        self.player.step(self.recording, &mut transfers);
+        self.player.step(self.recording, &mut ());
         self.steps_now = if self.player.world.now() == before {
             self.steps_now + 1
         } else {
@@ -174,27 +174,8 @@ impl ScriptWriter<'_> {
             self.actions
                 .push(format!("expect violated {}", violation.property.id()));
         }
-        // A script keeps as many entries after a manual snapshot as after an automatic one, unless it then fails.
-        let mut commands = self.recording.commands[..self.player.commands_done].iter();
-        if self.recording.config.manual_retention != Retention::ForNextLeader
-            && commands.any(|(_, command)| matches!(command, Command::TakeSnapshot { .. }))
-        {
-            let expect = |(from, to): &(NodeId, NodeId)| format!("expect S{from} sent snapshot to S{to}");
-            self.actions.extend(self.transfers.iter().map(expect));
-        }
         self.end_step();
         self.text
-    }
-}
-
-/// Notes who sends a snapshot to whom.
-struct Transfers<'a>(&'a mut BTreeSet<(NodeId, NodeId)>);
-
-impl raft_sim::Observer for Transfers<'_> {
-    fn observe(&mut self, event: Event) {
-        if let (Some(from), EventKind::Because(Reason::SnapshotNeeded { to, .. })) = (event.server, event.kind) {
-            self.0.insert((from, to));
-        }
     }
 }
 

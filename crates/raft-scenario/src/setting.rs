@@ -1,6 +1,6 @@
 //! Settings: the configuration of a cluster as people write it, each with a name, a colon and a value.
 
-use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
+use raft_core::{ElectionStyle, ReadMode, Retention, Rule, Settings};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{disk, rule};
@@ -61,6 +61,8 @@ pub enum Setting {
     ClientTimeout(u64),
     /// "snapshot every: 10 entries".
     SnapshotEvery(u64),
+    /// "manual snapshot reserve: none", "for followers" or "for the next leader".
+    ManualSnapshotReserve(Retention),
     /// "workload: 3 clients every 100 ms, 4 keys, 30 % reads, 10 % compare-and-sets, with lease".
     Workload(Workload),
 }
@@ -159,6 +161,8 @@ impl Setting {
             Setting::ClientTimeout(line.time_us()?)
         } else if is("snapshot every") {
             Setting::SnapshotEvery(line.quantity("entries")?)
+        } else if is("manual snapshot reserve") {
+            Setting::ManualSnapshotReserve(reserve(line)?)
         } else if is("workload") {
             Setting::Workload(workload(line)?)
         } else {
@@ -216,6 +220,7 @@ impl Setting {
             | Setting::Disk(..)
             | Setting::ClientTimeout(_)
             | Setting::SnapshotEvery(_)
+            | Setting::ManualSnapshotReserve(_)
             | Setting::Workload(_) => false,
         }
     }
@@ -291,6 +296,7 @@ impl Setting {
             Setting::Disk(disk) => config.disk = disk.clone(),
             Setting::ClientTimeout(us) => config.client_timeout_us = *us,
             Setting::SnapshotEvery(entries) => config.snapshot_every = Some(*entries),
+            Setting::ManualSnapshotReserve(retention) => config.manual_retention = *retention,
             Setting::Workload(workload) => config.workload = Some(workload.clone()),
             _ => {}
         }
@@ -318,6 +324,25 @@ fn election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
     } else {
         Err(line.expected("\"standard\" or \"two-stage\""))
     }
+}
+
+fn reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
+    let mut all = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
+    all.find(|&retention| line.accept(reserve_name(retention)))
+        .ok_or_else(|| line.expected("\"none\", \"for followers\" or \"for the next leader\""))
+}
+
+fn reserve_name(retention: Retention) -> &'static str {
+    match retention {
+        Retention::Nothing => "none",
+        Retention::ForFollowers => "for followers",
+        Retention::ForNextLeader => "for the next leader",
+    }
+}
+
+/// The line that sets [`Config::manual_retention`].
+pub(crate) fn reserve_line(retention: Retention) -> String {
+    format!("manual snapshot reserve: {}", reserve_name(retention))
 }
 
 fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {

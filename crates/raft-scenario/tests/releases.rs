@@ -7,8 +7,8 @@ use std::io::Read as _;
 
 use flate2::read::GzDecoder;
 use raft_core::Retention;
-use raft_scenario::{Play, Scenario};
-use raft_sim::Code;
+use raft_scenario::{Judge, Play, Scenario, Verdict, without_solution};
+use raft_sim::{Code, Moment};
 
 /// Plays the scenarios of a release, and returns how many there are and the names of those with another history.
 fn play_release(release: &str) -> (usize, Vec<String>) {
@@ -75,4 +75,38 @@ fn a_failing_script_shows_its_own_mistake() {
     let play = after_a_manual_snapshot("when S3 installed a snapshot\nthen: expect S3 leads");
     let lines: Vec<usize> = play.failures.iter().map(|failure| failure.line).collect();
     assert_eq!(lines, [8]);
+}
+
+#[test]
+fn a_script_can_choose_the_reserve() {
+    let text = "title: t\nservers: 3\ncompaction keeps: 0 entries\nmanual snapshot reserve: for followers\n\
+        at 0 ms: crash S3; time out S1\n+400 ms: take a snapshot on S1; restart S3\nwhen S3 installed a snapshot";
+    assert_eq!(Scenario::parse(text).unwrap().play().failures, []);
+}
+
+#[test]
+fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
+    let text = "title: t\ngoal: S3 installed a snapshot\nmay: write, crash, restart, take snapshots\n\
+        servers: 3\ncompaction keeps: 0 entries\n\
+        at 100 ms: time out S1\nwhen S1 has all matched:\n    say: Make S1 send a snapshot.\n\
+        solution:\n+10 ms: crash S3; write x=1 by c1 to S1\nwhen c1 was told x=1: take a snapshot on S1; restart S3";
+    let scenario = Scenario::parse(text).unwrap();
+    assert_ne!(scenario.play().failures, []);
+    let solved = scenario.play_as_written();
+    assert_eq!(solved.failures, []);
+
+    let homework = Scenario::parse(&without_solution(text).unwrap()).unwrap();
+    assert_eq!(homework.play_as_written().recording.config, solved.recording.config);
+
+    // Homework that was copied without the reserve accepts the solution too.
+    let start = scenario.play();
+    let mut judge = Judge::new(&start.stops[0].task, &start.recording, start.stops[0].moment);
+    let until = Moment {
+        step: u64::MAX,
+        at: solved.end.at.after_us(1_000_000),
+    };
+    assert!(matches!(
+        judge.verdict(&solved.recording, until),
+        Verdict::Solved { .. }
+    ));
 }

@@ -20,7 +20,9 @@ fn reproduces(recording: &Recording, end: Moment) -> String {
         "{text}"
     );
     scenario.config.former_leaders_answer = recording.config.former_leaders_answer;
-    scenario.config.manual_retention = recording.config.manual_retention;
+    if !text.contains("take a snapshot") {
+        scenario.config.manual_retention = recording.config.manual_retention;
+    }
     let play = scenario.play();
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(end);

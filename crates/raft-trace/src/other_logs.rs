@@ -76,7 +76,8 @@ impl OtherLog {
     pub(crate) fn of(line: &str) -> Option<OtherLog> {
         let has_any = |marks: &&[&str]| marks.iter().any(|mark| line.contains(mark));
         let found = MARKS.iter().find(|(_, groups)| groups.iter().all(has_any));
-        found.map(|&(kind, _)| kind)
+        let found = found.map(|&(kind, _)| kind);
+        found.or_else(|| is_debug_print(line).then_some(OtherLog::Course))
     }
 
     pub(crate) fn hint(self) -> Text {
@@ -90,4 +91,14 @@ impl OtherLog {
             OtherLog::Course => words::course_log("raft-trace lab"),
         }
     }
+}
+
+/// Whether a line about Raft starts with the date that Go's `log` package writes. The course's `DPrintf` uses that
+/// package.
+fn is_debug_print(line: &str) -> bool {
+    let date = line.split(' ').next().unwrap_or_default();
+    let is_date = date.split('/').map(str::len).eq([4, 2, 2]);
+    let line = line.to_lowercase();
+    let words = ["appendentries", "requestvote", "election", "vote", "leader"];
+    is_date && words.iter().any(|word| line.contains(word))
 }

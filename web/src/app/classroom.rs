@@ -73,7 +73,10 @@ impl App {
                 return Some(Navigation::to(classroom.mine.moments.get(nth)?.target.clone(), open));
             }
             LessonIntent::CopyLink => share("lesson", &classroom.mine),
-            LessonIntent::CopyHomework(nth) => share("lesson", &classroom.mine.homework(nth)?),
+            LessonIntent::CopyHomework(nth) => {
+                let library = self.examples.library(lang).map(|library| &**library);
+                share("lesson", &classroom.mine.homework(nth, library)?);
+            }
             LessonIntent::Save => share("lesson-file", &classroom.mine),
             LessonIntent::Teach(source) => {
                 let mut progress = self.lesson_of(classroom, source)?;

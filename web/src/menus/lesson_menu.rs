@@ -59,7 +59,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
-            <p class="hint" hidden={!mine.has_solution()}>{ words::has_solution().text(ui.lang) }</p>
+            <p class="hint" hidden={!mine.has_solution(props.library.as_deref())}>{ words::has_solution().text(ui.lang) }</p>
             <div class="shared lesson-status" role="status">{ status(props) }</div>
             { others(props) }
             <div class="ways">

@@ -81,6 +81,14 @@ impl Moment {
         let example = self.target.example().and_then(|(id, _)| library?.find(id));
         example.map_or_else(|| words::moment(nth as u64 + 1).text(lang), |it| it.title.to_string())
     }
+
+    /// The ID of the built-in puzzle whose solution is playing at this moment.
+    fn built_in_solution(&self, library: Option<&Library>) -> Option<&Rc<str>> {
+        let LinkTarget::Example { id, .. } = &self.target else {
+            return None;
+        };
+        library?.find(id)?.puzzle().map(|_| id)
+    }
 }
 
 impl Lesson {
@@ -95,8 +103,11 @@ impl Lesson {
 
     /// A lesson that consists of just one of this lesson's moments. A puzzle loses any moves made so far, and the
     /// teacher's own puzzle also loses its solution and its hint.
-    pub fn homework(&self, nth: usize) -> Option<Lesson> {
+    pub fn homework(&self, nth: usize, library: Option<&Library>) -> Option<Lesson> {
         let mut moment = self.moments.get(nth)?.clone();
+        if let Some(id) = moment.built_in_solution(library).cloned() {
+            moment.target = LinkTarget::Puzzle { id, proof: None };
+        }
         let source = moment.target.example().and_then(|(id, _)| example_text(id));
         if let Some(secretless) = source.and_then(|source| without_solution(&source)) {
             let id = example_name(&secretless).into();
@@ -112,11 +123,12 @@ impl Lesson {
     }
 
     /// Whether its link gives away a puzzle's solution, or moves toward one.
-    pub fn has_solution(&self) -> bool {
+    pub fn has_solution(&self, library: Option<&Library>) -> bool {
         self.moments.iter().any(|moment| {
             let source = moment.target.example().and_then(|(id, _)| example_text(id));
             let puzzle = source.and_then(|source| Scenario::parse(&source).ok()?.puzzle);
             puzzle.is_some_and(|it| it.line.is_some())
+                || moment.built_in_solution(library).is_some()
                 || matches!(moment.target, LinkTarget::Puzzle { proof: Some(_), .. })
         })
     }

@@ -188,7 +188,7 @@ fn edits_order_and_limit_the_moments() {
         assert!(!edited.edit(edit, Lang::En));
     }
     edited.edit(Edit::Note(1, "注".repeat(NOTE_MAX + 1).into()), Lang::Zh);
-    let homework = edited.homework(1).unwrap();
+    let homework = edited.homework(1, None).unwrap();
     assert_eq!(
         (homework.moments[0].note.chars().count(), &*homework.lang),
         (NOTE_MAX, Lang::Zh.tag())

@@ -191,6 +191,7 @@ pub fn parse_zones(text: &str) -> Result<Zones, Text> {
             ZonesError::Count => words::bad_count(Zones::ZONES_MAX as u64),
             ZonesError::Name { nth } => words::bad_name(nth, Zones::NAME_CHARS_MAX as u64),
             ZonesError::Size { nth } => words::bad_size(nth),
+            ZonesError::Witness => words::no_witnesses(),
             ZonesError::RoundTrips { pairs: 0 } => words::no_round_trips(),
             ZonesError::RoundTrips { pairs } => words::bad_round_trips(pairs),
             // The text alone cannot cause the last two.

@@ -21,6 +21,8 @@ pub enum ZonesError {
     Name { nth: u64 },
     /// A zone has no servers, or their number cannot be read.
     Size { nth: u64 },
+    /// A server is called a witness, which the simulator does not have.
+    Witness,
     /// There are too many servers, or no voters.
     Total,
     /// A round trip is missing, superfluous, unreadable or too long.
@@ -44,7 +46,9 @@ impl FromStr for Zones {
         let (list, times) = text
             .split_once('@')
             .map_or((&*text, None), |(list, times)| (list, Some(times)));
-        zones.list = read_list(list).or_else(|error| with_signs(list).map_or(Err(error), |list| read_list(&list)))?;
+        zones.list = read_list(list)
+            .or_else(|error| with_signs(list).map_or(Err(error), |list| read_list(&list)))
+            .map_err(|error| if has_witness(list) { ZonesError::Witness } else { error })?;
         if zones.list.len() == 1 && times.is_some() {
             return Err(ZonesError::RoundTrips { pairs: 0 });
         }
@@ -71,17 +75,8 @@ fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
 
 /// Adds the usual signs to `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2`. `None` for any other form.
 fn with_signs(text: &str) -> Option<String> {
-    const UNITS: [&str; 8] = ["nodes", "node", "servers", "server", "voters", "voter", "个节点", "台"];
-    let sizes: Vec<&str> = (text.split(['-', '/', '+']).map(str::trim))
-        .map(|size| {
-            UNITS
-                .iter()
-                .find_map(|unit| size.strip_suffix(unit))
-                .unwrap_or(size)
-                .trim()
-        })
-        .collect();
-    if sizes.iter().all(|size| size.parse::<u64>().is_ok()) {
+    let sizes: Option<Vec<String>> = text.split(['-', '/', '+']).map(size_without_unit).collect();
+    if let Some(sizes) = sizes {
         return Some(sizes.join("+"));
     }
     let (mut zones, mut name) = (Vec::new(), Vec::new());
@@ -99,6 +94,32 @@ fn with_signs(text: &str) -> Option<String> {
         zones.push(format!("{}:{size}", std::mem::take(&mut name).join(" ")));
     }
     (name.is_empty() && !text.contains([':', '='])).then(|| zones.join("+"))
+}
+
+/// Turns `3` and `3 nodes` into `3`, and `1 learner` into `1L`.
+fn size_without_unit(size: &str) -> Option<String> {
+    let size = size.trim();
+    let (count, unit) = size.split_at(size.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(size.len()));
+    let count: u64 = count.parse().ok()?;
+    match unit
+        .trim()
+        .trim_start_matches('个')
+        .trim()
+        .to_lowercase()
+        .trim_end_matches('s')
+    {
+        "" | "node" | "server" | "voter" | "节点" | "台" => Some(count.to_string()),
+        "learner" | "学习者" => Some(format!("{count}L")),
+        _ => None,
+    }
+}
+
+/// Whether the text names a server that votes but stores no data.
+fn has_witness(text: &str) -> bool {
+    let text = text.to_lowercase();
+    ["witness", "arbiter", "见证", "仲裁"]
+        .iter()
+        .any(|word| text.contains(word))
 }
 
 /// Reads a zone, and returns it with the text after it.
@@ -221,6 +242,7 @@ impl fmt::Display for ZonesError {
                 Zones::NAME_CHARS_MAX
             ),
             Self::Size { nth } => write!(f, "zone {nth} needs a size like \"3\", \"east: 3\" or \"2/1L\""),
+            Self::Witness => f.write_str("there are no witnesses; count each as a voter, like \"2 + 2 + 1\""),
             Self::Total => write!(
                 f,
                 "the zones need a voter and can have up to {} servers",
