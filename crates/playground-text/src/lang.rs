@@ -130,16 +130,6 @@ impl Lang {
     }
 }
 
-/// A text in capital letters, as far as the page's languages need them. English and Chinese only have ASCII capitals, so
-/// Unicode's tables (8 KB of the download) come with the first added language.
-pub fn uppercase(text: &str) -> String {
-    if ADDED.is_empty() {
-        text.to_ascii_uppercase()
-    } else {
-        text.to_uppercase()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::Lang;

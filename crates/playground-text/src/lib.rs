@@ -29,7 +29,7 @@ mod text;
 #[cfg(not(target_family = "wasm"))]
 mod translation;
 
-pub use lang::{Lang, uppercase};
+pub use lang::Lang;
 #[cfg(not(target_family = "wasm"))]
 pub use table::{SCRIPT_TOPICS, all, missing, names, table};
 pub use table::{install, is_installed};

@@ -28,5 +28,3 @@ pub mod picture;
 pub mod session;
 pub mod trace;
 pub mod view;
-
-pub use raft_scenario::collect;

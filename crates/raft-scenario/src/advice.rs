@@ -1,7 +1,6 @@
 //! Advice for wordings that people try but the language does not have: the one wording that works, or the fact that
 //! the simulator cannot do it.
 
-use crate::collect::Collect;
 use crate::spelling::is_keyword;
 
 /// Phrases and their advice. `#` stands for a number.
@@ -141,7 +140,7 @@ const ADVICE: &[(&[&str], &str)] = &[
 /// The advice for an error between these two parts of a line, if the word at the error belongs to a known phrase.
 pub(crate) fn advice(before: &str, after: &str) -> Option<&'static str> {
     let surrounds = |phrase: &&str| {
-        let phrase: Vec<&str> = phrase.split(' ').collect_vec();
+        let phrase: Vec<&str> = phrase.split(' ').collect();
         (0..phrase.len()).any(|split| {
             let (mut earlier, mut later) = (words(before).rev(), words(after));
             phrase[..split].iter().rev().all(|word| fits(earlier.next(), word))

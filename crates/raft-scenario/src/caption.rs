@@ -11,7 +11,6 @@ use raft_core::session::ClientId;
 use raft_core::{Index, NodeId};
 
 use crate::LocalizedText;
-use crate::collect::Collect;
 use crate::error::ParseError;
 use crate::failure::FailureKind;
 use crate::line::Line;
@@ -169,7 +168,7 @@ impl Caption {
             servers: Vec::new(),
             entries: Vec::new(),
             clients: Vec::new(),
-            choices: self.choices.iter().map(|choice| choice.words.clone()).collect_vec(),
+            choices: self.choices.iter().map(|choice| choice.words.clone()).collect(),
             right_choice: None,
             task: self.task.clone(),
         };

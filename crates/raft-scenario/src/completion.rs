@@ -3,7 +3,6 @@
 //! There is no second grammar. The word that is being typed is replaced by a character that matches nothing, so the
 //! parser tries every keyword that is valid at that position, and [`SourceLine`] records them.
 
-use crate::collect::Collect;
 use crate::error::ParseErrorKind;
 use crate::line::{Offer, SourceLine};
 use crate::parse::{Parser, lines, without_byte_order_mark};
@@ -58,7 +57,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     let options = keywords.into_iter().map(|words| with_colon(&parser, beginning, words));
     Completions {
         replaces: typed.chars().count(),
-        options: options.collect_vec(),
+        options: options.collect(),
     }
 }
 

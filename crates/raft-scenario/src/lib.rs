@@ -85,7 +85,6 @@ mod attempts;
 mod caption;
 mod chinese;
 #[doc(hidden)]
-pub mod collect;
 mod completion;
 mod condition;
 mod disks;
@@ -150,7 +149,6 @@ pub use setting::Setting;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
 
-use crate::collect::Collect;
 use raft_sim::{Config, Property};
 
 /// A cluster, a script of what to do to it, and what to expect.
@@ -265,24 +263,17 @@ impl Scenario {
         fn violated(condition: &Condition) -> Vec<Property> {
             match condition {
                 Condition::Violated(violated) => violated.clone(),
-                Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect_vec(),
+                Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect(),
                 _ => Vec::new(),
             }
         }
         let actions = self.script.iter().flat_map(|step| &step.actions);
         let conditions = actions.flat_map(|(_, _, action)| match action {
-            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
-                conditions.iter().collect_vec()
-            }
-            ScriptAction::Say(caption) => caption
-                .task
-                .goals
-                .iter()
-                .flat_map(|goal| &goal.conditions)
-                .collect_vec(),
+            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => conditions.iter().collect(),
+            ScriptAction::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
             ScriptAction::Do(_) => Vec::new(),
         });
-        conditions.flat_map(violated).collect_vec()
+        conditions.flat_map(violated).collect()
     }
 
     /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.

@@ -7,7 +7,6 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::HashMap;
 
 use crate::advice::advice;
-use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind, quoted};
 use crate::spelling::{in_ascii, is_keyword, nearest};
 
@@ -112,7 +111,7 @@ impl<'a> SourceLine<'a> {
         self.offsets.get_or_init(|| {
             let [ascii, written] =
                 [&self.ascii, self.written].map(|text| text.char_indices().map(|(offset, _)| offset));
-            ascii.zip(written).collect_vec()
+            ascii.zip(written).collect()
         })
     }
 }

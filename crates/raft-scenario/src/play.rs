@@ -9,7 +9,6 @@ use std::collections::VecDeque;
 use raft_core::{ElectionStyle, Instant, NodeId};
 
 use crate::caption::{Caption, Stop};
-use crate::collect::Collect;
 use crate::condition::Condition;
 use crate::ending::Endings;
 use crate::evaluate::Context;
@@ -381,7 +380,7 @@ impl ScriptRunner {
         let situation = match kind {
             FailureKind::NoServer(_) => {
                 let ids = self.world.servers().iter().map(Server::id);
-                format!("the servers are {}", ServerSelector::List(ids.collect_vec()))
+                format!("the servers are {}", ServerSelector::List(ids.collect()))
             }
             _ => situation(self.context(Epoch::FIRST), conditions),
         };
@@ -525,10 +524,10 @@ impl ScriptRunner {
     fn say(&mut self, line: usize, text: &str, caption: &Caption) -> Result<(), FailureKind> {
         if let Some(question) = self.question.take() {
             let is_true = |position: &usize| self.holds(&question.choices[*position].conditions, question.since);
-            match (0..question.choices.len()).filter(is_true).collect_vec()[..] {
+            match (0..question.choices.len()).filter(is_true).collect::<Vec<_>>()[..] {
                 [right] => self.stops[question.stop].right_choice = Some(right),
                 ref all => {
-                    let asked: Vec<_> = question.choices.into_iter().flat_map(|it| it.conditions).collect_vec();
+                    let asked: Vec<_> = question.choices.into_iter().flat_map(|it| it.conditions).collect();
                     self.fail(
                         question.line,
                         &question.text,
@@ -755,7 +754,7 @@ impl ScriptRunner {
     fn check_violations(&mut self, expected: &[Property]) {
         let properties = self.world.properties().into_iter();
         let violated = properties.flat_map(|properties| properties.violations().map(|violation| violation.property));
-        let surprises: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect_vec();
+        let surprises: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
         for property in surprises {
             debug_assert_ne!(property.kind(), PropertyKind::Sometimes, "these are not violated");
             self.fail(0, "", FailureKind::Violated(property), &[]);

@@ -5,7 +5,6 @@
 
 use raft_core::Instant;
 
-use crate::collect::Collect;
 use crate::evaluate::Context;
 use crate::tally::{Epoch, EventTally};
 use crate::task::Goal;
@@ -95,7 +94,7 @@ impl GoalProgress {
                     .map_or(100, |share| share as u8)
             }
         };
-        self.goals.iter().enumerate().map(percent).collect_vec()
+        self.goals.iter().enumerate().map(percent).collect()
     }
 
     /// Whether the part replayed so far is a prefix of this history.

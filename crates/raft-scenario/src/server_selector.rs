@@ -4,7 +4,6 @@ use std::fmt;
 
 use raft_core::{NodeId, Role};
 
-use crate::collect::Collect;
 use crate::error::ParseError;
 use crate::evaluate::configuration;
 use crate::failure::FailureKind;
@@ -161,19 +160,19 @@ impl ServerSelector {
         };
         match self {
             ServerSelector::Server(id) => vec![*id],
-            ServerSelector::Candidate => first(is_candidate).into_iter().collect_vec(),
-            ServerSelector::Crashed => first(is_down).into_iter().collect_vec(),
-            ServerSelector::Leader => leader.into_iter().collect_vec(),
-            ServerSelector::Follower => followers().take(1).collect_vec(),
-            ServerSelector::Followers => followers().collect_vec(),
-            ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect_vec(),
+            ServerSelector::Candidate => first(is_candidate).into_iter().collect(),
+            ServerSelector::Crashed => first(is_down).into_iter().collect(),
+            ServerSelector::Leader => leader.into_iter().collect(),
+            ServerSelector::Follower => followers().take(1).collect(),
+            ServerSelector::Followers => followers().collect(),
+            ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
             ServerSelector::Majority => configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
             ServerSelector::Zone(name) => {
                 let zones = &world.config().zones;
                 zones
                     .named(name)
-                    .map_or_else(Vec::new, |zone| zones.servers_of(zone).collect_vec())
+                    .map_or_else(Vec::new, |zone| zones.servers_of(zone).collect())
             }
         }
     }
@@ -193,7 +192,7 @@ impl fmt::Display for ServerSelector {
             ServerSelector::Majority => f.write_str("a majority"),
             ServerSelector::Zone(name) => write!(f, "zone {name}"),
             ServerSelector::List(ids) => {
-                let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect_vec();
+                let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
                 f.write_str(&names.join(", "))
             }
         }

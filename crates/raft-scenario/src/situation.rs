@@ -6,7 +6,6 @@ use std::sync::Arc;
 use raft_core::session::ClientId;
 use raft_core::{Configuration, Index, Node, NodeId, Payload, Role};
 
-use crate::collect::Collect;
 use crate::condition::{Belief, Condition, ServerState};
 use crate::evaluate::{Context, configuration};
 use crate::script_of::percent;
@@ -55,7 +54,7 @@ pub(crate) fn situation(context: Context<'_>, conditions: &[Condition]) -> Strin
     if asked.is_empty() {
         asked.push(Aspect::Roles);
     }
-    let answers: Vec<String> = asked.iter().map(|asked| asked.answer(context)).collect_vec();
+    let answers: Vec<String> = asked.iter().map(|asked| asked.answer(context)).collect();
     answers.join("; ")
 }
 
@@ -102,7 +101,7 @@ impl Aspect {
             Aspect::Roles => {
                 let servers = world.servers().iter();
                 let servers = servers.map(|server| format!("S{} {}", server.id(), self.of(server)));
-                servers.collect_vec().join(", ")
+                servers.collect::<Vec<_>>().join(", ")
             }
             Aspect::Members => describe_members(&configuration(world)),
             _ => self.of_servers(world),
@@ -132,7 +131,7 @@ impl Aspect {
             }
             [] => state,
         });
-        groups.collect_vec().join("; ")
+        groups.collect::<Vec<_>>().join("; ")
     }
 
     /// The state of a server, without its name.
@@ -211,7 +210,7 @@ impl Aspect {
                 };
                 let peers = leader.progress.iter();
                 let peers = peers.map(|(id, peer)| format!("S{id} has entry {}", peer.match_index));
-                format!("believes {}", peers.collect_vec().join(" and "))
+                format!("believes {}", peers.collect::<Vec<_>>().join(" and "))
             }
             Aspect::Value(key) => match node.and(server.state())?.get(key) {
                 Some(value) => format!("has {key}={value}"),
@@ -228,7 +227,7 @@ fn describe_members(members: &Configuration) -> String {
     let joint = if members.is_joint() { ", in joint consensus" } else { "" };
     format!(
         "the members are {}{joint}{learners}",
-        ServerSelector::List(members.members().collect_vec())
+        ServerSelector::List(members.members().collect())
     )
 }
 
@@ -269,7 +268,7 @@ fn role(node: &Node<kv::Command>) -> String {
 /// Joins the first words of a list, which can be as long as a log.
 fn joined(mut words: impl Iterator<Item = String>, by: &str) -> String {
     const WORDS_MAX: usize = 100;
-    let mut first: Vec<String> = words.by_ref().take(WORDS_MAX).collect_vec();
+    let mut first: Vec<String> = words.by_ref().take(WORDS_MAX).collect();
     first.extend(words.next().map(|_| "…".to_string()));
     first.join(by)
 }

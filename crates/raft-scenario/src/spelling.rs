@@ -1,7 +1,5 @@
 //! Tolerates spelling: typographic variants of ASCII characters, plurals, synonyms and typing errors.
 
-use crate::collect::Collect;
-
 /// Replaces typographic variants by ASCII characters, one for one, so that columns stay the same.
 pub(crate) fn in_ascii(text: &str) -> String {
     text.chars().map(char_in_ascii).collect()
@@ -82,9 +80,9 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -> Option<String> {
     let words: Vec<&str> = text
         .split(|char: char| !(char.is_alphanumeric() || "-_".contains(char)))
-        .collect_vec();
+        .collect();
     let first = words.first().filter(|first| !first.is_empty())?;
-    let keywords: Vec<&str> = keywords.collect_vec();
+    let keywords: Vec<&str> = keywords.collect();
     let is_synonym = |synonyms: &[&str]| synonyms.iter().any(|synonym| synonym.eq_ignore_ascii_case(first));
     let mut synonyms = SYNONYMS.iter().filter(|(_, synonyms)| is_synonym(synonyms));
     if let Some((keyword, _)) = synonyms.find(|(keyword, _)| keywords.contains(keyword)) {

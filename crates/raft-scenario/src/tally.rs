@@ -12,7 +12,6 @@ use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{EntriesRejection, Index, Node, NodeId, Payload, Reason, Refusal, Term, VoteDenial};
 
-use crate::collect::Collect;
 use crate::condition::{ClientState, Condition, DenialReason, EventFilter, MessageFate, ServerEvent, ServerState};
 use crate::message_filter::MessageFilter;
 use crate::refusal::refused_request;
@@ -127,7 +126,7 @@ impl EventTally {
     /// Prepares for the conditions of a script.
     pub(crate) fn new<'a>(conditions: impl Iterator<Item = &'a Condition>) -> EventTally {
         let mut tally = EventTally::default();
-        let mut rest: Vec<&Condition> = conditions.collect_vec();
+        let mut rest: Vec<&Condition> = conditions.collect();
         while let Some(condition) = rest.pop() {
             match condition {
                 Condition::Not(condition) => rest.push(condition),
@@ -180,8 +179,8 @@ impl EventTally {
     /// The messages in flight that were sent after the first `seen`, in the order of sending.
     pub(crate) fn sent_after(&self, seen: u64, world: &World) -> Vec<InFlight> {
         let all = world.in_flight().inspect(|_| self.add_work(1));
-        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect_vec();
-        sent.sort_by_cached_key(|in_flight| in_flight.id.0);
+        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
+        sent.sort_unstable_by_key(|in_flight| in_flight.id);
         sent
     }
 

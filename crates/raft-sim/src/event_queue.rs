@@ -107,7 +107,7 @@ impl EventQueue {
                 }
             }
         });
-        removed.sort_by_cached_key(|in_flight| in_flight.id.0);
+        removed.sort_unstable_by_key(|in_flight| in_flight.id);
         removed
     }
 }

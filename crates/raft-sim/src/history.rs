@@ -110,7 +110,7 @@ impl CallHistory {
                     .map(|returned| (returned.by, call, Some(returned))),
             );
         }
-        all.sort_by_cached_key(|&(event, ..)| event.0);
+        all.sort_by_key(|&(event, ..)| event);
         all.into_iter().map(|(_, call, returned)| (call, returned)).collect()
     }
 }

@@ -306,7 +306,7 @@ impl Builder {
     fn set_cut(&mut self, server: ServerId, others: &[ServerId]) {
         let mut others: Vec<ServerId> = others.iter().map(|&id| self.server(id)).collect();
         others.retain(|&other| other != server);
-        others.sort_by_cached_key(|id| u64::from(id.0));
+        others.sort_unstable();
         let before = self.state.server(server).cut;
         if before.map_or(&[][..], |slot| self.history.cut(slot)) != others {
             self.history.cuts.push(others);
@@ -352,7 +352,7 @@ impl Builder {
         }
         let translate = |servers: &[ServerId]| {
             let mut servers: Vec<ServerId> = servers.iter().map(|&id| self.server(id)).collect();
-            servers.sort_by_cached_key(|id| u64::from(id.0));
+            servers.sort_unstable();
             servers
         };
         let Members { voters, old_voters } = &from.members[slot as usize];
@@ -455,7 +455,7 @@ impl Builder {
             .filter_map(|flight| Some(at(flight.ended) - at(flight.sent?)))
             .collect();
         let slot = delays.len() * 9 / 10;
-        delays.sort_by_cached_key(|&delay_us| delay_us);
+        delays.sort_unstable();
         let typical_us = delays.get(slot).copied();
         let mut ends = Vec::new();
         for (slot, flight) in history.messages.iter().enumerate() {

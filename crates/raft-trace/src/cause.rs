@@ -17,7 +17,7 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         let (earlier, rest) = violations.split_at_mut(slot);
         let violation = &mut rest[0];
         let (mut led_to, rule) = cause(history, violation, earlier, logs_differ);
-        led_to.sort_by_cached_key(|step| u64::from(step.event));
+        led_to.sort_by_key(|step| step.event);
         led_to.dedup();
         led_to.retain(|step| !violation.contradiction.contains(step));
         (violation.led_to, violation.rule) = (led_to, rule);

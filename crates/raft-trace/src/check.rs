@@ -157,7 +157,7 @@ impl Violation {
     #[must_use]
     pub fn steps(&self) -> Vec<Step> {
         let mut steps = [&self.led_to[..], &self.contradiction].concat();
-        steps.sort_by_cached_key(|step| u64::from(step.event));
+        steps.sort_by_key(|step| step.event);
         steps
     }
 }

@@ -259,7 +259,7 @@ pub(crate) fn read_servers(value: &JsonValue<'_>, to: &mut Statements) -> Vec<Se
             servers.extend(item.as_name().and_then(|name| to.server(name)));
         });
     }
-    servers.sort_by_cached_key(|id| u64::from(id.0));
+    servers.sort_unstable();
     servers.dedup();
     servers
 }

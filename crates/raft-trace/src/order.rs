@@ -61,7 +61,7 @@ pub(crate) fn order(statements: &Statements, positions: &[u32]) -> Order {
     };
     if times.iter().filter(is_late).count() * 100 > times.len() {
         times = on_one_clock(records, positions, &offsets_by_messages(statements, positions));
-        times.sort_by_cached_key(|(_, at_ns)| sort_key(*at_ns));
+        times.sort_by_key(|(_, at_ns)| *at_ns);
     }
     let first = times.iter().map(|(_, at_ns)| *at_ns).min().unwrap_or(0);
     let mut latest_us = 0;
@@ -119,13 +119,8 @@ fn offsets_by_neighbours(records: &[Record], servers: usize) -> Vec<i64> {
 
 fn median(mut values: Vec<i64>) -> Option<i64> {
     let middle = values.len() / 2;
-    values.sort_by_cached_key(|value| sort_key(*value));
+    values.sort_unstable();
     values.get(middle).copied()
-}
-
-/// Keeps the order of signed numbers. The page's sorts share their code if their keys are `u64`.
-fn sort_key(number: i64) -> u64 {
-    number.abs_diff(i64::MIN)
 }
 
 /// Zero if the bounds allow the clocks to be right, otherwise their midpoint.

@@ -161,7 +161,7 @@ fn new_clusters(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> 
             }
         }
     }
-    found.sort_by_cached_key(|&start| start as u64);
+    found.sort_unstable();
     found.dedup();
     found
 }

@@ -2,7 +2,6 @@
 
 use gloo_timers::callback::Timeout;
 use playground_text::{Lang, Text};
-use raft_playground::collect::Collect;
 use yew::{AttrValue, Callback};
 
 const PAUSE_MS: u32 = 1_000;
@@ -54,7 +53,7 @@ impl Announcer {
         let too_many = self.queue.len().saturating_sub(QUEUED_SENTENCES_MAX);
         self.queue.drain(..too_many);
         let at_once = self.queue.len().min(SENTENCES_PER_ANNOUNCEMENT_MAX);
-        let text = self.queue.drain(..at_once).collect_vec().join(" ");
+        let text = self.queue.drain(..at_once).collect::<Vec<_>>().join(" ");
         // A region that does not change is not read again.
         self.text = if self.text == text { text + "\u{a0}" } else { text }.into();
         let on_pause_over = self.on_pause_over.clone();

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::problems;
-use raft_playground::collect::Collect;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
 use yew::platform::spawn_local;
@@ -96,5 +95,5 @@ fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
     let actions = actions.chain(position.question.map(Action::ShowAnswer));
     let messages = actions.map(|action| Intent::Act(action).into());
     ctx.link()
-        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect_vec());
+        .send_message_batch(messages.chain([Msg::ExampleOpened]).collect());
 }

@@ -31,7 +31,6 @@ use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, problems};
-use raft_playground::collect::Collect;
 use raft_playground::layout::Frame;
 use raft_playground::model::{Highlight, Scene};
 use raft_playground::picture::{Clock, Picture};
@@ -200,7 +199,7 @@ impl Component for App {
         // Start paused on a shared moment so that it can be studied.
         let starts_paused = opened.as_ref().is_some_and(|opened| opened.is_exact);
         let problem = opened.and_then(|opened| opened.problem);
-        let problems = options.problems.iter().cloned().chain(problem).collect_rc();
+        let problems = options.problems.iter().cloned().chain(problem).collect();
         // With reduced motion, nothing moves until the user presses play.
         let plays = options.autoplay && !reduced_motion && !starts_paused;
         session.update(if plays { Action::Play } else { Action::Pause });
@@ -477,7 +476,7 @@ impl App {
     /// Shows the problems and reports them to the host page.
     fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
-            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect_vec();
+            let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.lang)).collect();
             ctx.props().host.error(&lines.join(" "));
         }
         self.problems = problems;

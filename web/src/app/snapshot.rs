@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::collect::Collect;
 use raft_playground::lesson::homework_suffix;
 use raft_playground::model::{
     ClientView, LinkView, LogEntry, LogRow, MessageKind, MessageView, Property, Scene, ServerView, VoteState,
@@ -135,8 +134,8 @@ impl Snapshot {
             now_us,
             playing: scene.playing,
             waiting: scene.playing && is_stopped,
-            cut: scene.links.iter().flat_map(directions).flatten().collect_vec(),
-            rules_off: scene.cluster.off.iter().map(|rule| rule.id()).collect_vec(),
+            cut: scene.links.iter().flat_map(directions).flatten().collect(),
+            rules_off: scene.cluster.off.iter().map(|rule| rule.id()).collect(),
             task: None,
             example: example.map(|open| ExampleSnapshot {
                 id: open.example.id.to_string(),
@@ -151,15 +150,11 @@ impl Snapshot {
             leader: scene.leader,
             servers: servers
                 .map(|(server, row)| server_snapshot(server, row, lang))
-                .collect_vec(),
-            messages: scene.messages.iter().map(|it| message_snapshot(it, lang)).collect_vec(),
-            clients: scene.clients.iter().map(client_snapshot).collect_vec(),
-            properties: scene
-                .properties
-                .iter()
-                .map(|it| property_snapshot(it, lang))
-                .collect_vec(),
-            story: scene.story.iter().map(|item| item.what.text(lang)).collect_vec(),
+                .collect(),
+            messages: scene.messages.iter().map(|it| message_snapshot(it, lang)).collect(),
+            clients: scene.clients.iter().map(client_snapshot).collect(),
+            properties: scene.properties.iter().map(|it| property_snapshot(it, lang)).collect(),
+            story: scene.story.iter().map(|item| item.what.text(lang)).collect(),
         }
     }
 }
@@ -174,13 +169,13 @@ fn server_snapshot(server: &ServerView, row: &LogRow, lang: Lang) -> ServerSnaps
         term: server.term,
         leader: server.leader,
         voted_for: server.voted_for,
-        votes: granted.map(|mark| mark.from).collect_vec(),
+        votes: granted.map(|mark| mark.from).collect(),
         commit_index: row.commit_index,
         durable_index: row.durable_index,
         log: (row.first_index..)
             .zip(row.entries.iter())
             .map(|(index, entry)| entry_snapshot(index, &entry))
-            .collect_vec(),
+            .collect(),
         state: Rc::clone(&row.state),
         next_index: row.progress.map(|progress| progress.next_index),
         match_index: row.progress.map(|progress| progress.match_index),

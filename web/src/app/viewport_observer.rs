@@ -11,7 +11,6 @@ use yew::html::Scope;
 use crate::app::{App, Msg};
 use crate::logs::log_scroll as logs;
 use crate::ui::{Intent, dom};
-use raft_playground::collect::Collect;
 
 /// The browser's observers for one playground, from its first render until it is destroyed.
 pub(crate) struct ViewportObserver {
@@ -109,7 +108,7 @@ impl ViewportObserver {
         let parts = [".picture", ".story .scroller", logs::SCROLLER].map(|selector| dom::find(root, selector));
         let parts: Vec<Element> = std::iter::once(root.clone())
             .chain(parts.into_iter().flatten())
-            .collect_vec();
+            .collect();
         if parts != self.observed {
             for old in self.observed.iter().filter(|old| !parts.contains(old)) {
                 sizes.unobserve(old);

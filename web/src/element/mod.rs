@@ -7,7 +7,6 @@ mod teaching;
 use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
-use raft_playground::collect::Collect;
 use raft_playground::model::example::Library;
 use raft_playground::model::zones::parse_zones;
 use raft_playground::model::{Highlight, Selection};
@@ -142,9 +141,9 @@ impl Playground {
         let servers = || (1..).map(NodeId).zip(groups);
         let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
         let last = groups.iter().copied().max().unwrap_or_default();
-        let groups = (0..=last)
-            .map(|group| members(group).map(|(id, _)| id).collect_vec())
-            .collect_vec();
+        let groups: Vec<_> = (0..=last)
+            .map(|group| members(group).map(|(id, _)| id).collect())
+            .collect();
         self.act(Action::Do(Command::Partition { groups }));
     }
 

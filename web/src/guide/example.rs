@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, lesson, practice, story};
-use raft_playground::collect::Collect;
 use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, Library, OpenExample, Stop, TOUR};
 use raft_playground::model::practice::{ExerciseInput, Subject};
@@ -176,7 +175,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
         [index] if has_logs => Some(words::entry(index)),
         [index] => Some(words::entry_below(index)),
         _ => {
-            let indices = entries.iter().map(|&index| words::index(index)).collect_vec();
+            let indices: Vec<_> = entries.iter().map(|&index| words::index(index)).collect();
             Some(if has_logs {
                 words::entries(indices)
             } else {
@@ -184,7 +183,7 @@ fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
             })
         }
     };
-    let what: Vec<Text> = servers.chain(clients).chain(entries).collect_vec();
+    let what: Vec<Text> = servers.chain(clients).chain(entries).collect();
     (!what.is_empty()).then(|| words::look_at(what))
 }
 
@@ -243,7 +242,7 @@ fn suggested_next(props: &Props) -> Vec<(String, Rc<Example>)> {
         let rules = library
             .first_with_rule()
             .map(|rule| (words::what_breaks_next().text(lang), rule));
-        return tour.into_iter().chain(rules).collect_vec();
+        return tour.into_iter().chain(rules).collect();
     }
     let next = library.after(&example.id);
     Vec::from_iter(next.map(|next| (words::next_example(&next.title).text(lang), next)))

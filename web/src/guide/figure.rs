@@ -6,7 +6,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, figure as words, story};
-use raft_playground::collect::Collect;
 use raft_playground::model::cluster::ClusterSettings;
 use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::rules::rule_texts;
@@ -136,7 +135,7 @@ fn quote(props: &Props) -> Html {
         _ => clause.text(),
     };
     let who = light.map(|light| {
-        let servers = light.servers.iter().copied().map(story::server).collect_vec();
+        let servers: Vec<_> = light.servers.iter().copied().map(story::server).collect();
         let who = missing.map_or(words::followed as fn(_) -> _, |_| words::lacked)(servers);
         html! { <b class={lights.of(clause).map(light_class)}>{ who.text(lang) }</b> }
     });

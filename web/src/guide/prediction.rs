@@ -1,7 +1,6 @@
 //! Predictions: a question's choices, the verdict on the guess, and the panel for questions about the running cluster.
 
 use playground_text::{Lang, controls, practice as words};
-use raft_playground::collect::Collect;
 use raft_playground::model::practice::{ExerciseInput, Prediction};
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -36,11 +35,7 @@ pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, lang:
 }
 
 pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
-    let all: Vec<String> = prediction
-        .choices
-        .iter()
-        .map(|choice| choice.text(ui.lang))
-        .collect_vec();
+    let all: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.lang)).collect();
     let question = prediction.question.text(ui.lang);
     html! {
         <section class="panel prediction" aria-label={question.clone()}>

@@ -5,7 +5,6 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples, practice as words, story};
-use raft_playground::collect::Collect;
 use raft_playground::lesson::HandIn;
 use raft_playground::model::example::{Example, Library, OpenExample};
 use raft_playground::model::practice::{Attempt, AttemptResult, ExerciseInput, Hint, Puzzle};
@@ -81,7 +80,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Moves can contain commas and "or", so they are joined here and passed on as a single item.
 fn allowed_moves(moves: &[Text], lang: Lang) -> String {
-    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect_vec();
+    let moves: Vec<String> = moves.iter().map(|it| it.text(lang)).collect();
     let separator = if lang != Lang::Zh {
         "; "
     } else if moves.iter().any(|it| it.contains('、')) {
@@ -170,7 +169,7 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
             let copy = button(None, words::copy_solution(), Intent::Share("link"));
             next.into_iter()
                 .chain([copy, again(None, words::start_again())])
-                .collect_vec()
+                .collect()
         }
         AttemptResult::Void(_) => vec![again(Some("primary"), words::start_again())],
         AttemptResult::Open { .. } => {
@@ -189,14 +188,14 @@ fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
                 true => button(Some("primary"), words::undo_move(), Action::Undo.into()),
                 false => again(None, words::start_again()),
             };
-            help.into_iter().chain([retry]).collect_vec()
+            help.into_iter().chain([retry]).collect()
         }
     }
 }
 
 /// The next included puzzle that is not solved, or else simply the next one.
 fn next(props: &Props) -> Option<Rc<Example>> {
-    let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect_vec();
+    let all: Vec<&Rc<Example>> = props.library.as_ref()?.puzzles().collect();
     let index = all.iter().position(|puzzle| puzzle.id == props.open.example.id)?;
     let (before, after) = (&all[..index], &all[index + 1..]);
     let is_unsolved = |puzzle: &&&Rc<Example>| props.solved.moves(&puzzle.id).is_none();

@@ -1,7 +1,6 @@
 //! A trace's summary below the ring, and the panel with the guarantees that it violates.
 
 use playground_text::{controls, trace as words};
-use raft_playground::collect::Collect;
 use raft_playground::model::trace::{TraceCause, TraceHandle, TraceViolation};
 use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
@@ -70,7 +69,7 @@ fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) 
     let others: Vec<&TraceViolation> = others
         .iter()
         .filter(|it| it.is_consequence == are_consequences)
-        .collect_vec();
+        .collect();
     let heading = if are_consequences {
         words::consequences()
     } else {

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, logs as words, story};
-use raft_playground::collect::Collect;
 use raft_playground::model::{LogEntry, LogRow};
 use raft_playground::palette::term_class;
 use yew::prelude::*;
@@ -15,7 +14,7 @@ const SERVERS_WITH_VALUES: usize = 6;
 
 pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], lang: Lang) -> Option<Html> {
     let last = logs.iter().map(LogRow::last_index).max().unwrap_or_default();
-    let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect_vec();
+    let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect();
     let indices = if highlighted.is_empty() { &latest } else { highlighted };
     let table = html! {
         <table class={classes!("few-entries", (logs.len() > SERVERS_WITH_VALUES).then_some("crowded"))}>

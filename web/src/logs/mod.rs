@@ -6,7 +6,6 @@ pub(crate) mod log_scroll;
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, logs, ring};
-use raft_playground::collect::Collect;
 use raft_playground::layout;
 use raft_playground::model::{Highlight, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target};
 use raft_playground::palette::term_class;
@@ -383,7 +382,7 @@ fn state(row: &LogRow, lang: Lang) -> Html {
     // There are two of these, one for phones. The style sheet shows one of them.
     let more = |class: &'static str, shown: usize| {
         let more = row.state.get(shown..).filter(|more| !more.is_empty())?;
-        let title = more.iter().map(pair_text).collect_vec().join(", ");
+        let title = more.iter().map(pair_text).collect::<Vec<_>>().join(", ");
         let class = classes!("more", class);
         Some(html! { <span {class} role="img" {title}>{ format!("+{}", more.len()) }</span> })
     };

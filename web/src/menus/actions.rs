@@ -1,7 +1,6 @@
 //! The row of cluster actions below the ring. Its buttons are declared in `controls.rs`.
 
 use playground_text::{Text, cluster, controls as words, details, practice, story};
-use raft_playground::collect::Collect;
 use raft_playground::model::TimePanel;
 use raft_playground::model::network::Preset;
 use raft_playground::model::practice::{ExerciseInput, RowButton};
@@ -146,7 +145,7 @@ pub(crate) fn presets((state, side): &(RowState, u64)) -> Html {
 /// Picks a partition without drawing a line. `side` has one bit per chosen server.
 fn sides(state: &RowState, side: u64) -> Html {
     let ui = &state.ui;
-    let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect_vec();
+    let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect();
     let splits = sides.contains(&true) && sides.contains(&false);
     let name = words::one_side().text(ui.lang);
     html! {

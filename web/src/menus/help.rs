@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, first_steps, help};
-use raft_playground::collect::Collect;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
@@ -95,5 +94,5 @@ fn key_labels(control: &Control, lang: Lang) -> String {
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),
     });
-    signs.collect_vec().join(", ")
+    signs.collect::<Vec<_>>().join(", ")
 }

@@ -11,7 +11,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::ui::numbers::px;
 use crate::ui::{Ui, dom, popover};
 
 /// The distance of the menu from the edges of the playground and of the window, in pixels.
@@ -130,8 +129,8 @@ fn position(menu: &HtmlElement, root: &Element, x: f64, y: f64) {
     // CSS zoom scales the position too.
     let zoom = bounds.width() / f64::from(root.unchecked_ref::<HtmlElement>().offset_width().max(1));
     let style = menu.style();
-    let _ = style.set_property("left", &px(left / zoom));
-    let _ = style.set_property("top", &px(top / zoom));
+    let _ = style.set_property("left", &format!("{}px", left / zoom));
+    let _ = style.set_property("top", &format!("{}px", top / zoom));
 }
 
 fn menu_of(event: &Event) -> Option<HtmlElement> {

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, cluster as words, examples as example_words, figure, rules, zones};
-use raft_playground::collect::Collect;
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::Selection;
 use raft_playground::model::cluster::{ClusterSettings, ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch, WRITES};
@@ -48,7 +47,7 @@ pub(crate) fn settings(props: &Props) -> Html {
             </div>
         }
     };
-    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect_vec();
+    let servers: Vec<u64> = (1..=SERVERS_MAX as u64).collect();
     let practice = props.practice.as_deref();
     let options = html! {
         <>
@@ -72,7 +71,7 @@ pub(crate) fn settings(props: &Props) -> Html {
     };
     // With zones, the round trips take the place of the latency.
     let is_offered = |it: &Setting| cluster.zones.is_empty() || !matches!(it.dial, Dial::LatencyMin | Dial::LatencyMax);
-    let dials = props.settings.iter().copied().filter(is_offered).collect_vec();
+    let dials: Vec<_> = props.settings.iter().copied().filter(is_offered).collect();
     html! {
         <div class="settings">
             { limited(practice.and_then(|it| it.no_switches.as_ref()), lang, options) }

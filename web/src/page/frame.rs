@@ -8,8 +8,6 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 
-use crate::ui::numbers::digits;
-
 /// In lecture mode, no text may be smaller than this fraction of the height.
 const LECTURE_LETTER: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
@@ -69,7 +67,7 @@ fn set(element: &Element, name: &str, value: f64) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element
             .style()
-            .set_property(name, &digits((value * 100.0).round() / 100.0));
+            .set_property(name, &((value * 100.0).round() / 100.0).to_string());
     }
 }
 

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use js_sys::Reflect;
 use playground_text::{Lang, Text, problems};
-use raft_playground::collect::Collect;
 use raft_playground::model::Highlight;
 use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
 use raft_playground::view::Layers;
@@ -133,7 +132,7 @@ impl Attributes<'_> {
         let cluster: Vec<_> = OPTIONS
             .iter()
             .filter_map(|&name| Some((name, self.text(name)?)))
-            .collect_vec();
+            .collect();
         let (config, unread) = read_options(cluster.iter().map(|(name, value)| (*name, &**value)));
         problems.extend(unread);
         let theme = parse_theme(&self.text("theme").unwrap_or_default());

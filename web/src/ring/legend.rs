@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::collect::Collect;
 use raft_playground::layout::tenths;
 use raft_playground::model::{MessageKind, Scene, Sign};
 use raft_playground::picture::{Sample, sample};
@@ -32,7 +31,7 @@ pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]
     let mut new = scene.signs(latest);
     new.retain(|sign| !listed.contains(sign));
     if !new.is_empty() {
-        *listed = listed.iter().copied().chain(new.iter().copied()).collect_rc();
+        *listed = listed.iter().copied().chain(new.iter().copied()).collect();
     }
     !new.is_empty()
 }

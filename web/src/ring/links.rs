@@ -7,7 +7,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, cluster};
-use raft_playground::collect::Collect;
 use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::{LinkView, Selection};
 use raft_playground::picture::Picture;
@@ -141,7 +140,10 @@ fn name(link: &LinkView, lang: Lang) -> String {
     };
     let own = link.has_own_settings.then(cluster::link_set_alone);
     let facts = [cluster::link(a, b), state].into_iter().chain(own);
-    facts.map(|words| words.text(lang)).collect_vec().join(lang.comma())
+    facts
+        .map(|words| words.text(lang))
+        .collect::<Vec<_>>()
+        .join(lang.comma())
 }
 
 /// The ends of the link that this element shows, if it shows one.

@@ -6,7 +6,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, story};
-use raft_playground::collect::Collect;
 use raft_playground::layout::{Point, Ring, tenths};
 use raft_playground::model::network;
 use raft_playground::session::Action;
@@ -117,7 +116,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let side = |side: bool| {
         let ids = (1..).zip(&sides).filter(move |&(_, &it)| it == side);
         let names = ids.map(|(id, _)| story::server(id).text(props.lang));
-        names.collect_vec().join(" ")
+        names.collect::<Vec<_>>().join(" ")
     };
     // Extended beyond the picture at both ends, because the partition follows the whole straight line.
     let (dx, dy) = (line.to.x - line.from.x, line.to.y - line.from.y);

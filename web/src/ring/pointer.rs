@@ -6,7 +6,6 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::ui::dom;
-use crate::ui::numbers::digits;
 
 pub(crate) fn view((): &()) -> Html {
     let follow = Callback::from(|event: PointerEvent| follow(&event));
@@ -24,6 +23,6 @@ fn follow(event: &PointerEvent) {
     let y = (f64::from(event.client_y()) - area.top()) / area.height().max(1.0);
     let style = layer.unchecked_into::<HtmlElement>().style();
     for (name, share) in [("--x", x), ("--y", y)] {
-        let _ = style.set_property(name, &digits((share.clamp(0.0, 1.0) * 10_000.0).round() / 100.0));
+        let _ = style.set_property(name, &format!("{:.2}", share.clamp(0.0, 1.0) * 100.0));
     }
 }

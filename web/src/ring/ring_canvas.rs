@@ -7,7 +7,6 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use raft_playground::collect::Collect;
 use raft_playground::layout::Point;
 use raft_playground::model::{MessageView, Scene};
 use raft_playground::picture::{Clock, Flight, Mark, Picture};
@@ -282,7 +281,7 @@ impl Surface {
     fn resize(&self, style: &CanvasStyle) {
         let css = self.canvas.style();
         for (name, pixels) in [("width", style.width), ("height", style.height)] {
-            let _ = css.set_property(name, &crate::ui::numbers::px(pixels / style.density / style.zoom));
+            let _ = css.set_property(name, &format!("{}px", pixels / style.density / style.zoom));
         }
     }
 }
@@ -328,7 +327,7 @@ impl Observer {
         let window = web_sys::window()?;
         let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
         let themes = themes.iter().filter_map(|query| window.match_media(query).ok()?);
-        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect_vec();
+        let mut sources: Vec<web_sys::EventTarget> = themes.map(JsCast::unchecked_into).collect();
         for theme in &sources {
             theme.add_event_listener_with_callback("change", callback).ok()?;
         }

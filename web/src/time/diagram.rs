@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use crate::ring::server::role_class;
 use crate::time::lanes::percent;
-use crate::ui::numbers::digits;
 use crate::ui::{Part, Ui, dom};
 
 const ROW_HEIGHT_PX: u64 = 22;
@@ -167,7 +166,7 @@ fn wheel(event: &WheelEvent, from_us: u64, window_us: u64) -> Option<Action> {
             .map(|turned| js_sys::parse_float(&turned));
         let turned = before.unwrap_or(0.0) + event.delta_y();
         let zooms = turned.abs() >= ZOOM_STEP_PX;
-        let _ = picture.set_attribute("data-turned", &digits(if zooms { 0.0 } else { turned }));
+        let _ = picture.set_attribute("data-turned", &if zooms { 0.0 } else { turned }.to_string());
         let about_us = from_us + us_in(f64::from(event.client_x()) - area.left()).max(0.0) as u64;
         return zooms.then(|| zoom(turned < 0.0, Some(about_us)));
     }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, controls, events, story, time};
-use raft_playground::collect::Collect;
 use raft_playground::layout::{self, is_dense, mark_at, share, tenths, time_at};
 use raft_playground::model::{Lane, Mark, MarkKind, Role, Stretch};
 use raft_playground::palette::term_class;
@@ -35,7 +34,7 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props, [past, all_marks]: &[Part; 2]) -> Html {
     let Props { lanes, marks, ui, .. } = props;
     let (span_us, lang) = (props.span_us, ui.lang);
-    let by_server: Rc<[u64]> = lanes.iter().map(|lane| lane.server).collect_rc();
+    let by_server: Rc<[u64]> = lanes.iter().map(|lane| lane.server).collect();
     let seek_to_pointer = ui.on_some({
         let marks = Rc::clone(marks);
         // Seeking pauses playback, or the chosen moment would pass immediately.
@@ -204,7 +203,7 @@ struct MarksProps {
 }
 
 pub(crate) fn marks(props: &Props) -> Html {
-    let names: Rc<[Text]> = props.lanes.iter().map(|lane| lane.name.clone()).collect_rc();
+    let names: Rc<[Text]> = props.lanes.iter().map(|lane| lane.name.clone()).collect();
     let groups = props.marks.chunks(MARKS_PER_GROUP).map(|marks| MarksProps {
         marks: marks.into(),
         names: names.clone(),

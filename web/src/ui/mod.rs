@@ -5,7 +5,6 @@ mod intent;
 pub(crate) mod lesson_intent;
 pub(crate) mod limited;
 pub(crate) mod long_press;
-pub(crate) mod numbers;
 mod part;
 pub(crate) mod popover;
 pub(crate) mod recycled_keys;

@@ -13,7 +13,6 @@ pub(crate) use self::words::{durable, generic_text};
 use super::reason;
 use super::rule_off::rule_is_off;
 use super::story::Narrator;
-use crate::collect::Collect;
 use crate::model::details::EventDetails;
 
 impl EventDetails {
@@ -41,7 +40,7 @@ impl EventDetails {
             },
             why,
             section,
-            causes: causes.into_iter().map(EventCause::line).collect_rc(),
+            causes: causes.into_iter().map(EventCause::line).collect(),
             root,
         })
     }

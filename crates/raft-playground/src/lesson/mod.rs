@@ -29,7 +29,6 @@ pub use progress::LessonProgress;
 pub use remote::{Navigation, Remote};
 pub use visit::Visit;
 
-use crate::collect::Collect;
 use crate::model::example::{Chapter, Library};
 
 pub const MOMENTS_MAX: usize = 100;
@@ -96,7 +95,7 @@ impl Lesson {
     pub fn of_course(course: &Chapter) -> Lesson {
         let targets = course.examples.iter().map(|example| LinkTarget::step(&example.id, 1));
         Lesson {
-            moments: targets.map(Moment::at).collect_vec(),
+            moments: targets.map(Moment::at).collect(),
             ..Lesson::default()
         }
     }

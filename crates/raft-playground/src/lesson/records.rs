@@ -1,8 +1,6 @@
 //! Texts as records: one per line, with a tab between two fields. In a field, `\t`, `\n` and `\\` stand for a tab, a line
 //! break and a backslash.
 
-use crate::collect::Collect;
-
 pub(super) fn write(text: &mut String, fields: &[&str]) {
     for (nth, field) in fields.iter().enumerate() {
         if nth > 0 {
@@ -22,7 +20,7 @@ pub(super) fn write(text: &mut String, fields: &[&str]) {
 
 pub(super) fn read(text: &str) -> impl Iterator<Item = Vec<String>> {
     text.split_terminator('\n')
-        .map(|record| record.split('\t').map(unescaped).collect_vec())
+        .map(|record| record.split('\t').map(unescaped).collect())
 }
 
 fn unescaped(field: &str) -> String {
@@ -46,5 +44,5 @@ pub(super) fn write_flags(flags: &[bool]) -> String {
 }
 
 pub(super) fn read_flags(field: &str) -> Vec<bool> {
-    field.bytes().map(|digit| digit == b'1').collect_vec()
+    field.bytes().map(|digit| digit == b'1').collect()
 }

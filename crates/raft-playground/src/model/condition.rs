@@ -3,7 +3,6 @@
 use playground_text::{Text, ring, trace};
 
 use super::{Role, ServerView};
-use crate::collect::Collect;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Membership {
@@ -42,7 +41,7 @@ impl ServerView {
             },
             self.clock(),
         ];
-        conditions.into_iter().flatten().collect_vec()
+        conditions.into_iter().flatten().collect()
     }
 
     /// By how much its clock runs fast or slow, if it does.

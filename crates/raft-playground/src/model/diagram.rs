@@ -107,7 +107,7 @@ impl Diagram {
         let mut items: Vec<(u64, String)> = Vec::with_capacity(self.arrows.len() + self.points.len());
         items.extend(self.arrows.iter().map(|arrow| (arrow.event, arrow.text().text(lang))));
         items.extend(self.points.iter().map(|point| (point.event, point.text().text(lang))));
-        items.sort_by_cached_key(|(event, _)| *event);
+        items.sort_by_key(|(event, _)| *event);
         items
     }
 }

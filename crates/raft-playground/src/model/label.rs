@@ -6,7 +6,6 @@ use playground_text::{Arg, Text, messages, story};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload};
 use raft_sim::{Command, Operation, kv};
 
-use crate::collect::Collect;
 use crate::model::NO_OP_LABEL;
 
 /// `x=3`, `x=2→3`, a dash for a no-op, or the members.
@@ -36,11 +35,11 @@ fn set(members: &[NodeId]) -> String {
     let runs = runs.map(|run| match run {
         [first, _, .., last] => format!("{}–{}", first.0, last.0),
         few => {
-            let few: Vec<String> = few.iter().map(|id| id.0.to_string()).collect_vec();
+            let few: Vec<String> = few.iter().map(|id| id.0.to_string()).collect();
             few.join(",")
         }
     });
-    ["{", &runs.collect_vec().join(","), "}"].concat()
+    ["{", &runs.collect::<Vec<_>>().join(","), "}"].concat()
 }
 
 /// `x=3`, or `x=2→3` for a compare-and-set.
@@ -90,10 +89,10 @@ pub(crate) fn request_to_leader(command: &Command) -> Option<Text> {
 /// `S1 S2 | S3`.
 pub(crate) fn groups(groups: &[Vec<NodeId>]) -> Rc<str> {
     let group = |group: &Vec<NodeId>| {
-        let names: Vec<String> = group.iter().map(|id| format!("S{}", id.0)).collect_vec();
+        let names: Vec<String> = group.iter().map(|id| format!("S{}", id.0)).collect();
         names.join(" ")
     };
-    let groups: Vec<String> = groups.iter().map(group).collect_vec();
+    let groups: Vec<String> = groups.iter().map(group).collect();
     groups.join(" | ").into()
 }
 

@@ -8,7 +8,6 @@ use playground_text::{Text, cluster, controls};
 use raft_core::NodeId;
 use raft_sim::{Command, DiskConfig, NetworkConfig};
 
-use crate::collect::Collect;
 use crate::model::label;
 
 /// A partition from the menu.
@@ -55,9 +54,9 @@ impl Preset {
             Some(leader) => leads(leader),
             None => otherwise(first),
         };
-        let ids: Vec<u64> = (1..=servers).collect_vec();
+        let ids: Vec<u64> = (1..=servers).collect();
         // The leader first, then round the ring from it.
-        let from_leader: Vec<u64> = (0..servers).map(|step| (first - 1 + step) % servers + 1).collect_vec();
+        let from_leader: Vec<u64> = (0..servers).map(|step| (first - 1 + step) % servers + 1).collect();
         let split = |ids: &[u64], at: u64| {
             let (one, other) = ids.split_at(at as usize);
             vec![one.to_vec(), other.to_vec()]
@@ -78,7 +77,7 @@ impl Preset {
                 let third = servers.div_ceil(3).max(1) as usize;
                 (
                     cluster::three_groups(),
-                    ids.chunks(third).map(<[u64]>::to_vec).collect_vec(),
+                    ids.chunks(third).map(<[u64]>::to_vec).collect(),
                     5,
                 )
             }
@@ -89,7 +88,7 @@ impl Preset {
                 groups.extend(split(&far, 1.min(far.len() as u64)));
                 (cluster::bridge(), groups, 3)
             }
-            Preset::EachAlone => (cluster::each_alone(), ids.iter().map(|&id| vec![id]).collect_vec(), 3),
+            Preset::EachAlone => (cluster::each_alone(), ids.iter().map(|&id| vec![id]).collect(), 3),
             Preset::LeaderDeaf => (
                 by_leader(cluster::leader_deaf, cluster::server_deaf),
                 split(&from_leader, 1),
@@ -103,9 +102,9 @@ impl Preset {
             ids.iter()
                 .filter(|id| group.contains(id))
                 .map(|&id| NodeId(id))
-                .collect_vec()
+                .collect()
         };
-        let groups: Vec<Vec<NodeId>> = groups.into_iter().map(members).collect_vec();
+        let groups: Vec<Vec<NodeId>> = groups.into_iter().map(members).collect();
         let (sign, commands) = match (self, &*groups) {
             (Preset::Bridge, [near, _, far]) => {
                 let directions = near.iter().flat_map(|&a| far.iter().map(move |&b| (a, b)));
@@ -139,14 +138,14 @@ pub(crate) fn cut(from: NodeId, to: NodeId) -> Command {
 
 /// Heals all links first: otherwise earlier cuts would remain.
 fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
-    std::iter::once(Command::HealAll).chain(cuts).collect_vec()
+    std::iter::once(Command::HealAll).chain(cuts).collect()
 }
 
 /// Partitions the servers by which side of a line they are on. `None` if one side is empty.
 pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
     let side = |side: bool| -> Vec<NodeId> {
         let here = (1..).zip(sides).filter(|&(_, &it)| it == side);
-        here.map(|(id, _)| NodeId(id)).collect_vec()
+        here.map(|(id, _)| NodeId(id)).collect()
     };
     // The first server's side first.
     let first = sides.first().copied().unwrap_or(true);

@@ -4,7 +4,6 @@ use playground_text::{Text, logs, ring};
 
 use super::log::NO_OP_LABEL;
 use super::{DiskState, LinkView, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
-use crate::collect::Collect;
 
 /// How many entries at the end of each log count as visible.
 const ENTRIES: usize = 12;
@@ -202,7 +201,7 @@ fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
 
 fn in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
     let first = row.last_index() + 1 - row.entries.len().min(ENTRIES) as u64;
-    let entries: Vec<_> = row.entries.latest(ENTRIES).collect_vec();
+    let entries: Vec<_> = row.entries.latest(ENTRIES).collect();
     let any = |has_sign: &dyn Fn(u64, &super::LogEntry) -> bool, sign| {
         let mut entries = (first..).zip(&entries);
         entries.any(|(index, entry)| has_sign(index, entry)).then_some(sign)

@@ -7,7 +7,6 @@ use raft_core::Settings;
 use raft_sim::{Config, Zones, ZonesError};
 
 use super::{Tally, TallyGroup};
-use crate::collect::Collect;
 
 /// The layouts that the menu offers.
 pub const LAYOUTS: [&str; 5] = ["1+1", "2+2", "3+2", "1+1+1", "2+2+1"];
@@ -180,7 +179,7 @@ impl FailureTable {
             (self.config.raft.election_timeout_us_min > Settings::default().election_timeout_us_min)
                 .then(|| words::assumed_timeout(self.config.raft.election_timeout_us_min)),
         ];
-        notes.into_iter().flatten().collect_vec()
+        notes.into_iter().flatten().collect()
     }
 }
 

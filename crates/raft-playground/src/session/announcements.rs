@@ -4,7 +4,6 @@ use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline};
 
 use super::Session;
-use crate::collect::Collect;
 use crate::explain::story::{Narrator, StoryLine};
 use crate::model::StoryKind;
 use crate::model::details::EventDetails;
@@ -62,7 +61,7 @@ impl Session {
             .map(|line| &line.story)
             .filter(|it| it.missing_rule.is_some());
         let reasons = decided.flat_map(|it| [Some(it.what.clone()), it.why.clone()]).flatten();
-        done.into_iter().chain(reasons).chain(results).collect_vec()
+        done.into_iter().chain(reasons).chain(results).collect()
     }
 
     pub(super) fn unannounced_lines(&self) -> &[StoryLine] {

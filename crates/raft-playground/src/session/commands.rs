@@ -4,7 +4,6 @@ use raft_core::{NodeId, ReadMode};
 use raft_sim::{ClientId, Command, Config, Operation, Server, kv};
 
 use super::Session;
-use crate::collect::Collect;
 use crate::model::Selection;
 use crate::model::network::Preset;
 use crate::view::queries::{disabled_rules, workload_clients};
@@ -78,7 +77,7 @@ impl Session {
     fn next_read_from(&self, server: NodeId) -> String {
         let state = self.world().server(server).and_then(Server::state);
         let has_value = |key: &&str| state.is_some_and(|state| state.get(key).is_some());
-        let written: Vec<&str> = self.commands_before_cursor().filter_map(written_key).collect_vec();
+        let written: Vec<&str> = self.commands_before_cursor().filter_map(written_key).collect();
         let first = || state?.iter().next().map(|(key, _)| &**key);
         let key = written.into_iter().rev().find(has_value).or_else(first);
         key.map_or_else(|| self.next_read(), str::to_owned)
@@ -93,7 +92,7 @@ impl Session {
 
     pub(super) fn switch_all_rules_on(&mut self) {
         let off = disabled_rules(self.world().rules());
-        self.commands(off.map(|rule| Command::SetRule { rule, on: true }).collect_vec());
+        self.commands(off.map(|rule| Command::SetRule { rule, on: true }).collect());
     }
 
     pub(super) fn commands(&mut self, commands: Vec<Command>) {

@@ -7,7 +7,6 @@ use raft_core::{Index, Node, NodeId, Payload, Term};
 use raft_sim::{ClientId, Command, Milestone, MilestoneKind, Moment, Operation, Serial, Server, World, kv};
 
 use super::{Session, links, opening};
-use crate::collect::Collect;
 use crate::model::Action;
 use crate::model::first_steps::{CutOff, FirstStep, Intervention, Stage};
 use crate::model::network::partition_of_sides;
@@ -168,10 +167,8 @@ impl Session {
                 let has_restarted = self.restart_all();
                 let servers = self.world().servers().len() as u64;
                 let from_leader = |id: u64| (id + servers - leader.0) % servers;
-                let sides: Vec<bool> = (1..=servers)
-                    .map(|id| from_leader(id) < (servers - 1) / 2)
-                    .collect_vec();
-                self.commands(partition_of_sides(&sides).into_iter().collect_vec());
+                let sides: Vec<bool> = (1..=servers).map(|id| from_leader(id) < (servers - 1) / 2).collect();
+                self.commands(partition_of_sides(&sides).into_iter().collect());
                 self.first_steps.has_restarted = has_restarted;
             }
         }
@@ -189,7 +186,7 @@ impl Session {
     fn restart_all(&mut self) -> bool {
         let down = self.world().servers().iter().filter(|server| server.node().is_none());
         let restart = |server: &Server| Command::Restart { server: server.id() };
-        let commands: Vec<Command> = down.map(restart).collect_vec();
+        let commands: Vec<Command> = down.map(restart).collect();
         let was_down = !commands.is_empty();
         self.commands(commands);
         was_down
@@ -353,7 +350,7 @@ fn majority_repair(world: &World) -> Option<Intervention> {
         return None;
     }
     let mut running = running_nodes(world);
-    let ids: Vec<NodeId> = running.clone().map(Node::id).collect_vec();
+    let ids: Vec<NodeId> = running.clone().map(Node::id).collect();
     Some(match running.any(|node| !is_minority(node, &ids)) {
         true => Intervention::Heal,
         false => Intervention::Restart,

@@ -3,7 +3,6 @@
 use raft_core::NodeId;
 use raft_sim::{Command, Links, NetworkConfig, World};
 
-use crate::collect::Collect;
 use crate::model::network::{Dial, cut};
 use crate::view::links::slowest_disk;
 
@@ -27,12 +26,12 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
         }
     }
     let is_together = |(a, b): &(NodeId, NodeId)| groups.iter().any(|group| group.contains(a) && group.contains(b));
-    let cuts = network
+    let cuts: Vec<_> = network
         .cuts()
         .filter(is_together)
         .map(|(from, to)| cut(from, to))
-        .collect_vec();
-    std::iter::once(Command::Partition { groups }).chain(cuts).collect_vec()
+        .collect();
+    std::iter::once(Command::Partition { groups }).chain(cuts).collect()
 }
 
 /// The servers that are linked with a server, also through others, by ascending number.
@@ -43,11 +42,11 @@ pub(super) fn connected(world: &World, server: NodeId, is_linked: &dyn Fn(NodeId
     while let Some(&from) = found.get(next) {
         let new: Vec<NodeId> = ids()
             .filter(|&to| !found.contains(&to) && is_linked(from, to))
-            .collect_vec();
+            .collect();
         found.extend(new);
         next += 1;
     }
-    ids().filter(|id| found.contains(id)).collect_vec()
+    ids().filter(|id| found.contains(id)).collect()
 }
 
 /// Cuts the link between two servers in both directions; if it is cut in either direction, heals it.
@@ -56,7 +55,7 @@ pub(crate) fn toggle(world: &World, a: NodeId, b: NodeId) -> Vec<Command> {
     let cuts = [(a, b), (b, a)].map(|(from, to)| (from, to, network.is_cut(from, to)));
     if cuts.iter().any(|(.., is_cut)| *is_cut) {
         let cuts = cuts.into_iter().filter(|(.., is_cut)| *is_cut);
-        cuts.map(|(from, to, _)| Command::Heal { from, to }).collect_vec()
+        cuts.map(|(from, to, _)| Command::Heal { from, to }).collect()
     } else {
         vec![cut(a, b), cut(b, a)]
     }
@@ -87,7 +86,7 @@ impl Dial {
             Some((a, b)) => {
                 let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
                 let command = |(from, to)| command(Links::One { from, to }, network.link(from, to));
-                directions.into_iter().map(command).collect_vec()
+                directions.into_iter().map(command).collect()
             }
         }
     }

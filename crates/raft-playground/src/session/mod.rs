@@ -55,7 +55,6 @@ pub use undo::ReplacedCluster;
 
 pub use crate::model::Action;
 
-use crate::collect::Collect;
 use crate::explain::event::select_vote;
 use crate::model::MessageKind;
 use crate::model::figure::Lights;
@@ -244,7 +243,7 @@ impl Session {
             Action::SetDial { dial, on, stop } => self.commands(dial.set(self.world(), on, stop)),
             Action::SetDisk { server, disk } => self.commands(menu::set_disk(self.world(), NodeId(server), disk)),
 
-            Action::ToggleSwitch(switch) => self.commands(switch.toggle(self.world()).into_iter().collect_vec()),
+            Action::ToggleSwitch(switch) => self.commands(switch.toggle(self.world()).into_iter().collect()),
             Action::SwitchAllRulesOn => self.switch_all_rules_on(),
             Action::Undo => self.undo(),
             Action::TakeFirstStep(index) => self.take_first_step(index),

@@ -3,7 +3,6 @@
 use playground_text::Text;
 
 use super::Session;
-use crate::collect::Collect;
 use crate::model::{Actor, MarkKind, Story, StoryKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +22,7 @@ impl Session {
             return Vec::new();
         }
         let lines = self.unannounced_lines().iter();
-        let notices = lines.filter_map(|line| notice(&line.story)).collect_vec();
+        let notices: Vec<_> = lines.filter_map(|line| notice(&line.story)).collect();
         self.narration.last_announced = self.world().events();
         notices
     }

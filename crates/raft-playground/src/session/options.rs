@@ -8,7 +8,6 @@ use raft_sim::{Config, ConfigError, Timeline};
 
 use super::cluster::{set_election_timeout, workload};
 use super::{Session, WRITES_PER_SECOND_MAX};
-use crate::collect::Collect;
 use crate::model::cluster::{ClusterSettings, Switch};
 use crate::model::network::{Dial, Setting};
 use crate::model::zones::parse_zones;
@@ -98,7 +97,7 @@ impl Session {
             };
             (switch_name(switch), value.to_owned())
         }));
-        let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect_vec();
+        let off: Vec<&str> = now.off.iter().map(|rule| rule.id()).collect();
         options.push((RULES_OFF, off.join(",")));
         options.extend(links::settings(world).into_iter().map(|Setting { dial, value, .. }| {
             let is_default = value == dial.of(&default.network, &default.disk);

@@ -10,7 +10,6 @@ use raft_sim::{Code, Command, Links, MessageId, Moment, Recording, Timeline};
 use super::goals::GoalAttempt;
 use super::undo::UndoStack;
 use super::{Session, sharing, speed};
-use crate::collect::Collect;
 use crate::model::example::Example;
 use crate::model::menu::ServerMenu;
 use crate::model::network::Preset;
@@ -236,7 +235,7 @@ impl Session {
                 .map(|(from, to)| (NodeId(from), NodeId(to)))
                 .into_iter()
                 .flat_map(|(from, to)| [Command::Cut { from, to }, Command::Heal { from, to }])
-                .collect_vec(),
+                .collect(),
             _ => Vec::new(),
         };
         let offered = items
@@ -248,7 +247,7 @@ impl Session {
             buttons: buttons.map(|button| self.why_not(&self.commands_of(&action_of(button)))),
             forbidden: offered
                 .filter_map(|it| self.why_not(&self.commands_of(&it)).map(|why| (it, why)))
-                .collect_vec(),
+                .collect(),
             no_dials: self.why_not(&[Command::SetLoss { on, ppm: 0 }]),
             no_switches: self.why_not(&[Command::SetRule { rule, on: false }]),
             ..Practice::default()

@@ -6,7 +6,6 @@ use raft_sim::{Command, Server, ServerSummary, World, kv};
 
 use super::first_steps::has_leader_in_minority;
 use super::{Feedback, Session};
-use crate::collect::Collect;
 use crate::model::Action;
 use crate::model::example::{Example, TOUR};
 use crate::model::practice::{Hint, Subject};
@@ -109,7 +108,7 @@ impl Session {
             world,
             servers: world.servers(),
             leader: world.leader(),
-            down: down.map(Server::id).collect_vec(),
+            down: down.map(Server::id).collect(),
             has_just_crashed: matches!(self.last_command(), Some(Command::Crash { .. })),
             quiet_us: last.map_or(0, |(moment, _)| self.now_us().saturating_sub(moment.at.0)),
         }

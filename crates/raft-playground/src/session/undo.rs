@@ -10,7 +10,6 @@ use raft_sim::{Command, Links, Moment, Operation, Recording, Timeline};
 use super::Session;
 use super::announcements::LastAction;
 use super::first_steps::FirstSteps;
-use crate::collect::Collect;
 use crate::model::{Selection, label};
 
 /// How many changes can be undone.
@@ -221,7 +220,7 @@ fn name(commands: &[Command]) -> Text {
             .iter()
             .filter_map(Command::server)
             .map(|id| story::server(id.0))
-            .collect_vec()
+            .collect()
     };
     match &commands[commands.len() - 1] {
         _ if is_each(|it| matches!(it, Command::Crash { .. })) => words::crash_all(servers()),

@@ -4,7 +4,6 @@ use raft_core::NodeId;
 use raft_sim::{Command, Timeline, World};
 
 use super::{Session, links, read_options};
-use crate::collect::Collect;
 use crate::model::Selection;
 use crate::model::zones::{FailureTable, Outage, ZoneEdit, ZoneFault, ZoneView};
 use crate::view::failure_table::recording_of;
@@ -23,10 +22,10 @@ impl Session {
         };
         let servers = world.config().zones.servers_of(zone);
         let commands = match fault {
-            ZoneFault::Down if view.is_down => servers.map(|server| Command::Restart { server }).collect_vec(),
+            ZoneFault::Down if view.is_down => servers.map(|server| Command::Restart { server }).collect(),
             ZoneFault::Down => {
                 let running = servers.filter(|&server| world.node_of(server).is_some());
-                running.map(|server| Command::Crash { server }).collect_vec()
+                running.map(|server| Command::Crash { server }).collect()
             }
             ZoneFault::CutOff if view.is_cut_off => self.reconnect(zone),
             ZoneFault::CutOff => cut_off(world, &view),
@@ -75,7 +74,7 @@ impl Session {
             .into_iter()
             .filter(|&(_, outside)| !stays_away(outside));
         let heal = |(a, b)| [Command::Heal { from: a, to: b }, Command::Heal { from: b, to: a }];
-        let commands = links.flat_map(heal).collect_vec();
+        let commands: Vec<_> = links.flat_map(heal).collect();
         if commands.is_empty() || commands.len() == world.network().cuts().count() {
             return vec![Command::HealAll];
         }
@@ -89,7 +88,7 @@ impl Session {
         options.retain(|(_, value)| !value.is_empty());
         let (read, _) = read_options(options.iter().map(|(name, value)| (*name, &**value)));
         let pairs = options.iter().map(|(name, value)| format!("{name}={value}"));
-        ((read.raft, read.disk) == (config.raft, config.disk)).then(|| pairs.collect_vec().join("&"))
+        ((read.raft, read.disk) == (config.raft, config.disk)).then(|| pairs.collect::<Vec<_>>().join("&"))
     }
 }
 
@@ -99,7 +98,7 @@ fn cut_off(world: &World, zone: &ZoneView) -> Vec<Command> {
         .servers()
         .iter()
         .map(|it| (zone.first..=zone.last).contains(&it.id().0));
-    let mut commands = links::partition_along_line(world, &sides.collect_vec());
+    let mut commands = links::partition_along_line(world, &sides.collect::<Vec<_>>());
     if let Some(Command::Partition { groups }) = commands.first_mut() {
         let own = groups.iter().position(|group| group.contains(&NodeId(zone.first)));
         groups.swap(0, own.unwrap_or(0));

@@ -7,7 +7,6 @@ use raft_trace::describe::{grouped, guarantee, headline};
 use raft_trace::{History, Violation, diagnose};
 
 use super::event_id;
-use crate::collect::Collect;
 use crate::model::rules::rule_texts;
 use crate::model::trace::{TraceCause, TraceViolation};
 
@@ -34,7 +33,7 @@ pub(super) fn broken(history: &History, names: &[Rc<str>], violation: &Violation
             .is_some_and(|first| violation.follows_from == Some(first.guarantee)),
         name,
         meaning,
-        steps: diagnosis.steps.iter().map(step).collect_rc(),
+        steps: diagnosis.steps.iter().map(step).collect(),
         usually: diagnosis.conclusion(),
         rule: rule.map(|rule| (rule_texts(rule)[0].clone(), rule.id())),
     }

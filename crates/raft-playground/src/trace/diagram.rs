@@ -5,7 +5,6 @@ use raft_trace::{Flight, MessageId};
 use super::messages::{is_lost, kind, text};
 use super::overview::{Note, NoteKind};
 use super::{PreparedRun, event_id};
-use crate::collect::Collect;
 use crate::model::diagram::{Arrow, Diagram, Fate, Point, PointKind};
 use crate::view::diagram::{Window, row, thin_out, thin_out_points};
 
@@ -36,7 +35,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
         let arrow = arrow(run, MessageId(index as u32), &flights[index])?;
         (arrow.end_us >= from_us).then_some(arrow)
     });
-    let mut arrows: Vec<Arrow> = arrows.collect_vec();
+    let mut arrows: Vec<Arrow> = arrows.collect();
     let mut hidden = if every > 1 { all - all / every } else { 0 } + arrows.len();
     thin_out(&mut arrows, from_us, to_us);
     hidden -= arrows.len();
@@ -52,7 +51,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
         ..point_at(run, violation.event)
     });
     let violated = violated.filter(|point| (from_us..to_us).contains(&point.at_us));
-    let mut points: Vec<Point> = points.chain(violated).collect_vec();
+    let mut points: Vec<Point> = points.chain(violated).collect();
     hidden += points.len();
     thin_out_points(&mut points, from_us, to_us);
     hidden -= points.len();
@@ -69,7 +68,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
             .lanes
             .iter()
             .map(|lane| row(lane, from_us, to_us))
-            .collect_rc(),
+            .collect(),
         arrows: arrows.into(),
         points: points.into(),
         hidden: hidden as u64,

@@ -7,7 +7,6 @@ use raft_trace::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
-use crate::collect::Collect;
 use crate::layout::shortened;
 use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 
@@ -30,7 +29,7 @@ impl SharedLogs {
     pub(super) fn rows(&mut self, run: &PreparedRun, state: &State) -> Vec<LogRow> {
         let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1].log);
         let rows = (1..).zip(state.servers());
-        rows.map(|(id, server)| self.row(run, id, server, leader)).collect_vec()
+        rows.map(|(id, server)| self.row(run, id, server, leader)).collect()
     }
 
     fn row(&mut self, run: &PreparedRun, id: u64, server: &Server, leader: Option<&Log>) -> LogRow {
@@ -84,7 +83,7 @@ fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
         let theirs = leader.get(index)?;
         (!run.history.are_same(mine, theirs)).then_some(index)
     };
-    both.filter_map(differs).collect_rc()
+    both.filter_map(differs).collect()
 }
 
 impl RecordedLog for TraceEntries {

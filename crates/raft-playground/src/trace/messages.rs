@@ -6,7 +6,6 @@ use raft_trace::{Change, Flight, History, MessageId, MessageKind as Kind, State}
 
 use super::PreparedRun;
 use super::activity::{entry_state, entry_view};
-use crate::collect::Collect;
 use crate::model::{Cargo, MessageKind, MessageView};
 
 /// More than this cannot be told apart in the ring. The latest are shown.
@@ -21,7 +20,7 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
                 ..message(run, id, flight)?
             })
         })
-        .collect_vec();
+        .collect();
     messages.drain(..messages.len().saturating_sub(IN_FLIGHT_MAX));
     messages
 }

@@ -16,7 +16,6 @@ use std::rc::Rc;
 use playground_text::{Text, trace as words};
 use raft_trace::{History, Skipped, State, Violation, describe};
 
-use crate::collect::Collect;
 use crate::model::diagram::Diagram;
 use crate::model::trace::{OpenTrace, TraceHandle, TraceViolation};
 use crate::model::{Action, Actor, Mark, MarkKind, Property, Role, Scene, Selection, Story, TimePanel};
@@ -261,14 +260,14 @@ impl Viewer {
         let about = OpenTrace {
             name: self.name.clone(),
             summary: describe::summary(&run.history),
-            runs: runs.collect_rc(),
+            runs: runs.collect(),
             run: self.run,
             guessed: run.guessed.clone(),
             not_read: (count > 0).then(|| words::lines_not_read(count)),
-            skipped: self.skipped.iter().map(describe::skipped).collect_rc(),
+            skipped: self.skipped.iter().map(describe::skipped).collect(),
             doubts: run.doubts.clone(),
             all_hold: describe::all_hold(&self.skipped),
-            checked: words::checked(run.properties.iter().map(|it| it.name.clone()).collect_vec()),
+            checked: words::checked(run.properties.iter().map(|it| it.name.clone()).collect()),
             broken: run.broken.clone(),
         };
         match &self.last.trace {
@@ -308,7 +307,7 @@ fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
             section: None,
         }
     };
-    (notes[from..end].iter().rev().map(line).collect_vec(), from as u64)
+    (notes[from..end].iter().rev().map(line).collect(), from as u64)
 }
 
 impl Player for Viewer {
@@ -435,5 +434,5 @@ fn with_violations(marks: &[Mark], history: &History, violations: &[Violation]) 
         server: 0,
         kind: MarkKind::Violated,
     });
-    marks.iter().copied().chain(violated).collect_rc()
+    marks.iter().copied().chain(violated).collect()
 }

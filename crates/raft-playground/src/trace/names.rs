@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::collect::Collect;
 use crate::layout::{ems, shortened};
 
 /// A longer name does not fit beside a server.
@@ -12,11 +11,11 @@ const EMS_MAX: f64 = 7.5;
 /// out.
 pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
-        return names.iter().map(|name| ["S", name].concat().into()).collect_vec();
+        return names.iter().map(|name| ["S", name].concat().into()).collect();
     }
     let common = common(names);
     let own = |name| str::get(name, common.0..name.len() - common.1).unwrap_or(name);
-    let own: Vec<&str> = names.iter().map(|name| own(name)).collect_vec();
+    let own: Vec<&str> = names.iter().map(|name| own(name)).collect();
     let same = same_start(&own);
     // Shorten a long name at its end, or else at its start, or else at both.
     let ways: [&dyn Fn(&str) -> String; 3] = [&|name| start_of(name), &|name| end_of(name), &|name| {
@@ -27,15 +26,15 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
         let short = own
             .iter()
             .map(|name| if is_long(name) { cut(name) } else { name.to_string() });
-        let short: Vec<String> = short.collect_vec();
+        let short: Vec<String> = short.collect();
         let is_unique = |(nth, name)| !short[..nth].contains(name);
         short.iter().enumerate().all(is_unique).then_some(short)
     });
     let numbered = (1..)
         .zip(&own)
         .map(|(index, name)| [&start_of(name), "~", &index.to_string()].concat());
-    let short = different.unwrap_or_else(|| numbered.collect_vec());
-    short.into_iter().map(Rc::from).collect_vec()
+    let short = different.unwrap_or_else(|| numbered.collect());
+    short.into_iter().map(Rc::from).collect()
 }
 
 fn start_of(name: &str) -> String {
@@ -49,7 +48,7 @@ fn end_of(name: &str) -> String {
 
 /// How many bytes all names that are too long have in common at their start.
 fn same_start(names: &[&str]) -> usize {
-    let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect_vec();
+    let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect();
     let Some(first) = long.first() else { return 0 };
     let is_same = |&(at, letter): &(usize, char)| {
         let starts_so = |name: &&&str| name.get(at..).is_some_and(|rest| rest.starts_with(letter));

@@ -8,7 +8,6 @@ use raft_trace::{Checker, Guarantee, History, Loading, Problem, Reader, Run as T
 
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, Viewer, broken, names, with_violations};
-use crate::collect::Collect;
 use crate::model::property::{Property, ViolationView};
 
 /// The largest file that can be opened, in megabytes.
@@ -181,14 +180,14 @@ impl RunCheck {
             ..
         } = self;
         let names = names::short(history.servers());
-        let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect_vec();
+        let names: Vec<Rc<str>> = names.iter().map(|name| describe::plain(name).into()).collect();
         let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = overview_builder.finish(&names, end_us);
         // List the guarantees in the order in which they were broken.
         let mut guarantees = Guarantee::ALL.to_vec();
         let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
-        guarantees.sort_by_cached_key(|guarantee| index(guarantee).unwrap_or(violations.len()) as u64);
+        guarantees.sort_by_key(|guarantee| index(guarantee).unwrap_or(violations.len()));
         let properties = guarantees.into_iter().map(|guarantee| {
             let [name, meaning] = describe::guarantee(guarantee);
             let found = violations.iter().find(|violation| violation.guarantee == guarantee);
@@ -213,9 +212,9 @@ impl RunCheck {
             broken: violations
                 .iter()
                 .map(|violation| broken::broken(&history, &names, violation, &violations))
-                .collect_rc(),
-            doubts: doubts.iter().map(describe::doubt).collect_rc(),
-            properties: properties.collect_rc(),
+                .collect(),
+            doubts: doubts.iter().map(describe::doubt).collect(),
+            properties: properties.collect(),
             marks: with_violations(&overview.marks, &history, &violations),
             violations,
             overview,

@@ -7,7 +7,6 @@ use playground_text::{Text, trace as words};
 use raft_trace::{Change, Event, History, Role as TracedRole, State, describe};
 
 use super::role;
-use crate::collect::Collect;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
 use crate::view::lanes::thinned;
 
@@ -171,7 +170,7 @@ impl OverviewBuilder {
             name: words::name(name),
             stretches: stretches.into(),
         });
-        let lanes: Vec<Lane> = lanes.collect_vec();
+        let lanes: Vec<Lane> = lanes.collect();
         Overview {
             thin_lanes: thinned(lanes.clone(), &[], end_us).into(),
             lanes,
@@ -199,7 +198,7 @@ impl NoteKind {
             NoteKind::Snapshot(index) => words::took_snapshot(server, index),
             NoteKind::Members(members) => {
                 let voters = &history.members()[members as usize].voters;
-                let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect_vec();
+                let voters: Vec<&str> = voters.iter().map(|id| &*names[usize::from(id.0)]).collect();
                 words::switched_members(server, &voters.join(", "))
             }
             NoteKind::Noted(note) => words::noted(server, &describe::plain(history.note(note))),

@@ -1,21 +1,22 @@
 //! The ring of a trace.
 
+use std::cmp::Reverse;
+
 use std::rc::Rc;
 
 use playground_text::{Text, ring as ring_words, trace as words};
 use raft_trace::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
 use super::{PreparedRun, role};
-use crate::collect::Collect;
 use crate::layout::SERVERS_MAX;
 use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
 /// The servers that lead, the one with the newest term first.
 pub(super) fn leaders(state: &State) -> Vec<u64> {
     let leads = |(_, server): &(u64, &TracedServer)| server.role == TracedRole::Leader;
-    let mut leaders: Vec<(u64, &TracedServer)> = (1..).zip(state.servers()).filter(leads).collect_vec();
-    leaders.sort_by_cached_key(|(_, server)| u64::MAX - server.term.unwrap_or(0));
-    leaders.into_iter().map(|(id, _)| id).collect_vec()
+    let mut leaders: Vec<(u64, &TracedServer)> = (1..).zip(state.servers()).filter(leads).collect();
+    leaders.sort_by_key(|(_, server)| Reverse(server.term));
+    leaders.into_iter().map(|(id, _)| id).collect()
 }
 
 /// Lines from server to server, as long as they can be told apart.
@@ -34,7 +35,7 @@ pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
         cut_b_to_a: is_cut(b, a),
         has_own_settings: false,
     };
-    pairs.map(link).collect_vec()
+    pairs.map(link).collect()
 }
 
 fn is_cut(run: &PreparedRun, state: &State, from: usize, to: usize) -> bool {
@@ -76,7 +77,7 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
         .iter()
         .filter(|it| (it.event as usize) < state.position());
     let steps = broken.flat_map(|violation| &violation.contradiction);
-    let violators: Vec<ServerId> = steps.map(|step| step.server).collect_vec();
+    let violators: Vec<ServerId> = steps.map(|step| step.server).collect();
     let server = |(index, server): (usize, &TracedServer)| {
         let id = ServerId(index as u16);
         let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
@@ -128,7 +129,7 @@ pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
             violates_property: violators.contains(&id),
         }
     };
-    state.servers().iter().enumerate().map(server).collect_vec()
+    state.servers().iter().enumerate().map(server).collect()
 }
 
 /// The votes that the trace reports, including the candidate's own.
@@ -139,7 +140,7 @@ fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteM
         from,
         state: VoteState::Granted,
     };
-    voters.map(mark).collect_vec()
+    voters.map(mark).collect()
 }
 
 /// The text below a server.

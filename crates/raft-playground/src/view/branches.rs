@@ -9,7 +9,6 @@ use raft_sim::{
     ClientDifference, Command, Difference, DifferingKey, Event, EventKind, ServerStatus, ServerSummary, Timeline,
 };
 
-use crate::collect::Collect;
 use crate::explain::event::generic_text;
 use crate::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
 use crate::model::label;
@@ -21,7 +20,7 @@ impl Branches {
         let leader = leader_node(world);
         let mut others: Vec<Branch> = (0..timeline.branches().len())
             .map(|index| branch(timeline, index))
-            .collect_vec();
+            .collect();
         others.reverse();
         Branches {
             number: timeline.branch_number(),
@@ -110,8 +109,8 @@ impl Comparison {
             at_us: at.0,
             left_us: Some(left.0).filter(|&left| left < at.0),
             first: first.map(|event| event.map(|event| (event.at.0, describe_event(&event)))),
-            servers: servers.iter().map(server).collect_rc(),
-            clients: clients.iter().map(client).collect_rc(),
+            servers: servers.iter().map(server).collect(),
+            clients: clients.iter().map(client).collect(),
         })
     }
 }
@@ -139,7 +138,7 @@ fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
         ]
         .into(),
         log_from: difference.log_from.map(|index| index.0),
-        keys: difference.keys.iter().map(key).collect_rc(),
+        keys: difference.keys.iter().map(key).collect(),
     }
 }
 

@@ -22,7 +22,6 @@ use super::servers::{keep_entry_counts, servers};
 use super::shared::{shared, shared_rc, shared_str};
 use super::tails::tails;
 use super::zones::zones;
-use crate::collect::Collect;
 use crate::explain::story::Narrator;
 use crate::model::branches::Branches;
 use crate::model::cluster::ClusterSettings;
@@ -162,7 +161,7 @@ impl SceneBuilder {
             cluster: cluster(world, &last.cluster),
             clients: shared(&last.clients, animated_parts.activity.clients.clone()),
             logs: shared(&last.logs, self.logs.rows(world, &last.logs)),
-            story: shared(&last.story, story.cloned().collect_vec()),
+            story: shared(&last.story, story.cloned().collect()),
             story_before: narrator.count_before_latest(world.events()),
             properties: shared(
                 &last.properties,
@@ -206,7 +205,7 @@ fn leaders(world: &World) -> Vec<u64> {
         let index = leaders.partition_point(|&(term, _)| term >= node.current_term());
         leaders.insert(index, (node.current_term(), node.id().0));
     }
-    leaders.iter().map(|&(_, id)| id).collect_vec()
+    leaders.iter().map(|&(_, id)| id).collect()
 }
 
 fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {

@@ -2,7 +2,6 @@
 
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
 
-use crate::collect::Collect;
 use crate::model::{AnswerView, ClientView, PendingCall, label};
 use crate::view::queries::workload_clients;
 
@@ -26,7 +25,7 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
         }),
         queued: client.queued() as u64,
     };
-    world.clients().iter().map(client).collect_vec()
+    world.clients().iter().map(client).collect()
 }
 
 /// The last answer that each client received, brought up to date with each new event.

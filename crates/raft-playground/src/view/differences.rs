@@ -9,7 +9,6 @@ use raft_core::{Index, Log};
 use raft_sim::kv;
 
 use super::shared::shared_or_new;
-use crate::collect::Collect;
 use crate::model::LogRow;
 
 /// Sets in each row what differs from the leader's row. `last` are the rows of the last scene, if they were compared
@@ -34,12 +33,7 @@ pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[
         let indexes = differing(log, leader_log, agreed_until);
         row.differing = shared_or_new(before.map(|row| &row.differing), indexes);
         let is_other = |pair: &&(Rc<str>, Rc<str>)| of_leader.state.binary_search(pair).is_err();
-        let keys = row
-            .state
-            .iter()
-            .filter(is_other)
-            .map(|(key, _)| key.clone())
-            .collect_vec();
+        let keys: Vec<_> = row.state.iter().filter(is_other).map(|(key, _)| key.clone()).collect();
         row.differing_keys = shared_or_new(before.map(|row| &row.differing_keys), keys);
     }
 }
@@ -56,7 +50,7 @@ fn differing(log: &Log<kv::Command>, leader: &Log<kv::Command>, agreed_until: In
     let from = agreed_until.max(log.base().index).max(leader.base().index).next();
     let both = log.iter_from(from).zip(leader.iter_from(from));
     let differing = both.filter(|((_, mine), (_, theirs))| mine != theirs);
-    differing.map(|((index, _), _)| index.0).collect_vec()
+    differing.map(|((index, _), _)| index.0).collect()
 }
 
 #[cfg(test)]

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use crate::collect::Collect;
 use crate::model::Scene;
 
 /// Why there is a new scene to draw.
@@ -72,7 +71,7 @@ impl DrawScheduler {
         };
         let is_due = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
         let indexes = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
-        let due: Vec<usize> = indexes.filter(is_due).collect_vec();
+        let due: Vec<usize> = indexes.filter(is_due).collect();
         let [first, _, ..] = due[..] else {
             return latest.clone();
         };

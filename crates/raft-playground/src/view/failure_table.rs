@@ -6,7 +6,6 @@ use raft_core::{ElectionStyle, NodeId, Rules, Settings};
 use raft_sim::{Config, Moment, Recording, World, Zones};
 
 use super::zones::has_other_members;
-use crate::collect::Collect;
 use crate::model::cluster::ELECTION_TIMEOUTS_MS;
 use crate::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
 use run::{Run, Victims};
@@ -104,7 +103,7 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
         outage,
         voters,
         writes,
-        write_us: (0..zones.list.len()).map(write_us).collect_vec(),
+        write_us: (0..zones.list.len()).map(write_us).collect(),
     }
 }
 
@@ -142,7 +141,7 @@ fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
     let stays_alone = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
     (0..zones.list.len())
         .filter(|&other| (other == zone) == stays_alone)
-        .collect_vec()
+        .collect()
 }
 
 /// The server whose crash hurts most: a voter of the larger side. The largest zone there can still host a leader without

@@ -4,7 +4,6 @@ use playground_text::story;
 use raft_sim::{Milestone, MilestoneKind, Timeline};
 
 use super::shared::shared_or_new;
-use crate::collect::Collect;
 use crate::model::{Lane, Role, Stretch};
 
 /// More stretches than this cannot be told apart in a lane.
@@ -21,7 +20,7 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
     // A server that joined later has no past before that.
     let is_initial = |server: &raft_sim::Server| server.id().0 <= config.servers;
     let begin = |server| Vec::from_iter(is_initial(server).then(|| first(server)));
-    let mut stretches: Vec<Vec<Stretch>> = servers.iter().map(begin).collect_vec();
+    let mut stretches: Vec<Vec<Stretch>> = servers.iter().map(begin).collect();
     for milestone in timeline.milestones() {
         let index = |id| servers.binary_search_by_key(&id, raft_sim::Server::id).ok();
         if let Some(index) = milestone.server.and_then(index) {
@@ -36,7 +35,7 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
             name: story::server(server.id().0),
             stretches: stretches.into(),
         })
-        .collect_vec()
+        .collect()
 }
 
 /// Leaves out stretches that are too short to be seen, so that the cost of drawing does not grow with the history.

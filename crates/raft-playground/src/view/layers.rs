@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use playground_text::{Text, problems, trace};
 
-use crate::collect::Collect;
 use crate::model::example::OpenExample;
 use crate::model::{
     DiskState, Electorate, MessageKind, MessageView, Role, Scene, ServerView, TallyGroup, VoteMark, VoteState,
@@ -175,14 +174,14 @@ impl Layers {
         }
         let shown = |messages: &[MessageView]| {
             let messages = messages.iter().filter(|message| layers.has(layer_of(message.kind)));
-            messages.cloned().collect_rc()
+            messages.cloned().collect()
         };
         Rc::new(Scene {
             servers: scene
                 .servers
                 .iter()
                 .map(|server| layers.server(server, scene))
-                .collect_rc(),
+                .collect(),
             messages: shown(&scene.messages),
             requests: shown(&scene.requests),
             ..(**scene).clone()

@@ -6,7 +6,6 @@ use playground_text::{Lang, examples as words};
 use raft_scenario::{LocalizedText, Scenario};
 use raft_sim::Moment;
 
-use crate::collect::Collect;
 use crate::model::example::{Example, Stop};
 use crate::model::practice::{Exercise, Puzzle};
 
@@ -215,7 +214,7 @@ pub(super) fn to_example(
     let exercise = |stop: &raft_scenario::Stop| match stop.right_choice {
         _ if !stop.task.goals.is_empty() => Some(Exercise::Goals {
             task: stop.task.source.as_str().into(),
-            words: stop.task.goals.iter().map(|goal| local(&goal.words)).collect_vec(),
+            words: stop.task.goals.iter().map(|goal| local(&goal.words)).collect(),
             puzzle: scenario.puzzle.as_ref().map(|puzzle| Puzzle {
                 moves: puzzle.moves,
                 has_solution: puzzle.line.is_some(),
@@ -223,7 +222,7 @@ pub(super) fn to_example(
             }),
         }),
         right => right.map(|right| Exercise::Choices {
-            words: stop.choices.iter().map(local).collect_vec(),
+            words: stop.choices.iter().map(local).collect(),
             right,
         }),
     };
@@ -234,12 +233,12 @@ pub(super) fn to_example(
             None => local(&stop.text),
         },
         is_question: stop.is_question,
-        servers: stop.servers.iter().map(|server| server.0).collect_vec(),
-        entries: stop.entries.iter().map(|index| index.0).collect_vec(),
-        clients: stop.clients.iter().map(|client| client.0).collect_vec(),
+        servers: stop.servers.iter().map(|server| server.0).collect(),
+        entries: stop.entries.iter().map(|index| index.0).collect(),
+        clients: stop.clients.iter().map(|client| client.0).collect(),
         ..at(stop.moment)
     };
-    let mut stops: Vec<Stop> = stops.iter().map(stop).collect_vec();
+    let mut stops: Vec<Stop> = stops.iter().map(stop).collect();
     let has_captions = !stops.is_empty();
     if !has_captions {
         // A scenario without captions is shown to its end.
@@ -265,15 +264,13 @@ pub(super) fn to_example(
     let also = also.map(|text| in_lang(text, if lang == Lang::En { Lang::Zh } else { Lang::En }));
     let keywords = [&scenario.keywords.en, &scenario.keywords.zh];
     let keywords = keywords.into_iter().flat_map(|words| words.split([',', '，', '、']));
-    let also: Vec<Rc<str>> = also.chain(keywords.map(|words| words.trim().into())).collect_vec();
+    let also: Vec<Rc<str>> = also.chain(keywords.map(|words| words.trim().into())).collect();
     Example {
         id: Rc::default(),
         title: local(&scenario.title),
         text: local(&scenario.text),
         code,
-        questions: questions
-            .map(|it| (local(&it.question), local(&it.answer)))
-            .collect_vec(),
+        questions: questions.map(|it| (local(&it.question), local(&it.answer))).collect(),
         also: also.join("\n").into(),
         with_rule: None,
         outcomes: Vec::new(),

@@ -5,7 +5,6 @@
 use raft_core::{ElectionStyle, Rules};
 use raft_sim::{Command, EventKind, Timeline};
 
-use crate::collect::Collect;
 use crate::explain::acts::acts;
 use crate::model::figure::{Act, Clause, Light, Lights};
 
@@ -51,11 +50,11 @@ pub fn lights(timeline: &Timeline) -> Lights {
             }
         }
     }
-    lit.sort_by_cached_key(|(light, _)| light.act.clause as u64);
+    lit.sort_by_key(|(light, _)| light.act.clause as usize);
     let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
     Lights {
         quoted: most_telling.map(|(light, _)| light.clone()).or(last_lit),
-        lit: lit.into_iter().map(|(light, _)| light).collect_vec(),
+        lit: lit.into_iter().map(|(light, _)| light).collect(),
     }
 }
 

@@ -3,7 +3,6 @@
 use raft_core::NodeId;
 use raft_sim::{Config, DiskConfig, World};
 
-use crate::collect::Collect;
 use crate::model::LinkView;
 use crate::model::network::{Dial, Setting};
 
@@ -12,7 +11,7 @@ pub(super) fn links(world: &World) -> Vec<LinkView> {
     let pairs = ids
         .clone()
         .flat_map(|a| ids.clone().filter(move |&b| a < b).map(move |b| (a, b)));
-    pairs.map(|(a, b)| link(world, a, b)).collect_vec()
+    pairs.map(|(a, b)| link(world, a, b)).collect()
 }
 
 pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> LinkView {
@@ -45,7 +44,7 @@ pub(crate) fn settings(world: &World) -> Vec<Setting> {
         value: dial.of(network, &disk),
         back: None,
     };
-    Dial::ALL.into_iter().map(setting).collect_vec()
+    Dial::ALL.into_iter().map(setting).collect()
 }
 
 pub(crate) fn slowest_disk(world: &World) -> DiskConfig {
@@ -66,5 +65,5 @@ pub(crate) fn settings_of(world: &World, a: NodeId, b: NodeId) -> Vec<Setting> {
             back: (back != value).then_some(back),
         }
     };
-    Dial::LINK.into_iter().map(setting).collect_vec()
+    Dial::LINK.into_iter().map(setting).collect()
 }

@@ -6,7 +6,6 @@ use raft_core::{Index, Node, NodeId, Rule, Snapshot};
 use raft_sim::{World, kv};
 
 use super::differences;
-use crate::collect::Collect;
 use crate::model::{LogEntries, LogRow, ProgressView, SimulatedLog};
 use crate::view::queries::leader_node;
 
@@ -21,7 +20,7 @@ impl LogRowBuilder {
         let leader = leader_node(world);
         let before = last.iter().map(Some).chain(std::iter::repeat(None));
         let rows = world.servers().iter().zip(before);
-        let mut rows: Vec<LogRow> = rows.map(|(server, last)| log_row(server, leader, last)).collect_vec();
+        let mut rows: Vec<LogRow> = rows.map(|(server, last)| log_row(server, leader, last)).collect();
         let leader = leader.map(Node::id);
         let is_same = std::mem::replace(&mut self.compared_with, leader) == leader;
         if let Some(leader) = leader {
@@ -81,6 +80,6 @@ fn state(state: Option<&kv::Store>, last: Option<&KeyValues>) -> KeyValues {
         Some(last) => last.clone(),
         None => pairs()
             .map(|(key, value)| (Rc::from(&**key), Rc::from(&**value)))
-            .collect_rc(),
+            .collect(),
     }
 }

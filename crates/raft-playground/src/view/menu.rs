@@ -4,7 +4,6 @@ use playground_text::{Text, server as words};
 use raft_core::{Change, NodeId, ReadMode};
 use raft_sim::{Command, Config, DiskConfig, World};
 
-use crate::collect::Collect;
 use crate::model::Action;
 use crate::model::menu::{MenuItem, MenuRow, ServerMenu};
 use crate::model::practice::Practice;
@@ -239,7 +238,7 @@ pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
         true => Command::Heal { from, to },
         false => Command::Cut { from, to },
     };
-    directions.map(command).collect_vec()
+    directions.map(command).collect()
 }
 
 /// Sets the speed of a disk, and resumes it if it is stalled. Without a speed, stalls it.
@@ -250,10 +249,7 @@ pub(crate) fn set_disk(world: &World, server: NodeId, disk: Option<DiskConfig>) 
         Some(disk) => {
             let resume = is_stalled.then_some(Command::UnstallDisk { server });
             let server = Some(server);
-            resume
-                .into_iter()
-                .chain([Command::SetDisk { server, disk }])
-                .collect_vec()
+            resume.into_iter().chain([Command::SetDisk { server, disk }]).collect()
         }
     }
 }

@@ -3,7 +3,6 @@
 use playground_text::{Text, practice as words, story};
 use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};
 
-use crate::collect::Collect;
 use crate::model::practice::AttemptResult;
 
 pub(crate) fn outcome(verdict: Verdict) -> AttemptResult {
@@ -34,14 +33,14 @@ pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
             .fold(what, |what, max| words::limited(what, times(max)));
         match &*permit.except {
             [] => what,
-            servers => words::except(what, servers.iter().map(|server| story::server(server.0)).collect_vec()),
+            servers => words::except(what, servers.iter().map(|server| story::server(server.0)).collect()),
         }
     };
     let everything = allowed.is_everything.then(words::everything);
     everything
         .into_iter()
         .chain(allowed.permits.iter().map(permit))
-        .collect_vec()
+        .collect()
 }
 
 fn times(times: u64) -> Text {

@@ -28,7 +28,7 @@ pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<ComparedRow>,
     };
     let guarantees = row(words::guarantees(), &|end| verdict(end.world()).text(lang));
     let mut clients: Vec<ClientId> = ends.iter().flat_map(|end| &end.calls).map(|call| call.client).collect();
-    clients.sort_by_cached_key(|client| client.0);
+    clients.sort_unstable();
     clients.dedup();
     clients.retain(|&client| ends[0].answers(client, lang) != ends[1].answers(client, lang));
     let answers = clients

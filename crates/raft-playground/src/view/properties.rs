@@ -7,7 +7,6 @@ use raft_core::Rule;
 use raft_sim::{Command, Event, EventId, EventKind, Property as SimProperty, PropertyKind, Recording, Timeline, World};
 
 use super::details;
-use crate::collect::Collect;
 use crate::model::details::EventLine;
 use crate::model::property::{contradiction, name, says};
 use crate::model::{Property, SometimesProperty, ViolationView};
@@ -36,7 +35,7 @@ pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<
     let guaranteed = SimProperty::ALL
         .iter()
         .filter(|it| it.kind() != PropertyKind::Sometimes);
-    guaranteed.copied().map(property).collect_vec()
+    guaranteed.copied().map(property).collect()
 }
 
 /// The rules that were off when an event happened. Some may be on again since.
@@ -54,7 +53,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
         Command::SetSettings(settings) if settings.check().is_ok() => settings.rules,
         _ => rules,
     });
-    disabled_rules(rules).collect_rc()
+    disabled_rules(rules).collect()
 }
 
 /// The answers to clients that contradict each other in a violation.
@@ -71,7 +70,7 @@ fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLin
     let lines = events
         .filter(is_contradicting)
         .filter_map(|event| details::answer(timeline, event));
-    lines.collect_rc()
+    lines.collect()
 }
 
 pub(super) fn seen(world: &World) -> Vec<SometimesProperty> {
@@ -84,5 +83,5 @@ pub(super) fn seen(world: &World) -> Vec<SometimesProperty> {
         meaning: says(property),
         event: event(property).map(|event| event.0),
     });
-    seen.collect_vec()
+    seen.collect()
 }

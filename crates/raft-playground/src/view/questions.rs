@@ -5,7 +5,6 @@ use playground_text::{Text, practice as words, story};
 use raft_core::{Node, NodeId, Payload, Reason, Role, Term};
 use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Packet, Server, Timeline, World};
 
-use crate::collect::Collect;
 use crate::model::label;
 
 /// How far a question looks ahead, in the longest election timeouts.
@@ -71,7 +70,7 @@ impl Lookahead<'_> {
         };
         let is_silent = !world.server(leader)?.is_active();
         let misses = |node: &&Node<_>| node.id() != leader && (is_silent || world.network().is_cut(leader, node.id()));
-        let servers: Vec<NodeId> = nodes(world).filter(misses).map(Node::id).collect_vec();
+        let servers: Vec<NodeId> = nodes(world).filter(misses).map(Node::id).collect();
         if servers.len() < 2 || !commands.iter().any(silences) {
             return None;
         }
@@ -82,7 +81,7 @@ impl Lookahead<'_> {
         }
         let (first, at) = self.find(|world, _| asking(world)).ok()?;
         let right = servers.iter().position(|&server| server == first)?;
-        let choices = servers.iter().map(|server| story::server(server.0)).collect_vec();
+        let choices: Vec<_> = servers.iter().map(|server| story::server(server.0)).collect();
         // Each heartbeat that is still on its way sets a timer to a new random time.
         let is_quiet = |world: &World| {
             !world.in_flight().any(|flight| {
@@ -122,7 +121,7 @@ impl Lookahead<'_> {
         let candidates = || nodes(self.0.world()).filter(is_candidate);
         let term = candidates().map(Node::current_term).max()?;
         let candidates = candidates().filter(|node| node.current_term() == term);
-        let candidates: Vec<NodeId> = candidates.map(Node::id).collect_vec();
+        let candidates: Vec<NodeId> = candidates.map(Node::id).collect();
         let decided = |world: &World, events: &[Event]| {
             let is_over = candidates.iter().all(|&id| {
                 let node = world.server(id).and_then(Server::node);
@@ -138,7 +137,7 @@ impl Lookahead<'_> {
         let choices = candidates.iter().map(|server| story::server(server.0));
         Some(self.question(
             words::who_leads(term.0),
-            choices.chain([words::nobody()]).collect_vec(),
+            choices.chain([words::nobody()]).collect(),
             answer,
             at,
         ))

@@ -6,7 +6,6 @@ use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines};
 use super::library::to_example;
-use crate::collect::Collect;
 use crate::model::example::Example;
 
 /// A piece takes about a millisecond.
@@ -148,11 +147,7 @@ impl ScenarioRun {
             example,
             failure: failure.map(|failure| describe(failure, lang)),
             timeline: is_long(last).then(|| Box::new(timeline)),
-            remarks: play
-                .failures
-                .iter()
-                .map(|it| Remark::of_failure(it, lang))
-                .collect_vec(),
+            remarks: play.failures.iter().map(|it| Remark::of_failure(it, lang)).collect(),
             lines: ScriptLines::of(play),
         })
     }

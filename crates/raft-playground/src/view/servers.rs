@@ -9,7 +9,6 @@ use raft_sim::{World, kv};
 use super::majorities::electorate;
 use super::shared::shared_or_new;
 use super::votes::votes;
-use crate::collect::Collect;
 use crate::explain::flight::role;
 use crate::model::{DiskState, Electorate, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
 use crate::view::queries::{is_isolated, leader_node, running_nodes};
@@ -19,7 +18,7 @@ pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
     let servers = world.servers().iter().zip(last);
     servers
         .map(|(server, last)| self::server(world, server, last))
-        .collect_vec()
+        .collect()
 }
 
 /// Keeps the last counts of entries. Only screen readers get them from here, and they can wait until the log table is

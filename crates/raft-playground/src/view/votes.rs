@@ -3,7 +3,6 @@
 use raft_core::{Body, ByNode, Node, NodeId};
 use raft_sim::{World, kv};
 
-use crate::collect::Collect;
 use crate::explain::flight::between_servers;
 use crate::model::{VoteMark, VoteState};
 
@@ -21,7 +20,7 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
             None => VoteState::Missing,
         },
     };
-    voters.map(mark).collect_vec()
+    voters.map(mark).collect()
 }
 
 /// Whether a vote request or its reply is in flight, or the reply waits until the vote is durable.

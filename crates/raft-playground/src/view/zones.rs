@@ -3,7 +3,6 @@
 use raft_core::NodeId;
 use raft_sim::{Server, World};
 
-use crate::collect::Collect;
 use crate::model::zones::ZoneView;
 
 pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
@@ -21,7 +20,7 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
             is_cut_off: !outer_links.is_empty() && outer_links.into_iter().all(is_cut),
         }
     };
-    (0..zones.list.len()).map(view).collect_vec()
+    (0..zones.list.len()).map(view).collect()
 }
 
 /// Whether some server knows of other members than those that the cluster started with.
@@ -32,9 +31,9 @@ pub(super) fn has_other_members(world: &World) -> bool {
 
 /// The links that leave a zone, each with the zone's server first.
 pub(crate) fn outer_links(world: &World, zone: usize) -> Vec<(NodeId, NodeId)> {
-    let inside = world.config().zones.servers_of(zone).collect_vec();
+    let inside: Vec<_> = world.config().zones.servers_of(zone).collect();
     let outside = world.servers().iter().map(Server::id).filter(|id| !inside.contains(id));
     outside
         .flat_map(|to| inside.iter().map(move |&from| (from, to)))
-        .collect_vec()
+        .collect()
 }

@@ -1,7 +1,6 @@
 //! Parses conditions. What they say about a server is parsed in `server`.
 
 use super::{ClientState, Condition, EventFilter, MemberList, Membership, ServerState};
-use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{Instruction, drift_ppm};
 use crate::line::Line;
@@ -149,7 +148,7 @@ impl Condition {
         if is_no_client || line.accept_any(&["a client", "any client"]) {
             let of = Condition::parse_of_client(line, is_awaited)?;
             let each = (1..=Config::CLIENTS_MAX).map(|client| vec![of(ClientId(client))]);
-            return Ok(Condition::Either(each.collect_vec()).negated_if(is_no_client));
+            return Ok(Condition::Either(each.collect()).negated_if(is_no_client));
         }
         if let Some(client) = line.optional(Line::client) {
             let start = *line;
@@ -219,7 +218,7 @@ impl Condition {
         };
         line.accept_sign(",");
         line.expect("or")?;
-        let mut subjects: Vec<ServerSelector> = first.into_iter().map(ServerSelector::Server).collect_vec();
+        let mut subjects: Vec<ServerSelector> = first.into_iter().map(ServerSelector::Server).collect();
         subjects.push(ServerSelector::parse(line)?);
         Ok(subjects)
     }
@@ -255,7 +254,7 @@ impl Condition {
                 // "S1 and S2 do not lead" means that neither does.
                 List(ids) => {
                     let each = ids.into_iter().map(|id| vec![condition(Server(id))]);
-                    Condition::Either(each.collect_vec()).negated_if(true)
+                    Condition::Either(each.collect()).negated_if(true)
                 }
                 Anybody | Everybody | Followers | Majority => {
                     let hint = "try something like \"nobody leads\" or \"not everybody has x=1\"";

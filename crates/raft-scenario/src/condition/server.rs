@@ -3,7 +3,6 @@
 use raft_core::Index;
 
 use super::{Belief, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent, ServerState};
-use crate::collect::Collect;
 use crate::error::ParseError;
 use crate::instruction::{AdminRequest, members};
 use crate::line::Line;
@@ -15,7 +14,7 @@ impl MemberList {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<MemberList, ParseError> {
         let (members, names_learners) = members(line)?;
         Ok(MemberList {
-            ids: members.members().collect_vec(),
+            ids: members.members().collect(),
             learners: names_learners.then(|| members.learners().to_vec()),
         })
     }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use raft_core::NodeId;
 
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageScope, ServerAction};
-use crate::collect::Collect;
 use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Links, Server, World};
@@ -37,7 +36,7 @@ impl Instruction {
                     return Err(problem);
                 }
                 let ids = ids.into_iter();
-                ids.flat_map(|server| act.commands(server, world)).collect_vec()
+                ids.flat_map(|server| act.commands(server, world)).collect()
             }
             Instruction::For(fault, _) => fault.commands(world)?,
             Instruction::Disk(who, disk) => {
@@ -45,7 +44,7 @@ impl Instruction {
                     server: Some(server),
                     disk: disk.clone(),
                 });
-                disks.collect_vec()
+                disks.collect()
             }
             Instruction::Disks(disk) => vec![Command::SetDisk {
                 server: None,
@@ -53,16 +52,15 @@ impl Instruction {
             }],
             Instruction::Drift(who, ppm) => {
                 let ids = who.resolve(world)?.into_iter();
-                ids.map(|server| Command::SetDrift { server, ppm: *ppm }).collect_vec()
+                ids.map(|server| Command::SetDrift { server, ppm: *ppm }).collect()
             }
             Instruction::Clock(who, by_us) => {
                 let ids = who.resolve(world)?.into_iter();
-                ids.map(|server| Command::SetClock { server, by_us: *by_us })
-                    .collect_vec()
+                ids.map(|server| Command::SetClock { server, by_us: *by_us }).collect()
             }
             Instruction::Links { cut, links } => {
                 let ways = links.resolve(world)?.into_iter();
-                ways.map(|way| link_command(way, *cut)).collect_vec()
+                ways.map(|way| link_command(way, *cut)).collect()
             }
             Instruction::Partition(groups) => vec![Command::Partition {
                 groups: partition(groups, world)?,
@@ -72,8 +70,7 @@ impl Instruction {
             Instruction::Link(change, None) => vec![change.command(Links::All)],
             Instruction::Link(change, Some(links)) => {
                 let ways = links.resolve(world)?.into_iter();
-                ways.map(|(from, to)| change.command(Links::One { from, to }))
-                    .collect_vec()
+                ways.map(|(from, to)| change.command(Links::One { from, to })).collect()
             }
             Instruction::Ask(client, to, operation) => {
                 let to = to.as_ref().map(|who| who.resolve(world)).transpose()?;
@@ -104,12 +101,12 @@ impl Instruction {
             }
             Instruction::Messages(fault, MessageScope::Now, filter) => {
                 let matching = world.in_flight().filter(|in_flight| filter.selects(in_flight, world));
-                let mut ids: Vec<_> = matching.map(|in_flight| in_flight.id).collect_vec();
+                let mut ids: Vec<_> = matching.map(|in_flight| in_flight.id).collect();
                 if ids.is_empty() {
                     return Err(FailureKind::NoMessage);
                 }
-                ids.sort_by_cached_key(|message| message.0);
-                ids.into_iter().map(|message| fault.command(message)).collect_vec()
+                ids.sort_unstable();
+                ids.into_iter().map(|message| fault.command(message)).collect()
             }
             // The player carries these out, because it sees the messages that are sent later.
             Instruction::Messages(..) | Instruction::LeaveMessages => Vec::new(),
@@ -127,7 +124,7 @@ impl Instruction {
     pub(crate) fn future_server(&self, world: &World) -> Option<NodeId> {
         let named: Vec<&ServerSelector> = match self {
             Instruction::Links { links, .. } | Instruction::Link(_, Some(links)) => {
-                links.from.iter().chain(&links.to).collect_vec()
+                links.from.iter().chain(&links.to).collect()
             }
             Instruction::For(fault, _) => return fault.future_server(world),
             Instruction::To(ServerAction::Isolate | ServerAction::Rejoin, who) => vec![who],
@@ -136,7 +133,7 @@ impl Instruction {
                     Group::Servers(who) => Some(who),
                     Group::Rest => None,
                 });
-                servers.flatten().collect_vec()
+                servers.flatten().collect()
             }
             _ => return None,
         };
@@ -156,7 +153,7 @@ impl LinkEnds {
             to = rest(&from, world);
         }
         let pairs = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
-        let mut links: Vec<_> = pairs.filter(|(from, to)| from != to).collect_vec();
+        let mut links: Vec<_> = pairs.filter(|(from, to)| from != to).collect();
         if self.both_ways {
             links.extend(links.clone().into_iter().map(|(from, to)| (to, from)));
         }
@@ -204,5 +201,5 @@ fn partition(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, Failur
 /// All existing servers but these.
 fn rest(taken: &[NodeId], world: &World) -> Vec<NodeId> {
     let ids = world.servers().iter().map(Server::id);
-    ids.filter(|id| !taken.contains(id)).collect_vec()
+    ids.filter(|id| !taken.contains(id)).collect()
 }

@@ -4,7 +4,6 @@
 use raft_core::{Change, Configuration, NodeId};
 
 use super::Instruction;
-use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::evaluate::configuration;
 use crate::failure::FailureKind;
@@ -127,7 +126,7 @@ impl AdminRequest {
             None => Command::TransferLeadership { to },
             Some(server) => Command::TransferLeadershipAt { server, to },
         };
-        let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect_vec();
+        let each = |ids: Vec<NodeId>, of: fn(NodeId) -> Change| ids.into_iter().map(|id| change(of(id))).collect();
         Ok(match self {
             // Servers that are added may not exist yet.
             AdminRequest::AddVoter(who) => each(who.named(world)?, Change::AddVoter),
@@ -141,7 +140,7 @@ impl AdminRequest {
                 let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
                 vec![change(Change::Replace(next))]
             }
-            AdminRequest::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect_vec(),
+            AdminRequest::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
         })
     }
 

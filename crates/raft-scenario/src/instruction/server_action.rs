@@ -3,7 +3,6 @@
 use raft_core::NodeId;
 
 use super::commands::link_command;
-use crate::collect::Collect;
 use crate::failure::FailureKind;
 use raft_sim::{Command, Server, World};
 
@@ -70,5 +69,5 @@ impl ServerAction {
 fn all_links(world: &World, server: NodeId, cut: bool) -> Vec<Command> {
     let others = world.servers().iter().map(Server::id).filter(|&other| other != server);
     let links = others.flat_map(|other| [(server, other), (other, server)]);
-    links.map(|link| link_command(link, cut)).collect_vec()
+    links.map(|link| link_command(link, cut)).collect()
 }

@@ -1,7 +1,6 @@
 //! Reads numbers, times and percentages.
 
 use super::Line;
-use crate::collect::Collect;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::spelling::is_keyword;
 use raft_sim::Config;
@@ -101,7 +100,7 @@ impl Line<'_> {
 
     /// An error: one of these units should follow the number that begins at `start`.
     fn no_unit(&self, start: &Line<'_>, units: &[&str]) -> ParseError {
-        let ways: Vec<String> = units.iter().map(|unit| format!("\"{unit}\"")).collect_vec();
+        let ways: Vec<String> = units.iter().map(|unit| format!("\"{unit}\"")).collect();
         let ways = match ways.split_last() {
             Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
             _ => ways.concat(),

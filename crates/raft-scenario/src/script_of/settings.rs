@@ -6,7 +6,6 @@ use raft_sim::{Config, DiskConfig, InitialDisk, NetworkConfig, Workload};
 
 use super::wordings::read_mode;
 use super::{percent, time, times};
-use crate::collect::Collect;
 use crate::line::SourceLine;
 use crate::setting::Setting;
 
@@ -22,7 +21,7 @@ pub(super) fn of_config(config: &Config) -> Vec<String> {
     };
     let changed = without(cluster(config), &cluster(&Config::default()));
     let disks = config.initial_disks.iter().flat_map(of_disk);
-    changed.into_iter().map(checked).chain(disks).collect_vec()
+    changed.into_iter().map(checked).chain(disks).collect()
 }
 
 fn of_disk(
@@ -33,7 +32,7 @@ fn of_disk(
         vote,
     }: &InitialDisk,
 ) -> Vec<String> {
-    let terms: Vec<String> = log.iter().map(|term| term.0.to_string()).collect_vec();
+    let terms: Vec<String> = log.iter().map(|term| term.0.to_string()).collect();
     let terms = if log.is_empty() { "empty" } else { &terms.join(" ") };
     let mut lines = vec![format!("log of S{}: {terms}", server.0)];
     if log.last().copied().unwrap_or_default() != *term {
@@ -144,12 +143,12 @@ fn nodes(settings: &Settings) -> Vec<String> {
         .iter()
         .filter(|(is_on, _)| *is_on)
         .map(|(_, name)| *name)
-        .collect_vec();
+        .collect();
     let off: Vec<&str> = Rule::ALL
         .iter()
         .filter(|rule| !rules.has(**rule))
         .map(|rule| rule.id())
-        .collect_vec();
+        .collect();
     let mut lines = vec![
         format!("heartbeat: {}", time(heartbeat_interval_us)),
         format!(

@@ -4,7 +4,6 @@ use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
 
 use super::{is_line_break, percent, settings, time, times};
-use crate::collect::Collect;
 use crate::message_filter::describe_message;
 use crate::play::delays_election;
 use crate::refusal::describe_request;
@@ -99,7 +98,7 @@ fn partition(groups: &[Vec<NodeId>]) -> Vec<String> {
             true => empty.map(str::to_string),
             false => Some(ServerSelector::List(group.clone()).to_string()),
         };
-        let names: Vec<String> = groups.iter().filter_map(name).collect_vec();
+        let names: Vec<String> = groups.iter().filter_map(name).collect();
         // A server in no group is alone, so one group of one separates all servers.
         format!(
             "partition {}",

@@ -403,7 +403,7 @@ mod tests {
     #[test]
     fn the_numbers_of_the_rules_never_change() {
         let mut rules = Rule::ALL.to_vec();
-        rules.sort_by_cached_key(|&rule| rule_number(rule));
+        rules.sort_by_key(|&rule| rule_number(rule));
         let ids: Vec<_> = rules
             .iter()
             .map(|rule| format!("{} {}", rule_number(*rule), rule.id()))

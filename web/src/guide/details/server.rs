@@ -1,7 +1,6 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
 use playground_text::{Lang, controls, logs, ring, server as words, story as names};
-use raft_playground::collect::Collect;
 use raft_playground::model::Sign;
 use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
 use raft_playground::session::Action;
@@ -22,11 +21,7 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
             menu::open(&button, None);
         }
     };
-    let mut sections: Vec<Html> = details
-        .sections
-        .iter()
-        .map(|fields| section(fields, lang))
-        .collect_vec();
+    let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, lang)).collect();
     if !details.peers.is_empty() {
         // Insert after the sections from figure 2 that all servers have.
         sections.insert(2, peers(details, lang));

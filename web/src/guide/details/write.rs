@@ -1,7 +1,6 @@
 //! The stages of a write, from the request to the answer, each with a button that goes to its time.
 
 use playground_text::{Lang, controls, write};
-use raft_playground::collect::Collect;
 use raft_playground::model::Selection;
 use raft_playground::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use raft_playground::session::Action;
@@ -56,7 +55,7 @@ fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
         _ => "later",
     };
     let what = stage.what.text(lang);
-    let notes: Vec<String> = stage.notes.iter().map(|note| note.text(lang)).collect_vec();
+    let notes: Vec<String> = stage.notes.iter().map(|note| note.text(lang)).collect();
     html! {
         <li key={number} {class} aria-current={stage.is_next.then_some("step")}>
             <span class="number">{ number }</span>

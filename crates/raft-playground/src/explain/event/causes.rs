@@ -6,7 +6,6 @@ use raft_sim::{Command, Event, EventId, EventKind, Milestone, MilestoneKind, Tim
 
 use super::retry;
 use super::words::event_text;
-use crate::collect::Collect;
 use crate::explain::story::{Narrator, StoryLine, starts_election};
 use crate::model::details::{EventLine, RootCause, Statement};
 use crate::model::{Actor, StoryKind, label};
@@ -180,7 +179,7 @@ fn chain_of_lines(
     before: &[Event],
 ) -> (Vec<EventCause>, Vec<EventCause>) {
     let mut causes: Vec<EventCause> = Vec::new();
-    let mut others: Vec<EventCause> = earlier_decision(timeline, narrator, event).into_iter().collect_vec();
+    let mut others: Vec<EventCause> = earlier_decision(timeline, narrator, event).into_iter().collect();
     let (mut later, mut last_step) = (event, event.step);
     let mut rest = before;
     while let Some((cause, before)) = rest.split_first().filter(|_| causes.len() <= LINES_MAX) {
@@ -366,5 +365,5 @@ fn rules_off(narrator: &Narrator, event: &Event) -> Vec<EventCause> {
         }
         _ => false,
     });
-    switched_off.map(|line| EventCause::new(line, true)).collect_vec()
+    switched_off.map(|line| EventCause::new(line, true)).collect()
 }

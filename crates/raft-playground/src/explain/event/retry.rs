@@ -6,7 +6,6 @@ use std::collections::HashSet;
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
 
-use crate::collect::Collect;
 use crate::explain::story::{Narrator, StoryLine};
 
 /// The line about the user's action that lost or delayed the request or the answer, or that kept the server from
@@ -154,7 +153,7 @@ fn server_fault<'a>(
     // The configuration and the rules at that time.
     let (configuration, rules) = timeline.configuration_after(gave_up, server)?;
     let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
-    let members: Vec<NodeId> = configuration.members().collect_vec();
+    let members: Vec<NodeId> = configuration.members().collect();
     let mut faults = Faults::default();
     let mut blamed: Option<&StoryLine> = None;
     let mut found = None;

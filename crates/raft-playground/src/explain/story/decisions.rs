@@ -6,7 +6,6 @@ use raft_core::{IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Event, EventKind};
 
 use super::step::{StepContext, is_made_to_time_out};
-use crate::collect::Collect;
 use crate::explain::decision::Decision;
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::StoryKind::{Appended, Committed, Consequence, Elected, LostElection, Notable, StartedElection};
@@ -189,7 +188,7 @@ impl StepContext<'_> {
             EventKind::Sent { to, .. } => Some(story::server(to.0)),
             _ => None,
         });
-        sent.collect_vec()
+        sent.collect()
     }
 
     /// Whether a server started a disk write in this step.
@@ -285,7 +284,7 @@ impl StepContext<'_> {
         let name = |id: &NodeId| story::server(id.0);
         let term = self.world().term_at(leader, index).unwrap_or_default();
         let lacking = on.iter().filter(|&&id| !self.world().has_on_disk(id, index, term));
-        let lacking: Vec<Text> = lacking.map(name).collect_vec();
+        let lacking: Vec<Text> = lacking.map(name).collect();
         if !lacking.is_empty() {
             let misleading = [
                 Rule::PersistBeforeAcknowledge,
@@ -302,7 +301,7 @@ impl StepContext<'_> {
         }
         line.because(reasons::stored_on_majority(
             index.0,
-            on.iter().map(name).collect_vec(),
+            on.iter().map(name).collect(),
             count,
             of,
         ))

@@ -111,7 +111,7 @@ pub(super) fn stems(text: &str) -> Vec<Rc<str>> {
 /// Lowercase words, and single Chinese characters.
 pub(super) fn words(text: &str) -> Vec<Rc<str>> {
     let mut words = Vec::new();
-    let folded = fold_case(text).replace(['\'', '’'], "");
+    let folded = text.to_lowercase().replace(['\'', '’'], "");
     for word in folded.split(|letter: char| !letter.is_alphanumeric()) {
         let mut rest = word;
         while let Some(letter) = rest.chars().next() {
@@ -125,12 +125,6 @@ pub(super) fn words(text: &str) -> Vec<Rc<str>> {
         }
     }
     words
-}
-
-/// English becomes lowercase, like the endings that [`stem`] knows. Other alphabets only need to be uniform, and a page
-/// that uses them has Unicode's uppercase tables anyway.
-fn fold_case(text: &str) -> String {
-    playground_text::uppercase(text).to_ascii_lowercase()
 }
 
 pub(super) fn is_chinese(letter: char) -> bool {

@@ -3,7 +3,6 @@
 use playground_text::{events, story};
 use raft_sim::{ClientId, Event, EventKind, Timeline};
 
-use crate::collect::Collect;
 use crate::model::details::{ClientDetails, EventLine};
 use crate::model::label;
 use crate::view::clients::{answer_to, clients, operation};
@@ -23,7 +22,7 @@ impl ClientDetails {
         Some(ClientDetails {
             client,
             known_leader: known_leader.map(|server| server.0),
-            history: lines.take(LINES_MAX).collect_rc(),
+            history: lines.take(LINES_MAX).collect(),
         })
     }
 }

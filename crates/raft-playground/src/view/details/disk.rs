@@ -5,7 +5,6 @@ use raft_core::{NodeId, Term};
 use raft_sim::{EventKind, Timeline, World};
 
 use super::fields::{FieldList, servers};
-use crate::collect::Collect;
 
 /// More pending writes than this are only counted.
 const WRITES_MAX: usize = 4;
@@ -57,7 +56,7 @@ fn pending_writes(server: &raft_sim::Server) -> Vec<Text> {
             ];
             parts.into_iter().flatten().reduce(words::with)
         })
-        .collect_vec();
+        .collect();
     match disk.pending().saturating_sub(WRITES_MAX) {
         0 if values.is_empty() => values.push(words::number(0)),
         0 => {}
@@ -111,7 +110,7 @@ fn lost(server: NodeId, kept: u64, had: u64, term: Option<Term>, voted_for: Opti
         term.map(|term| logs::term(term.0)),
         vote(server, voted_for),
     ];
-    losses.into_iter().flatten().collect_vec()
+    losses.into_iter().flatten().collect()
 }
 
 fn vote(server: NodeId, voted_for: Option<NodeId>) -> Option<Text> {

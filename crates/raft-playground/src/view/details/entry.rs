@@ -4,7 +4,6 @@ use playground_text::{Text, logs};
 use raft_core::{Index, Node, NodeId, Payload, Position, Reason, Rule, Term};
 use raft_sim::{Event, EventKind, InitialDisk, MilestoneKind, Server, Timeline, World, kv};
 
-use crate::collect::Collect;
 use crate::model::details::{EntryDetails, EventLine};
 use crate::model::{Selection, label};
 use crate::view::queries::{leader_node, running_nodes};
@@ -39,7 +38,7 @@ impl EntryDetails {
             term: term.0,
             label: entry.map(label::entry).unwrap_or_default(),
             purpose,
-            replicas: replicas.collect_rc(),
+            replicas: replicas.collect(),
             verdict: match is_there {
                 true => {
                     let verdict = verdict(world, at, term);

@@ -3,7 +3,6 @@
 use playground_text::{Text, server as words, story};
 use raft_core::NodeId;
 
-use crate::collect::Collect;
 use crate::model::details::{Field, FieldName, FieldSection};
 
 #[derive(Default)]
@@ -53,7 +52,7 @@ impl FieldList {
 }
 
 pub(super) fn servers(servers: impl IntoIterator<Item = NodeId>) -> Text {
-    let names: Vec<Text> = servers.into_iter().map(|server| story::server(server.0)).collect_vec();
+    let names: Vec<Text> = servers.into_iter().map(|server| story::server(server.0)).collect();
     match names.is_empty() {
         true => words::none(),
         false => words::servers(names),

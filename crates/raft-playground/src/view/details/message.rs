@@ -6,7 +6,6 @@ use playground_text::details as words;
 use raft_core::{Body, Position};
 use raft_sim::{InFlight, Packet, Timeline, kv};
 
-use crate::collect::Collect;
 use crate::explain::flight::between_servers;
 use crate::explain::reason;
 use crate::model::details::{MessageDetails, MessageField};
@@ -16,16 +15,16 @@ use crate::view::in_flight;
 impl MessageDetails {
     pub(super) fn of(timeline: &Timeline, id: u64, dragged: Option<(u64, u64)>) -> Option<MessageDetails> {
         let (messages, requests) = in_flight(timeline, dragged, None);
-        let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect_vec();
+        let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
         let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
-        let mut duplicates: Vec<MessageView> = messages.into_iter().chain(requests).collect_vec();
+        let mut duplicates: Vec<MessageView> = messages.into_iter().chain(requests).collect();
         let message = duplicates.iter().find(|message| message.id == id)?.clone();
         let is_copy = |it: &&InFlight| it.origin == packet.origin && it.id != packet.id;
         let copies = timeline.world().in_flight().filter(is_copy);
-        let copies: Vec<u64> = copies.map(|copy| copy.id.0).collect_vec();
+        let copies: Vec<u64> = copies.map(|copy| copy.id.0).collect();
         duplicates.retain(|message| copies.contains(&message.id));
-        duplicates.sort_by_cached_key(|message| message.id);
+        duplicates.sort_unstable_by_key(|message| message.id);
         let mut fields = MessageFields::default();
         let title = match &packet.packet {
             Packet::Raft(message) => {
@@ -116,7 +115,7 @@ impl MessageFields {
                 let named = request.entries.iter().take(ENTRIES_NAMED_MAX);
                 let mut entries: Vec<String> = named
                     .map(|entry| format!("{} ({})", label::entry(entry), entry.term.0))
-                    .collect_vec();
+                    .collect();
                 entries.extend((request.entries.len() > ENTRIES_NAMED_MAX).then(|| "…".to_owned()));
                 self.add("entries[]", ["[", &entries.join(", "), "]"].concat());
                 self.number("leaderCommit", request.commit.0);

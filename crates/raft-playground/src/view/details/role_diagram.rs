@@ -4,7 +4,6 @@ use playground_text::{Text, reasons, server as words};
 use raft_core::{Instant, Node, NodeId, Reason, Role as CoreRole};
 use raft_sim::{Event, EventKind, Milestone, MilestoneKind, Timeline};
 
-use crate::collect::Collect;
 use crate::explain::decision::Decision;
 use crate::explain::rule_off::why_without;
 use crate::explain::story::is_made_to_time_out;
@@ -33,7 +32,7 @@ impl RoleDiagram {
             Some(RoleState::Leader),
         ];
         RoleDiagram {
-            stages: stages.into_iter().flatten().collect_vec(),
+            stages: stages.into_iter().flatten().collect(),
             now,
             last: last_role_change(timeline, server.id(), now),
         }

@@ -8,7 +8,6 @@ use raft_sim::{InitialDisk, Timeline, World, kv};
 
 use super::disk::{crashes, on_disk};
 use super::fields::{FieldList, servers};
-use crate::collect::Collect;
 use crate::explain::flight::role;
 use crate::model::VoteMark;
 use crate::model::details::{FieldSection, Peer, RoleDiagram, ServerDetails};
@@ -28,7 +27,7 @@ impl ServerDetails {
             sections: sections(timeline, server),
             state: (server.state().into_iter().flat_map(kv::Store::iter))
                 .map(|(key, value)| (key.to_string(), value.to_string()))
-                .collect_vec(),
+                .collect(),
             peers: node.map(peers).unwrap_or_default(),
             title: crate::view::servers::server(timeline.world(), server, None).title(),
             votes: node.map(|node| votes_of(timeline.world(), node)).unwrap_or_default(),
@@ -48,7 +47,7 @@ fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<FieldSection>
         configuration(server).headed(words::configuration(), false),
         sessions(server).headed(words::sessions(), false),
     ];
-    sections.into_iter().flatten().collect_vec()
+    sections.into_iter().flatten().collect()
 }
 
 fn persistent(server: &raft_sim::Server) -> FieldList {
@@ -232,8 +231,5 @@ fn peers(node: &Node<kv::Command>) -> Vec<Peer> {
             ProgressState::Snapshot { .. } => words::sends_snapshot(),
         },
     };
-    progress
-        .filter(|(server, _)| *server != node.id())
-        .map(peer)
-        .collect_vec()
+    progress.filter(|(server, _)| *server != node.id()).map(peer).collect()
 }

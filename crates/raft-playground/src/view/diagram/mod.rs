@@ -15,7 +15,6 @@ use raft_sim::{Cursor, EventId, Timeline};
 use self::events::record_event;
 pub(crate) use self::thinning::{thin_out, thin_out_points};
 pub(crate) use self::window::{Window, ZOOM_LEVELS};
-use crate::collect::Collect;
 use crate::model::Lane;
 use crate::model::diagram::{Arrow, Diagram, DiagramRow, Point, VisibleStretch};
 
@@ -62,14 +61,14 @@ impl DiagramView {
         let (_, causes) = &self.causes;
         let is_cause = |event: u64| causes.contains(&event);
         let in_window = |arrow: &&Arrow| arrow.end_us >= from_us && arrow.sent_us <= to_us;
-        let mut arrows: Vec<Arrow> = self.arrows.values().filter(in_window).cloned().collect_vec();
+        let mut arrows: Vec<Arrow> = self.arrows.values().filter(in_window).cloned().collect();
         for arrow in &mut arrows {
             arrow.is_highlighted = is_cause(arrow.event) || arrow.ended_by.is_some_and(is_cause);
         }
         let all = arrows.len();
         thin_out(&mut arrows, from_us, to_us);
         let in_window = |point: &&Point| (from_us..=to_us).contains(&point.at_us);
-        let mut points: Vec<Point> = self.points.iter().filter(in_window).cloned().collect_vec();
+        let mut points: Vec<Point> = self.points.iter().filter(in_window).cloned().collect();
         for point in &mut points {
             point.is_highlighted = is_cause(point.event);
         }
@@ -80,7 +79,7 @@ impl DiagramView {
             to_us,
             follows: self.window.follows(),
             zooms: self.window.zooms(),
-            rows: lanes.iter().map(|lane| row(lane, from_us, to_us)).collect_rc(),
+            rows: lanes.iter().map(|lane| row(lane, from_us, to_us)).collect(),
             hidden: (all - arrows.len() - points.len()) as u64,
             arrows: arrows.into(),
             points: points.into(),
@@ -116,7 +115,7 @@ impl DiagramView {
     fn find_causes(&mut self, timeline: &Timeline, event: u64) {
         if self.causes.0 != event {
             let causes = timeline.abridged_causes(EventId(event), CAUSES_MAX);
-            self.causes = (event, causes.iter().map(|event| event.id.0).collect_vec());
+            self.causes = (event, causes.iter().map(|event| event.id.0).collect());
         }
     }
 }
@@ -145,6 +144,6 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> DiagramRow {
     DiagramRow {
         server: lane.server,
         name: lane.name.clone(),
-        stretches: visible.collect_rc(),
+        stretches: visible.collect(),
     }
 }

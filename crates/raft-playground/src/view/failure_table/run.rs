@@ -3,7 +3,6 @@
 use raft_core::{Node, NodeId};
 use raft_sim::{Client, ClientId, Command, Config, Moment, Recording, World};
 
-use crate::collect::Collect;
 use crate::model::zones::{Outage, ZoneFault};
 
 /// A fixed seed gives everybody who opens a link the same table.
@@ -65,8 +64,8 @@ impl Run {
     fn fail_zone(&mut self, zone: usize, fault: ZoneFault, server: Option<u64>) {
         let config = self.world.config();
         let ids = (1..=config.servers).map(NodeId);
-        let outside = ids.filter(|&id| config.zones.zone_of(id) != Some(zone)).collect_vec();
-        let inside = config.zones.servers_of(zone).collect_vec();
+        let outside: Vec<_> = ids.filter(|&id| config.zones.zone_of(id) != Some(zone)).collect();
+        let inside: Vec<_> = config.zones.servers_of(zone).collect();
         match fault {
             ZoneFault::Down => inside
                 .into_iter()
@@ -119,7 +118,7 @@ impl Run {
             self.wait(patience_us, &|world| holds(world, &|node| node.commit_index() >= index))?;
             times_us.push(self.world.now().since_us(appended));
         }
-        times_us.sort_by_cached_key(|&us| us);
+        times_us.sort_unstable();
         Some(times_us[TIMED_WRITES / 2])
     }
 

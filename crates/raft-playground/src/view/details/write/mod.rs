@@ -16,7 +16,6 @@ use raft_sim::{
 
 use self::request_history::request_history;
 use self::stages::write_details;
-use crate::collect::Collect;
 use crate::model::Selection;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::view::queries::workload_clients;
@@ -203,7 +202,7 @@ impl FollowedWrite {
         let progress = |world: &World, events: &[Event]| {
             let stages = write_details(world, events, self).stages;
             let done = stages.iter().filter(|stage| stage.done.is_some()).count();
-            let asked = stages[..2].iter().map(|stage| stage.notes.clone()).collect_vec();
+            let asked: Vec<_> = stages[..2].iter().map(|stage| stage.notes.clone()).collect();
             // After the last stage, servers that are late still store the entry and learn of the commit.
             let late = [STORED, stages.len() - 1].map(|stage| stages[stage].notes.clone());
             (done, asked, (done == stages.len()).then_some(late))
@@ -256,7 +255,7 @@ impl FollowedWrite {
         appended_entries
             .into_iter()
             .map(|(_, position)| position.index)
-            .collect_vec()
+            .collect()
     }
 
     /// Whether the user's client sent it, and not one of the workload.

@@ -11,7 +11,6 @@ use super::outcome::outcome;
 use super::request_history::{
     AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, request_history,
 };
-use crate::collect::Collect;
 use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
@@ -145,7 +144,7 @@ fn entry(world: &World, events: &[Event], at: EventAndTime, position: &AppendedE
             .and_then(|event| event.server)
             .map(|server| words::by(server.0))
             .into_iter()
-            .collect_vec(),
+            .collect(),
     };
     let mut of_commit = later
         .iter()
@@ -157,7 +156,7 @@ fn entry(world: &World, events: &[Event], at: EventAndTime, position: &AppendedE
     let learned = learned(later, position, committed_by);
     let count = |servers: &[(NodeId, EventAndTime)], except: NodeId| {
         let members = world.members().into_iter().filter(|&id| id != except);
-        let all: Vec<NodeId> = members.collect_vec();
+        let all: Vec<NodeId> = members.collect();
         let some = servers.iter().filter(|(of, _)| all.contains(of)).count();
         (some as u64, all.len() as u64)
     };
@@ -194,7 +193,7 @@ fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &Append
     let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
     let step = later.first().map(|event| event.step);
     let same_step = later.iter().take_while(|event| Some(event.step) == step);
-    let mut sent: Vec<&Event> = same_step.filter(is_sent).collect_vec();
+    let mut sent: Vec<&Event> = same_step.filter(is_sent).collect();
     if sent.is_empty() {
         // The entry was sent later, as a new leader's first entries are. The messages that carried it are identified by
         // the disk writes that they caused.
