@@ -1,11 +1,11 @@
-//! The part of the ring that changes with every write: the ends of the logs, the leaders' tallies, the clients and the
-//! effects. The page draws it on the canvas, so a change costs no render.
+//! The part of the ring that changes with every write: the log tails, the leaders' tallies, the clients and the
+//! effects. The page draws it on the canvas, so a change does not re-render any component.
 
 use std::rc::Rc;
 
 use super::{ClientView, Tally};
 
-/// The most entries of each log that the ring can show.
+/// The maximum number of entries that the ring shows from each log.
 pub const TAIL_ENTRIES: u64 = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ impl Activity {
         self.tails.iter().map(|tail| tail.last_index).max().unwrap_or(0)
     }
 
-    /// The effects at a time, each with its progress from 0 to 1.
+    /// The effects that are active at `now_us`, each with its progress from 0 to 1.
     pub fn effects_at(&self, now_us: u64) -> impl Iterator<Item = (&Effect, f64)> {
         let effects = self.effects.iter();
         effects
@@ -34,13 +34,13 @@ impl Activity {
     }
 }
 
-/// What one log holds at the last [`TAIL_ENTRIES`] indexes of the longest log.
+/// One log's entries at the last [`TAIL_ENTRIES`] indexes of the longest log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogTail {
     pub last_index: u64,
     /// The last index that a snapshot has replaced; 0 if the log is not compacted.
     pub compacted_index: u64,
-    /// They end at `last_index`. A log that is far behind has none.
+    /// These entries end at `last_index`. Empty if the log is far behind.
     pub entries: Vec<EntryView>,
 }
 
@@ -69,7 +69,7 @@ impl LogTail {
 /// An entry in a log or in a message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct EntryView {
-    /// 0 if a trace does not report it.
+    /// 0 if a trace does not report the term.
     pub term: u64,
     /// As in [`LogEntry::label`](super::LogEntry::label). Empty if a trace does not report the command.
     pub label: Rc<str>,
@@ -78,7 +78,7 @@ pub struct EntryView {
     pub differs: bool,
 }
 
-/// What the holder of an entry knows about it.
+/// What a server knows about an entry in its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum EntryState {
     Committed,
@@ -87,7 +87,7 @@ pub enum EntryState {
     NotDurable,
     /// On the disk of a crashed server, which has no commit index.
     Kept,
-    /// The trace or the chosen layers do not say whether it is committed.
+    /// The trace or the chosen layers do not say whether the entry is committed.
     Unknown,
 }
 
@@ -104,7 +104,7 @@ pub struct Copies {
     pub is_stranded: bool,
 }
 
-/// What keeps an entry from being committed, if anything does.
+/// Whether an entry is committed and, if not, why not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outlook {
     Committed,
@@ -144,8 +144,8 @@ pub enum EffectKind {
     },
 }
 
-/// Keeps a busy cluster calm: of the effects of one kind in one place, only the latest remains, and a steady stream of
-/// commits has none. `effects` are oldest first.
+/// Thins out the effects in a busy cluster. Only the latest effect of each kind in each place is kept, and a steady
+/// stream of commits gets no effects. `effects` must be sorted oldest first.
 pub(crate) fn calmed(effects: &[Effect]) -> Vec<Effect> {
     /// This many commits in quick succession are routine.
     const COMMITS_ROUTINE: usize = 3;

@@ -1,4 +1,4 @@
-//! The answers to clients.
+//! The answers that clients receive.
 
 use std::rc::Rc;
 
@@ -9,9 +9,9 @@ use super::label;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnswerView {
-    /// The write, as in `x=8`, was applied.
+    /// The write, such as `x=8`, was applied.
     Written(Rc<str>),
-    /// The compare-and-set, as in `x=2→3`, found another value than expected.
+    /// The compare-and-set, such as `x=2→3`, did not find the expected value.
     NotWritten(Rc<str>),
     Value {
         key: Rc<str>,

@@ -1,10 +1,10 @@
-//! The branches of the history, and the comparison of two.
+//! The history's branches, and the comparison between two of them.
 
 use std::rc::Rc;
 
 use playground_text::Text;
 
-/// The list of branches, and the comparison of two if it is open.
+/// The list of branches and, if one is open, the comparison.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Branches {
     /// The number of the current branch.
@@ -13,7 +13,7 @@ pub struct Branches {
     pub end_us: u64,
     /// The leader at the cursor, and its term.
     pub leader: Option<(u64, u64)>,
-    /// The other branches, the most recent one first.
+    /// The other branches, most recent first.
     pub others: Rc<[Branch]>,
     pub comparison: Option<Rc<Comparison>>,
 }
@@ -25,15 +25,15 @@ pub struct Branch {
     pub index: usize,
     /// The number that users see; it never changes.
     pub number: u64,
-    /// When it diverges from the current branch, in cluster time.
+    /// The cluster time at which this branch diverges from the current one.
     pub diverges_us: u64,
-    /// The first action in it after that, with its time.
+    /// This branch's first action after the two diverge, with its time.
     pub done: Option<(u64, Text)>,
-    /// The first action after that in the current branch, with its time.
+    /// The current branch's first action after the two diverge, with its time.
     pub instead: Option<(u64, Text)>,
-    /// How far it has been simulated.
+    /// How far this branch has been simulated.
     pub end_us: u64,
-    /// The leader at its end, and its term.
+    /// The leader at the end of this branch, and its term.
     pub leader: Option<(u64, u64)>,
 }
 
@@ -43,11 +43,11 @@ pub struct Comparison {
     /// The index of the other branch, as in [`Branch::index`].
     pub index: usize,
     pub numbers: [u64; 2],
-    /// The time at which they are compared.
+    /// The time at which the branches are compared.
     pub at_us: u64,
-    /// The end of the other branch, if it had to be simulated beyond that for the comparison.
+    /// Where the other branch originally ended, if the comparison had to simulate it further.
     pub left_us: Option<u64>,
-    /// The first event in which they differ, with its time.
+    /// The first event at which the branches differ, with its time.
     pub first: [Option<(u64, Text)>; 2],
     /// The servers that differ.
     pub servers: Rc<[ServerRows]>,
@@ -55,16 +55,16 @@ pub struct Comparison {
     pub clients: Rc<[(u64, Values)]>,
 }
 
-/// A value in the current branch and in the other.
+/// A value in the current branch, and its counterpart in the other branch.
 pub type Values = [Option<Rc<str>>; 2];
 
-/// The differences of one server.
+/// How one server differs between the two branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerRows {
     pub server: u64,
     /// Each field that is compared, with both values.
     pub rows: Rc<[(Text, [Text; 2])]>,
-    /// The index of the first entry in which the logs differ.
+    /// The first index at which the logs differ.
     pub log_from: Option<u64>,
     /// The keys with different values.
     pub keys: Rc<[(Rc<str>, Values)]>,

@@ -6,25 +6,25 @@ use super::AnswerView;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
-    /// Counts from 1.
+    /// Numbered from 1.
     pub id: u64,
-    /// Whether it belongs to the user, and not to the automatic workload.
+    /// Whether this is the user's own client rather than part of the automatic workload.
     pub is_own: bool,
-    /// The last answer that it received, unless its event is no longer recorded.
+    /// The last answer that the client received, unless that event is no longer recorded.
     pub answer: Option<AnswerView>,
-    /// The request that it waits for.
+    /// The request that is awaiting an answer.
     pub call: Option<PendingCall>,
-    /// How many requests wait behind that one: a client sends one at a time.
+    /// How many requests are queued behind `call`. A client sends only one at a time.
     pub queued: u64,
 }
 
-/// A request without an answer yet.
+/// A request that has not been answered yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingCall {
     /// A write, as in `x=3`, or the key of a read.
     pub label: Rc<str>,
-    /// The server to which it was sent last.
+    /// The server that the request was last sent to.
     pub asked: u64,
-    /// How many times it was sent.
+    /// How many times the request has been sent.
     pub tries: u64,
 }

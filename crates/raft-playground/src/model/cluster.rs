@@ -4,9 +4,9 @@ use playground_text::{Text, cluster, rules};
 use raft_core::Rule;
 use raft_sim::Zones;
 
-/// The choices for the writes per second.
+/// The choices for the number of writes per second.
 pub const WRITES: [u64; 6] = [0, 1, 5, 10, 50, 100];
-/// The choices for the number of entries between automatic snapshots; 0 is never.
+/// The choices for the number of entries between automatic snapshots; 0 means never.
 pub const SNAPSHOTS: [u64; 5] = [0, 5, 10, 50, 100];
 /// The choices for the shortest election timeout, in milliseconds.
 pub const ELECTION_TIMEOUTS_MS: [u64; 6] = [150, 500, 1_000, 2_000, 5_000, 10_000];
@@ -14,12 +14,13 @@ pub const ELECTION_TIMEOUTS_MS: [u64; 6] = [150, 500, 1_000, 2_000, 5_000, 10_00
 /// An option that can be switched on and off while the cluster runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Switch {
-    /// First a fixed heartbeat timeout, then a random wait. When it is off, elections work as in the paper.
+    /// A follower waits for a fixed heartbeat timeout and then for a random delay. When this is off, elections work as
+    /// in the paper.
     TwoStage,
     PreVote,
     CheckQuorum,
     LeaseReads,
-    /// Announces commits immediately, not with the next heartbeat.
+    /// The leader announces commits immediately instead of waiting for the next heartbeat.
     AnnounceCommit,
 }
 
@@ -43,7 +44,7 @@ impl Switch {
         }
     }
 
-    /// Its name and its effect.
+    /// The option's name, followed by what it does.
     pub fn about(self) -> Text {
         let does = match self {
             Switch::TwoStage => cluster::two_stage_election_does(),
@@ -55,7 +56,7 @@ impl Switch {
         cluster::option(self.name(), does)
     }
 
-    /// What can go wrong without it.
+    /// What can go wrong when the option is off.
     pub fn without(self) -> Option<Text> {
         match self {
             Switch::PreVote => Some(cluster::without_pre_vote()),
@@ -65,7 +66,6 @@ impl Switch {
     }
 }
 
-/// The current settings of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterSettings {
     /// The number of servers at the start.
@@ -73,11 +73,11 @@ pub struct ClusterSettings {
     pub zones: Zones,
     /// The shortest election timeout.
     pub election_timeout_us: u64,
-    /// Writes of the automatic workload.
+    /// The rate of the automatic workload.
     pub writes_per_second: u64,
-    /// Entries between two automatic snapshots; 0 is never.
+    /// The number of entries between automatic snapshots; 0 means never.
     pub snapshot_every: u64,
-    /// Whether each option is on, and why it cannot be changed, if so.
+    /// Each option, whether it is on, and the reason if it cannot be changed.
     pub switches: [(Switch, bool, Option<Text>); 5],
     pub off: Vec<Rule>,
     /// Whether the servers started with given logs, as in the paper's figures.
@@ -100,7 +100,7 @@ impl Default for ClusterSettings {
 }
 
 impl ClusterSettings {
-    /// A warning while any rule is off.
+    /// The warning to show while any rule is off.
     pub fn warning(&self) -> Option<Text> {
         let off = self.off.len() as u64;
         (off > 0).then(|| rules::not_raft(off))

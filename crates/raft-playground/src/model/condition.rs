@@ -1,4 +1,4 @@
-//! The condition of a server besides its role: membership, connection, disk and clock.
+//! A server's condition apart from its role: membership, connectivity, disk and clock.
 
 use playground_text::{Text, ring, trace};
 
@@ -10,9 +10,9 @@ pub enum Membership {
     Voter,
     /// Receives the log but has no vote.
     Learner,
-    /// Was removed, or was never added.
+    /// The server was removed or was never added.
     NotAMember,
-    /// A trace has not mentioned it yet.
+    /// The trace has not mentioned the server yet.
     Unknown,
 }
 
@@ -27,7 +27,7 @@ pub enum DiskState {
 }
 
 impl ServerView {
-    /// Everything unusual about it, the most important first. Its membership is missing here because [`ServerView::title`]
+    /// Everything unusual about the server, most important first. Membership is left out because [`ServerView::title`]
     /// shows it.
     pub fn conditions(&self) -> Vec<Text> {
         let conditions = [
@@ -44,7 +44,7 @@ impl ServerView {
         conditions.into_iter().flatten().collect()
     }
 
-    /// By how much its clock runs fast or slow, if it does.
+    /// How fast or slow the server's clock runs; `None` if it does not drift.
     pub fn clock(&self) -> Option<Text> {
         let percent = self.drift_ppm.unsigned_abs().div_ceil(10_000);
         match self.drift_ppm {
@@ -54,7 +54,7 @@ impl ServerView {
         }
     }
 
-    /// The name that replaces its role if it is a learner or not a member.
+    /// The title that replaces the role of a server that is not a voter.
     pub fn membership_title(&self) -> Option<Text> {
         match (self.membership, self.role) {
             (_, Role::Crashed | Role::Leader) | (Membership::Voter, _) => None,
@@ -64,12 +64,12 @@ impl ServerView {
         }
     }
 
-    /// Its role, or its membership if it is not a voter.
+    /// The server's role, or its membership if it is not a voter.
     pub fn title(&self) -> Text {
         self.membership_title().unwrap_or_else(|| self.role.word())
     }
 
-    /// The candidate for which a follower voted in this term; the follower itself if it was a candidate and lost.
+    /// The candidate that a follower voted for in this term, which is the follower itself if it campaigned and lost.
     /// Candidates show their own vote in [`ServerView::votes`].
     pub fn follower_vote(&self) -> Option<u64> {
         self.voted_for.filter(|_| self.role == Role::Follower)

@@ -13,14 +13,14 @@ pub struct Diagram {
     pub to_us: u64,
     /// Whether the window follows the cursor.
     pub follows: bool,
-    /// Whether it can be zoomed in, and out.
+    /// Whether the diagram can be zoomed in, and whether it can be zoomed out.
     pub zooms: [bool; 2],
     /// By ascending server number.
     pub rows: Rc<[DiagramRow]>,
     /// By ascending [`Arrow::event`].
     pub arrows: Rc<[Arrow]>,
     pub points: Rc<[Point]>,
-    /// How many arrows and points are left out because there are too many to tell apart.
+    /// How many arrows and points are omitted because there are too many to tell apart.
     pub hidden: u64,
 }
 
@@ -28,7 +28,7 @@ pub struct Diagram {
 pub struct DiagramRow {
     pub server: u64,
     pub name: Text,
-    /// Its roles and terms within the window.
+    /// The server's roles and terms within the window.
     pub stretches: Rc<[VisibleStretch]>,
 }
 
@@ -36,7 +36,8 @@ pub struct DiagramRow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VisibleStretch {
     pub from_us: u64,
-    /// The last one ends with the window even if the cursor is before that: the page covers what is after the cursor.
+    /// The last stretch extends to the end of the window even if the cursor is earlier, because the page covers
+    /// everything after the cursor.
     pub until_us: u64,
     pub role: Role,
     pub term: u64,
@@ -45,7 +46,7 @@ pub struct VisibleStretch {
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    /// The event in which it was sent.
+    /// The event in which the message was sent.
     pub event: u64,
     pub ended_by: Option<u64>,
     pub kind: MessageKind,
@@ -54,10 +55,10 @@ pub struct Arrow {
     pub from: u64,
     pub to: u64,
     pub sent_us: u64,
-    /// When it arrives or was lost.
+    /// When the message arrives or is lost.
     pub end_us: u64,
     pub fate: Fate,
-    /// Whether it is among the causes of the selected event.
+    /// Whether the message is one of the selected event's causes.
     pub is_highlighted: bool,
 }
 
@@ -65,7 +66,7 @@ pub struct Arrow {
 pub enum Fate {
     InFlight,
     Arrived,
-    /// By the network, by the user, or because the link was cut.
+    /// Dropped by the network, by the user or by a cut link.
     Lost,
     Undeliverable,
 }
@@ -78,7 +79,7 @@ pub struct Point {
     pub server: u64,
     pub kind: PointKind,
     pub words: Text,
-    /// Whether it is among the causes of the selected event.
+    /// Whether this event is one of the selected event's causes.
     pub is_highlighted: bool,
 }
 
@@ -90,7 +91,7 @@ pub enum PointKind {
     Started,
     /// A leader advanced its commit index.
     Committed,
-    /// A request of a client arrived.
+    /// A client's request arrived.
     Requested,
     /// The server answered a client.
     Answered,
@@ -102,7 +103,7 @@ impl Diagram {
         self.to_us - self.from_us
     }
 
-    /// The event id and the text of everything in the diagram, in order of time.
+    /// The event id and text of every arrow and point, in chronological order.
     pub fn items(&self, lang: Lang) -> Vec<(u64, String)> {
         let mut items: Vec<(u64, String)> = Vec::with_capacity(self.arrows.len() + self.points.len());
         items.extend(self.arrows.iter().map(|arrow| (arrow.event, arrow.text().text(lang))));

@@ -9,18 +9,17 @@ use serde::{Deserialize, Serialize};
 use super::example_search::SearchIndex;
 use super::practice::{Exercise, Hint, Puzzle, Subject};
 
-/// The tour through Raft that comes with the page.
+/// The ID of the built-in tour of Raft.
 pub const TOUR: &str = "tour";
 /// An alias for the first puzzle that the user has not solved.
 pub const NEXT_PUZZLE: &str = "next-puzzle";
 /// The prefix that turns a rule example's ID into the ID of its variant with the rule on.
 const WITH: &str = "with-";
 
-/// All examples in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Library {
     pub chapters: Vec<Chapter>,
-    /// Words that mean the same, for the search: a line for each meaning.
+    /// The search's table of synonyms, with one line per meaning.
     pub synonyms: Rc<str>,
     #[serde(skip)]
     pub(super) index: SearchIndex,
@@ -30,7 +29,8 @@ pub struct Library {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
     pub title: Rc<str>,
-    /// Whether it leads through examples of other chapters. The search finds them there.
+    /// Whether the chapter is a course, which reuses examples from other chapters. The search indexes those examples
+    /// only in their own chapters.
     pub is_course: bool,
     pub examples: Vec<Rc<Example>>,
 }
@@ -38,22 +38,22 @@ pub struct Chapter {
 /// A recorded history with captions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Example {
-    /// As in links to it.
+    /// The name that links use.
     pub id: Rc<str>,
     pub title: Rc<str>,
     /// A summary of what happens.
     pub text: Rc<str>,
-    /// The code of the recording, at the first stop.
+    /// The recording's code, positioned at the first stop.
     pub code: Rc<str>,
     pub stops: Vec<Stop>,
-    /// The questions that it answers, each with its answer.
+    /// The questions that the example answers, each with its answer.
     pub questions: Vec<(Rc<str>, Rc<str>)>,
-    /// Extra search terms, one per line: the questions in the other language, in their order, then the title in that
-    /// language and the keywords.
+    /// Extra search terms, one per line: the questions in the other language, in order, then the title in that language
+    /// and the keywords.
     pub also: Rc<str>,
-    /// For a rule's example: its variant with the rule on.
+    /// If the example switches a rule off, its variant with the rule on.
     pub with_rule: Option<Rc<Example>>,
-    /// How it ends without and with the rule: a name, and both texts.
+    /// How the two variants end. Each row is a name, the outcome without the rule and the outcome with it.
     pub outcomes: Vec<[Rc<str>; 3]>,
 }
 
@@ -66,7 +66,7 @@ impl Example {
         }
     }
 
-    /// Whether its script is in its ID, and so in every link to it.
+    /// Whether the example's script is embedded in its ID, and therefore in every link to it.
     pub fn is_custom(&self) -> bool {
         self.id.contains('.')
     }
@@ -76,34 +76,34 @@ impl Example {
         self.stops.iter().any(|stop| !stop.goals().is_empty())
     }
 
-    /// The name of its version with the rule on.
+    /// The ID of the variant with the rule on.
     pub fn id_with_rule(&self) -> Rc<str> {
         [WITH, &self.id].concat().into()
     }
 
-    /// If it shows what a rule prevents: the name of its version with the rule off.
+    /// The ID of the variant with the rule off, if this is the variant with the rule on.
     pub fn id_without_rule(&self) -> Option<&str> {
         self.id.strip_prefix(WITH)
     }
 
-    /// Whether it shows what a rule prevents.
+    /// Whether this is the variant of a rule's example that has the rule on.
     pub fn has_rule_on(&self) -> bool {
         self.id.starts_with(WITH)
     }
 }
 
-/// A moment at which time stops for a caption.
+/// A moment at which playback pauses to show a caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// The moment: the number of steps, and the time in microseconds.
+    /// Together with `us`, the stop's moment: a step count and a time in microseconds.
     pub step: u64,
     pub us: u64,
     pub text: Rc<str>,
-    /// Whether it is a question that the next caption answers.
+    /// Whether the caption is a question that the next caption answers.
     pub is_question: bool,
-    /// Whether it only marks the end of a scenario that has no captions.
+    /// Whether the stop merely marks the end of a scenario that has no captions.
     pub is_end: bool,
-    /// Where to look: servers, entries and clients.
+    /// The servers, entries and clients that the caption points at.
     pub servers: Vec<u64>,
     pub entries: Vec<u64>,
     pub clients: Vec<u64>,
@@ -118,7 +118,7 @@ impl Stop {
         }
     }
 
-    /// The words of its goals.
+    /// The descriptions of the stop's goals.
     pub fn goals(&self) -> &[Rc<str>] {
         match self.exercise.as_ref() {
             Some(Exercise::Goals { words, .. }) => words,
@@ -126,7 +126,7 @@ impl Stop {
         }
     }
 
-    /// The possible answers to its question, and the index of the right one.
+    /// The possible answers to the stop's question, and the index of the correct one.
     pub fn choices(&self) -> Option<(&[Rc<str>], usize)> {
         match self.exercise.as_ref()? {
             Exercise::Choices { words, right } => Some((words, *right)),
@@ -144,8 +144,7 @@ impl Library {
         }
     }
 
-    /// The content of the library's file. Only the same build can read it. The format is postcard, because a JSON reader's
-    /// field names and error messages would add 10 KB to the page.
+    /// Serializes the library. Only the same build can read the result.
     pub fn to_bytes(&self) -> Vec<u8> {
         postcard::to_allocvec(self).expect("a library is plain data")
     }
@@ -173,7 +172,7 @@ impl Library {
         pairs.find(|(_, next)| &*next.id == id).map(|(it, _)| it.clone())
     }
 
-    /// For an example with its rule on: the one without it.
+    /// The variant with the rule off, given the variant with the rule on.
     pub fn without_rule(&self, example: &Example) -> Option<Rc<Example>> {
         self.find(example.id_without_rule()?)
     }
@@ -183,7 +182,6 @@ impl Library {
         self.examples().find(|example| example.with_rule.is_some()).cloned()
     }
 
-    /// The course whose last example this is.
     pub fn course_that_ends_with(&self, id: &str) -> Option<&Chapter> {
         self.courses()
             .find(|course| course.examples.last().is_some_and(|last| &*last.id == id))
@@ -193,7 +191,7 @@ impl Library {
         self.chapters.iter().filter(|chapter| chapter.is_course)
     }
 
-    /// All puzzles, the easiest first.
+    /// All puzzles, easiest first.
     pub fn puzzles(&self) -> impl Iterator<Item = &Rc<Example>> {
         self.examples().filter(|example| example.puzzle().is_some())
     }
@@ -206,11 +204,11 @@ impl Library {
 /// What the user does in an example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExampleKind {
-    /// Watches it.
+    /// The user only watches.
     Plain,
-    /// Has to do something at each stop.
+    /// The user has to do something at each stop.
     Tour,
-    /// Has to reach the goals of its first stop, or watches the others.
+    /// The user has to reach the first stop's goals, or can watch the solution in the remaining stops.
     Puzzle,
 }
 
@@ -220,15 +218,15 @@ pub struct OpenExample {
     pub example: Rc<Example>,
     /// The link target: an example's ID and step, or a puzzle's ID and any attempt that came with the link.
     pub address: Rc<str>,
-    /// The index of the question that led here, while its answer is shown first.
+    /// The index of the question that led the user here, while its answer is shown above the caption.
     pub answer: Option<usize>,
     /// How many stops have been reached.
     pub reached: usize,
-    /// Whether time runs to the next one.
+    /// Whether the example is playing toward its next stop.
     pub is_running: bool,
-    /// Whether the user has done something to the cluster, so that it is no longer the example's.
+    /// Whether the user has changed the cluster, so that it no longer follows the example.
     pub has_left: bool,
-    /// Whether what is shown is exactly the moment of the last stop.
+    /// Whether the cursor is exactly at the last stop reached.
     pub is_at_stop: bool,
     pub kind: ExampleKind,
     /// What the user should do next.
@@ -242,7 +240,7 @@ impl OpenExample {
         self.kind == ExampleKind::Tour
     }
 
-    /// Whether the user works on a puzzle, and does not watch its solution.
+    /// Whether the user is working on a puzzle rather than watching its solution.
     pub fn is_attempt(&self) -> bool {
         self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
     }

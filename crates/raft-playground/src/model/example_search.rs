@@ -18,8 +18,8 @@ use self::index::Index;
 use self::ranking::Match;
 use super::example::{Example, Library};
 
-/// A search result, with the index of the example's best-matching question. There is no question if the title
-/// contains every word of the query: then the title describes the result best.
+/// A search result, with the index of the example's best-matching question. If the title contains every word of the
+/// query, the title describes the result best and there is no question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchHit {
     pub example: Rc<Example>,
@@ -31,7 +31,7 @@ const SHARE_MIN: f32 = 0.5;
 const RESULTS_MAX: usize = 12;
 
 impl Library {
-    /// The examples that match a query, best first. Empty if nothing fits.
+    /// The examples that match a query, best first.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Index::new(self));
         let query = index.query(query);
@@ -41,14 +41,15 @@ impl Library {
 
         let (mut by_title, others): (Vec<_>, Vec<_>) =
             matches.into_iter().partition(|it| it.indexed.title_contains(&query));
-        // The shorter a title, the more of it was typed.
+        // Shorter titles come first, because the query covers more of them.
         by_title.sort_by_key(|it| it.indexed.title.len());
         let hit = |it: &Match<'_>, question| SearchHit {
             example: it.indexed.example.clone(),
             question,
         };
         let titles = by_title.iter().map(|it| hit(it, None));
-        // The best title is also listed with its answer, for those who want that rather than the example's guess.
+        // The best title match is also listed with its answer, for readers who want the answer without having to guess
+        // first.
         let answered = by_title.first().filter(|it| it.question.is_some());
         let fitting = others.iter().take_while(|it| anything_fits && it.score >= score_min);
         let answers = answered.into_iter().chain(fitting).map(|it| hit(it, it.question));

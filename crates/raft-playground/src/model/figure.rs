@@ -1,6 +1,6 @@
-//! The figure of the rules: the paper's figure 2 in our words, and which of its clauses are lit.
+//! The figure that summarizes Raft's rules (the paper's figure 2 in our own words), and which of its clauses are lit.
 //!
-//! A [`Clause`] is one line of the figure. Some of them have a [`Rule`] of the core, which can be switched off.
+//! A [`Clause`] is one line of the figure. Some clauses correspond to a [`Rule`] in the core that can be switched off.
 
 use playground_text::{Text, figure as words};
 use raft_core::Rule;
@@ -79,7 +79,7 @@ impl Clause {
         }
     }
 
-    /// Its section in the paper.
+    /// The section of the paper that describes the clause.
     pub fn section(self) -> Text {
         use Clause::*;
         let section = match self {
@@ -93,7 +93,7 @@ impl Clause {
         Section::Paper(section).name()
     }
 
-    /// The rule that its switch turns off. Elections and commits share what a majority is.
+    /// The rule that the clause's switch turns off. Elections and commits share one rule for majorities.
     pub fn rule(self) -> Option<Rule> {
         use Clause::*;
         Some(match self {
@@ -114,7 +114,7 @@ impl Clause {
         })
     }
 
-    /// The lines that usually carry it out.
+    /// The lines of `raft-core` that usually execute the clause.
     pub fn source(self) -> &'static Source {
         match self {
             Clause::AdoptTerm => source::ADOPT_TERM,
@@ -146,27 +146,27 @@ impl Clause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
     pub clause: Clause,
-    /// The rule that was off, and would have changed the decision. It may be a detail of the clause that has its switch only
-    /// in the menu.
+    /// The disabled rule that would have changed the decision. It may cover only a detail of the clause, in which case
+    /// its switch is only in the menu.
     pub missing: Option<Rule>,
-    /// The lines that did it, or those that read the missing rule.
+    /// The lines that executed the clause, or those that check the missing rule.
     pub source: &'static Source,
 }
 
-/// The latest act of a clause.
+/// The most recent act for a clause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Light {
     pub act: Act,
-    /// The servers that have just done the same, by ascending number.
+    /// The servers that have just performed this act, in ascending order.
     pub servers: Vec<u64>,
 }
 
-/// What is lit at one moment.
+/// The clauses that are lit at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lights {
     /// At most one for each clause, in the order of the figure.
     pub lit: Vec<Light>,
-    /// The light whose source is shown: the most informative of `lit`, or else the last one that went out.
+    /// The light whose source code is shown: the most informative one in `lit`, or else the last one to go out.
     pub quoted: Option<Light>,
 }
 

@@ -9,7 +9,7 @@ use playground_text::{Text, problems};
 pub enum Target {
     Server(u64),
     Client(u64),
-    /// An index, in every log.
+    /// An index in every log.
     Index(u64),
     /// An index in one server's log.
     Entry {
@@ -41,7 +41,7 @@ impl Highlight {
         self.0.contains(&target)
     }
 
-    /// Whether an index of a server's log is highlighted, by itself or in every log.
+    /// Whether this index is highlighted, either in this server's log or in every log.
     pub fn covers(&self, server: u64, index: u64) -> bool {
         self.has(Target::Index(index)) || self.has(Target::Entry { server, index })
     }

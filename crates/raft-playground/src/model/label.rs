@@ -17,7 +17,7 @@ pub(crate) fn entry(entry: &Entry<kv::Command>) -> Rc<str> {
     }
 }
 
-/// `{1–3}`; with a learner `{1–3}+{4}`; in joint consensus `{1–3}→{1,2,4}`.
+/// Formats a configuration as `{1–3}`, as `{1–3}+{4}` with a learner, or as `{1–3}→{1,2,4}` in joint consensus.
 fn members(configuration: &Configuration) -> String {
     let mut label = set(configuration.voters());
     if configuration.is_joint() {
@@ -53,7 +53,7 @@ pub(crate) fn write(write: &kv::Write) -> Rc<str> {
     }
 }
 
-/// The label of the write, or the key of the read.
+/// A write's label, or a read's key.
 pub(crate) fn operation(operation: &Operation) -> Rc<str> {
     match operation {
         Operation::Write(it) => write(it),
@@ -86,7 +86,7 @@ pub(crate) fn request_to_leader(command: &Command) -> Option<Text> {
     }
 }
 
-/// `S1 S2 | S3`.
+/// Formats a partition as `S1 S2 | S3`.
 pub(crate) fn groups(groups: &[Vec<NodeId>]) -> Rc<str> {
     let group = |group: &Vec<NodeId>| {
         let names: Vec<String> = group.iter().map(|id| format!("S{}", id.0)).collect();
@@ -96,7 +96,7 @@ pub(crate) fn groups(groups: &[Vec<NodeId>]) -> Rc<str> {
     groups.join(" | ").into()
 }
 
-/// The earlier entry with the same write, if a client sent it again. `get` looks into the log.
+/// The index of the original entry, if the entry at `index` is a client's retry. `get` looks up an entry in the log.
 pub(crate) fn original<'a>(index: Index, get: impl Fn(Index) -> Option<&'a Entry<kv::Command>>) -> Option<Index> {
     let write = |index| match &get(index)?.payload {
         Payload::Command(command) => Some((command.client, command.serial)),
@@ -104,7 +104,7 @@ pub(crate) fn original<'a>(index: Index, get: impl Fn(Index) -> Option<&'a Entry
     };
     let (client, serial) = write(index)?;
     let mut earlier = (1..index.0).rev().map(Index).take_while(|&index| get(index).is_some());
-    // A client writes in the order of its numbers, so its previous entry decides.
+    // A client's serial numbers only increase, so its previous entry shows whether this one is a retry.
     let is_older = |index: &Index| write(*index).is_some_and(|(by, number)| by == client && number < serial);
     let previous = earlier.find(|&index| write(index).is_some_and(|(by, _)| by == client))?;
     if is_older(&previous) {
@@ -124,7 +124,7 @@ pub(crate) fn entry_name(entry: &Entry<kv::Command>) -> Arg {
     }
 }
 
-/// The name of a range of entries within a sentence. `only` is the entry if the range has just one, unless it is
+/// The name of a range of entries within a sentence. `only` is the entry in a single-entry range, unless it has been
 /// compacted.
 pub(crate) fn entries_name(only: Option<&Entry<kv::Command>>, first: Index, last: Index) -> Arg {
     match only {

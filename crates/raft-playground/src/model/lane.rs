@@ -1,4 +1,4 @@
-//! The lanes and the marks of the time slider.
+//! The time slider's lanes and marks.
 
 use std::rc::Rc;
 
@@ -10,11 +10,11 @@ use super::Role;
 pub struct Lane {
     pub server: u64,
     pub name: Text,
-    /// Oldest first. Each lasts until the next one begins, the last one until the end of the history.
+    /// Oldest first. Each stretch lasts until the next one begins, and the last one lasts until the end of the history.
     pub stretches: Rc<[Stretch]>,
 }
 
-/// A time during which a server had one role in one term.
+/// A period during which a server's role and term did not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub from_us: u64,
@@ -36,7 +36,7 @@ pub enum MarkKind {
     Elected,
     Crashed,
     Restarted,
-    /// Only for commits with a client's write, not for a no-op alone.
+    /// A commit that includes a client's write. A no-op alone gets no mark.
     Committed,
     Violated,
 }

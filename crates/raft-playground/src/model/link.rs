@@ -8,12 +8,12 @@ pub struct LinkView {
     pub b: u64,
     pub cut_a_to_b: bool,
     pub cut_b_to_a: bool,
-    /// Whether its latency or its faults differ from those of all links.
+    /// Whether the link's latency or faults override the network-wide settings.
     pub has_own_settings: bool,
 }
 
 impl LinkView {
-    /// In either direction.
+    /// Whether the link is cut in at least one direction.
     pub fn is_cut(&self) -> bool {
         self.cut_a_to_b || self.cut_b_to_a
     }

@@ -17,7 +17,7 @@ pub struct LogRow {
     pub first_index: u64,
     /// Also the index of the last applied entry.
     pub commit_index: u64,
-    /// The last entry on disk.
+    /// The index of the last entry on disk.
     pub durable_index: u64,
     /// If the log is compacted, the term of the entry right before `first_index`.
     pub snapshot_term: Option<u64>,
@@ -30,9 +30,9 @@ pub struct LogRow {
     pub progress: Option<ProgressView>,
     /// The state machine, sorted by key.
     pub state: Rc<[(Rc<str>, Rc<str>)]>,
-    /// The keys that have another value on the leader, or none.
+    /// The keys whose value is different or missing on the leader.
     pub differing_keys: Rc<[Rc<str>]>,
-    /// Whether the server is down; `state` is empty then.
+    /// Whether the server is down, in which case `state` is empty.
     pub crashed: bool,
 }
 
@@ -63,8 +63,7 @@ pub struct ProgressView {
     pub match_index: u64,
 }
 
-/// The entries of a log. A [`LogEntry`] is only created on request, because logs can be long and few entries are
-/// visible.
+/// The entries of a log. Each [`LogEntry`] is created on demand, because logs can be long and few entries are visible.
 #[derive(Clone, Debug)]
 pub enum LogEntries {
     Simulated(SimulatedLog),
@@ -73,13 +72,12 @@ pub enum LogEntries {
 
 /// A log in a trace.
 pub trait RecordedLog: std::fmt::Debug {
-    /// How many entries it has.
     fn count(&self) -> usize;
 
     /// The entry at a position, counted from 0.
     fn get(&self, offset: usize) -> Option<LogEntry>;
 
-    /// The whole content of the entry at an index.
+    /// The full content of the entry at an index.
     fn name(&self, index: u64) -> Option<Arg>;
 }
 
@@ -93,7 +91,7 @@ impl PartialEq for LogEntries {
     fn eq(&self, other: &LogEntries) -> bool {
         match (self, other) {
             (LogEntries::Simulated(one), LogEntries::Simulated(other)) => one == other,
-            // An unchanged log is kept.
+            // An unchanged log is reused, so comparing pointers is enough.
             (LogEntries::Recorded(one), LogEntries::Recorded(other)) => Rc::ptr_eq(one, other),
             _ => false,
         }
@@ -122,7 +120,7 @@ impl LogEntries {
         }
     }
 
-    /// The name of the entry at an index, for use in a sentence. Also says whether it is a copy.
+    /// The name of the entry at an index, for use in a sentence. The name also says if the entry is a retried write.
     pub fn name(&self, index: u64) -> Option<Arg> {
         match self {
             LogEntries::Simulated(log) => log.name(index),
@@ -145,8 +143,11 @@ impl LogEntries {
         (from..self.len()).filter_map(|offset| self.get(offset))
     }
 
+    /// The underlying simulated log.
+    ///
     /// # Panics
-    /// For a log of a trace.
+    ///
+    /// Panics if the log comes from a trace.
     pub(crate) fn log(&self) -> &Log<kv::Command> {
         match self {
             LogEntries::Simulated(log) => &log.log,
@@ -161,7 +162,7 @@ pub struct SimulatedLog {
     pub(crate) log: Log<kv::Command>,
     pub(crate) commit_index: Index,
     pub(crate) durable_index: Index,
-    /// Whether the server applies copies of a write, too.
+    /// Whether the server also applies retried writes instead of skipping them.
     pub(crate) applies_copies: bool,
 }
 
@@ -201,9 +202,9 @@ pub struct LogEntry {
     pub label: Rc<str>,
     /// Whether this server knows that the entry is committed.
     pub committed: bool,
-    /// Whether it is on this server's disk.
+    /// Whether the entry is on this server's disk.
     pub durable: bool,
-    /// Whether the same write occurs earlier in the log, because the client retried. Only the first takes effect.
+    /// Whether the client retried, so that the same write occurs earlier in the log. Only the first copy takes effect.
     pub is_copy: bool,
 }
 

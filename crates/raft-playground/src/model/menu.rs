@@ -1,4 +1,4 @@
-//! The menu of a server.
+//! A server's menu.
 
 use playground_text::Text;
 
@@ -13,9 +13,9 @@ pub struct ServerMenu {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuRow {
-    /// The heading of several items, as in "Disk".
+    /// A heading for the row's items, such as "Disk".
     pub name: Option<Text>,
-    /// Whether a line separates it from the previous row.
+    /// Whether a line separates this row from the previous one.
     pub begins_group: bool,
     pub items: Vec<MenuItem>,
 }
@@ -25,9 +25,9 @@ pub struct MenuItem {
     pub name: Text,
     /// An explanation, if the name needs one.
     pub hint: Option<Text>,
-    /// For a choice between states: whether this is the current one.
+    /// If the item is one of several states, whether it is the current one.
     pub chosen: Option<bool>,
     pub action: Action,
-    /// Why the action is impossible now.
+    /// Why the action is currently impossible.
     pub why_not: Option<Text>,
 }

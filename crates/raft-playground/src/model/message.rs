@@ -10,18 +10,18 @@ use super::{Actor, AnswerView, EntryView};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
     pub id: u64,
-    /// The number of a client for [`MessageKind::Request`], else of a server. See [`MessageView::ends`].
+    /// A client's number for [`MessageKind::Request`], and a server's number otherwise. See [`MessageView::ends`].
     pub from: u64,
-    /// The number of a client for answers and rejections of requests, else of a server.
+    /// A client's number for answers and rejected requests, and a server's number otherwise.
     pub to: u64,
-    /// The sender's term; 0 for messages from and to clients.
+    /// The sender's term; 0 for messages to and from clients.
     pub term: u64,
     pub kind: MessageKind,
     pub cargo: Cargo,
-    /// Cluster time, as all times of a scene.
+    /// In cluster time, like all times in a scene.
     pub sent_us: u64,
     pub arrives_us: u64,
-    /// Whether the network will lose it; it is drawn until halfway.
+    /// Whether the network will lose the message. A lost message disappears halfway.
     pub lost: bool,
     /// For tooltips and screen readers.
     pub text: Text,
@@ -36,10 +36,11 @@ pub enum Cargo {
     Entry {
         entry: EntryView,
         index: u64,
-        /// Whether the receiver is expected to append it.
+        /// Whether the receiver is expected to append the entry.
         lands: bool,
     },
-    /// An acknowledgment that is news to the leader: the index and the label of the last entry that it confirms.
+    /// An acknowledgment that tells the leader something new, with the index and label of the last entry that it
+    /// confirms.
     Confirms(u64, Rc<str>),
     /// A client's write, as in `x=3`.
     Write(Rc<str>),
@@ -59,7 +60,7 @@ impl MessageView {
         }
     }
 
-    /// When it arrives, or is halfway if it will be lost.
+    /// When the message arrives or, if it will be lost, when it gets halfway.
     pub fn ends_us(&self) -> u64 {
         if self.lost {
             self.sent_us + (self.arrives_us - self.sent_us) / 2
@@ -78,22 +79,22 @@ pub enum MessageKind {
     Heartbeat,
     /// AppendEntries with this many entries.
     Entries(u64),
-    /// AppendEntries reply: success.
+    /// A successful AppendEntries reply.
     Accepted,
-    /// AppendEntries reply: the previous entry does not match.
+    /// An AppendEntries reply saying that the previous entry does not match.
     Rejected,
     PreVoteRequest,
     PreVoteGranted,
     PreVoteDenied,
     /// InstallSnapshot, with one piece of a snapshot.
     Snapshot,
-    /// InstallSnapshot reply.
+    /// An InstallSnapshot reply.
     SnapshotReceived,
     TimeoutNow,
-    /// From a client.
+    /// A client's request.
     Request,
-    /// To a client.
+    /// A server's answer to a client.
     Answer,
-    /// To a client: the server does not lead, or cannot accept the request now.
+    /// Tells a client that the server is not the leader or cannot accept the request right now.
     RequestRejected,
 }

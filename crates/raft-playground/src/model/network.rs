@@ -1,6 +1,6 @@
-//! Partitions with a name, and the sliders for latency, faults and disks.
+//! Preset partitions, and the sliders for latency, faults and disks.
 //!
-//! Both become ordinary commands of the simulator, so recordings contain them.
+//! Both turn into ordinary simulator commands, so they are included in recordings.
 
 use std::rc::Rc;
 
@@ -14,11 +14,11 @@ use crate::model::label;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Preset {
     LeaderAlone,
-    /// The leader with the largest minority.
+    /// The leader is in the largest possible minority.
     LeaderInMinority,
     Halves,
     ThreeGroups,
-    /// Two sides that only one server connects: reachability is not transitive.
+    /// Two sides connected by a single server, so that reachability is not transitive.
     Bridge,
     EachAlone,
     /// The leader receives nothing, but its own messages arrive.
@@ -28,9 +28,9 @@ pub enum Preset {
 /// A preset, applied to a cluster of a certain size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Names the leader, as in "Leader S1 alone".
+    /// The preset's name, which includes the leader, as in "Leader S1 alone".
     pub name: Text,
-    /// As in `S1 | S2 S3`.
+    /// For example, `S1 | S2 S3`.
     pub groups: Rc<str>,
     pub commands: Vec<Command>,
 }
@@ -55,7 +55,7 @@ impl Preset {
             None => otherwise(first),
         };
         let ids: Vec<u64> = (1..=servers).collect();
-        // The leader first, then round the ring from it.
+        // Start at the leader and go around the ring.
         let from_leader: Vec<u64> = (0..servers).map(|step| (first - 1 + step) % servers + 1).collect();
         let split = |ids: &[u64], at: u64| {
             let (one, other) = ids.split_at(at as usize);
@@ -136,7 +136,7 @@ pub(crate) fn cut(from: NodeId, to: NodeId) -> Command {
     Command::Cut { from, to }
 }
 
-/// Heals all links first: otherwise earlier cuts would remain.
+/// Heals all links first, so that no earlier cuts remain.
 fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
     std::iter::once(Command::HealAll).chain(cuts).collect()
 }
@@ -147,7 +147,7 @@ pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
         let here = (1..).zip(sides).filter(|&(_, &it)| it == side);
         here.map(|(id, _)| NodeId(id)).collect()
     };
-    // The first server's side first.
+    // The first server's side comes first.
     let first = sides.first().copied().unwrap_or(true);
     let groups = vec![side(first), side(!first)];
     groups
@@ -156,7 +156,7 @@ pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
         .then_some(Command::Partition { groups })
 }
 
-/// A slider for a parameter of the links or of the disks.
+/// A slider for a link or disk parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Dial {
     LatencyMin,
@@ -167,7 +167,7 @@ pub enum Dial {
     Duplication,
     /// The share of messages that are delayed, so that later ones overtake them.
     Reordering,
-    /// The longest time for a disk write; the shortest is half of it.
+    /// The longest time that a disk write takes. The shortest is half as long.
     Disk,
 }
 
@@ -194,7 +194,7 @@ impl Dial {
         Dial::Disk,
     ];
 
-    /// The parameters of links.
+    /// The sliders that apply to links.
     pub const LINK: [Dial; 5] = [
         Dial::LatencyMin,
         Dial::LatencyMax,
@@ -203,12 +203,13 @@ impl Dial {
         Dial::Reordering,
     ];
 
-    /// Whether its value is a time in microseconds; otherwise it is a share in millionths.
+    /// Whether the slider's value is a time in microseconds rather than a share in millionths.
     pub(crate) fn is_time(self) -> bool {
         matches!(self, Dial::LatencyMin | Dial::LatencyMax | Dial::Disk)
     }
 
-    /// The positions of the slider in milliseconds or percent, and the factor to microseconds or millionths.
+    /// The slider's positions in milliseconds or percent, and the factor that converts them to microseconds or
+    /// millionths.
     fn stops(self) -> (&'static [u64], u64) {
         if self.is_time() {
             (&MS_STOPS, 1_000)
@@ -217,7 +218,7 @@ impl Dial {
         }
     }
 
-    /// Its value for a link and a disk.
+    /// Reads the slider's value from the link's or the disk's settings.
     pub(crate) fn of(self, link: &NetworkConfig, disk: &DiskConfig) -> u64 {
         match self {
             Dial::LatencyMin => link.latency_us_min,
@@ -229,7 +230,7 @@ impl Dial {
         }
     }
 
-    /// Changes the value of a link or a disk. The shortest latency stays below the longest.
+    /// Sets the value on the link or the disk. The minimum latency never exceeds the maximum.
     pub(crate) fn change(self, value: u64, link: &mut NetworkConfig, disk: &mut DiskConfig) {
         match self {
             Dial::LatencyMin => {
@@ -252,7 +253,7 @@ impl Dial {
         }
     }
 
-    /// Writes a value as text, in milliseconds or percent: `2.5`.
+    /// Formats a value in milliseconds or percent, such as `2.5`.
     pub(crate) fn write(self, value: u64) -> String {
         let unit = self.stops().1;
         let (whole, rest) = ((value / unit).to_string(), value % unit);
@@ -263,7 +264,7 @@ impl Dial {
         whole + "." + digits[1..].trim_end_matches('0')
     }
 
-    /// Parses what [`Dial::write`] writes. `None` if it is not a number, or too large.
+    /// Parses the output of [`Dial::write`]. Returns `None` if the text is not a number or is too large.
     pub(crate) fn read(self, text: &str) -> Option<u64> {
         let (stops, unit) = self.stops();
         let (whole, fraction) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));

@@ -10,41 +10,42 @@ use super::Action;
 /// What a caption asks of the reader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Exercise {
-    /// To predict what the next caption says.
+    /// The reader predicts what the next caption will say.
     Choices {
         words: Vec<Rc<str>>,
         /// The index of the correct choice.
         right: usize,
     },
-    /// To bring something about: a step of the tour, or a puzzle.
+    /// The reader makes something happen, in a step of the tour or in a puzzle.
     Goals {
-        /// For [`raft_scenario::Task::parse`].
+        /// The input for [`raft_scenario::Task::parse`].
         task: Rc<str>,
         words: Vec<Rc<str>>,
         puzzle: Option<Puzzle>,
     },
 }
 
-/// What a puzzle has besides its goals. The captions after its first one show a solution, and the last says why it works.
+/// A puzzle's data apart from its goals. The captions after the first one show a solution, and the last one explains
+/// why it works.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Puzzle {
-    /// The fewest moves known to solve it, if its author says so.
+    /// The length of the shortest known solution, if the author gives it.
     pub moves: Option<u64>,
     pub hint: Rc<str>,
-    /// Homework comes without a solution. Its only other caption is empty.
+    /// Homework has no solution; its only other caption is empty.
     pub has_solution: bool,
 }
 
-/// What the reader does about an exercise.
+/// The reader's response to an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExerciseInput {
-    /// Chooses an answer to the question of the open example, and runs on.
+    /// Chooses an answer to the open example's question and resumes playback.
     Choose(usize),
     /// Chooses an answer to the question about the running cluster.
     Predict(usize),
-    /// Closes that question.
+    /// Closes the question about the running cluster.
     Dismiss,
-    /// Switches such questions on or off.
+    /// Switches questions about the running cluster on or off.
     ToggleQuestions,
     ShowHint,
 }
@@ -54,9 +55,9 @@ pub enum ExerciseInput {
 pub struct Practice {
     /// For each goal of the current caption, how much of it is met, in percent.
     pub goals: Vec<u8>,
-    /// While the reader works on a puzzle, and does not watch its solution.
+    /// Set while the reader is working on a puzzle rather than watching its solution.
     pub attempt: Option<Attempt>,
-    /// What the reader chose at the question that the current caption answers.
+    /// The reader's choice for the question that the current caption answers.
     pub guess: Option<usize>,
     /// Whether the page asks about the running cluster.
     pub asks_questions: bool,
@@ -89,14 +90,13 @@ pub enum RowButton {
     Heal,
 }
 
-/// An attempt at a puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
     pub outcome: AttemptResult,
     /// What the reader may do.
     pub allowed: Vec<Text>,
     pub shows_hint: bool,
-    /// Whether the moves came with a link.
+    /// Whether the moves came from a link.
     pub is_from_link: bool,
     /// Why the last action was not carried out.
     pub refusal: Option<Text>,
@@ -111,29 +111,29 @@ pub enum AttemptResult {
     Solved {
         moves: u64,
     },
-    /// It does not count, for this reason.
+    /// The attempt does not count, for the given reason.
     Void(Text),
 }
 
-/// A question about the running cluster, or without choices, the notice that questions are on.
+/// A question about the running cluster. If it has no choices, it is the notice that questions are switched on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prediction {
     pub question: Text,
     pub choices: Vec<Text>,
-    /// Whether it is about two timers whose arcs look the same.
+    /// Whether the question is about two timers whose arcs look the same.
     pub is_close: bool,
     pub guess: Option<usize>,
-    /// Once it has happened: the index of the right choice, and why.
+    /// The index of the correct choice and the explanation, once the outcome is known.
     pub answer: Option<(usize, Text)>,
 }
 
-/// What the reader should do next, in the tour, the first steps or a puzzle: no more than one click.
+/// What the reader should do next in the tour, the first steps or a puzzle. It never takes more than one click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hint {
     Play,
     /// The reader wanted to write while there was no leader.
     PlayBeforeWriting,
-    /// Time runs, and nothing is to be done.
+    /// Time is running, and the reader only needs to watch.
     Watch,
     Write,
     /// Write to a deposed leader that has not stepped down yet.
@@ -156,7 +156,7 @@ pub enum Hint {
 /// What the page points out in a step of the tour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// The first candidate, which may lead meanwhile.
+    /// The first candidate, which may have become the leader by now.
     Candidate,
     /// The empty entry with which the first leader begins its term.
     NoOp,

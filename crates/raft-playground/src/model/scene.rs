@@ -22,10 +22,10 @@ use super::{
 
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
-    /// By ascending number.
+    /// Sorted by server number.
     pub servers: Rc<[ServerView]>,
     pub activity: Rc<Activity>,
-    /// By ascending numbers of both servers.
+    /// Sorted by the numbers of both servers.
     pub links: Rc<[LinkView]>,
     pub zones: Rc<[ZoneView]>,
     pub quorum: Option<Quorum>,
@@ -34,7 +34,7 @@ pub struct Scene {
     pub cluster: Rc<ClusterSettings>,
     /// Messages in flight between servers, by ascending id.
     pub messages: Rc<[MessageView]>,
-    /// Messages in flight from and to clients, by ascending id.
+    /// Messages in flight to and from clients, by ascending id.
     pub requests: Rc<[MessageView]>,
     /// The clients that have made a request, by ascending number.
     pub clients: Rc<[ClientView]>,
@@ -55,12 +55,12 @@ pub struct Scene {
     pub next_write: (Rc<str>, Rc<str>),
     /// The key that the read button reads: the one that the user wrote last.
     pub next_read: Rc<str>,
-    /// The leader, if one is up. The next write goes to it.
+    /// The leader, if one is running. The next write goes to it.
     pub leader: Option<u64>,
-    /// The running servers that believe they lead, the one with the newest term first.
+    /// The running servers that consider themselves leaders, highest term first.
     pub leaders: Rc<[u64]>,
     pub selection: Selection,
-    /// Whether something was selected before the selection, see [`Action::Back`](super::Action::Back).
+    /// Whether there is a previous selection; see [`Action::Back`](super::Action::Back).
     pub can_go_back: bool,
     /// The server that keyboard shortcuts act on.
     pub marked: Option<u64>,
@@ -70,25 +70,24 @@ pub struct Scene {
     pub details: Option<Rc<Details>>,
     /// What [`Action::Undo`](super::Action::Undo) would revert, as in "crash of S3".
     pub undo: Option<Text>,
-    /// Write a value that is committed; crash a leader; cut a leader off from the majority and write to both sides; go
-    /// back in time and do something there.
+    /// The four steps are: commit a write; crash a leader; cut a leader off from the majority and write to both sides;
+    /// go back in time and change something.
     pub first_steps: [FirstStep; 4],
-    /// The open example.
     pub example: Option<OpenExample>,
     /// The reader's progress on the current exercise, if any.
     pub practice: Option<Rc<Practice>>,
-    /// The open trace: then everything else is from it, and nothing can be changed.
+    /// The open trace. If there is one, the rest of the scene comes from it and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,
     /// Real time per cluster time, in thousandths.
     pub slowdown_milli: u64,
-    /// Whether playback slows down by itself for elections and writes.
+    /// Whether playback slows down automatically for elections and writes.
     pub is_paced: bool,
     /// Whether [`Action::CloseExample`](super::Action::CloseExample) returns to the reader's own cluster.
     pub is_away: bool,
     /// The time at the right end of the time slider: a round number beyond the end of the history.
     pub span_us: u64,
-    /// The end of the history, if the cursor is before it.
+    /// The end of the history, if the cursor is in the past.
     pub future_us: Option<u64>,
     /// The number of other branches.
     pub branches: u64,
@@ -190,7 +189,7 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
-    /// The latest line of the story that is about an important moment, or else the latest line.
+    /// The story's latest important line, or else its latest line.
     pub fn headline(&self) -> Option<&Story> {
         self.story
             .iter()
@@ -207,7 +206,7 @@ impl Scene {
             .stop()
     }
 
-    /// What a caption points at. In the tour, the servers follow from what the user has done.
+    /// What the current caption points at. In the tour, the servers depend on what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
             return Vec::new();
@@ -227,7 +226,7 @@ impl Scene {
         targets
     }
 
-    /// Whether the reader's next move depends on the timers: a puzzle is paused while no server leads, or a question is
+    /// Whether the reader's next move depends on the timers: either a puzzle is paused with no leader, or a question is
     /// about timers that look the same.
     pub fn needs_countdowns(&self) -> bool {
         let is_puzzle = self.practice.as_ref().is_some_and(|it| it.attempt.is_some());
@@ -248,7 +247,6 @@ impl Scene {
                 .is_some_and(|it| !it.choices.is_empty() && it.guess.is_none() && it.answer.is_none())
     }
 
-    /// The selected server.
     pub fn selected(&self) -> Option<u64> {
         match self.selection {
             Selection::Server(server) => Some(server),
@@ -256,7 +254,7 @@ impl Scene {
         }
     }
 
-    /// All messages in flight: first those between servers, then those from and to clients.
+    /// All messages in flight: first those between servers, then those to and from clients.
     pub fn in_flight(&self) -> impl Iterator<Item = &MessageView> {
         self.messages.iter().chain(self.requests.iter())
     }
@@ -304,9 +302,9 @@ pub enum Selection {
         term: u64,
     },
     Event(u64),
-    /// What Raft guarantees, and what was violated: [`Scene::properties`].
+    /// Raft's guarantees and any violations of them; see [`Scene::properties`].
     Guarantees,
-    /// The table of the failures that the cluster's zones survive.
+    /// The table that shows which outages the cluster survives.
     Failures,
     /// The latest write before the cursor; the user's own writes take precedence over the workload.
     LatestWrite,

@@ -8,52 +8,52 @@ use super::{DiskState, Electorate, Membership};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
-    /// Counts from 1.
+    /// Numbered from 1.
     pub id: u64,
-    /// `S1`, or what a trace calls it.
+    /// `S1`, or the server's name in a trace.
     pub name: Text,
     pub role: Role,
     pub term: u64,
-    /// The leader that it knows.
+    /// The leader, as far as this server knows.
     pub leader: Option<u64>,
     pub timer: Option<Timer>,
     /// The votes for a candidate or pre-candidate: one for every voter, by ascending number. Empty in other roles.
     pub votes: Rc<[VoteMark]>,
-    /// The voters behind `votes`.
+    /// The servers whose votes count toward `votes`.
     pub electorate: Electorate,
     /// The number of votes that make a majority.
     pub majority: u64,
     pub voted_for: Option<u64>,
-    /// Whether a crash would lose its term, because the disk has an older one.
+    /// Whether a crash would lose the current term, because the disk still has an older one.
     pub term_is_volatile: bool,
-    /// Whether a crash would lose its vote.
+    /// Whether a crash would lose the server's vote.
     pub vote_is_volatile: bool,
     pub log_len: u64,
     pub commit_index: u64,
-    /// Only for a crashed server.
+    /// Set only for a crashed server.
     pub log_after_crash: Option<LogAfterCrash>,
     pub paused: bool,
-    /// According to the leader; without a leader, according to the server itself.
+    /// The membership according to the leader or, if there is no leader, according to the server itself.
     pub membership: Membership,
-    /// Whether all links to and from it are cut.
+    /// Whether all links to and from the server are cut.
     pub is_isolated: bool,
-    /// By how many millionths its clock runs fast; negative if it runs slow.
+    /// How fast the server's clock runs, in parts per million; negative if it runs slow.
     pub drift_ppm: i64,
     pub disk: DiskState,
     /// Whether a disk write is in progress.
     pub writing: bool,
-    /// The server to which it transfers its leadership.
+    /// The server that this leader is transferring leadership to.
     pub transferring_to: Option<u64>,
-    /// Whether it violated a property, or sent an answer that violates one.
+    /// Whether the server violated a property or sent an answer that violates one.
     pub violates_property: bool,
-    /// Only with the layer `values`: what is written inside the server instead of its term, as in `x=7`.
+    /// The text, such as `x=7`, that replaces the term inside the server. Set only with the `values` layer.
     pub value: Option<Rc<str>>,
-    /// Only in a trace: the text below the server.
+    /// The text below the server. Set only in a trace.
     pub status: Option<Text>,
 }
 
 impl ServerView {
-    /// Whether two servers differ only in the time of their timer and in disk activity.
+    /// Whether two views differ only in the timer's progress and in disk activity.
     pub fn differs_in_motion_only(&self, other: &ServerView) -> bool {
         self.timer.map(|timer| timer.kind) == other.timer.map(|timer| timer.kind)
             && *other
@@ -69,7 +69,7 @@ impl ServerView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Follower,
-    /// PreVote: it asks whether it could win an election.
+    /// With PreVote, a server that is asking whether it could win an election.
     PreCandidate,
     Candidate,
     Leader,
@@ -87,7 +87,7 @@ impl Role {
         }
     }
 
-    /// Like [`Role::word`]; in Chinese it also translates the English name.
+    /// Like [`Role::word`], but the Chinese text adds a translation after the English name.
     pub fn name_in_full(self) -> Text {
         match self {
             Role::Follower => ring::follower_in_full(),
@@ -103,7 +103,7 @@ impl Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     pub kind: TimerKind,
-    /// Cluster time, whatever the server's own clock shows.
+    /// In cluster time, regardless of what the server's own clock shows.
     pub deadline_us: u64,
     /// The duration of a full circle. It is the same for all servers, so the shortest arc runs out first.
     pub scale_us: u64,
@@ -113,7 +113,7 @@ pub struct Timer {
 pub enum TimerKind {
     /// The election timeout.
     Election,
-    /// Two-stage election: the random wait between the heartbeat timeout and the candidacy.
+    /// In a two-stage election, the random wait between the heartbeat timeout and the candidacy.
     ElectionDelay,
     /// The leader's heartbeat interval.
     Heartbeat,
@@ -143,7 +143,7 @@ pub enum VoteState {
     Denied,
     /// The request or the reply is in flight, or the candidate's vote for itself is being written to disk.
     Pending,
-    /// No message about it is in flight: one was lost, or the voter is down.
+    /// Neither a request nor a reply is in flight, because one was lost or the voter is down.
     Missing,
 }
 

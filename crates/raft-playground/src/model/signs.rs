@@ -8,7 +8,7 @@ use super::{DiskState, LinkView, LogRow, Membership, MessageKind, Role, Scene, S
 /// How many entries at the end of each log count as visible.
 const ENTRIES: usize = 12;
 
-/// A sign of the ring or of the logs.
+/// A symbol that appears in the ring or in the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sign {
     Role(Role),
@@ -24,13 +24,13 @@ pub enum Sign {
     Client,
     Wall,
     LinkCut,
-    /// A link whose latency or faults differ from those of all links.
+    /// A link whose latency or faults override the network-wide settings.
     LinkSetAlone,
 
-    // What is unusual about a server.
+    // Unusual conditions of a server.
     Paused,
     Transferring,
-    /// It violated a property.
+    /// The server violated a property.
     Accused,
     /// A disk write is in progress.
     Writing,
@@ -42,12 +42,12 @@ pub enum Sign {
     /// A crash would lose a term or a vote.
     NotOnDisk,
 
-    // The logs.
+    // Signs in the logs.
     Committed,
     Uncommitted,
     /// An entry that is not on disk yet.
     NotDurable,
-    /// An entry of a crashed server.
+    /// An entry on a crashed server's disk.
     Kept,
     Applied,
     NoOp,
@@ -60,7 +60,7 @@ pub enum Sign {
 }
 
 impl Sign {
-    /// What it means, in a few words.
+    /// The sign's meaning, in a few words.
     pub fn text(self) -> Text {
         match self {
             Sign::Role(role) => role.name_in_full(),
@@ -128,7 +128,7 @@ impl Scene {
         deduplicated(self.ring_signs(latest).into_iter().chain(self.log_signs()))
     }
 
-    /// The signs of the ring: roles, messages, votes, and what is unusual.
+    /// The signs in the ring: roles, messages, votes and unusual conditions.
     fn ring_signs(&self, latest: &[MessageKind]) -> Vec<Sign> {
         let mut signs = Vec::new();
         let roles = [
@@ -171,7 +171,7 @@ impl Scene {
     }
 }
 
-/// Keeps the first of equal signs.
+/// Keeps only the first occurrence of each sign.
 fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
     let mut kept: Vec<Sign> = Vec::new();
     for sign in signs {

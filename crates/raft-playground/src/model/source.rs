@@ -1,11 +1,11 @@
 //! Lines of `raft-core`, which `build.rs` quotes from its source.
 
-/// Some lines of a file.
+/// An excerpt from a source file.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Source {
     /// Relative to `crates/raft-core/src`.
     pub file: &'static str,
-    /// The number of the first line, from 1.
+    /// The number of the first line, counted from 1.
     pub line: usize,
     /// The lines, without their common indentation.
     pub code: &'static str,

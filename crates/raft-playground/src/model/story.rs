@@ -5,21 +5,20 @@ use playground_text::{Text, reasons, story};
 /// One line of the story: what happened, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
-    /// The event's id.
     pub event: u64,
     pub at_us: u64,
     pub who: Actor,
     pub kind: StoryKind,
-    /// In every language the text begins with [`Actor::name`] and a space, because the page sets the name apart, by
-    /// [`Text::name_and_rest`].
+    /// In every language, this text begins with [`Actor::name`] and a space, so that the page can split off the name
+    /// with [`Text::name_and_rest`] and style it differently.
     pub what: Text,
     pub why: Option<Text>,
-    /// The rule whose absence `why` names.
+    /// The disabled rule that `why` mentions.
     pub missing_rule: Option<raft_core::Rule>,
     pub section: Option<Section>,
 }
 
-/// The kind of an event, as far as the page treats it differently.
+/// The kinds of event that the page treats differently.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StoryKind {
     StartedElection,
@@ -28,7 +27,7 @@ pub enum StoryKind {
     LostElection,
     /// A leader appended a client's write.
     Appended,
-    /// A leader committed a write, not only a no-op.
+    /// A leader committed a client's write rather than just a no-op.
     Committed,
     Crashed,
     Restarted,
@@ -36,8 +35,8 @@ pub enum StoryKind {
     /// Any other important moment: a request or its answer, an overwritten entry, a leader that steps down, a link that
     /// is cut or healed.
     Notable,
-    /// An expected consequence of another event: votes in an election, the no-op of a new leader, entries that
-    /// followers apply.
+    /// An expected consequence of another event, such as a vote in an election, a new leader's no-op or a follower
+    /// applying entries.
     Consequence,
     #[default]
     Other,
@@ -79,17 +78,17 @@ impl Actor {
     }
 }
 
-/// A section to read, as in `5.4.1`.
+/// A section for further reading, such as `5.4.1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Section {
-    /// Of the extended version of the Raft paper.
+    /// A section of the extended Raft paper.
     Paper(&'static str),
-    /// Of Ongaro's dissertation.
+    /// A section of Ongaro's dissertation.
     Dissertation(&'static str),
 }
 
 impl Section {
-    /// As in `§5.4.1`.
+    /// For example, `§5.4.1`.
     pub fn name(self) -> Text {
         match self {
             Section::Paper(section) => reasons::paper(section),

@@ -4,13 +4,13 @@ use super::{ServerView, VoteMark, VoteState};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// One group of voters; in joint consensus the old group and then the new one (§6).
+    /// Normally one group of voters. In joint consensus, the old group is followed by the new one (§6).
     pub groups: Vec<TallyGroup>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TallyGroup {
-    /// One per voter. Those that count come first, so that the tally fills from the left.
+    /// One mark per voter. The marks that count come first, so that the tally fills from the left.
     pub marks: Vec<VoteMark>,
     pub needed: u64,
 }
@@ -23,7 +23,7 @@ pub struct Electorate {
 }
 
 impl Electorate {
-    /// Needs a majority of each group that is not empty.
+    /// An electorate that requires a majority of each nonempty group.
     pub(crate) fn of_majorities(groups: [Vec<u64>; 2]) -> Electorate {
         let with_majority = |voters: Vec<u64>| {
             let needed = voters.len() as u64 / 2 + 1;
@@ -35,7 +35,7 @@ impl Electorate {
         }
     }
 
-    /// A tally in which every voter counts that passes a test.
+    /// Builds a tally of the voters for which `counts` returns true.
     pub(crate) fn count(&self, counts: impl Fn(u64) -> bool) -> Tally {
         self.tally(|voter| {
             if counts(voter) {

@@ -1,4 +1,4 @@
-//! A trace of another program, as the page describes it.
+//! How the page describes a trace from another Raft implementation.
 
 use std::rc::Rc;
 
@@ -28,44 +28,43 @@ impl Eq for TraceHandle {}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenTrace {
-    /// The name of its file.
+    /// The trace's file name.
     pub name: Rc<str>,
-    /// How many servers and events it has, and how long it takes.
+    /// The number of servers and events in the trace, and its duration.
     pub summary: Text,
-    /// The names of all runs in the file, and whether a guarantee is broken there.
+    /// The name of each run in the file, and whether that run violates a guarantee.
     pub runs: Rc<[(Text, bool)]>,
     /// The index of the run that is shown.
     pub run: usize,
-    /// Why a run begins where no line announces one.
+    /// Why a new run is assumed to start even though no line announces it.
     pub guessed: Option<Text>,
-    /// How many lines were not read; none if all were.
+    /// How many lines could not be read; `None` if all were read.
     pub not_read: Option<Text>,
-    /// What could not be read, with its lines.
+    /// What could not be read, with line numbers.
     pub skipped: Rc<[Text]>,
-    /// What the trace cannot decide.
+    /// What cannot be determined from the trace.
     pub doubts: Rc<[Text]>,
-    /// The verdict if nothing is broken.
+    /// The verdict to show if no guarantee is violated.
     pub all_hold: Text,
     /// What was checked.
     pub checked: Text,
-    /// The broken guarantees, the first one first.
+    /// The violated guarantees, earliest first.
     pub broken: Rc<[TraceViolation]>,
 }
 
-/// A broken guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceViolation {
     /// What happened, in a few words.
     pub headline: Text,
-    /// Whether the mistake that broke the first guarantee explains this one too.
+    /// Whether the mistake behind the first violation also explains this one.
     pub is_consequence: bool,
     pub name: Text,
     pub meaning: Text,
-    /// What led to it, oldest first. The last one broke the guarantee.
+    /// The events that led to the violation, oldest first. The last one violated the guarantee.
     pub steps: Rc<[TraceCause]>,
     /// The usual cause of such a violation.
     pub usually: Option<Text>,
-    /// The rule that prevents it, and the id of the rule's example.
+    /// The rule that prevents the violation, and the id of that rule's example.
     pub rule: Option<(Text, &'static str)>,
 }
 
@@ -73,8 +72,8 @@ pub struct TraceViolation {
 pub struct TraceCause {
     pub event: u64,
     pub at_us: u64,
-    /// Begins with the name of a server.
+    /// This text begins with a server's name.
     pub what: Text,
-    /// Its line in the file.
+    /// The event's line in the file.
     pub line: Text,
 }

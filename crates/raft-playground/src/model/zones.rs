@@ -1,4 +1,4 @@
-//! Zones, and the table of the failures that they survive.
+//! Zones, and the table that shows which outages a cluster survives.
 
 use std::sync::Arc;
 
@@ -15,31 +15,32 @@ pub const LAYOUTS: [&str; 5] = ["1+1", "2+2", "3+2", "1+1+1", "2+2+1"];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneView {
     pub name: Arc<str>,
-    /// Its servers are neighbors on the ring, from `first` to `last`.
+    /// The zone's servers are neighbors on the ring, numbered from `first` to `last`.
     pub first: u64,
     pub last: u64,
-    /// Whether all of its servers are down.
+    /// Whether all of the zone's servers are down.
     pub is_down: bool,
     /// Whether all links to other zones are cut.
     pub is_cut_off: bool,
 }
 
-/// How many voters could still decide something.
+/// Whether enough voters are running and connected to form a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// The most running voters that one of them can exchange messages with, including itself.
+    /// The largest number of running voters that any one voter can exchange messages with, including itself.
     pub connected: u64,
     pub voters: u64,
     pub needed: u64,
     pub has_learners: bool,
-    /// A server that acts as the leader, although it cannot reach a majority.
+    /// A server that still acts as the leader even though it cannot reach a majority.
     pub stranded_leader: Option<u64>,
-    /// Whether a candidate can time out before the vote of a connected voter returns.
+    /// Whether a candidate can time out before a connected voter's reply arrives.
     pub is_timeout_short: bool,
 }
 
 impl Quorum {
-    /// The best of the tallies of whom each server can reach. In joint consensus, the group that lacks more counts.
+    /// Picks the best of `reaches`, which tally the voters that each server can reach. In joint consensus, the group
+    /// that is furthest from a majority decides.
     pub(crate) fn best_of<'a>(reaches: impl IntoIterator<Item = &'a Tally>) -> Option<Quorum> {
         let surplus = |group: &&TallyGroup| group.count() as i64 - group.needed as i64;
         let weakest = reaches
@@ -90,22 +91,22 @@ pub enum Outage {
     /// This many voters are down.
     Servers(u64),
     Zone {
-        /// The zone's position.
+        /// The zone's index.
         zone: usize,
         fault: ZoneFault,
-        /// One more server that is down.
+        /// An additional server that is down.
         server: Option<u64>,
     },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureTable {
-    /// The cluster of all runs.
+    /// The configuration that every run starts from.
     pub config: Config,
-    /// The healthy cluster first, then the outages of servers, then those of each zone.
+    /// The healthy cluster first, then the server outages, then each zone's outages.
     pub rows: Vec<FailureRow>,
     pub short_timeout: Option<ShortTimeout>,
-    /// Whether the running cluster no longer has the members that the table is about.
+    /// Whether the running cluster's membership no longer matches the table.
     pub has_other_members: bool,
 }
 
@@ -123,10 +124,10 @@ pub struct FailureRow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Writes {
     Yes,
-    /// After a cut, the zone at this position carries on without the others.
+    /// After a cut, the zone with this index carries on without the others.
     OnlyIn(usize),
     No,
-    /// A majority was left, but its elections never settled.
+    /// A majority remained, but it never elected a stable leader.
     NoStableLeader,
 }
 
@@ -140,7 +141,8 @@ pub struct ShortTimeout {
 }
 
 impl FailureTable {
-    /// Whether the cluster survives the loss of a zone, or else of how many servers, and how many voters it needs.
+    /// Says whether the cluster survives the loss of a zone (or else how many servers it can lose), and how many voters
+    /// it needs.
     pub fn summary(&self) -> [Text; 2] {
         let zones = &self.config.zones;
         let fatal = self.rows.iter().filter(|row| row.writes == Writes::No);
@@ -165,7 +167,8 @@ impl FailureTable {
         [verdict, words::quorum(needed, voters, voters - needed)]
     }
 
-    /// What operators ask next: about one more server, learners, a better layout, distant clients and the timeout.
+    /// Answers to operators' usual follow-up questions: an extra server, learners, a better layout, distant clients and
+    /// the timeout.
     pub fn notes(&self) -> Vec<Text> {
         let zones = &self.config.zones;
         let has_learners = zones.list.iter().any(|zone| zone.learners > 0);
@@ -183,7 +186,7 @@ impl FailureTable {
     }
 }
 
-/// Reads zones in their text form. The error is a message for the user.
+/// Parses zones from their text form. The error is a message for the user.
 pub fn parse_zones(text: &str) -> Result<Zones, Text> {
     text.parse().map_err(|error| {
         let why = match error {
@@ -193,7 +196,7 @@ pub fn parse_zones(text: &str) -> Result<Zones, Text> {
             ZonesError::Witness => words::no_witnesses(),
             ZonesError::RoundTrips { pairs: 0 } => words::no_round_trips(),
             ZonesError::RoundTrips { pairs } => words::bad_round_trips(pairs),
-            // The text alone cannot cause the last two.
+            // Parsing alone cannot cause the last two errors.
             ZonesError::Total | ZonesError::OtherServers | ZonesError::LearnersWithInitialDisks => {
                 words::bad_total(Config::SERVERS_MAX)
             }
@@ -202,19 +205,21 @@ pub fn parse_zones(text: &str) -> Result<Zones, Text> {
     })
 }
 
-/// What the user has typed into one field. It is applied to the zones as they are then, which the page may not show yet.
+/// What the user has typed into one field. The edit applies to the session's current zones, which the page may not be
+/// showing yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ZoneEdit {
-    /// A layout with round trips of its own.
+    /// A layout that specifies its own round trips.
     Zones(Zones),
-    /// The pairs of zones that remain keep their round trips, and new pairs get the longest of them.
+    /// A layout without round trips. Existing pairs of zones keep theirs, and new pairs get the longest one.
     Layout(Zones),
-    /// The round trip of the pair of zones at this position.
+    /// The round trip between the pair of zones with this index.
     RoundTrip { pair: usize, us: u64 },
 }
 
 impl ZoneEdit {
-    /// Reads the field of a pair's round trip, or else that of the layout. The error is a message for the user.
+    /// Parses the round-trip field for `pair`, or the layout field if `pair` is `None`. The error is a message for the
+    /// user.
     pub fn read(pair: Option<usize>, text: &str) -> Result<ZoneEdit, Text> {
         match pair {
             Some(pair) => Zones::read_round_trip(text)

@@ -11,11 +11,11 @@ pub struct ClientDetails {
     pub client: ClientView,
     /// The server that the client believes to be the leader.
     pub known_leader: Option<u64>,
-    /// Its recorded requests and answers, newest first.
+    /// The client's recorded requests and answers, newest first.
     pub history: Rc<[EventLine]>,
 }
 
-/// A text about an event.
+/// A one-line description of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventLine {
     pub event: u64,
@@ -23,7 +23,7 @@ pub struct EventLine {
     pub what: Statement,
 }
 
-/// The text of a [`EventLine`].
+/// The text of an [`EventLine`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     Plain(Text),

@@ -19,14 +19,14 @@ pub struct EntryDetails {
     pub purpose: Option<Text>,
     /// What each server has at this index.
     pub replicas: Rc<[(u64, Text)]>,
-    /// Whether it is committed, and why; if it is not in the log, what happened to it.
+    /// Whether the entry is committed and why, or what happened to it if it is no longer in the log.
     pub verdict: Text,
-    /// Whether it is in the log of the server.
+    /// Whether the entry is still in this server's log.
     pub is_there: bool,
-    /// The client and the serial number of the write that it contains.
+    /// The client and serial number of the entry's write.
     pub write: Option<(u64, u64)>,
-    /// The event in which a leader appended it, or if that is no longer recorded, committed it.
+    /// The event in which a leader appended the entry or, if that is no longer recorded, committed it.
     pub origin: Option<EventLine>,
-    /// The entries before and after it in the log.
+    /// The previous and next entries in the log.
     pub neighbours: [Option<Selection>; 2],
 }

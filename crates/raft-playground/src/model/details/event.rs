@@ -24,8 +24,8 @@ pub struct EventDetails {
 pub enum RootCause {
     /// An event without a cause, such as a client's request or the start of the cluster.
     Outside,
-    /// An action of the user.
+    /// Something that the user did.
     ByHand,
-    /// It is further back than the causes that are shown.
+    /// The root cause is further back than the causes that are shown.
     NotShown,
 }

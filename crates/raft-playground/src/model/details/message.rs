@@ -9,24 +9,23 @@ use crate::model::{MessageView, Section};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageDetails {
     pub message: MessageView,
-    /// The event in which it was sent.
+    /// The event in which the message was sent.
     pub sent: u64,
-    /// Why it was sent, and where to read about it.
+    /// Why the message was sent, and the section that explains it.
     pub why: Option<(Text, Section)>,
-    /// As in "RequestVote request".
+    /// For example, "RequestVote request".
     pub title: Text,
     pub fields: Rc<[MessageField]>,
-    /// Its duplicates that are also in flight, by ascending id.
+    /// Duplicates of the message that are also in flight, by ascending id.
     pub copies: Rc<[MessageView]>,
-    /// Its position among the messages in flight, from 1, and their number.
+    /// The message's position among the messages in flight, counted from 1, and their total number.
     pub nth: (u64, u64),
 }
 
-/// A field under its name in the paper, which is not translated.
+/// A message field with its name from the paper, which is not translated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageField {
-    /// As in `prevLogIndex`.
+    /// For example, `prevLogIndex`.
     pub name: &'static str,
-    /// As in `3`.
     pub value: Rc<str>,
 }

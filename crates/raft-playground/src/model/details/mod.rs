@@ -1,4 +1,4 @@
-//! The details of the selection: one file for each kind.
+//! The details of the selection, with one file for each kind of selection.
 
 mod client;
 mod entry;

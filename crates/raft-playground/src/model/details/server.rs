@@ -12,19 +12,18 @@ pub struct ServerDetails {
     pub term: u64,
     pub diagram: RoleDiagram,
     pub sections: Vec<FieldSection>,
-    /// The keys and values of its state machine.
+    /// The keys and values in the server's state machine.
     pub state: Vec<(String, String)>,
-    /// For a leader: what it tracks for each follower.
+    /// What a leader tracks for each follower. Empty in other roles.
     pub peers: Vec<Peer>,
-    /// For a candidate or pre-candidate.
+    /// The votes for a candidate or pre-candidate.
     pub votes: Vec<VoteMark>,
 }
 
-/// A section of fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldSection {
     pub name: Text,
-    /// Whether it is open at first.
+    /// Whether the section starts out expanded.
     pub is_open: bool,
     pub fields: Vec<Field>,
 }
@@ -32,7 +31,7 @@ pub struct FieldSection {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
     pub name: FieldName,
-    /// Each is shown on its own line.
+    /// Each value is shown on its own line.
     pub values: Vec<Text>,
 }
 
@@ -49,7 +48,7 @@ pub struct Peer {
     pub server: u64,
     pub next_index: u64,
     pub match_index: u64,
-    /// How the leader replicates to it: it probes, replicates, or sends a snapshot.
+    /// Whether the leader is probing the follower, replicating to it or sending it a snapshot.
     pub state: Text,
 }
 
@@ -57,7 +56,8 @@ pub struct Peer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RoleState {
     Follower,
-    /// Two-stage election: a follower that has raised its term and waits a random time before it becomes a candidate.
+    /// In a two-stage election, a follower that has incremented its term and is waiting a random time before it becomes
+    /// a candidate.
     Waiting,
     PreCandidate,
     Candidate,
@@ -78,7 +78,7 @@ pub struct RoleDiagram {
 pub struct RoleChange {
     /// `None` if the server was down.
     pub from: Option<RoleState>,
-    /// `None` if it crashed.
+    /// `None` if the server crashed.
     pub to: Option<RoleState>,
     pub at_us: u64,
     pub event: u64,

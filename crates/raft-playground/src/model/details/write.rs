@@ -8,26 +8,26 @@ use crate::model::Selection;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WriteDetails {
-    /// Selects this write, whatever is written later.
+    /// A selection that keeps pointing to this write even after later writes.
     pub selection: Selection,
-    /// The label of the write, as in `x=3`, and the client; `None` if there is no such write.
+    /// The write's label, such as `x=3`, and its client; `None` if there is no such write.
     pub request: Option<(Rc<str>, u64)>,
-    /// Where the leader has appended it last.
+    /// The index at which a leader last appended the write.
     pub index: Option<u64>,
     pub stages: Rc<[WriteStage]>,
     pub outcome: WriteOutcome,
     pub can_progress: bool,
-    /// Whether it will make no progress soon unless the user does something.
+    /// Whether the write is unlikely to make progress unless the user intervenes.
     pub is_stuck: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WriteStage {
     pub what: Text,
-    /// The event in which it was first completed, and its time.
+    /// The event in which the stage was first completed, and its time.
     pub done: Option<(u64, u64)>,
     pub is_next: bool,
-    /// Whether it can no longer be completed.
+    /// Whether the stage can no longer be completed.
     pub failed: bool,
     /// Facts such as the server or the number of attempts.
     pub notes: Rc<[Text]>,
@@ -36,20 +36,20 @@ pub struct WriteStage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteOutcome {
     NothingWritten,
-    /// The request is after the cursor, or is no longer recorded.
+    /// The request comes after the cursor or is no longer recorded.
     NotRecorded,
     NotAppended,
-    /// It is in this number of logs.
+    /// The write is in this many logs.
     Uncommitted(u64),
-    /// It was in some logs and is in none now.
+    /// The write was in some logs but is no longer in any.
     Gone,
-    /// An entry of this term was committed in its place.
+    /// An entry from this term was committed in the write's place.
     Overwritten(u64),
     /// Committed, but the client has no answer yet.
     SafeUnanswered,
     /// Committed, and the client has its answer.
     Safe,
-    /// It is taken for committed, but a rule that protects it is or was off.
+    /// The write is considered committed, but a rule that protects it is or was off.
     Unprotected,
 }
 

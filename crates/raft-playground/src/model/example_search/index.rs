@@ -28,7 +28,7 @@ pub(super) struct Index {
     lexicon: Lexicon,
     speller: Speller,
     pub(super) examples: Vec<IndexedExample>,
-    /// Each feature's inverse document frequency: the fewer examples have a feature, the more it says.
+    /// Each feature's inverse document frequency: the fewer examples have a feature, the more informative it is.
     weights: HashMap<Feature, f32>,
 }
 
@@ -37,7 +37,7 @@ pub(super) struct Index {
 pub(super) enum Feature {
     /// A word or phrase, or any of its synonyms.
     Term(Rc<str>),
-    /// Two adjacent terms. "old leader" says more than "old" and "leader".
+    /// Two adjacent terms. "Old leader" is more specific than "old" and "leader" separately.
     Pair(Rc<str>, Rc<str>),
     /// A stem as it was written, or two adjacent Chinese characters.
     Word(Rc<str>),
@@ -46,7 +46,7 @@ pub(super) enum Feature {
 #[derive(Clone, Debug)]
 pub(super) struct IndexedExample {
     pub(super) example: Rc<Example>,
-    /// The stems of its title.
+    /// The stems of the title's words.
     pub(super) title: Vec<Rc<str>>,
     pub(super) texts: Vec<Text>,
     /// The indexes of the texts that have each feature.
@@ -58,11 +58,11 @@ pub(super) struct IndexedExample {
 pub(super) struct Text {
     /// How much a match in this text counts, from 0 to 1.
     pub(super) worth: f32,
-    /// The question that it asks or answers.
+    /// The question that the text asks or answers.
     pub(super) question: Option<usize>,
-    /// Its distinct terms.
+    /// The text's distinct terms.
     terms: Vec<Feature>,
-    /// The total weight of its terms.
+    /// The total weight of `terms`.
     pub(super) weight: f32,
 }
 
@@ -126,7 +126,7 @@ impl Index {
 }
 
 impl IndexedExample {
-    /// Also teaches the speller the example's words.
+    /// Indexes an example and teaches the speller its words.
     fn new(example: &Rc<Example>, lexicon: &Lexicon, speller: &mut Speller) -> IndexedExample {
         let mut indexed = IndexedExample {
             example: example.clone(),

@@ -7,7 +7,7 @@ use std::rc::Rc;
 const IGNORED: &str = "ignored:";
 /// The prefix of a line of off-topic words.
 const OFF_TOPIC_LINE: &str = "elsewhere:";
-/// The prefix of a line of English words that only look like a misspelt or unfinished synonym.
+/// The single term that all off-topic words map to.
 const VALID: &str = "valid:";
 /// The term for all off-topic words.
 pub(super) const OFF_TOPIC: &str = "elsewhere";
@@ -25,8 +25,8 @@ struct Meaning {
 }
 
 impl Lexicon {
-    /// Reads a table of synonyms: a line for each meaning, with commas between the words for it. The first one becomes the
-    /// term. A word can have several meanings.
+    /// Reads a table of synonyms. Each line lists the words for one meaning, separated by commas, and its first word
+    /// becomes the term. A word can have several meanings.
     pub(super) fn new(synonyms: &str) -> Lexicon {
         let mut lexicon = Lexicon::default();
         for line in synonyms
@@ -59,8 +59,8 @@ impl Lexicon {
         }
     }
 
-    /// The terms of some [`stems`], in their order. Greedily matches the longest known phrase. Unknown words become their
-    /// own terms; unknown Chinese text is split into bigrams.
+    /// Converts [`stems`] into terms, in order, greedily matching the longest known phrase. Unknown words become their
+    /// own terms, and unknown Chinese text is split into bigrams.
     pub(super) fn terms(&self, words: &[Rc<str>]) -> Vec<Rc<str>> {
         let mut terms = Vec::new();
         let mut unknown: Vec<&str> = Vec::new();
@@ -108,7 +108,7 @@ pub(super) fn stems(text: &str) -> Vec<Rc<str>> {
     words(text).iter().map(|word| stem(word)).collect()
 }
 
-/// Lowercase words, and single Chinese characters.
+/// Splits a text into lowercase words and single Chinese characters.
 pub(super) fn words(text: &str) -> Vec<Rc<str>> {
     let mut words = Vec::new();
     let folded = text.to_lowercase().replace(['\'', '’'], "");
@@ -131,8 +131,8 @@ pub(super) fn is_chinese(letter: char) -> bool {
     ('\u{3400}'..='\u{9fff}').contains(&letter)
 }
 
-/// "voted", "voting" and "votes" are the same word, and so are "reject" and "rejection". "follow" and "follower" are not,
-/// although a general English stemmer would merge them.
+/// Strips a word's ending. "Voted", "voting" and "votes" share a stem, as do "reject" and "rejection". "Follow" and
+/// "follower" do not, although a general English stemmer would merge them.
 pub(super) fn stem(word: &str) -> Rc<str> {
     /// Each ending, its replacement, and how many letters must come before it.
     const ENDINGS: [(&str, &str, usize); 15] = [
@@ -160,7 +160,7 @@ pub(super) fn stem(word: &str) -> Rc<str> {
         Some([start, replacement].concat())
     });
     let mut stem = shortened.unwrap_or_else(|| word.to_owned());
-    // "committed" and "commit".
+    // Drop a doubled final letter, so that "committed" matches "commit".
     if matches!(stem.as_bytes(), [_, _, .., a, b] if a == b && a.is_ascii_alphabetic()) {
         stem.pop();
     }

@@ -23,7 +23,7 @@ const UNANSWERED: f32 = 0.7;
 
 /// An example fits if it contains this share of the query's terms...
 const COVERAGE_MIN: f32 = 0.35;
-/// ...or if one of its texts contains terms of this total weight, however much else the asker wrote.
+/// ...or if one of its texts contains terms of this total weight, no matter what else the query contains.
 const SHARED_WEIGHT_MIN: f32 = 4.0;
 
 /// How well an example fits a query.
@@ -87,7 +87,8 @@ fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&Text) -> f32) 
         + BEST_TEXT * best_similarity(indexed, &query.terms, worth)
 }
 
-/// The weighted share of the features that the example has. Each counts as much as the best text that has it.
+/// The weighted share of the features that the example has. Each feature is worth as much as the best text that
+/// contains it.
 fn coverage(indexed: &IndexedExample, features: &[(Feature, f32)], worth: &dyn Fn(&Text) -> f32) -> f32 {
     let best = |feature| {
         let texts = indexed.texts_with(feature).iter();
@@ -116,7 +117,7 @@ fn shared_weights(indexed: &IndexedExample, terms: &[(Feature, f32)]) -> Vec<f32
     shared
 }
 
-/// Never zero, so that it can be a divisor.
+/// The result is never zero, so it is safe to divide by.
 fn total_weight(features: &[(Feature, f32)]) -> f32 {
     features.iter().map(|(_, weight)| weight).sum::<f32>().max(f32::EPSILON)
 }

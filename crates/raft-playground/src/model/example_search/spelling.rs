@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::lexicon::{self, stem};
 
-/// A shorter start of a word is ambiguous.
+/// Shorter prefixes are too ambiguous to complete.
 const COMPLETED_LETTERS_MIN: usize = 3;
 /// Most shorter words are one letter away from another word.
 const CORRECTED_LETTERS_MIN: usize = 5;
@@ -17,7 +17,7 @@ const CORRECTED_LETTERS_MIN: usize = 5;
 pub(super) struct Speller {
     /// The stems of all valid words.
     valid: HashSet<Rc<str>>,
-    /// The words that a query's word can be changed to, the preferred ones first.
+    /// The words that a query's word can be completed or corrected to, in order of preference.
     targets: Vec<Rc<str>>,
 }
 
@@ -29,12 +29,11 @@ impl Speller {
         speller
     }
 
-    /// Marks these stems as valid.
     pub(super) fn accept(&mut self, stems: &[Rc<str>]) {
         self.valid.extend(stems.iter().cloned());
     }
 
-    /// Lets a query's words be changed to the words of this text.
+    /// Adds this text's words as possible completions and corrections.
     pub(super) fn suggest(&mut self, text: &str) {
         let words = lexicon::words(text).into_iter();
         self.targets.extend(words.filter(|word| word.is_ascii()));
