@@ -1,10 +1,10 @@
-//! The range that a clip has unless the reader chooses another.
+//! Chooses a clip's default range.
 
 use super::motion::Motion;
 use super::{Clip, Look, Range};
 use crate::session::{Moment, Position};
 
-/// Commands this close together count as one thing that the reader did, such as two timeouts for a split vote.
+/// Commands this close together count as one action by the reader, such as the two timeouts that cause a split vote.
 const SAME_ACTION_US: u64 = 20_000;
 /// A clip without stops has at most this many captions and lasts at most this long.
 const STEPS_MAX: usize = 6;
@@ -14,7 +14,7 @@ const TIMEOUTS_AHEAD: u64 = 8;
 /// How many of the reader's latest actions are searched for one that had any effect.
 const ACTIONS_MAX: usize = 5;
 
-/// What a default range of a simulated cluster is made from.
+/// The inputs for choosing the default range in a simulated cluster.
 pub(super) struct Script {
     /// When each command runs.
     pub(super) commands: Vec<Moment>,
@@ -23,7 +23,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    /// The actions up to a step, the latest first, each from its first command to its last.
+    /// The actions up to a step, latest first. Each range runs from an action's first command to its last.
     fn actions_until(&self, step: u64) -> impl Iterator<Item = Range> {
         let mut commands = &self.commands[..self.commands.partition_point(|it| it.step <= step)];
         std::iter::from_fn(move || {
@@ -37,8 +37,8 @@ impl Script {
 }
 
 impl Clip {
-    /// The whole example with the action that leads to its first stop, or if that is too long, the way to the stop that the
-    /// reader has reached.
+    /// The range of the whole example, including the action that leads to its first stop. If that is too long, the
+    /// range covers only the stretch that leads to the reader's current stop.
     pub(super) fn whole_example(&mut self, script: &Script, reached: usize) -> Range {
         let times: Vec<u64> = self.stops.iter().map(|stop| stop.at_us).collect();
         let last = times.len() - 1;
@@ -56,14 +56,15 @@ impl Clip {
         fitting.unwrap_or(times[step]..=times[step])
     }
 
-    /// From the first command to the consequences of the last.
+    /// The range from the first command to the consequences of the last one.
     pub(super) fn whole_script(&mut self, script: &Script) -> Range {
         let us = |command: Option<&Moment>| command.map_or(0, |it| it.at.0);
         let commands = us(script.commands.first())..=us(script.commands.last());
         self.consequences(commands, script.timeout_us)
     }
 
-    /// The last action before a moment that had any effect, and its consequences. Without one, the first election.
+    /// The range of the last action before `now` that had any effect, including its consequences. Falls back to the
+    /// first election.
     pub(super) fn last_action(&mut self, script: &Script, now: Moment) -> Range {
         for action in script.actions_until(now.step.saturating_sub(1)).take(ACTIONS_MAX) {
             let range = self.consequences(action, script.timeout_us);
@@ -74,20 +75,20 @@ impl Clip {
         self.consequences(0..=0, script.timeout_us)
     }
 
-    /// The steps that led to a time, or the first steps if there are too few of those.
+    /// The range of the steps that led up to `now_us`, filled up with later steps if there are too few.
     pub(super) fn steps_around(&mut self, now_us: u64) -> Option<Range> {
         let mut times = self.times_before(now_us, STEPS_MAX);
         times.extend(self.times_after(now_us, STEPS_MAX - times.len()));
         Some(self.shortened(*times.first()?..=*times.last()?, &times))
     }
 
-    /// How long a range plays with the default look, unless it is too long.
+    /// How long a range takes to play with the default look; `None` if it is too long.
     pub(super) fn duration_ms(&mut self, range: &Range) -> Option<u64> {
         let film = self.film(range, &Look::default());
         film.ok().map(|film| film.delays_ms().sum())
     }
 
-    /// From the first command until the cluster has settled after the last one.
+    /// The range from the first command until the cluster has settled after the last one.
     fn consequences(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
         let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;

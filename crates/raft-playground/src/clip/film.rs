@@ -1,4 +1,5 @@
-//! The frames of a clip: slow while messages carry news, fast while the cluster waits, and still while a caption is read.
+//! The frames of a clip. Playback is slow while messages carry news, speeds up while the cluster waits, and holds still
+//! for captions.
 
 use playground_text::{Text, share as words};
 
@@ -8,18 +9,18 @@ use super::steps::Step;
 use crate::picture::sheet::FrameLayout;
 use crate::session::Position;
 
-/// The longest clip.
+/// The maximum length of a clip.
 pub const SECONDS_MAX: u64 = 120;
-/// Twenty frames a second. A GIF counts in hundredths.
+/// Twenty frames a second. GIF delays are in hundredths of a second.
 const FRAME_MS: u64 = 50;
 /// The number of frames in which a message crosses the ring.
 const FLIGHT_FRAMES: u64 = 14;
-/// A wait passes at least this many times faster, and takes at most this many frames.
+/// A wait is sped up by at least this factor, and takes at most `WAIT_FRAMES_MAX` frames.
 const WAIT_SPEEDUP: u64 = 4;
 const WAIT_FRAMES_MAX: u64 = 20;
-/// The most frames between two captions.
+/// The maximum number of frames between two captions.
 const STRETCH_FRAMES_MAX: usize = 160;
-/// How long a step stays still at least, and how much longer the last frame stays.
+/// The minimum time for which a step holds still. The last frame is held for an extra `REST_MS`.
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
 
@@ -39,7 +40,7 @@ struct Frame {
 }
 
 impl Film {
-    /// `steps` is not empty, and `servers` is their number at the end.
+    /// `steps` must not be empty. `servers` is the number of servers at the end of the clip.
     pub(super) fn new(
         steps: Vec<Step>,
         end_us: u64,
@@ -69,7 +70,8 @@ impl Film {
             }
             let reading_ms = if look.has_captions { reading_ms(&step.text) } else { 0 };
             let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
-            // A line of the story can be read on the move. At least half of a stop's caption is read beside its own picture.
+            // A story line can be read while the picture moves. For a stop, the picture holds still for at least half
+            // of the reading time.
             let hold_ms = if step.is_stop { reading_ms / 2 } else { 0 };
             frames.extend(before);
             frames.push(frame(
@@ -99,7 +101,7 @@ impl Film {
         self.layout.pixels()
     }
 
-    /// How long each frame stays.
+    /// How long each frame is shown.
     pub fn delays_ms(&self) -> impl Iterator<Item = u64> {
         self.frames.iter().map(|frame| frame.delay_ms)
     }
@@ -116,7 +118,8 @@ impl Film {
     }
 }
 
-/// The times of the frames from `from` to just before `to`. The effect of the step at `step_us` is worth watching too.
+/// The frame times from `from` until just before `to`. Playback also slows down just after `step_us`, so that the
+/// step's effect can be seen.
 fn times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
     let slow_us = (motion.flight_us / FLIGHT_FRAMES).max(1);
     let (mut times, mut us) = (Vec::new(), from);
@@ -136,7 +139,8 @@ fn times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
     times.into_iter().step_by(every).collect()
 }
 
-/// About 220 English words or 350 Chinese characters a minute, after a moment to find the caption.
+/// The time needed to read a caption: a moment to find it, then about 220 English words or 350 Chinese characters a
+/// minute.
 fn reading_ms(text: &str) -> u64 {
     let letter_ms = |letter: char| if letter >= '\u{2e80}' { 170 } else { 50 };
     700 + text.chars().map(letter_ms).sum::<u64>()

@@ -36,7 +36,7 @@ pub const STILLS_MAX: usize = 24;
 /// The number of steps before and after the default range that the reader can choose from.
 const CHOICES: usize = 30;
 
-/// How the pictures look.
+/// The appearance of a clip or a strip.
 #[derive(Clone, Debug)]
 pub struct Look {
     /// The width of a clip in pixels.
@@ -58,7 +58,8 @@ pub struct Clip {
 }
 
 impl Clip {
-    /// By default, it shows the open example, or else the last thing that the reader did and its consequences.
+    /// A clip of a session. By default, it shows the open example, or else the reader's last action and its
+    /// consequences.
     pub fn of_session(session: &mut Session, lang: Lang) -> Clip {
         let scene = session.scene();
         let open = (scene.example.as_ref()).filter(|open| session.shows_example() && !open.is_attempt());
@@ -85,7 +86,8 @@ impl Clip {
         clip
     }
 
-    /// By default, it shows what led to the violation at the cursor, or else the steps that led to the cursor.
+    /// A clip of a trace. By default, it shows what led to the violation at the cursor, or else the steps that led up
+    /// to the cursor.
     pub fn of_trace(viewer: &dyn Player, lang: Lang) -> Clip {
         let [now_us, end_us] = viewer.time_us();
         let mut player = viewer.copy();
@@ -110,7 +112,8 @@ impl Clip {
         self.default.clone()
     }
 
-    /// The default range with one or both ends moved. An end that is not given gives way to the other.
+    /// The default range with one or both ends overridden. If the given end passes the other one, the other one moves
+    /// out of the way.
     pub fn range(&self, from_us: Option<u64>, to_us: Option<u64>) -> Range {
         let (start, end) = self.default_range().into_inner();
         match (from_us, to_us) {
@@ -134,7 +137,7 @@ impl Clip {
         if after.len() < CHOICES {
             choices.push((end_us, String::new()));
         }
-        // The sort is stable, so a stop wins over a line, and a line over a bare time.
+        // The sort is stable, so a stop takes precedence over a story line, and a story line over a bare time.
         choices.sort_by_key(|&(us, _)| us);
         choices.dedup_by_key(|&mut (us, _)| us);
         choices
@@ -148,7 +151,7 @@ impl Clip {
         Film::new(steps, *range.end(), &motion, look.clone(), servers)
     }
 
-    /// Draws a frame. It is fastest to draw them in order.
+    /// Draws a frame. Drawing frames in order is fastest.
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
         let (position, step, is_past) = film.frame(nth)?;
         let targets = if is_past { &[] } else { &step.targets[..] };
@@ -168,7 +171,7 @@ impl Clip {
         ))
     }
 
-    /// One numbered still for each step.
+    /// Draws a strip with one numbered still per step.
     pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
         Motion::survey(&mut *self.player, range)?;
         let mut steps = self.main_steps(range);
@@ -206,7 +209,7 @@ impl Clip {
         sentences(captions, self.lang)
     }
 
-    /// What a link to the start of a range opens. A trace's link cannot name a moment.
+    /// The target of a link to the start of a range. A link to a trace cannot specify a moment.
     pub fn link(&mut self, range: &Range) -> Option<LinkTarget> {
         let from = *range.start();
         if let Some(example) = self.example.as_ref().filter(|example| !example.id.is_empty()) {

@@ -1,5 +1,5 @@
-//! When there is something to watch. A message is dull if it says the same as the one before it on its link, so the
-//! heartbeat that announces a commit counts, and the heartbeats after it don't.
+//! Finds the times at which there is something to watch. A message is ignored if it repeats the previous one on its
+//! link, so the heartbeat that announces a commit counts but later heartbeats don't.
 
 use std::collections::HashMap;
 
@@ -9,18 +9,18 @@ use super::Range;
 use crate::model::{Cargo, MessageKind, MessageView};
 use crate::session::{Player, Position};
 
-/// The most moments that are looked at. This bounds the work for a range that is far too long.
+/// The maximum number of moments to examine. This bounds the work for a range that is far too long.
 const MOMENTS_MAX: u64 = 20_000;
-/// How far a range can reach beyond the end of the history. One seek goes no further.
+/// How far a range can extend beyond the end of the history. A single seek cannot go any further.
 const AHEAD_US_MAX: u64 = 60_000_000;
 /// The flight time that is assumed if there are no messages.
 const FLIGHT_US: u64 = 10_000;
 
 /// The flights of the messages that say something new.
 pub(super) struct Motion {
-    /// From sending to arrival, in the order of sending.
+    /// Each flight runs from sending to arrival. Sorted by the time of sending.
     flights: Vec<Range>,
-    /// The median length of a flight.
+    /// The median flight time.
     pub(super) flight_us: u64,
 }
 
@@ -66,7 +66,7 @@ impl Motion {
         })
     }
 
-    /// The length of the shortest flight that is under way, if there is one.
+    /// The duration of the shortest flight that is under way at `us`, if any.
     pub(super) fn flight_at(&self, us: u64) -> Option<u64> {
         let sent = &self.flights[..self.sent_by(us)];
         sent.iter().filter(|flight| us < *flight.end()).map(length).min()

@@ -10,12 +10,12 @@ use crate::picture::{Picture, Still};
 use crate::session::Position;
 use crate::view::Layers;
 
-/// Lines this close together share a caption, up to this many of them.
+/// Lines this close together share a caption, which holds at most `LINES_MAX` of them.
 const SAME_MOMENT_US: u64 = 500;
 const LINES_MAX: usize = 3;
-/// A line's picture is taken this much later, when its messages have set off and its effect can be seen.
+/// A line's picture is taken this long after its event, when the messages have left and the effect is visible.
 const POSE_US: u64 = 5_000;
-/// A scene has only the latest lines of the story. At most this many scenes are read to go further back.
+/// A scene holds only the story's latest lines. At most this many scenes are read to find earlier ones.
 const SCENES_MAX: usize = 60;
 
 #[derive(Clone, Debug)]
@@ -27,7 +27,7 @@ pub(super) struct Step {
     pub(super) targets: Vec<Target>,
     /// A stop's caption describes one moment. A line of the story is in the past tense, so it stays true.
     pub(super) is_stop: bool,
-    /// Whether it tells of a crash or a new leader.
+    /// Whether the step is about a crash or a new leader.
     is_turn: bool,
 }
 
@@ -92,7 +92,7 @@ impl Clip {
         for stop in stops {
             let newest = self.scene_at(stop.pose).story.first().map_or(0, |line| line.event);
             let (before, after) = rest.split_at(rest.partition_point(|line| line.event <= newest));
-            // The stop's caption tells what has only just happened.
+            // The stop's caption already covers what has only just happened.
             let earlier = before.partition_point(|line| line.at_us + SAME_MOMENT_US < stop.at_us);
             steps.extend(self.steps_of_lines(&before[..earlier], stop.at_us));
             rest = if stop.at_us == *range.end() { &[] } else { after };
@@ -102,7 +102,7 @@ impl Clip {
         steps
     }
 
-    /// The steps of a film. Between two stops, it tells only a few of the lines.
+    /// The steps of a film. Only a few of the lines between two stops are kept.
     pub(super) fn film_steps(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
         let mut steps = self.steps(range);
         if steps.iter().filter(|step| step.is_stop).count() > 1 {
@@ -115,7 +115,7 @@ impl Clip {
         steps
     }
 
-    /// The steps that tell a range in brief: its stops and its last step, or all steps if there are too few stops.
+    /// The steps that summarize a range: its stops and its last step, or all of its steps if there are too few stops.
     pub(super) fn main_steps(&mut self, range: &Range) -> Vec<Step> {
         let mut steps = self.steps(range);
         let stops = steps.iter().filter(|step| step.is_stop).count();
@@ -127,7 +127,8 @@ impl Clip {
         steps
     }
 
-    /// The cluster just before a range, with the example's title or else a summary.
+    /// An opening step that shows the cluster just before a range, captioned with the example's title or else a
+    /// summary.
     pub(super) fn start(&mut self, range: &Range, layers: Layers) -> Step {
         let us = range.start().saturating_sub(1);
         let text = self.title().unwrap_or_else(|| {
@@ -149,7 +150,7 @@ impl Clip {
     pub(super) fn times_after(&mut self, us: u64, count: usize) -> Vec<u64> {
         let end_us = self.player.time_us()[1].max(self.stops.last().map_or(0, |stop| stop.at_us));
         let (mut times, mut from, mut length) = (Vec::new(), us + 1, 100_000_u64);
-        // The story can only be read backwards, so look ahead in growing pieces.
+        // The story can only be read backward, so look ahead in chunks of increasing length.
         while times.len() < count && from <= end_us {
             let to = (from + length).min(end_us);
             times.extend(self.steps(&(from..=to)).iter().map(|step| step.at_us));
@@ -184,7 +185,7 @@ impl Clip {
         groups.iter().enumerate().map(step).collect()
     }
 
-    /// The important lines in a range, oldest first. It stops reading back once it has `count` of them.
+    /// The important lines in a range, oldest first. Stops reading backward once it has found `count` of them.
     fn lines(&mut self, range: &Range, count: usize) -> Vec<Story> {
         let (mut lines, mut us) = (Vec::<Story>::new(), *range.end());
         for _ in 0..SCENES_MAX {
@@ -205,7 +206,8 @@ impl Clip {
                     .cloned(),
             );
             match scene.story.last() {
-                // More lines may share the oldest one's time, so it is read again unless that makes no progress.
+                // Other lines may have the same time as the oldest one, so read that time again unless doing so makes
+                // no progress.
                 Some(oldest) if oldest.at_us >= *range.start() && us > 0 && lines.len() < count => {
                     us = oldest.at_us.min(us - 1);
                 }
@@ -220,8 +222,8 @@ impl Clip {
     }
 }
 
-/// Of the lines between two stops: the first, which ends one stop's caption, the last, which leads to the next stop, and the
-/// first crashes and new leaders.
+/// Shortens the lines between two stops. Keeps the first line, which replaces the earlier stop's caption, the last
+/// line, which leads to the next stop, and the first few crashes and elections.
 fn abridged(lines: &[Step]) -> Vec<&Step> {
     const TURNS_MAX: usize = 2;
     let [first, inner @ .., last] = lines else {
@@ -231,13 +233,13 @@ fn abridged(lines: &[Step]) -> Vec<&Step> {
     [first].into_iter().chain(turns).chain([last]).collect()
 }
 
-/// Clauses about the same moment, as one caption.
+/// Joins clauses about the same moment into one caption.
 fn joined(clauses: impl Iterator<Item = String>, lang: Lang) -> String {
     let caption = clauses.reduce(|one, next| words::and_then(&one, &next).text(lang));
     caption.unwrap_or_default()
 }
 
-/// Captions as running text, each with a full stop unless it has one.
+/// Joins captions into running text, adding a period to each one that lacks it.
 pub(super) fn sentences(captions: impl IntoIterator<Item = String>, lang: Lang) -> String {
     let finished = |caption: String| {
         if caption.ends_with(['.', '?', '!', '。', '？', '！', '”', '"']) {
