@@ -1,4 +1,4 @@
-//! Which clauses of the figure of the rules an event applies, and which one it skips because a rule is off.
+//! Finds the clauses of the rules figure that an event executes, and the clause that it skips because a rule is off.
 
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};
@@ -7,9 +7,10 @@ use raft_sim::{Event, EventKind};
 use crate::model::figure::{Act, Clause};
 use crate::model::source::{self, Source};
 
-/// The acts of an event. `before` is the event before it. In a two-stage election a vote may leave the timer running.
+/// The acts of an event. `before` is the preceding event. In a two-stage election, granting a vote may leave the timer
+/// running.
 ///
-/// A clause counts as carried out even if its rule is off, unless that has changed the decision.
+/// A clause counts as executed even if its rule is off, unless the missing rule changed the decision.
 pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) -> Vec<Act> {
     let mut acts = Vec::new();
     let mut add = |clause: Clause, source: Option<&'static Source>| {
@@ -22,7 +23,7 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
     let has_granted = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VoteGranted { .. }));
     match &event.kind {
         EventKind::Applied { .. } => add(Clause::Apply, None),
-        // A server that repeats its vote writes nothing, and keeps its timer.
+        // A server that repeats its vote writes nothing and does not reset its timer.
         EventKind::WriteIssued { .. } if before.is_some_and(has_granted) => {
             add(Clause::SaveVote, None);
             if !is_two_stage {
@@ -41,7 +42,7 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
     acts
 }
 
-/// Calls `add` with each clause behind a decision, and with its lines if they are not the usual ones.
+/// Calls `add` for each clause behind a decision, passing the source lines if they are not the clause's usual ones.
 fn carried_out(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Source>)) {
     use Clause::*;
     match *reason {
@@ -89,7 +90,7 @@ fn carried_out(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Sour
             }
         }
         Reason::CommitLearned { .. } => add(LearnCommit, None),
-        // PreVote, reads, members and snapshots are not in the figure.
+        // PreVote, reads, membership changes and snapshots are not in the figure.
         _ => {}
     }
 }

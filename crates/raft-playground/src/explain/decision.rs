@@ -1,5 +1,5 @@
-//! Describes each decision of a server. The page, the `fuzz` and `verify` reports, and the core's transcripts all use
-//! these texts. The story adds what needs the rest of the cluster, such as the names of entries.
+//! Describes each decision that a server makes. The page, the `fuzz` and `verify` reports and the core's transcripts
+//! all use these texts. The story adds details that depend on the rest of the cluster, such as the names of entries.
 
 use std::fmt;
 
@@ -264,7 +264,7 @@ impl Decision {
     }
 }
 
-/// In English, as the tools print it.
+/// Formats the decision in English, for the command-line tools.
 impl fmt::Display for Decision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.", self.what.text(Lang::En))?;

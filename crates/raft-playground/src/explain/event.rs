@@ -1,4 +1,4 @@
-//! An event: what happened, why, and what led to it, back to the root cause.
+//! Explains an event: what happened, why, and what led to it, back to the root cause.
 
 mod causes;
 mod retry;
@@ -16,7 +16,7 @@ use super::story::Narrator;
 use crate::model::details::EventDetails;
 
 impl EventDetails {
-    /// The details of any event of the current branch, also after the cursor.
+    /// The details of any event on the current branch, even one after the cursor.
     pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, id: u64) -> Option<EventDetails> {
         let chain = chain(timeline, narrator, EventId(id));
         let (event, before) = chain.split_first()?;

@@ -1,4 +1,4 @@
-//! Converts messages between servers, and roles, from the simulator's types to those of the model.
+//! Converts roles and server-to-server messages from the simulator's types to the model's.
 
 use playground_text::{Arg, Text, messages};
 use raft_core::{Body, Entry, Node, Role as CoreRole};
@@ -17,7 +17,7 @@ pub(crate) fn role(server: &raft_sim::Server) -> Role {
     }
 }
 
-/// The message, if it is between servers and not from or to a client.
+/// The Raft message inside a packet; `None` for a client's request or the reply to one.
 pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_core::Message<kv::Command>)> {
     match &in_flight.packet {
         Packet::Raft(message) => Some((in_flight, message)),
@@ -92,7 +92,8 @@ pub(crate) fn short_text(message: &raft_core::Message<kv::Command>) -> Text {
     }
 }
 
-/// A message with its terms and indexes. `name` names an entry that travels alone.
+/// Describes a message, including its terms and indexes. If the message carries a single entry, `name` supplies that
+/// entry's name.
 pub(crate) fn text<C>(message: &raft_core::Message<C>, name: impl Fn(&Entry<C>) -> Arg) -> Text {
     let (from, to, term) = (message.from.0, message.to.0, message.term.0);
     match &message.body {

@@ -8,7 +8,7 @@ use raft_sim::{EventId, EventKind, Timeline};
 use super::decision::Decision;
 use crate::model::Section::{self, Dissertation, Paper};
 
-/// The decision that led to an event as a sentence, and where to read about it.
+/// A sentence about the decision that led to an event, and the section that explains it.
 pub(crate) fn why(timeline: &Timeline, event: u64, server: u64) -> Option<(Text, Section)> {
     let decision = timeline.event(timeline.event(EventId(event))?.reason?)?;
     let EventKind::Because(reason) = decision.kind else {

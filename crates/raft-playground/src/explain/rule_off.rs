@@ -15,7 +15,7 @@ pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
     }
 }
 
-/// "Because the rule … is off, …"
+/// A sentence of the form "Because the rule … is off, …".
 pub fn rule_is_off(rule: Rule) -> Text {
     match rule {
         Rule::OneVotePerTerm => rule_off::one_vote_per_term(),

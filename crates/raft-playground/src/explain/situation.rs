@@ -4,7 +4,7 @@ use playground_text::{Text, first_steps as words, story};
 
 use crate::model::{EntryState, LogTail, NO_OP_LABEL, Role, Scene, ServerView};
 
-/// Each sentence covers several messages, so that it stays long enough to be read.
+/// Each sentence covers several messages, so that it stays on screen long enough to be read.
 pub fn situation(scene: &Scene) -> Text {
     scene
         .leader

@@ -28,7 +28,7 @@ use crate::explain::flight;
 use crate::model::{Actor, Role, Story};
 
 const LINES_SHOWN: usize = 50;
-/// When there are more, the older half is dropped. Going back there replays the history.
+/// Beyond this many lines, the older half is dropped. Rewinding to a dropped line replays the history.
 const LINES_REMEMBERED: usize = 4_000;
 
 /// After a jump, at most this much cluster time is replayed to write the story.
@@ -43,17 +43,17 @@ pub(crate) struct Narrator {
     to: u64,
     /// The times that these events cover.
     time_range: RangeInclusive<Instant>,
-    /// The state after the last event.
+    /// The state after the last event, which is also the state before the next step.
     before: StateBefore,
 }
 
-/// State before a step that lines about the step mention, and that the step may remove.
+/// State from before a step. The step's lines may mention it even though the step has removed it.
 #[derive(Debug, Default)]
 struct StateBefore {
     /// Messages in flight whose loss would get a line, with their descriptions.
     notable_messages: Vec<(MessageId, Text)>,
     roles: Vec<(NodeId, Role)>,
-    /// The requests that clients waited for.
+    /// The requests that were awaiting an answer.
     calls: Vec<(ClientId, Serial, Operation)>,
 }
 
@@ -78,7 +78,6 @@ impl StateBefore {
     }
 }
 
-/// A line with its event.
 #[derive(Debug)]
 pub(crate) struct StoryLine {
     pub(crate) event: Event,
@@ -86,7 +85,7 @@ pub(crate) struct StoryLine {
 }
 
 impl Narrator {
-    /// Starts at the cursor, without lines.
+    /// Creates a narrator that starts at the cursor and has no lines yet.
     pub(crate) fn new(timeline: &Timeline) -> Narrator {
         let to = timeline.world().events();
         let mut before = StateBefore::default();
@@ -105,8 +104,8 @@ impl Narrator {
         (self.from - 1..=self.to).contains(&timeline.world().events())
     }
 
-    /// Whether there are enough lines to show the story at a time. Several steps can happen at the same time; whether
-    /// all of them are covered is only known at the cursor, see [`Narrator::covers_cursor`].
+    /// Whether there are enough lines to show the story at this time. Several steps can happen at the same time, and
+    /// only [`Narrator::covers_cursor`] can tell whether all of them are covered.
     pub(crate) fn covers_time(&self, at: Instant) -> bool {
         let since = *self.time_range.start();
         let lines = self.lines.partition_point(|line| line.story.at_us <= at.0);
@@ -161,7 +160,7 @@ impl Narrator {
         lines.iter().rev().take(LINES_SHOWN).map(|line| &line.story)
     }
 
-    /// The number of lines before [`Narrator::latest`].
+    /// The number of lines that precede those returned by [`Narrator::latest`].
     pub(crate) fn count_before_latest(&self, events: u64) -> u64 {
         self.count_up_to(events).saturating_sub(LINES_SHOWN) as u64
     }
@@ -179,7 +178,7 @@ impl Narrator {
         }
     }
 
-    /// The first line about a step, and about `who` if given.
+    /// The first line about a step. If `who` is given, only lines about that actor count.
     pub(crate) fn line_of_step(&self, step: u64, who: Option<Actor>) -> Option<&StoryLine> {
         let first = self.lines.partition_point(|line| line.event.step < step);
         let mut lines = self.lines[first..].iter().take_while(|line| line.event.step == step);
@@ -190,8 +189,8 @@ impl Narrator {
         self.lines.partition_point(|line| line.story.event <= event)
     }
 
-    /// Whether a line repeats an earlier one: a candidate requests votes again and again, and a leader resends what a
-    /// cut link loses.
+    /// Whether a line repeats an earlier one, as when a candidate keeps requesting votes or a leader keeps resending
+    /// entries over a cut link.
     fn is_repeated(&self, event: &Event, story: &Story, timeline: &Timeline) -> bool {
         let mut own = self.lines.iter().rev().filter(|line| line.story.who == story.who);
         let asks_again = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VotesAskedAgain { .. }));

@@ -1,4 +1,4 @@
-//! The causes of an event: one line per step, and other events that made it possible.
+//! An event's causes: one line per step, plus other events that made it possible.
 
 use playground_text::Text;
 use raft_core::{NodeId, Reason, Rule, Term, VoteDenial};
@@ -15,12 +15,11 @@ const EVENTS_MAX: usize = 200;
 /// The maximum number of lines that are shown.
 const LINES_MAX: usize = 40;
 
-/// A cause of an event.
 pub(super) struct EventCause {
     event: u64,
     at_us: u64,
     what: Text,
-    /// Whether the user did it.
+    /// Whether the cause is an action by the user.
     by_hand: bool,
 }
 
@@ -48,7 +47,7 @@ impl EventCause {
     }
 }
 
-/// The causes of an event, latest first, and the root cause. `before` are the events that led to it.
+/// An event's causes, latest first, and its root cause. `before` holds the events that led to it.
 pub(super) fn causes(
     timeline: &Timeline,
     narrator: &Narrator,
@@ -72,8 +71,8 @@ pub(super) fn causes(
         RootCause::Outside
     };
     causes.truncate(LINES_MAX);
-    // The root cause is shown last, so nothing older may follow it; except actions of the user, which can take effect
-    // much later.
+    // The root cause is shown last, so nothing older may follow it. The user's actions are an exception, because they
+    // can take effect much later.
     let since = causes.last().map_or(0, |cause| cause.event);
     others.retain(|cause| root == RootCause::Outside || cause.by_hand || cause.event > since);
     for cause in others {
@@ -84,8 +83,8 @@ pub(super) fn causes(
     (causes, root)
 }
 
-/// An event and its causes, latest first. If a server only learned of something, such as a commit through a heartbeat,
-/// this continues with the causes of the commit, not with those of the heartbeat.
+/// An event and its causes, latest first. If a server merely learned about something, such as a commit announced in a
+/// heartbeat, the chain continues with the commit's causes rather than the heartbeat's.
 pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Vec<Event> {
     let mut chain = timeline.abridged_causes(id, EVENTS_MAX);
     let underlying = chain.first().and_then(|event| underlying_milestone(timeline, event));
@@ -103,8 +102,8 @@ pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Ve
     chain
 }
 
-/// A heartbeat's acknowledgement can overtake an entry's, and so be the one that commits the entry. Returns the
-/// heartbeat's arrival, and the real cause of the commit: the follower appending the entry.
+/// A heartbeat's acknowledgment can overtake an entry's, and so be the one that commits the entry. Returns the
+/// heartbeat's arrival and the real cause of the commit, which is the follower appending the entry.
 fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) -> Option<(EventId, EventId)> {
     let committed = |event: &Event| {
         let reason = match event.kind {
@@ -144,7 +143,7 @@ fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option<Milestone>
         (_, Reason::HigherTerm { from, theirs, .. }) => return candidate_of_term(timeline, before, from, theirs),
         _ => return None,
     };
-    // The first commit that includes the index: a deposed leader may later learn of a lower commit index.
+    // Take the first commit that includes the index, because a deposed leader may later learn of a lower commit index.
     let includes_index = |it: &&Milestone| matches!(it.kind, MilestoneKind::Committed(committed) if committed >= index);
     before.iter().find(includes_index).copied()
 }
@@ -169,9 +168,11 @@ fn candidate_of_term(
     }
 }
 
-/// Turns a chain of events into one line per step, from the story if it has one. Skips messages being sent, because the
-/// line about their arrival is enough, and earlier heartbeat timers. Returns at most one line more than is shown, as a
-/// sign that there are more; and other events that made this possible, in no order.
+/// Turns a chain of events into one line per step, using the story's line where there is one. Skips earlier heartbeat
+/// timers, and skips the sending of a message because the line about its arrival is enough.
+///
+/// Returns the lines, with at most one more than can be shown to signal that the chain continues, and an unordered list
+/// of other events that made this one possible.
 fn chain_of_lines(
     timeline: &Timeline,
     narrator: &Narrator,
@@ -194,15 +195,15 @@ fn chain_of_lines(
         let story_line = narrator.line_of_step(cause.step, who(cause));
         let is_heartbeat_before =
             is_timer(cause) && is_timer(effect) && cause.server == effect.server && story_line.is_none();
-        // The silence after it led to the election.
+        // The last message that the server heard. It was the silence afterward that led to the election.
         let is_last_heard =
             is_timer(effect) && matches!(cause.kind, EventKind::Delivered { .. }) && story_line.is_none();
         if cause.step == last_step || is_departure && cause.cause.is_some() || is_heartbeat_before || is_last_heard {
             continue;
         }
         last_step = cause.step;
-        // If the story no longer has a line for this step, an election is most informative, or else the first event of
-        // the step.
+        // If the story no longer has a line for this step, describe its election, which is the most informative event,
+        // or else its first event.
         let (same_step, earlier) = before.split_at(before.partition_point(|other| other.step == last_step));
         let is_elected = matches!(cause.kind, EventKind::Because(Reason::Elected { .. }));
         let (cause, before) = match same_step.last() {
@@ -229,7 +230,7 @@ fn chain_of_lines(
     (causes, others)
 }
 
-/// The first request of a client, and the server to which it was sent.
+/// Describes a client's first attempt at a request, including the server that it asked.
 fn first_asked(called: &Event, effect: &Event) -> Option<Text> {
     match (&called.kind, &effect.kind) {
         (EventKind::Called { client, operation, .. }, EventKind::Asked { to, .. }) => {
@@ -239,7 +240,7 @@ fn first_asked(called: &Event, effect: &Event) -> Option<Text> {
     }
 }
 
-/// The server or client to which an event happened.
+/// The server or client that an event happened to.
 fn who(event: &Event) -> Option<Actor> {
     match (&event.kind, event.server) {
         (
@@ -255,7 +256,7 @@ fn who(event: &Event) -> Option<Actor> {
 }
 
 /// Why a server heard nothing more from the sender of its last message before its election timer expired. The simulator
-/// does not record this as a cause of the timeout, but it is what users ask.
+/// does not record this as a cause of the timeout, but it is what users want to know.
 fn why_leader_was_silent(
     timeline: &Timeline,
     narrator: &Narrator,
@@ -279,7 +280,7 @@ fn why_leader_was_silent(
     };
     let is_cut_off = |line: &&StoryLine| match &line.event.kind {
         EventKind::Paused => line.event.server == Some(from),
-        // Its next heartbeat is due much later.
+        // Setting the sender's clock back postpones its next heartbeat.
         EventKind::Commanded(Command::SetClock { server, by_us: ..0 }) => *server == from,
         EventKind::Commanded(Command::Cut { from: a, to: b }) => (*a, *b) == (from, to),
         EventKind::Commanded(Command::Partition { groups }) => {
@@ -301,7 +302,7 @@ fn why_leader_was_silent(
         .then(|| EventCause::new(silenced, true))
 }
 
-/// An earlier decision that mattered for an event: the vote that a server had already given, or a milestone of the same
+/// An earlier decision that affected an event: the vote that the server had already granted, or a milestone in the same
 /// step.
 fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<EventCause> {
     if let Some(Reason::VoteDenied {
@@ -315,7 +316,7 @@ fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> 
     narrator.line(own.event.0).map(|line| EventCause::new(line, false))
 }
 
-/// The last vote of a server for a candidate before an event.
+/// The last vote that `voter` granted to `candidate` before an event.
 fn vote(narrator: &Narrator, before: &Event, voter: NodeId, candidate: NodeId) -> Option<EventCause> {
     let mut lines = narrator.lines_between(0, before.id.0).iter().rev();
     let voted = lines.find(|line| {
@@ -354,7 +355,7 @@ fn reconnection(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Opti
     reconnected.map(|line| EventCause::new(line, true))
 }
 
-/// The last time that each rule was switched off. The damage can remain after a rule is switched on again.
+/// The most recent time that each rule was switched off. The damage can remain after a rule is switched back on.
 fn rules_off(narrator: &Narrator, event: &Event) -> Vec<EventCause> {
     let mut known: Vec<Rule> = Vec::new();
     let lines = narrator.lines_between(0, event.id.0).iter().rev();

@@ -1,5 +1,5 @@
 //! Why a client got no answer in time. The simulator does not record this as a cause of the timeout, but it is what
-//! users ask.
+//! users want to know.
 
 use std::collections::HashSet;
 
@@ -82,7 +82,8 @@ pub(super) fn why_unanswered<'a>(
 /// Latencies and disk writes at least this long can make an answer late.
 const LONG_US: u64 = 100_000;
 
-/// The line about the last command before an event that sets a certain value, if the value is at least `least`.
+/// The line about the last command before an event for which `value` returns a number, provided that the number is at
+/// least `least`.
 fn latest(
     narrator: &Narrator,
     before: EventId,
@@ -108,7 +109,7 @@ enum RequestFate {
     AnswerLost(EventId),
 }
 
-/// What had happened to a request before an event, and the id of the answer's message.
+/// What had happened to a request by the time of `until`, and the id of the message that answered it.
 fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -> (RequestFate, Option<MessageId>) {
     let (mut fate, mut answer) = (RequestFate::InFlight, None);
     let EventKind::Asked { client, serial, .. } = asked.kind else {
@@ -139,9 +140,9 @@ fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -
     (fate, answer)
 }
 
-/// The line about the fault that kept the server from answering, between the request and an event. The server is
-/// assumed to be the leader, because others would have rejected the request. Without an operation, only faults of the
-/// server itself count.
+/// The line about the fault that kept the server from answering between the request and an event. The server is assumed
+/// to be the leader, because any other server would have rejected the request. If `operation` is `None`, only the
+/// server's own faults count.
 fn server_fault<'a>(
     timeline: &Timeline,
     narrator: &'a Narrator,
@@ -150,7 +151,7 @@ fn server_fault<'a>(
     operation: Option<&Operation>,
     until: EventId,
 ) -> Option<&'a StoryLine> {
-    // The configuration and the rules at that time.
+    // Use the configuration and rules from the time when the client gave up.
     let (configuration, rules) = timeline.configuration_after(gave_up, server)?;
     let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
     let members: Vec<NodeId> = configuration.members().collect();
@@ -185,7 +186,7 @@ struct Faults {
     loses: HashSet<(NodeId, NodeId)>,
 }
 
-/// Why a server does not respond, or cannot write.
+/// Why a server does not respond or cannot write.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum ServerFault {
     Down,
@@ -239,7 +240,8 @@ impl Faults {
         }
     }
 
-    /// Whether a leader can answer an operation. Most need a majority; a write needs a majority that can store it.
+    /// Whether a leader can answer a request. Most operations need a majority, and a write needs a majority that can
+    /// store it.
     fn can_answer(
         &self,
         server: NodeId,

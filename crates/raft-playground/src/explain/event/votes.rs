@@ -7,8 +7,8 @@ use raft_sim::{Event, EventKind, Timeline};
 use crate::explain::flight::between_servers;
 use crate::model::Selection;
 
-/// The event in which the candidate counted the vote; or else the message that it waits for, or the event in which that
-/// was lost.
+/// Selects the event in which the candidate counted the vote. Failing that, selects the message that the candidate is
+/// waiting for, or the event in which that message was lost.
 pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId) -> Option<Selection> {
     let has_answer = timeline.world().has_answer(candidate, voter)?;
     let latest = |is_wanted: &dyn Fn(&Event) -> bool| {

@@ -7,9 +7,9 @@ use raft_sim::{Event, EventKind, MessageId, Timeline};
 use crate::explain::decision::Decision;
 use crate::explain::flight::{between_servers, short_text};
 
-/// Describes an event as precisely as the event, its cause and the cluster right after it allow.
+/// Describes an event as precisely as possible, using its cause and the state of the cluster right after it.
 pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Event>) -> Text {
-    // The content of a message is only known when it is sent.
+    // A message's content is only known at the event in which it was sent.
     let sent = |message: MessageId| {
         let departure =
             cause.filter(|cause| matches!(cause.kind, EventKind::Sent { .. } | EventKind::Duplicated { .. }));
@@ -42,7 +42,7 @@ pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Even
     in_detail.unwrap_or_else(|| generic_text(event))
 }
 
-/// A message that was sent in an event.
+/// Describes a message that was sent in the given event.
 fn message_sent(timeline: &Timeline, with: &Event, message: MessageId) -> Option<Text> {
     let in_flight = timeline.message_sent(with, message)?;
     let (_, message) = between_servers(&in_flight)?;
@@ -70,7 +70,7 @@ pub(crate) fn durable<C>(server: u64, write: &Write<C>) -> Option<Text> {
     })
 }
 
-/// Describes an event from its own data only.
+/// Describes an event using only the event's own data.
 pub(crate) fn generic_text(event: &Event) -> Text {
     let server = event.server.unwrap_or_default().0;
     match &event.kind {

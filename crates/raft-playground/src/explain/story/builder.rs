@@ -38,12 +38,12 @@ impl Story {
         }
     }
 
-    /// Gives a rule that is off as the reason, if there is one.
+    /// Gives the disabled rule, if any, as the reason.
     pub(super) fn without(mut self, rule: Option<Rule>) -> Story {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));
             self.missing_rule = Some(rule);
-            // It is no longer an expected consequence.
+            // With a rule off, the event is no longer an expected consequence.
             if self.kind == StoryKind::Consequence {
                 self.kind = StoryKind::Other;
             }
@@ -51,7 +51,7 @@ impl Story {
         self
     }
 
-    /// The section in which to read about it.
+    /// Sets the section for further reading.
     pub(super) fn see(self, section: Section) -> Story {
         let section = Some(section);
         Story { section, ..self }

@@ -1,4 +1,4 @@
-//! Lines about requests of clients and the answers.
+//! Lines about clients' requests and their answers.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
@@ -11,7 +11,7 @@ use crate::model::StoryKind::Notable;
 use crate::model::{Actor, AnswerView, Role, Story, label};
 
 impl StepContext<'_> {
-    /// The request for which a client waited before the step.
+    /// The request that a client was waiting on before the step.
     pub(super) fn operation(&self, client: ClientId, serial: Serial) -> Option<&Operation> {
         let calls = &mut self.before.calls.iter();
         let call = calls.find(|(caller, number, _)| (*caller, *number) == (client, serial));
@@ -28,7 +28,7 @@ impl StepContext<'_> {
 
     pub(super) fn called(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
         let to = self.asks(client).filter(|_| self.timeline.is_own(client))?;
-        // A deposed leader that does not know it yet still accepts requests.
+        // A leader that does not yet know that it has been deposed still accepts requests.
         let leads = self.role(to) == Some(Role::Leader);
         let why = match operation {
             Operation::Read {
@@ -46,7 +46,7 @@ impl StepContext<'_> {
         Some(story.because(why).without(rule).see(Paper("8")))
     }
 
-    /// A client that waits for an answer queues further requests.
+    /// The line about a request that a client queues because it is still waiting for an earlier answer.
     pub(super) fn queued(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
         let label = label::operation(operation);
         let what = match operation {
@@ -110,7 +110,7 @@ impl StepContext<'_> {
         }
     }
 
-    /// The reason why a read may be answered, which the server decided in the same step.
+    /// Why the server may answer a read, according to its decision in the same step.
     fn why_read(&self, answered: &Event, server: NodeId) -> (Text, Section) {
         let ready = self.events.iter().find(|event| Some(event.id) == answered.cause);
         let read = ready.and_then(|event| match event.kind {
@@ -139,13 +139,13 @@ impl StepContext<'_> {
             .then(|| self.retried(story, reasons::retry_is_safe()))
     }
 
-    /// Explains a line about a request that its client sends again.
+    /// Adds the explanation to a line about a request that the client will retry.
     fn retried(&self, story: Story, why: Text) -> Story {
         let missing_rule = self.if_disabled(Rule::DeduplicateRetries);
         story.because(why).without(missing_rule).see(Paper("8"))
     }
 
-    /// The line about the server already explains the answer.
+    /// The line about a client receiving its answer. The server's own line already explains the answer.
     pub(super) fn returned(
         &self,
         event: &Event,
@@ -182,8 +182,8 @@ impl StepContext<'_> {
         Some(self.retried(story, reasons::no_answer_in_time()))
     }
 
-    /// A rejected command of the user, such as a membership change. Rejected requests of clients get their line from
-    /// the answer.
+    /// The line about a rejected user command, such as a membership change. A client's rejected request gets its line
+    /// from the answer instead.
     pub(super) fn refused(&self, event: &Event, server: Option<NodeId>, why: Refusal) -> Option<Story> {
         let cause = self.events.iter().find(|other| Some(other.id) == event.cause)?;
         let EventKind::Commanded(command) = &cause.kind else {

@@ -121,7 +121,7 @@ impl StepContext<'_> {
         }
     }
 
-    /// The option that new settings switch on or off, if it is the only one.
+    /// Describes the option that the new settings switch on or off, if exactly one option changes.
     fn switched(&self, settings: &Arc<Settings>) -> Option<Text> {
         let before = self.timeline.settings_before(settings);
         let toggled = |switch: &Switch| switch.is_on(before) != switch.is_on(settings);
@@ -156,7 +156,7 @@ impl StepContext<'_> {
         }
     }
 
-    /// A server, or the cluster if the server has not been added yet.
+    /// The server as an actor, or the cluster if the server has not been added yet.
     fn who(&self, server: NodeId) -> Actor {
         match self.role(server) {
             Some(_) => Actor::Server(server.0),

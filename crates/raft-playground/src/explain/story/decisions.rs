@@ -1,4 +1,4 @@
-//! Lines about the decisions of servers.
+//! Lines about servers' decisions.
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
@@ -12,7 +12,7 @@ use crate::model::StoryKind::{Appended, Committed, Consequence, Elected, LostEle
 use crate::model::{Actor, Role, Story, label};
 
 impl StepContext<'_> {
-    /// The words of a [`Decision`], made more precise by what else is known of the step.
+    /// The line about a [`Decision`], made more precise by what else is known about the step.
     pub(super) fn decided(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
         let server = id.0;
         if let Reason::EntriesAccepted { from, appended: 0, .. } = *reason
@@ -46,7 +46,7 @@ impl StepContext<'_> {
                 self.timeout(id, Story { what, ..line }).of_kind(Consequence)
             }
             Reason::HigherTerm { theirs, .. } => self.moved_to_term(id, theirs, line)?,
-            // A repeated vote, for which the server wrote nothing to disk, gets no line.
+            // A repeated vote writes nothing to disk and gets no line.
             Reason::VoteGranted { .. } if !self.has_written(id) => return None,
             // A vote does not restart the random wait of a two-stage election.
             Reason::VoteGranted { to, .. } if self.world().waits_to_campaign(id) => {
@@ -58,7 +58,7 @@ impl StepContext<'_> {
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }
-            // The votes that it counted may not be a real majority.
+            // With these rules off, the votes that the candidate counted may not be a real majority.
             Reason::Elected { .. }
                 if self
                     .if_disabled(Rule::MatchVoteTerm)
@@ -151,8 +151,8 @@ impl StepContext<'_> {
             && !leader.configuration().is_quorum(leader.settings().rules, can_answer)
     }
 
-    /// Replaces the reason if the user triggered the timeout: the server's clock has jumped, so its waiting time is
-    /// wrong.
+    /// Replaces the reason if the user triggered the timeout. The server's clock has jumped, so its waiting time would
+    /// be misleading.
     fn timeout(&self, server: NodeId, line: Story) -> Story {
         let is_decision = |event: &&Event| event.server == Some(server) && matches!(event.kind, EventKind::Because(_));
         let mut decisions = self.events.iter().filter(is_decision);
@@ -163,7 +163,8 @@ impl StepContext<'_> {
         }
     }
 
-    /// With PreVote, the timeout had its own line before, and the reason is the majority of pre-votes.
+    /// Adds the reason for an election. With PreVote, the timeout already had its own line, so the reason is the
+    /// majority of pre-votes.
     fn why_election(&self, server: NodeId, waited_us: u64, line: Story) -> Story {
         let votes = self.reasons(server).filter_map(|reason| match *reason {
             Reason::PreVoteBegan { .. } => Some(1),
@@ -197,8 +198,8 @@ impl StepContext<'_> {
         events.any(|event| matches!(event.kind, EventKind::WriteIssued { .. }))
     }
 
-    /// The line about a higher term. A server that also votes gets none, because the line about its vote names the
-    /// term.
+    /// The line about a server moving to a higher term. A follower that also votes gets no such line, because the line
+    /// about its vote names the term.
     fn moved_to_term(&self, id: NodeId, Term(term): Term, line: Story) -> Option<Story> {
         let server = id.0;
         let voted = |reason: &Reason| matches!(reason, Reason::VoteGranted { .. });
@@ -213,7 +214,7 @@ impl StepContext<'_> {
         Some(Story { what, ..line })
     }
 
-    /// Whether a server deleted entries after this one in this step.
+    /// Whether a server deleted entries after `index` in this step.
     fn has_deleted_after(&self, server: NodeId, index: Index) -> bool {
         self.reasons(server).any(|reason| match *reason {
             Reason::EntriesAccepted {
@@ -251,8 +252,8 @@ impl StepContext<'_> {
         (story::appended(server, entries), why)
     }
 
-    /// The names of the entries that a server has just deleted, if there are only a few. A name can occur several
-    /// times, because a client resent its write.
+    /// The names of the entries that a server has just deleted, if there are only a few. A write that a client retried
+    /// can occur several times but is named only once.
     fn old_entries(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
@@ -307,8 +308,8 @@ impl StepContext<'_> {
         ))
     }
 
-    /// The new election timeout of a follower, if the leader that it has just heard has fallen silent since it sent this.
-    /// Other heartbeats restart the timer too, but only the last one decides who times out first.
+    /// A follower's new election timeout, if the leader that it just heard from has since fallen silent. Every
+    /// heartbeat resets the timer, but only the last one determines who times out first.
     fn late_restart_ms(&self, server: NodeId, leader: NodeId) -> Option<u64> {
         if self.role(leader) == Some(Role::Leader) && !self.world().is_paused(leader) {
             return None;
@@ -332,7 +333,8 @@ pub(super) fn plain_line(event: &Event, server: NodeId, reason: &Reason) -> Stor
     }
 }
 
-/// Whether a decision is too common for a line, as a heartbeat that changes nothing, a counted vote or a late reply.
+/// Whether a decision is too routine for a line, such as a heartbeat that changes nothing, a counted vote or a late
+/// reply.
 fn is_routine(reason: &Reason) -> bool {
     match *reason {
         Reason::VoteCounted { .. }
@@ -340,7 +342,7 @@ fn is_routine(reason: &Reason) -> bool {
         | SnapshotChunkReceived { .. }
         | Reason::HeartbeatDue
         | Reason::FollowerMatched { .. } => true,
-        // The line about the answer to the read has this reason.
+        // These reasons appear in the line about the read's answer.
         Reason::ReadConfirmed { .. } | Reason::LeaseHolds { .. } => true,
         Reason::LeaderHeard { was_candidate, .. } => !was_candidate,
         Reason::EntriesAccepted { appended, .. } => appended == 0,

@@ -35,7 +35,7 @@ impl StepContext<'_> {
         })
     }
 
-    /// A duplicate gets a line if the loss of the message would get one, or if the user duplicated it.
+    /// A duplicate gets a line if the user created it, or if losing the message would get a line.
     pub(super) fn duplicated(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
         let is_by_user = self.events.iter().any(is_command);
@@ -60,7 +60,7 @@ impl StepContext<'_> {
         Some(story.because(self.harmless(reasons::network_delays())))
     }
 
-    /// The network is only harmless while all rules are on.
+    /// Returns `why` only while all rules are on, because otherwise the network can do harm.
     fn harmless(&self, why: Text) -> Text {
         match self.world().rules().are_all_on() {
             true => why,
@@ -87,7 +87,7 @@ fn name(who: Actor) -> Text {
     who.name().expect("messages go from one to another")
 }
 
-/// The description of a message whose loss gets a line. Heartbeats and replies to the leader get none: more will
+/// Describes a message whose loss gets a line. Heartbeats and replies to the leader get no line, because more will
 /// follow.
 pub(super) fn notable_message(in_flight: &InFlight) -> Option<Text> {
     let Packet::Raft(message) = &in_flight.packet else {

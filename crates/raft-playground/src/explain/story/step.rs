@@ -12,7 +12,7 @@ use crate::model::{Actor, AnswerView, Role, Story, StoryKind, label, property};
 
 /// A step of the history, with the state before it.
 pub(super) struct StepContext<'a> {
-    /// Its cursor is right after the step.
+    /// The cursor is right after the step.
     pub(super) timeline: &'a Timeline,
     pub(super) events: &'a [Event],
     pub(super) before: &'a StateBefore,
@@ -28,8 +28,8 @@ impl StepContext<'_> {
         self.world().server(server).map(flight::role)
     }
 
-    /// The line about an event of the step, if it gets one. Clients of the workload get lines only when something goes
-    /// wrong.
+    /// The line about one of the step's events, if it gets one. The workload's clients get lines only when something
+    /// goes wrong.
     pub(super) fn story(&self, event: &Event) -> Option<Story> {
         match (&event.kind, event.server) {
             (EventKind::Commanded(command), _) => self.commanded(event, command),
@@ -84,7 +84,7 @@ impl StepContext<'_> {
             (EventKind::Lost { message, from }, Some(to)) => self.lost(event, *message, *from, to),
             (EventKind::Duplicated { message, of }, _) => self.duplicated(event, *message, *of),
             (EventKind::Violated(violation), _) => Some(violated(event, violation)),
-            // Another event of the same step or process has a line.
+            // These are covered by the line about another event in the same step or exchange.
             (
                 EventKind::Asked { .. }
                 | EventKind::RequestDelivered { .. }
@@ -152,12 +152,12 @@ impl StepContext<'_> {
         }
     }
 
-    /// The rule, if it is off.
+    /// Returns the rule if it is off.
     pub(super) fn if_disabled(&self, rule: Rule) -> Option<Rule> {
         (!self.world().rules().has(rule)).then_some(rule)
     }
 
-    /// The decisions of a server in this step.
+    /// The decisions that a server made in this step.
     pub(super) fn reasons(&self, server: NodeId) -> impl Iterator<Item = &Reason> {
         self.events.iter().filter_map(move |event| match &event.kind {
             EventKind::Because(reason) if event.server == Some(server) => Some(reason),
@@ -183,7 +183,7 @@ impl StepContext<'_> {
     }
 }
 
-/// Adds what a crash destroyed to its line.
+/// Adds to a crash's line what the crash destroyed.
 fn crashed(event: &Event, story: Story) -> Story {
     let story = story.of_kind(StoryKind::Crashed);
     let EventKind::Crashed {
@@ -223,7 +223,7 @@ fn violated(event: &Event, violation: &Violation) -> Story {
         .because(property::contradiction(violation.facts))
 }
 
-/// Whether a decision followed from a timeout that the user triggered. `events` are the recorded ones.
+/// Whether a decision followed from a timeout that the user triggered. `events` holds the recorded events.
 pub(crate) fn is_made_to_time_out(events: &[Event], decision: &Event) -> bool {
     let cause_of = |event: &Event| {
         let index = events.binary_search_by_key(&event.cause?, |event| event.id).ok()?;

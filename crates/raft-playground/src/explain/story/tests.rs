@@ -1,4 +1,4 @@
-//! Which events get a line, and its text.
+//! Tests which events get a line, and what the line says.
 
 use playground_text::Lang;
 use raft_core::{Index, Position, ReadId, ReadMode, Round, Term};
@@ -37,11 +37,11 @@ fn check(reason: Reason, en: &str) {
     check_all(&[EventKind::Because(reason)], en);
 }
 
-/// `en` has the text, the reason and the section; it is empty if the event gets no line.
+/// `en` is the expected text, reason and section, or empty if the event gets no line.
 #[track_caller]
 fn check_all(kinds: &[EventKind], en: &str) {
     let text = |story: Story| {
-        // The page formats the name differently.
+        // The page styles the actor's name separately, so the line has to start with it.
         if let Some(name) = story.who.name() {
             for lang in Lang::ALL {
                 let [start, rest] = story.what.name_and_rest(lang);
@@ -184,7 +184,7 @@ struct StoryTest {
 }
 
 impl StoryTest {
-    /// After one second, when there is a leader.
+    /// Runs the cluster for one second, so that it has a leader.
     fn new() -> StoryTest {
         let config = Config {
             servers: 3,
@@ -215,7 +215,7 @@ impl StoryTest {
         self.timeline.advance_to(until);
     }
 
-    /// The lines right after a command.
+    /// Runs a command and returns the lines that it immediately adds.
     fn run(&mut self, command: Command) -> Vec<String> {
         let before = self.narrator.lines.len();
         self.timeline.record(command);
@@ -223,7 +223,7 @@ impl StoryTest {
         self.lines_from(before)
     }
 
-    /// The lines about clients from a command until `ms` later.
+    /// Runs a command and returns the lines about clients from the next `ms` milliseconds.
     fn clients_after(&mut self, command: Command, ms: u64) -> Vec<String> {
         let before = self.narrator.lines.len();
         self.run(command);

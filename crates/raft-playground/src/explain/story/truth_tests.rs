@@ -1,4 +1,4 @@
-//! Plays the examples, and compares what each reason claims with the servers, their disks and earlier events.
+//! Plays the examples and checks what each reason claims against the servers, their disks and earlier events.
 
 use playground_text::Lang;
 use raft_core::{Node, Position, Rule, Term};
@@ -12,7 +12,7 @@ fn node(world: &World, id: NodeId) -> Option<&Node<kv::Command>> {
     world.server(id)?.node()
 }
 
-/// What has really happened, whatever the servers remember.
+/// What really happened, regardless of what the servers remember.
 #[derive(Default)]
 struct GroundTruth {
     /// Voter, candidate and term.
@@ -151,7 +151,7 @@ fn checked_story(name: &str, recording: Recording, steps: u64) -> Vec<String> {
     lines
 }
 
-/// `--nocapture` shows all lines.
+/// Run with `--nocapture` to see all lines.
 #[test]
 fn the_example_of_each_rule_names_it_and_gives_no_false_reason() {
     let unnamed = Rule::ALL.iter().filter(|&&rule| {
