@@ -4,12 +4,12 @@ use super::geometry::crossing;
 use super::{Curve, Point, Rect, Ring};
 use crate::model::LinkView;
 
-/// The number of straight pieces by which a wall is approximated when a link is intersected with it.
+/// The number of straight segments that approximate a wall when it is intersected with a link.
 const PIECES: u32 = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Barriers {
-    /// Each is a curve through the ring, with straight ends that stick out of it.
+    /// Each wall is a curve through the ring, with straight ends that stick out on either side.
     pub walls: Vec<Curve>,
     pub on_links: Vec<Barrier>,
 }
@@ -55,7 +55,7 @@ impl Barriers {
     }
 }
 
-/// For each server, the lowest index among the servers that it is connected to, directly or not.
+/// For each server, the lowest index among the servers that it is directly or indirectly connected to.
 fn groups(servers: usize, links: &[LinkView]) -> Vec<usize> {
     let mut group: Vec<usize> = (0..servers).collect();
     for link in links.iter().filter(|link| !(link.cut_a_to_b && link.cut_b_to_a)) {
@@ -67,7 +67,7 @@ fn groups(servers: usize, links: &[LinkView]) -> Vec<usize> {
     group
 }
 
-/// No walls unless the servers of each group are neighbors.
+/// The walls between the groups. There are none unless each group's servers are neighbors.
 fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
     let (servers, hub) = (group.len(), ring.hub());
     let borders = (0..servers).filter(|&nth| group[nth] != group[(nth + 1) % servers]);
@@ -90,7 +90,7 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
             )]
         }
         [one, other] => {
-            // It bends toward the hub, so that it clears a server that is alone on its side.
+            // The wall bends toward the hub to clear a server that is alone on its side.
             let bend = |gap: Point| gap.toward(hub, 0.7);
             vec![Curve([outside(one), bend(one), bend(other), outside(other)])]
         }

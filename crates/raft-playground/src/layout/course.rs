@@ -1,25 +1,25 @@
 //! Steers a curve around obstacles.
 //!
 //! A curve's cost is its length, plus a penalty wherever a message on it would cover something. The search takes the
-//! cheapest of a few candidates, and then nudges its control points for as long as that helps.
+//! cheapest of a few candidates and then nudges its control points for as long as that helps.
 
 use super::{Curve, Point, Rect};
 
 /// The penalties per unit of overlap.
 pub(super) const ON_LABEL: f64 = 40.0;
 pub(super) const ON_SERVER: f64 = 1.5;
-/// The ends of a card's lines of text are usually empty.
+/// This penalty is low because the ends of a card's lines of text are usually empty.
 pub(super) const ON_MARGIN: f64 = 1.0;
 /// A message may cover this much of a label's box, which is a little larger than its letters.
 const TOLERANCE: f64 = 1.0;
 /// The number of points at which a curve is checked.
 const CHECKS: u32 = 40;
-/// A message that touches one end or the other at nearly all of them is too large for its route.
+/// A message that is clear of both ends at fewer checks than this is too large for its route.
 const CHECKS_FREE_MIN: usize = 3;
-/// The most nudges of each length.
+/// The maximum number of nudges of each length.
 const NUDGES_MAX: usize = 4;
 
-/// What a route starts from or ends at.
+/// The start or end of a route.
 #[derive(Clone, Copy)]
 pub(super) enum End {
     Circle(Point, f64),
@@ -48,15 +48,14 @@ impl End {
 pub(super) struct Course {
     pub(super) frame: Rect,
     pub(super) ends: [End; 2],
-    /// The width and height of the message.
     pub(super) size: [f64; 2],
-    /// Each with its penalty.
+    /// Each obstacle with its penalty.
     pub(super) obstacles: Vec<(Rect, f64)>,
 }
 
 impl Course {
-    /// The first candidate if nothing is in its way, or else the cheapest curve that can be found. `nudge` is the first
-    /// distance by which a control point is moved.
+    /// Returns the first candidate if nothing is in its way, or else the cheapest curve that the search finds. `nudge`
+    /// is the initial distance by which a control point is moved.
     pub(super) fn cheapest(&self, mut candidates: impl Iterator<Item = Curve>, nudge: f64) -> Curve {
         let first = candidates.next().expect("there is a candidate");
         if self.messages(&first).all(|message| self.penalty(message) == 0.0) {
@@ -88,7 +87,7 @@ impl Course {
         best.1
     }
 
-    /// Whether a message on this curve has room to move, and gets past all labels.
+    /// Whether a message on this curve has room to move and clears all labels.
     pub(super) fn is_clear(&self, curve: &Curve) -> bool {
         let labels = || self.obstacles.iter().filter(|(_, penalty)| *penalty >= ON_LABEL);
         self.messages(curve).count() >= CHECKS_FREE_MIN
@@ -104,9 +103,9 @@ impl Course {
         }
     }
 
-    /// Stops adding as soon as the cost exceeds `limit`.
+    /// The curve's cost. The sum is cut short as soon as it exceeds `limit`.
     fn cost(&self, curve: &Curve, limit: f64) -> f64 {
-        // The mean of the chord and the control polygon is close to the length.
+        // The mean of the chord and the control polygon approximates the curve's length.
         let Curve([a, b, c, d]) = *curve;
         let mut cost = a.distance(d).midpoint(a.distance(b) + b.distance(c) + c.distance(d));
         for message in self.messages(curve) {

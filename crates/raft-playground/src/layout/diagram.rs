@@ -1,10 +1,10 @@
-//! Finding an event in the space-time diagram: by the pointer, or by the arrow keys.
+//! Finds an event in the space-time diagram, for the pointer or the arrow keys.
 
 use crate::model::diagram::{Arrow, Diagram, Fate};
 
 impl Diagram {
-    /// The event of the arrow nearest to a point, if it is within `reach`: arrows are too thin to hit exactly. `width`
-    /// is the picture's width and `row` a row's height; a server's line is in the middle of its row.
+    /// The event of the arrow nearest to a point, if it is within `reach`. Arrows are too thin to hit exactly. `width`
+    /// is the picture's width and `row` is a row's height; a server's line runs through the middle of its row.
     pub fn arrow_near(&self, (x, y): (f64, f64), width: f64, row: f64, reach: f64) -> Option<u64> {
         let line = |server: u64| {
             let index = self.rows.iter().position(|line| line.server == server)?;
@@ -36,7 +36,7 @@ impl Diagram {
             .map(|(_, event)| event)
     }
 
-    /// The next or previous event of the diagram after `event`; without it, the first or the last one.
+    /// The event after or before `event` in the diagram. If `event` is `None`, returns the first or last event.
     pub fn next_to(&self, event: Option<u64>, forward: bool) -> Option<u64> {
         let arrows = self.arrows.iter().map(|arrow| arrow.event);
         let all = arrows.chain(self.points.iter().map(|point| point.event));

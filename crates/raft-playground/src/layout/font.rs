@@ -3,7 +3,7 @@
 //! Labels are laid out without a browser, so the ring uses typefaces that share Helvetica's widths instead of the
 //! system's own, whose widths differ by a quarter between platforms.
 
-/// Where none of these is installed, the picture squeezes the fallback to the same widths.
+/// If none of these fonts is installed, the picture squeezes the fallback font to the same widths.
 pub const FONT_FAMILY: &str =
     "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
@@ -20,7 +20,7 @@ const BOLD: [u8; 95] = [
     98, 72, 72, 72, 72, 67, 61, 78, 72, 28, 56, 72, 61, 83, 72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 33, 28, 33, 58, 56,
     33, 56, 61, 56, 61, 56, 33, 61, 61, 28, 28, 56, 28, 89, 61, 61, 61, 61, 39, 56, 33, 61, 56, 78, 56, 56, 50, 39, 28, 39, 58,
 ];
-/// Room for a letter of any other script.
+/// The width reserved for a letter from any other script.
 const UNKNOWN: u8 = 115;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -59,7 +59,7 @@ impl Font {
         hundredths.sum::<f64>() * self.size() / 100.0
     }
 
-    /// Whether [`Font::width`] is exact for a text, and not just an upper bound.
+    /// Whether [`Font::width`] is exact for a text rather than an upper bound.
     pub fn knows(self, text: &str) -> bool {
         text.chars().all(|letter| self.advance(letter).is_some())
     }
@@ -135,7 +135,7 @@ impl Font {
         self.shortened(&last, width_max)
     }
 
-    /// This font, or a smaller one down to `size_min` if a text needs that to fit.
+    /// This font, shrunk as far as `size_min` if the text would not fit otherwise.
     pub fn shrunk_for(self, text: &str, width_max: f64, size_min: f64) -> Font {
         let size = (self.size() * width_max / self.width(text).max(1.0)).max(size_min);
         Font::regular(size.min(self.size())).with_weight(self.is_bold)

@@ -1,15 +1,14 @@
 //! The page layout: how the panels are arranged in the available area.
 
-/// How the parts of a playground are arranged in its area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
     /// Whether the guide is beside the ring rather than below it.
     pub is_wide: bool,
-    /// Whether the logs have a place of their own; otherwise a tab shows them.
+    /// Whether the logs have their own panel rather than a tab.
     pub has_logs: bool,
     /// Whether the area is so short that the lanes must be compact.
     pub is_low: bool,
-    /// Whether the editor fits beside the ring and the guide; otherwise a tab shows it.
+    /// Whether the editor fits beside the ring and the guide. Otherwise, it goes in a tab.
     pub has_editor_column: bool,
 }
 
@@ -24,7 +23,7 @@ impl Frame {
         Frame {
             is_wide,
             has_logs: is_wide && height >= needed,
-            // Above a diagram of many servers, the ring's labels would be too small.
+            // In a shorter area, the diagram's rows would squeeze the ring until its labels were too small.
             is_low: height < f64::max(560.0, 380.0 + 36.0 * servers as f64),
             has_editor_column: is_wide && width >= 1_200.0,
         }
@@ -41,7 +40,7 @@ impl Frame {
         }
     }
 
-    /// Whether a tab shows the space-time diagram, because it would leave no room for the ring.
+    /// Whether the space-time diagram goes in a tab, because it would otherwise leave no room for the ring.
     pub fn has_diagram_tab(self) -> bool {
         !self.is_wide || self.is_low
     }

@@ -16,7 +16,7 @@ impl Point {
         Point { x, y }
     }
 
-    /// The unit vector after this share of a full turn, clockwise from the top.
+    /// The unit vector at this fraction of a full turn, clockwise from the top.
     pub fn at_turn(turn: f64) -> Point {
         let (sin, cos) = (turn * TAU).sin_cos();
         Point::new(sin, -cos)
@@ -39,12 +39,12 @@ impl Point {
         (to - self) * (1.0 / self.distance(to).max(1e-9))
     }
 
-    /// This vector, turned to the right by a right angle.
+    /// This vector, rotated 90° clockwise.
     pub fn right(self) -> Point {
         Point::new(-self.y, self.x)
     }
 
-    /// The point at a share of the way to another one.
+    /// The point that is this share of the way to `to`.
     pub fn toward(self, to: Point, share: f64) -> Point {
         self + (to - self) * share
     }
@@ -130,12 +130,12 @@ impl Rect {
         Rect::new(self.left + by.x, self.top + by.y, self.width, self.height)
     }
 
-    /// With a margin on every side.
+    /// This rectangle with a margin added on every side.
     pub fn grown(self, margin: f64) -> Rect {
         Rect::around(self.center(), self.width + 2.0 * margin, self.height + 2.0 * margin)
     }
 
-    /// How far one of the two would have to move to clear the other; 0 if they don't overlap.
+    /// How far one rectangle would have to move to clear the other; 0 if they don't overlap.
     pub fn overlap(self, other: Rect) -> f64 {
         let x = (self.right() - other.left).min(other.right() - self.left);
         let y = (self.bottom() - other.top).min(other.bottom() - self.top);
@@ -160,7 +160,7 @@ impl Rect {
         Point::new(x, y).length()
     }
 
-    /// Whether a segment passes through it.
+    /// Whether a segment passes through the rectangle.
     pub fn is_crossed_by(self, from: Point, to: Point) -> bool {
         let (left, right, top, bottom) = (self.left, self.right(), self.top, self.bottom());
         let diagonals = [
@@ -191,7 +191,7 @@ impl Curve {
         self.blossom(t, t, 0.0).direction(self.blossom(t, t, 1.0))
     }
 
-    /// The piece between two parameters.
+    /// The part of the curve between two parameters.
     pub fn between(&self, from: f64, to: f64) -> Curve {
         let control = [self.blossom(from, from, to), self.blossom(from, to, to)];
         Curve([self.at(from), control[0], control[1], self.at(to)])

@@ -8,7 +8,6 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Tenths(i64);
 
-/// Rounds to the nearest tenth.
 pub const fn tenths(value: f64) -> Tenths {
     Tenths((value * 10.0).round() as i64)
 }
@@ -32,7 +31,7 @@ impl fmt::Display for Tenths {
     }
 }
 
-/// A percentage, rounded to a hundredth: less than a pixel on any screen.
+/// Formats a percentage to two decimal places, which is finer than a pixel on any screen.
 pub fn percent(part: f64, whole: f64) -> String {
     let hundredths = (part / whole * 10_000.0).round() as i64;
     let sign = if hundredths < 0 { "-" } else { "" };

@@ -5,11 +5,11 @@
 use super::routes::RouteCache;
 use super::{Font, Point, Rect, seating};
 
-/// The most servers that have cards. A trace can have more.
+/// The maximum number of servers for which every server gets a card. A trace can have more.
 pub const SERVERS_MAX: usize = 9;
-/// More clients than this have no place of their own.
+/// At most this many clients get a place in the picture.
 const CLIENTS_MAX: usize = 16;
-/// The first clients have room for a line about their request.
+/// This many clients have room for a status line about their request.
 const CLIENTS_WITH_STATUS: usize = 2;
 /// The free space along the edge of the picture.
 pub(super) const MARGIN: f64 = 4.0;
@@ -29,13 +29,13 @@ pub struct RingSpec {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ZoneSpec {
-    /// Its servers are neighbors, from `first` to `last`.
+    /// The zone's servers are neighbors, numbered from `first` to `last`.
     pub first: u64,
     pub last: u64,
     pub name: String,
 }
 
-/// How much a ring has room to say.
+/// How much detail a ring has room for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Detail {
     /// Entries are colored blocks, and cards have no notes.
@@ -56,13 +56,13 @@ pub struct Metrics {
     pub log_height: f64,
     pub title_height: f64,
     pub note_height: f64,
-    /// The path that a message between two neighbors needs, in a ring of up to five.
+    /// The minimum path length for a message between neighbors, in a ring of up to five servers.
     pub path_min: f64,
     /// The width and height of a client with a status line.
     pub client: (f64, f64),
     pub name: Font,
     pub title: Font,
-    /// For terms, notes, messages and the footer.
+    /// The font for terms, notes, messages and the footer.
     pub note: Font,
     pub entry: Font,
 }
@@ -132,9 +132,9 @@ pub struct Ring {
     pub radius: f64,
     pub reach: f64,
     pub seats: Vec<Seat>,
-    /// One line for the key or a warning.
+    /// One line for the legend or a warning.
     pub footer: Option<Rect>,
-    /// In the order of the zones, each with its name as it fits.
+    /// The place and name of each zone, in order. Names are shortened to fit.
     pub zone_names: Vec<(Rect, String)>,
     /// The places of the clients, by ascending number.
     pub clients: Vec<Rect>,
@@ -150,12 +150,12 @@ impl PartialEq for Ring {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Seat {
     pub center: Point,
-    /// Missing only if there are more than [`SERVERS_MAX`] servers and it would overlap another.
+    /// `None` only if there are more than [`SERVERS_MAX`] servers and the card would overlap another.
     pub card: Option<Card>,
 }
 
-/// The rows beside a server. The log faces the middle of the ring, so that entries can fly into it. A row that is left
-/// out has no height.
+/// The rows beside a server. The log faces the middle of the ring, so that entries can fly into it. An omitted row has
+/// zero height.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Card {
     pub bounds: Rect,
@@ -165,7 +165,7 @@ pub struct Card {
 }
 
 impl Seat {
-    /// The place for a word about what has just happened: on the server's edge, away from its card.
+    /// The place for a short label about what has just happened. It is on the server's edge, opposite the card.
     pub fn callout(&self, reach: f64) -> Option<Rect> {
         let center = self.center + Point::new(0.0, self.card?.open_side() * (reach - 3.0));
         Some(Rect::around(center, 76.0, 20.0))
@@ -196,10 +196,11 @@ impl Ring {
         self.detail.metrics()
     }
 
-    /// The seat of a server, by its number from 1.
+    /// The seat of a server, numbered from 1.
     ///
     /// # Panics
-    /// If there is no such server.
+    ///
+    /// Panics if there is no such server.
     pub fn seat(&self, server: u64) -> &Seat {
         &self.seats[server as usize - 1]
     }
@@ -208,7 +209,6 @@ impl Ring {
         self.seat(server).center
     }
 
-    /// The length of the shortest link.
     pub fn shortest_link(&self) -> f64 {
         seating::spacing(&self.seats) - 2.0 * self.reach
     }
@@ -219,17 +219,17 @@ impl Ring {
         sum * (1.0 / self.seats.len().max(1) as f64)
     }
 
-    /// The place of a client, by its number from 1, if there is room for it.
+    /// The place of a client, numbered from 1, if there is room for it.
     pub fn client(&self, client: u64) -> Option<Rect> {
         self.clients.get(usize::try_from(client.checked_sub(1)?).ok()?).copied()
     }
 
-    /// Converts a point of an area on the screen, in which the picture is centered and as large as it fits.
+    /// Converts a point on the screen to the ring's units. The picture is centered in `area` and scaled to fit it.
     pub fn point_in(&self, area: Rect, point: Point) -> Point {
         self.frame.center() + (point - area.center()) * (1.0 / self.scale_in(area))
     }
 
-    /// Pixels per unit in such an area.
+    /// Pixels per unit when the picture is scaled to fit `area`.
     pub fn scale_in(&self, area: Rect) -> f64 {
         let scale = f64::min(area.width / self.frame.width, area.height / self.frame.height);
         scale.max(f64::MIN_POSITIVE)
@@ -254,13 +254,13 @@ impl Ring {
             .min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
     }
 
-    /// For each server, on which side of the line through two points it is.
+    /// Which side of the line through two points each server is on.
     pub fn sides(&self, from: Point, to: Point) -> Vec<bool> {
         let side = |seat: &Seat| (to - from).right().dot(seat.center - from) > 0.0;
         self.seats.iter().map(side).collect()
     }
 
-    /// The free place for a label that is nearest to a point, and off the links if possible.
+    /// The nearest free spot for a label, avoiding the links if possible.
     pub fn free_spot(&self, near: Point, width: f64, height: f64, distance_max: f64) -> Option<Rect> {
         const DIRECTIONS: u32 = 16;
         const STEP: f64 = 6.0;
@@ -309,8 +309,8 @@ impl Ring {
         self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
     }
 
-    /// The best place for a client with a status line: with a straight way into the ring if possible, and otherwise at
-    /// least with room for a message between the client and every server.
+    /// The best place for a client with a status line. Ideally it has a straight path into the ring; failing that, it
+    /// at least leaves room for a message between the client and every server.
     fn gateway(&self) -> Option<Rect> {
         let (size, hub, margin) = (self.metrics().client, self.hub(), 0.55 * self.reach);
         let is_open = |from: Point| {
@@ -378,7 +378,7 @@ impl Ring {
         }
     }
 
-    /// A name goes as near to the middle of its zone as it can, and is shortened until it finds a place.
+    /// Places each name as close to the middle of its zone as possible, shortening the name until it fits.
     fn place_zone_names(&mut self) {
         let font = self.metrics().title.with_weight(true);
         for zone in self.spec.zones.clone() {

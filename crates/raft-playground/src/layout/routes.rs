@@ -1,6 +1,6 @@
 //! The paths of messages: curves that keep clear of the labels.
 //!
-//! Finding one is slow compared with a frame, so each ring remembers its routes.
+//! Finding a route is too slow to do on every frame, so each ring caches its routes.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -16,7 +16,7 @@ const BENDS: [f64; 7] = [0.0, 0.8, -0.8, 2.0, -2.0, 4.0, -4.0];
 /// The share of its path that a message between servers skips. Time often stops just as a server broadcasts, and the
 /// messages would otherwise pile up on it.
 const HEAD_START: f64 = 0.3;
-/// The number of steps in which the ends of a route are found.
+/// The number of points that are sampled to find a route's ends.
 const STEPS: u32 = 80;
 /// The cache is emptied when it has this many routes.
 const ROUTES_MAX: usize = 4_000;
@@ -39,12 +39,12 @@ pub struct Route {
     pub line: [f64; 2],
     /// Where the message's center is when it is sent and when it arrives.
     pub travel: [f64; 2],
-    /// Whether a message of this size gets past all labels.
+    /// Whether a message of this size clears all labels.
     pub is_clear: bool,
 }
 
 impl Route {
-    /// The parameter after a share of the flight.
+    /// The curve parameter once this share of the flight has passed.
     pub fn parameter(&self, share: f64) -> f64 {
         self.travel[0] + (self.travel[1] - self.travel[0]) * share
     }
@@ -70,7 +70,7 @@ impl Ring {
             .or_insert_with(|| self.search(from, to, size.map(f64::from)))
     }
 
-    /// The straight route of a message that ends in midair, touching a point.
+    /// The straight route of a message that stops short at a point instead of reaching its destination.
     pub fn route_until(&self, from: Actor, point: Point, (width, height): (f64, f64)) -> Route {
         let start = self.end(from);
         let ends = [start, End::Circle(point, 4.0)];
@@ -179,7 +179,7 @@ impl Ring {
             obstacles.extend([(card.note, ON_MARGIN), (middle(card.note, 0.7), ON_SERVER)]);
             match to {
                 Destination::Log { server: own, x } if own == server => {
-                    // The entry may touch the one before it only as it slides in.
+                    // The entry may touch the previous entry only as it slides in.
                     let gap = self.metrics().log_height * 1.3;
                     let (slot, log) = (card.log.left + f64::from(x), card.log);
                     let before = Rect {
@@ -192,7 +192,7 @@ impl Ring {
             }
         }
         let is_passed = |client| from != Actor::Client(client) && to != Destination::Actor(Actor::Client(client));
-        // Most of the later clients' places are usually empty.
+        // Only the first two clients are obstacles, because the other clients' places are usually empty.
         let clients = (1..=2)
             .filter(|&client| is_passed(client))
             .filter_map(|client| self.client(client));

@@ -6,19 +6,20 @@
 use super::ring::MARGIN;
 use super::{Card, Detail, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
-/// The levels of detail, each with its largest and smallest scale. A small level is only enlarged until the next one
-/// fits, and only the last resort is drawn smaller than designed.
+/// The levels of detail, each with its largest and smallest scale. A smaller level is enlarged only until the next
+/// level fits, and only the smallest level is drawn much smaller than designed.
 const SIZES: [(Detail, f64, f64); 3] = [
     (Detail::Full, 2.0, 0.94),
     (Detail::Compact, 1.18, 0.92),
     (Detail::Mini, 1.09, 0.5),
 ];
-/// Each scale is this much of the one before.
+/// The ratio between one scale and the previous one.
 const SCALE_STEP: f64 = 0.96;
 /// The limits for the ring's width relative to its height.
 const ASPECT_MIN: f64 = 0.72;
 const ASPECT_MAX: f64 = 1.7;
-/// Neighbors are at most this many reaches apart, so that a few servers still look like one cluster.
+/// Neighbors are at most this far apart, in multiples of a server's reach, so that a few servers still look like one
+/// cluster.
 const SPREAD_MAX: f64 = 7.5;
 const FOOTER_HEIGHT: f64 = 22.0;
 
@@ -39,7 +40,7 @@ impl Placement {
         Placement::Beside,
     ];
 
-    /// How much less clearly the card belongs to its server.
+    /// A penalty for placements that make it less clear which server the card belongs to.
     fn looseness(self) -> f64 {
         match self {
             Placement::Stacked(shift) => shift * 0.02,
@@ -70,7 +71,7 @@ fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
         FOOTER_HEIGHT - 2.0,
     );
     Ring {
-        // Without notes, the footer takes over the tallies.
+        // The smallest cards have no notes, so the footer shows the tallies instead.
         footer: (spec.has_footer || detail == Detail::Mini).then_some(footer),
         spec,
         scale,
@@ -85,7 +86,7 @@ fn empty(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     }
 }
 
-/// The direction of each server from the middle. In a ring that `is_turned`, the top is between the first two servers.
+/// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
 fn directions(servers: usize, is_turned: bool) -> Vec<Point> {
     let first = if is_turned { -0.5 } else { 0.0 };
     let direction = |nth: usize| Point::at_turn((first + nth as f64) / servers as f64);
@@ -100,7 +101,7 @@ fn room(ring: &Ring) -> Rect {
 
 fn roomiest(mut ring: Ring) -> Option<Ring> {
     let servers = ring.spec.servers;
-    // Turning an even number of servers saves height.
+    // With an even number of servers, turning the ring saves height.
     let turns: &[bool] = match servers {
         2 | 4 => &[true],
         6 | 8 => &[true, false],
@@ -109,7 +110,7 @@ fn roomiest(mut ring: Ring) -> Option<Ring> {
     let starts = turns
         .iter()
         .flat_map(|&is_turned| [(is_turned, Placement::Stacked(0.0)), (is_turned, Placement::Beside)]);
-    // A card beside the top server makes the picture lopsided, which only a flat area is worth.
+    // A card beside the top server makes the picture lopsided, which is only worth it in a wide, flat area.
     let is_flat = servers > 1 && ring.frame.width > 1.35 * ring.frame.height;
     let starts = starts.filter(|&(_, top)| is_flat || top != Placement::Beside);
     let mut best: Option<(f64, Vec<Seat>)> = None;
@@ -166,7 +167,7 @@ fn card(ring: &Ring, direction: Point, placement: Placement) -> Card {
     }
 }
 
-/// Seats on the largest ellipse at which the servers and their cards stay in the frame.
+/// Seats the servers on the largest ellipse that keeps them and their cards inside the frame.
 fn stretched(ring: &Ring, directions: &[Point], cards: &[Card]) -> Vec<Seat> {
     let (room, reach) = (room(ring), ring.reach);
     let extents = |axis: fn(Point) -> f64, ends: fn(Rect) -> [f64; 2]| -> Vec<Extent> {
@@ -244,7 +245,7 @@ pub(super) fn spacing(seats: &[Seat]) -> f64 {
         .fold(f64::INFINITY, f64::min)
 }
 
-/// Whether nothing overlaps, and messages and a client have room.
+/// Whether nothing overlaps and there is room for messages and a client.
 fn is_clear(ring: &Ring) -> bool {
     let (metrics, room) = (ring.metrics(), room(ring).grown(0.01));
     let (path_share, beside_links) = match (ring.seats.len(), ring.detail) {
@@ -269,7 +270,7 @@ fn is_clear(ring: &Ring) -> bool {
         && (!ring.spec.has_clients || ring.free_at_edge(metrics.client).is_some())
 }
 
-/// A ring of any number of servers, with nothing but their names. A name that would overlap another is left out.
+/// A ring for any number of servers, labeled only with their names. A name that would overlap another is omitted.
 fn crowded(spec: RingSpec) -> Ring {
     const NAME: (f64, f64) = (104.0, 15.0);
     let scale = (spec.width / 420.0).min(spec.height / 300.0).clamp(0.1, 1.3);

@@ -2,7 +2,7 @@
 
 use crate::model::{Mark, Timer};
 
-/// The share of a full circle that is left of a timer.
+/// The time left on a timer, as a share of a full circle.
 pub fn timer_left(timer: &Timer, now_us: u64) -> f64 {
     share(timer.deadline_us.saturating_sub(now_us), 0, timer.scale_us)
 }
@@ -15,8 +15,8 @@ pub fn share(at: u64, from: u64, to: u64) -> f64 {
     (at.saturating_sub(from) as f64 / (to - from) as f64).clamp(0.0, 1.0)
 }
 
-/// The mark at which the user points in a server's lane: the nearest one within `reach_us`, of this server or of the
-/// whole cluster.
+/// The mark that the user is pointing at in a server's lane: the nearest one within `reach_us` that belongs to this
+/// server or to the whole cluster.
 pub fn mark_at(marks: &[Mark], server: u64, us: u64, reach_us: u64) -> Option<&Mark> {
     let of_server = marks.iter().filter(|mark| mark.server == server || mark.server == 0);
     of_server
@@ -24,7 +24,7 @@ pub fn mark_at(marks: &[Mark], server: u64, us: u64, reach_us: u64) -> Option<&M
         .min_by_key(|mark| mark.at_us.abs_diff(us))
 }
 
-/// The time at a position of the slider, `along` from 0 to 1.
+/// The time at a slider position. `along` ranges from 0 to 1.
 pub fn time_at(along: f64, span_us: u64) -> u64 {
     (along.clamp(0.0, 1.0) * span_us as f64) as u64
 }

@@ -29,7 +29,7 @@ fn em(letter: char) -> f64 {
         'm' | 'w' | 'M' | 'W' | '@' | '%' => 1.12,
         'a'..='z' => 0.72,
         '!'..='~' => 0.86,
-        // The widest letters of other scripts.
+        // This is enough for the widest letters of other scripts.
         _ => 1.12,
     }
 }
