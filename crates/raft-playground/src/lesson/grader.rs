@@ -15,13 +15,14 @@ use crate::model::practice::{AttemptResult, Exercise};
 use crate::session::check_solution;
 use crate::view::ScenarioRun;
 
-/// Moves made this soon after a puzzle's start were made while its clock stood still.
+/// Moves this soon after the start of a puzzle were made while it was still paused.
 const AT_ONCE_US: u64 = 1_000;
 
 pub struct Grader {
     library: Library,
     lang: Lang,
-    /// The puzzles whose source is in the links, by id. A class hands in the same puzzle many times.
+    /// A cache of the puzzles whose source is embedded in the links, by id. A class hands in the same puzzle many
+    /// times.
     custom: HashMap<String, Option<Rc<Example>>>,
     /// The puzzle that the teacher has set.
     homework: Option<Rc<Example>>,
@@ -37,11 +38,11 @@ pub struct Grade {
     pub puzzle: String,
     /// Why the link is invalid, or how it differs from the homework.
     pub reason: String,
-    /// The same for links with the same moves at the same times; empty without moves.
+    /// A hash that is equal for links with the same moves at the same times; empty if there are no moves.
     pub run: String,
     /// Whether students who work alone are likely to arrive at the same run.
     pub is_obvious: bool,
-    /// What the student has added to the link.
+    /// The name and the answer that the student added to the link.
     pub name: Rc<str>,
     pub answer: Rc<str>,
 }
@@ -53,7 +54,7 @@ pub enum GradeVerdict {
     /// The link solves the puzzle that it contains, which the student may have edited.
     Unconfirmed,
     Unsolved,
-    /// The link is for another puzzle, and does not solve the homework.
+    /// The link is for another puzzle and does not solve the homework.
     Different,
     #[default]
     Invalid,
@@ -76,8 +77,8 @@ impl Grader {
         self.library.puzzles().map(|it| (&*it.id, &*it.title)).collect()
     }
 
-    /// Judges all links against the puzzle in this fragment from now on, and returns its title. If the fragment has no
-    /// puzzle, each link is judged against its own.
+    /// Sets the puzzle in this link's fragment as the homework for all later grading, and returns its title. If the
+    /// fragment has no puzzle, each link is graded against its own puzzle.
     pub fn set_homework(&mut self, link: &str) -> Option<String> {
         // A link to a step of the solution names the puzzle as an example.
         let puzzle = target_of(link).and_then(|target| self.find(target.example()?.0));
@@ -183,7 +184,7 @@ impl Grader {
             let text = example_text(id)?;
             let mut example = ScenarioRun::new(&text, lang).ok()?.finish(lang).ok()?.example;
             let mut hasher = DefaultHasher::new();
-            // The same puzzle keeps its mark when an editor changes its line endings.
+            // Hash line by line, so that the mark survives an editor changing the line endings.
             text.lines().for_each(|line| line.hash(&mut hasher));
             let mark = format!("{:08x}", hasher.finish() as u32);
             example.title = words::own_puzzle(&example.title, &mark).text(lang).into();
@@ -193,7 +194,7 @@ impl Grader {
     }
 }
 
-/// A puzzle's goals and allowed moves, however they are worded.
+/// A puzzle's goals and allowed moves, stripped of their wording.
 fn task_of(puzzle: &Example) -> Option<Task> {
     let Exercise::Goals { task, .. } = puzzle.stops.first()?.exercise.as_ref()? else {
         return None;
@@ -204,8 +205,8 @@ fn task_of(puzzle: &Example) -> Option<Task> {
     Some(task)
 }
 
-/// A hash of a code's recording, and the time of its last command. The moment that the code points to is left out,
-/// because a copy could simply run on.
+/// A hash of a code's recording, and the time of its last command. The hash omits the code's moment, because a student
+/// who copies a link could simply let it run a little longer.
 fn run_of(code: &str) -> Option<(String, u64)> {
     let recording = Code::decode(code).ok()?.recording;
     let (last, _) = recording.commands.last()?;

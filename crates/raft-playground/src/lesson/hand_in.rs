@@ -12,19 +12,22 @@ use crate::model::example::{ExampleKind, OpenExample};
 
 pub(super) const FIELD: &str = "&by=";
 const VERSION: &str = "b1.";
-/// The task of all homework that is a lesson. Opening another one replaces the name and the answer anyway.
+/// The task name shared by all homework lessons. One name is enough, because opening another lesson replaces the
+/// student's name and answer anyway.
 const HOMEWORK: &str = "homework";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HandIn {
-    /// What they belong to, so that they don't follow the reader to the next puzzle: a puzzle's id, or [`HOMEWORK`].
+    /// The task that the name and answer belong to, so that they don't follow the reader to the next puzzle. Either a
+    /// puzzle's id or [`HOMEWORK`].
     task: Rc<str>,
     pub name: Rc<str>,
     pub answer: Rc<str>,
 }
 
 impl HandIn {
-    /// The name and the answer for the open task, which are empty unless `last` belongs to it. `None` without a task.
+    /// The name and answer for the open task, which are empty unless `last` belongs to that task. Returns `None` if no
+    /// task is open.
     pub fn for_task(last: &HandIn, lesson: Option<&Lesson>, open: Option<&OpenExample>) -> Option<HandIn> {
         let task = match lesson.is_some_and(Lesson::is_homework) {
             true => HOMEWORK.into(),
@@ -43,7 +46,7 @@ impl HandIn {
         self.name.trim().is_empty() && self.answer.trim().is_empty()
     }
 
-    /// What to append to a link.
+    /// The text to append to a link.
     pub fn suffix(&self) -> Option<String> {
         let mut record = String::new();
         records::write(&mut record, &[self.name.trim(), self.answer.trim()]);
@@ -58,7 +61,7 @@ impl HandIn {
             None => field_in(link, "puzzle=").unwrap_or_default(),
         };
         let read = || {
-            // A character has up to four bytes.
+            // A character takes up to four bytes in UTF-8.
             let text = unpack(packed?, 4 * (TITLE_MAX + NOTE_MAX + 1))?;
             let record = records::read(&text).next()?;
             let [name, answer] = record.first_chunk()?;

@@ -23,7 +23,7 @@ const BYTES_MAX: usize = 10 << 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// It was written by a later version of the page.
+    /// The link was written by a later version of the page.
     Newer,
     Damaged,
 }
@@ -43,7 +43,7 @@ impl Lesson {
         Some(format!("{}{FIELD}{}", self.moments.first()?.target, self.encode()))
     }
 
-    /// The lesson in a link, or in a text that has such a link.
+    /// Finds the lesson in a link, or in a text that contains such a link.
     pub fn in_link(text: &str) -> Option<Result<Lesson, LinkError>> {
         let lesson = Lesson::decode(field_in(text, FIELD)?);
         Some(lesson.and_then(|it| (!it.moments.is_empty()).then_some(it).ok_or(LinkError::Damaged)))
@@ -76,12 +76,13 @@ impl Lesson {
     }
 }
 
-/// The suffix of every link to the cluster while homework is open, so that the link keeps the task.
+/// The suffix that is added to every link to the cluster while homework is open, so that the link keeps the task.
 pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
     lesson.is_homework().then(|| [FIELD, &lesson.encode()].concat())
 }
 
-/// The value that follows a field's name in a link, without the period of a sentence around the link.
+/// The value that follows a field's name in a link. A trailing period belongs to the surrounding sentence and is
+/// dropped.
 pub(super) fn field_in<'a>(text: &'a str, field: &str) -> Option<&'a str> {
     let (_, rest) = text.split_once(field)?;
     let is_part = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
@@ -108,7 +109,7 @@ fn read(text: &str) -> Option<Lesson> {
     })
 }
 
-/// Deflate has no checksum, so a wrong letter in a link could change a task unnoticed.
+/// Deflate has no checksum, so without this hash a typo in a link could change a task unnoticed.
 fn hash(text: &str) -> u32 {
     let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
     text.bytes().fold(0x811c_9dc5, mix)

@@ -16,7 +16,7 @@ pub enum LinkTarget {
         id: Rc<str>,
         /// Counted from 1.
         step: usize,
-        /// A time after that step, in microseconds.
+        /// A time after `step`, in microseconds.
         us: Option<u64>,
     },
     Puzzle {
@@ -27,7 +27,7 @@ pub enum LinkTarget {
 }
 
 impl LinkTarget {
-    /// What a session shows. An example keeps its captions, unless the user has changed its cluster.
+    /// The target for what a session is showing. An example keeps its captions unless the user has changed its cluster.
     pub fn of(session: &Session, open: Option<&OpenExample>) -> LinkTarget {
         match open.filter(|open| !open.example.id.is_empty()) {
             Some(open) if open.is_attempt() => LinkTarget::Puzzle {
@@ -51,7 +51,7 @@ impl LinkTarget {
         }
     }
 
-    /// The name of its example or puzzle, and the step.
+    /// The ID of the target's example or puzzle, and the step.
     pub fn example(&self) -> Option<(&Rc<str>, usize)> {
         match self {
             LinkTarget::Recording(_) => None,
@@ -60,7 +60,7 @@ impl LinkTarget {
         }
     }
 
-    /// Whether this caption of an open example can be reached without opening it again.
+    /// The index of the target's stop, if it can be reached in the open example without reopening that example.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
         match self {
             LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != ExampleKind::Tour => {

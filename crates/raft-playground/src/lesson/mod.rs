@@ -32,7 +32,7 @@ pub use visit::Visit;
 use crate::model::example::{Chapter, Library};
 
 pub const MOMENTS_MAX: usize = 100;
-/// In characters.
+/// The maximum lengths of a title and a note, in characters.
 pub const TITLE_MAX: usize = 120;
 pub const NOTE_MAX: usize = 2_000;
 
@@ -49,7 +49,7 @@ pub struct Moment {
     pub target: LinkTarget,
     /// If empty, the example's title is shown, in the reader's language.
     pub title: Rc<str>,
-    /// What the class reads beside the cluster; in homework, the task.
+    /// The text that the class reads beside the cluster. In homework, this is the task.
     pub note: Rc<str>,
 }
 
@@ -100,8 +100,8 @@ impl Lesson {
         }
     }
 
-    /// A lesson that consists of just one of this lesson's moments. A puzzle loses any moves made so far, and the
-    /// teacher's own puzzle also loses its solution and its hint.
+    /// Turns one of this lesson's moments into homework. A puzzle loses any moves made so far, and the teacher's own
+    /// puzzle also loses its solution and its hint.
     pub fn homework(&self, nth: usize, library: Option<&Library>) -> Option<Lesson> {
         let mut moment = self.moments.get(nth)?.clone();
         if let Some(id) = moment.built_in_solution(library).cloned() {
@@ -121,7 +121,7 @@ impl Lesson {
         })
     }
 
-    /// Whether its link gives away a puzzle's solution, or moves toward one.
+    /// Whether the lesson's link would give away all or part of a puzzle's solution.
     pub fn has_solution(&self, library: Option<&Library>) -> bool {
         self.moments.iter().any(|moment| {
             let source = moment.target.example().and_then(|(id, _)| example_text(id));
@@ -148,7 +148,8 @@ impl Lesson {
         }
     }
 
-    /// Returns whether the edit was possible. `lang` is the language in which its author reads the page.
+    /// Applies an edit and returns whether it was possible. `lang` is the language in which the author is viewing the
+    /// page.
     pub fn edit(&mut self, edit: Edit, lang: Lang) -> bool {
         let count = self.moments.len();
         if matches!(edit, Edit::Name(_) | Edit::Title(..) | Edit::Note(..)) {

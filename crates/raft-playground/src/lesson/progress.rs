@@ -17,7 +17,7 @@ pub struct LessonProgress {
     state: MomentState,
     /// The last caption or moment of the lesson that was shown.
     back_to: LinkTarget,
-    /// The current moment, if it is a recording.
+    /// The current moment's code, if the moment is a recording.
     code: Option<Rc<Code>>,
 }
 
@@ -72,7 +72,7 @@ impl LessonProgress {
         !self.has_left() && self.nth + 1 < self.lesson.moments.len()
     }
 
-    /// Whether the cluster is no longer the lesson's.
+    /// Whether the class has left the lesson's cluster.
     pub fn has_left(&self) -> bool {
         self.state == MomentState::Left
     }
@@ -88,7 +88,7 @@ impl LessonProgress {
         Some(target)
     }
 
-    /// Returns where the lesson was left, for the page to open.
+    /// Resumes the lesson where the class left it, and returns what the page has to open.
     pub fn go_back(&mut self) -> LinkTarget {
         self.state = MomentState::Opening;
         self.back_to.clone()
@@ -100,7 +100,7 @@ impl LessonProgress {
         self.go_to(self.nth + 1)
     }
 
-    /// The state updated for what a session shows; `None` if nothing changes.
+    /// The progress after taking into account what the session is showing; `None` if nothing changes.
     pub fn after_seeing(&self, session: &Session, open: Option<&OpenExample>) -> Option<LessonProgress> {
         let open = open.filter(|open| self.includes(open));
         let is_shown = match &self.code {
@@ -122,7 +122,7 @@ impl LessonProgress {
         })
     }
 
-    /// Whether an open example is the current moment's, with its rule off or on.
+    /// Whether the open example is the current moment's example, in either variant (rule off or on).
     pub(super) fn includes(&self, open: &OpenExample) -> bool {
         let Some((id, _)) = self.moment().target.example() else {
             return false;
@@ -135,7 +135,7 @@ impl LessonProgress {
         !open.has_left && (open.example.id == *id || is_variant)
     }
 
-    /// Whether time has moved away from the current moment, which is a recording.
+    /// Whether the current moment is a recording and the cursor has moved away from it.
     pub(super) fn has_moved(&self, session: &Session) -> bool {
         let code = self.code.as_ref().filter(|_| self.state == MomentState::Shown);
         code.is_some_and(|code| code.moment.at.0 != session.now_us())
@@ -155,7 +155,7 @@ impl LessonProgress {
         text
     }
 
-    /// Reads what [`LessonProgress::write`] has written.
+    /// Parses the output of [`LessonProgress::write`].
     pub fn read(text: &str) -> Option<LessonProgress> {
         let record = records::read(text).next()?;
         let [lesson, nth, ticked, back_to, has_left] = record.first_chunk()?;
@@ -170,7 +170,7 @@ impl LessonProgress {
     }
 }
 
-/// Ignores the commands' moments: they change when an older link is opened.
+/// Ignores the commands' moments, because they change when an older link is opened.
 fn is_same_history(one: &Recording, other: &Recording) -> bool {
     let [commands, others] = [one, other].map(|it| it.commands.iter().map(|(_, command)| command));
     one.seed == other.seed && one.config == other.config && commands.eq(others)

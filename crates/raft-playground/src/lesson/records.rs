@@ -1,5 +1,5 @@
-//! Texts as records: one per line, with a tab between two fields. In a field, `\t`, `\n` and `\\` stand for a tab, a line
-//! break and a backslash.
+//! A text format with one record per line and tabs between the fields. Within a field, `\t`, `\n` and `\\` stand for a
+//! tab, a line break and a backslash.
 
 pub(super) fn write(text: &mut String, fields: &[&str]) {
     for (nth, field) in fields.iter().enumerate() {
@@ -38,7 +38,7 @@ fn unescaped(field: &str) -> String {
     std::iter::from_fn(next).collect()
 }
 
-/// One digit per flag.
+/// Writes one digit per flag.
 pub(super) fn write_flags(flags: &[bool]) -> String {
     flags.iter().map(|&is_set| if is_set { '1' } else { '0' }).collect()
 }

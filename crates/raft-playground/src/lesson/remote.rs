@@ -1,8 +1,8 @@
 //! The two keys of a presenter's remote. They step through an example's captions, then through its variant with the
-//! rule on, and on to the next moment of the lesson, or else to the next example.
+//! rule on, and then on to the lesson's next moment or else the next example.
 //!
-//! A moment in an example lasts until the example ends or reaches the next moment. A moment of the teacher's own cluster
-//! takes two presses: the first plays it, and the second moves on.
+//! A moment in an example lasts until the example ends or reaches the next moment. A moment from the teacher's own
+//! cluster takes two presses: the first plays it, and the second moves on.
 
 use std::rc::Rc;
 
@@ -39,7 +39,7 @@ impl Navigation {
         Navigation::Act(Action::OpenExample { example, stop })
     }
 
-    /// To the last caption of an example.
+    /// Navigates to an example's last caption.
     fn end_of(example: Rc<Example>) -> Navigation {
         let last = example.stops.len().saturating_sub(1);
         Navigation::open(example, last)
@@ -47,7 +47,7 @@ impl Navigation {
 }
 
 impl Remote<'_> {
-    /// None at the end of a lesson.
+    /// Handles the forward key. Returns `None` at the end of a lesson.
     pub fn forward(&self, progress: Option<&mut LessonProgress>) -> Option<Navigation> {
         let Some(progress) = progress.filter(|_| self.has_audience) else {
             let step = self.next_caption().map(|(_, step)| step);
@@ -55,7 +55,7 @@ impl Remote<'_> {
             return step.or(Some(Navigation::Act(Action::Forward)));
         };
         if progress.has_left() {
-            // An example that answers a question is shown to its end.
+            // If the class opened another example to answer a question, finish that example first.
             let step = self.next_caption().map(|(_, step)| step);
             return step.or_else(|| Some(self.to(progress.go_back())));
         }
@@ -85,7 +85,7 @@ impl Remote<'_> {
         }
     }
 
-    /// None at the start of a lesson.
+    /// Handles the back key. Returns `None` at the start of a lesson.
     pub fn backward(&self, progress: Option<&mut LessonProgress>) -> Option<Navigation> {
         let Some(progress) = progress.filter(|_| self.has_audience) else {
             let step = self.back_to_example().or_else(|| self.previous_caption(None));
@@ -109,7 +109,7 @@ impl Remote<'_> {
         Navigation::to(target, self.open)
     }
 
-    /// The open example, if the keys lead through it.
+    /// The open example, if the keys step through it.
     fn guided(&self) -> Option<&OpenExample> {
         let open = self.open.filter(|open| !open.has_left);
         open.filter(|open| self.has_audience || open.kind == ExampleKind::Plain)
@@ -161,7 +161,8 @@ impl Remote<'_> {
         (!previous.has_goals()).then(|| Navigation::end_of(previous.with_rule.clone().unwrap_or(previous)))
     }
 
-    /// The last caption that a moment shows before the next one; none if that is where it begins.
+    /// The last caption that a moment shows before the next moment begins; `None` if that is also the moment's first
+    /// caption.
     fn last_caption(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
         let (id, first) = target.example()?;
         let example = self.library?.find(id)?;

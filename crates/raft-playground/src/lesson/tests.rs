@@ -146,7 +146,7 @@ fn sample_lesson() -> Lesson {
 
 const CODE: &str = "v1.0iUxpoiHiFUEKJqBAA";
 
-/// People keep their links: never change this one.
+/// People keep their links, so never change the link in this test.
 #[test]
 fn a_link_of_version_1_opens_for_ever() {
     let link = "v1.0iUxpoiHiFUEKJqBAA&lesson=l1.MzY3NTYzMzc0NOJ6vmaNgrHCi3Wb3u-Z9bKh88mOfZxVGbrOflxlhnoGmaEVBfmZHpluoa7eXoVOjo6cLzY0Ptkz6-neyUC17_fM50yMKUmKyYuJyVNQy0ktLs7Ps1X4MH9mE1dqRWJuQU6qbVE-UFituCS1wNZILbHE1tDI2MTUjJOTq6C0qgoon6hbkpkK5AIA";
@@ -331,7 +331,7 @@ fn remote_without_a_lesson_goes_through_examples() {
         class.press(false);
         assert_eq!(class.shown(), before);
     }
-    // A reader stays in an experiment, and is not shown a solution.
+    // Without an audience, the key neither ends the reader's experiment nor reveals a solution.
     class.act(Action::Toggle { server: 1 });
     class.press(true);
     assert!(class.open().unwrap().has_left);

@@ -1,4 +1,4 @@
-//! What the page shows, kept over a reload and in the browser's history.
+//! What the page is showing, saved across reloads and in the browser's history.
 
 use std::rc::Rc;
 
@@ -6,14 +6,14 @@ use super::{HandIn, LessonProgress, LinkTarget, records};
 use crate::model::{Scene, Selection};
 use crate::session::Session;
 
-/// A visit saved by another version is ignored: it only lasts as long as its tab.
+/// A visit saved by another version is ignored. That is acceptable because a visit only lasts as long as its tab.
 const HEAD: &str = "visit 1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visit {
-    /// What to open; none for a trace.
+    /// What to open; `None` for a trace.
     pub target: Option<LinkTarget>,
-    /// The code of the cluster, if that is no longer at the caption of `target`. See [`Session::leave_example_for`].
+    /// The cluster's code, if the cluster is no longer at `target`'s caption. See [`Session::leave_example_for`].
     pub experiment: Option<Rc<str>>,
     pub is_playing: bool,
     pub slowdown_milli: u64,
@@ -22,7 +22,7 @@ pub struct Visit {
     pub shows_first_steps: bool,
     pub is_lecture: bool,
     pub is_pointing: bool,
-    /// Whether `target` has the reader's own moves in a puzzle, and not those of a link.
+    /// Whether the puzzle moves in `target` are the reader's own rather than from a link.
     pub is_own_attempt: bool,
     pub asks_questions: bool,
     pub is_paced: bool,
@@ -34,7 +34,7 @@ pub struct Visit {
 }
 
 impl Visit {
-    /// What a session shows. The page adds the rest.
+    /// Captures what a session is showing. The page fills in the rest.
     pub fn of(session: &Session, scene: &Scene) -> Visit {
         let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
         let (target, experiment) = match open {
@@ -111,7 +111,7 @@ impl Visit {
             is_pointing,
             is_own_attempt,
             asks_questions,
-            // Earlier releases did not store these three.
+            // Earlier releases did not store the next three fields.
             is_paced: flags.get(6) == Some(&true),
             shows_failures: flags.get(7) == Some(&true),
             home: (record.get(10).filter(|code| !code.is_empty()))
