@@ -25,7 +25,7 @@ impl Picture {
         [Shape::Label(label)].into_iter().chain(frame).collect()
     }
 
-    /// The place of each vote in a candidate's tally.
+    /// The position of each vote in a candidate's tally.
     pub fn vote_places(&self, server: &ServerView) -> Vec<(VoteMark, Rect)> {
         let Some((tally, row)) = Tally::of_votes(server).zip(self.tally_row(server)) else {
             return Vec::new();
@@ -67,7 +67,7 @@ impl Picture {
         counts && self.ring.detail > Detail::Mini
     }
 
-    /// The room to the right of the title.
+    /// The space for the tally, to the right of the title.
     fn tally_row(&self, server: &ServerView) -> Option<Rect> {
         let row = self
             .ring
@@ -109,7 +109,8 @@ impl Picture {
         })
     }
 
-    /// The middle of a line of text. It is centered on the server's log, or else stays as near to the server as it can.
+    /// The horizontal center of a line of text. The text is centered on the server's log if there is one, and otherwise
+    /// stays as close to the server as possible.
     fn line_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
         if self.tray(server.id).is_some() || self.has_tally_row(server) {
             return row.center().x;
@@ -131,7 +132,7 @@ impl Picture {
             .shown_vote(server)
             .filter(|_| self.ring.detail > Detail::Mini);
         let vote = vote.map(|candidate| self.words(&ring::voted_for(candidate)));
-        // The shape shows the role anyway, so the other part stays if both don't fit.
+        // If both parts don't fit, drop the role, which the shape shows anyway.
         let (parts, essential) = match self.name_inside(server) {
             Some(_) => ([role.clone(), vote.clone()], vote.or(role)),
             None => ([Some(self.words(&server.name)), role], Some(self.words(&server.name))),

@@ -43,7 +43,7 @@ impl Picture {
         }
     }
 
-    /// The wordings of a client's second line, and its color.
+    /// The wordings and the color of a client's status line.
     fn status(&self, client: &ClientView) -> Option<(Vec<String>, Shade)> {
         if let Some(call) = &client.call {
             let wordings = [words::waiting_for(&call.label), words::waiting()];

@@ -12,13 +12,13 @@ use crate::model::{Effect, EffectKind, EntryView, Role, Scene, ServerView};
 use crate::palette::{BAD, GOOD, Shade};
 use crate::view::Layers;
 
-/// With reduced motion, an effect stays at this progress.
+/// With reduced motion, an effect is frozen at this progress.
 const CALM_PROGRESS: f64 = 0.3;
-/// An effect fades during this last share of its time.
+/// An effect fades out during this final share of its duration.
 const FADE: f64 = 0.18;
 
 impl Picture {
-    /// The effects at a time, each with its progress from 0 to 1.
+    /// The effects that are currently visible, each with its progress from 0 to 1.
     pub(super) fn effects<'a>(&self, scene: &'a Scene, clock: Clock) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
         let is_shown = move |(effect, _): &(&Effect, f64)| {
@@ -29,7 +29,7 @@ impl Picture {
             } = scene.servers[effect.server as usize - 1];
             layers.has(Layers::EFFECTS)
                 && match effect.kind {
-                    // A server may have moved on already.
+                    // The server's role may have changed since it timed out.
                     EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed),
                     // An election that broke a guarantee is nothing to celebrate.
                     EffectKind::Elected => role == Role::Leader && !violates_property,
@@ -43,7 +43,7 @@ impl Picture {
         effects.map(move |(effect, progress)| (effect, if clock.is_calm { CALM_PROGRESS } else { progress }))
     }
 
-    /// A ring that spreads from the server, behind everything else.
+    /// Draws the rings that spread out from servers, behind everything else.
     pub(super) fn draw_ripples(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         for (effect, progress) in self.effects(scene, clock) {
             let Some(colour) = self.ripple_colour(scene, effect) else {
@@ -59,7 +59,7 @@ impl Picture {
         }
     }
 
-    /// Callouts, bursts, and highlights in the logs.
+    /// Draws callouts, bursts and highlights in the logs.
     pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
         let effects: Vec<_> = self.effects(scene, clock).collect();
         let mut barriers = None;
@@ -75,7 +75,7 @@ impl Picture {
                 EffectKind::Overwritten { first, count, old } => {
                     let shown = (first + count - old.len() as u64..).zip(old);
                     self.draw_overwritten(effect.server, shown, columns, progress, &mut drawn);
-                    // A trace does not tell what the old entries were, so their places are marked instead.
+                    // A trace does not say what the old entries were, so mark their places instead.
                     let places = (*first).max(columns.first)..=columns.last().min(first + count - 1);
                     let frame =
                         |slot: Rect| Mark::plate(slot.grown(1.0), slot.height / 4.0, None, Some(Pen::new(BAD, 2.0)));
@@ -83,7 +83,7 @@ impl Picture {
                 }
                 EffectKind::Lost { from } => {
                     let barriers = barriers.get_or_insert_with(|| Barriers::new(&self.ring, &scene.links));
-                    // A few sizes are enough, and each is drawn only once.
+                    // Round to a few sizes, so that the page can reuse the glyphs that it has already drawn.
                     let size = (self.ring.radius * (0.85 + 0.25 * eased(progress)) / 2.0).round() * 2.0;
                     let at = self.loss_point(barriers, *from, effect.server);
                     drawn.push(Mark::stamp(Glyph::icon(Icon::Burst, size, BAD), at));
@@ -112,7 +112,7 @@ impl Picture {
         }
     }
 
-    /// A word on the server's edge, on the side away from its card.
+    /// A word on the server's edge, opposite its card.
     fn callout(&self, scene: &Scene, effect: &Effect) -> Option<Mark> {
         let word = match effect.kind {
             _ if self.ring.detail == Detail::Mini => return None,
@@ -132,7 +132,7 @@ impl Picture {
         Some(Mark::stamp(Glyph::Pill(pill.filled()), at))
     }
 
-    /// The old entries are pushed out of the tray and struck through.
+    /// Draws the overwritten entries struck through and pushed out of the tray.
     fn draw_overwritten<'a>(
         &self,
         server: u64,

@@ -10,7 +10,7 @@ use crate::model::{EntryState, EntryView, NO_OP_LABEL};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade};
 use crate::view::Layers;
 
-/// The free space on both sides of a label, together.
+/// The total padding on the two sides of a label.
 const PADDING: f64 = 5.6;
 const TERM_FONT: Font = Font::regular(12.0);
 /// How far the next entry of a batch peeks out from behind the first.
@@ -18,14 +18,14 @@ const STACK_OFFSET: f64 = 3.0;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Chip {
-    /// No line, the command, or the command above its term.
+    /// The lines of text: none, just the command, or the command above its term.
     pub(super) lines: Vec<(String, Font)>,
     pub(super) size: [Tenths; 2],
-    /// The term's line and fill.
+    /// The term's line and fill colors.
     pub(super) colours: [Shade; 2],
     pub(super) state: EntryState,
     pub(super) differs: bool,
-    /// Whether more entries follow it in the same message.
+    /// Whether more entries follow this one in the same message.
     pub(super) is_stack: bool,
 }
 
@@ -49,7 +49,7 @@ impl Picture {
         };
         let is_configuration = entry.label.starts_with('{') && !entry.label.contains('=') && !self.is_trace;
         if let Some((text, font)) = lines.first_mut().filter(|_| is_configuration) {
-            // The new members or the learners matter most.
+            // If the label does not fit, keep the new members or the learners, which matter most.
             *font = font.shrunk_for(text, width_max - PADDING, TERM_FONT.size());
             let new = text.find(['→', '+']).filter(|_| font.width(text) > width_max - PADDING);
             text.drain(..new.unwrap_or(0));
@@ -95,7 +95,7 @@ impl Picture {
         }
     }
 
-    /// Without the layer for commits, an entry looks neither committed nor uncommitted.
+    /// Without the "commits" layer, an entry looks neither committed nor uncommitted.
     fn shown_state(&self, state: EntryState) -> EntryState {
         match state {
             EntryState::Kept => state,
@@ -107,7 +107,7 @@ impl Picture {
 }
 
 impl Chip {
-    /// An entry of no particular term, for a key.
+    /// An entry with no particular term, for use in a key.
     pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
         Chip {
             lines: Vec::new(),
@@ -152,7 +152,7 @@ impl Chip {
         }
         shapes.push(Shape::path(outline(0.0), Some(ground), pen));
         if pen.is_none() {
-            // A hairline keeps it visible in forced colors, where every fill is the background.
+            // A hairline keeps the entry visible in forced-colors mode, where every fill becomes the background.
             shapes.push(Shape::stroked(outline(0.0), Pen::new(line, 1.0)).faded(0.35));
         }
         if self.differs {

@@ -1,5 +1,4 @@
-//! The line below the ring. It warns that no majority is left, or else explains the marks that have no words of their
-//! own.
+//! The line below the ring. It warns when no majority is left, and otherwise explains the marks that have no label.
 
 use playground_text::{Text, picture as words, zones};
 
@@ -48,8 +47,8 @@ impl Picture {
         }
     }
 
-    /// Where cards have no room for tallies, the footer shows that of the newest candidate or leader. Returns whether it
-    /// does.
+    /// When the cards have no room for tallies, draws the newest candidate's or leader's tally in the footer. Returns
+    /// whether it drew one.
     fn draw_tally_in_footer(&self, scene: &Scene, row: Rect, marks: &mut Vec<Mark>) -> bool {
         let servers = scene.servers.iter().filter(|_| self.ring.detail == Detail::Mini);
         let tallies =
@@ -83,7 +82,7 @@ impl Picture {
         true
     }
 
-    /// As many items as fit, the most important first. The indexes come last, because their width changes.
+    /// Draws as many items of the key as fit, most important first. The indexes come last, because their width changes.
     fn draw_key(&self, scene: &Scene, columns: &Columns, row: Rect, marks: &mut Vec<Mark>) {
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
         let has_logs = self.layers.has(Layers::LOGS) && scene.servers.len() <= SERVERS_MAX;
@@ -160,7 +159,7 @@ impl Picture {
         marks
     }
 
-    /// Draws the items that are shown, as far as they fit. Returns where they end.
+    /// Draws as many of the visible items as fit, and returns the x coordinate at which they end.
     fn draw_items(&self, items: &[(bool, Symbol, Text)], row: Rect, font: Font, marks: &mut Vec<Mark>) -> f64 {
         let mut left = row.left + 4.0;
         for (_, symbol, text) in items.iter().filter(|(is_shown, ..)| *is_shown) {

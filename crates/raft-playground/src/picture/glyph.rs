@@ -6,7 +6,7 @@ use crate::layout::{Font, Point, Rect, Tenths, tenths};
 use crate::model::VoteState;
 use crate::palette::{BAD, MUTED, PANEL, STAGE, Shade, WIRE};
 
-/// Centered on the origin.
+/// A glyph is centered on the origin.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Glyph {
     Text {
@@ -31,7 +31,7 @@ pub enum Glyph {
     },
 }
 
-/// A rectangle with round corners.
+/// A rectangle with rounded corners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Plate {
     pub(super) size: [Tenths; 2],
@@ -65,7 +65,7 @@ pub enum Icon {
     SlowClock,
     /// Stands for the entries before those that are shown.
     Dots,
-    /// Where a message is lost.
+    /// Marks the spot where a message is lost.
     Burst,
 }
 
@@ -94,7 +94,7 @@ impl Glyph {
         Glyph::Icon { icon, size, colour }
     }
 
-    /// The width and the height, without the outlines and halos, which stick out by up to [`Glyph::BLEED`].
+    /// The width and height, excluding outlines and halos, which stick out by up to [`Glyph::BLEED`].
     pub fn size(&self) -> (f64, f64) {
         match self {
             Glyph::Text { text, font, .. } => (font.width(text), font.size()),

@@ -1,4 +1,4 @@
-//! Highlights: a yellow ground with an outline, which no other mark has.
+//! Highlights: a yellow background with an outline, a look that no other mark has.
 
 use super::shape::{self, Pen, Shape};
 use super::{Mark, Picture};
@@ -7,7 +7,7 @@ use crate::model::{Highlight, Scene, Target};
 use crate::palette::{INK, SPOT};
 
 const OUTLINE_WIDTH: f64 = 1.4;
-/// How far a highlight reaches beyond an entry or a client.
+/// How far a highlight extends beyond an entry or a client.
 const MARGIN: f64 = 3.5;
 
 impl Picture {
@@ -16,7 +16,7 @@ impl Picture {
         self.highlight.targets().chain(scene.pointed_at()).collect()
     }
 
-    /// The grounds behind the highlighted servers and clients.
+    /// The backgrounds of the highlighted servers and clients.
     pub fn highlights(&self, highlight: &Highlight) -> Vec<Shape> {
         let outline = |target| match target {
             Target::Server(server) => {
@@ -31,12 +31,13 @@ impl Picture {
     }
 }
 
-/// The ground behind a highlighted entry, column or name.
+/// The background of a highlighted entry, column or name.
 pub(super) fn spot(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(Pen::new(INK, OUTLINE_WIDTH)))
 }
 
-/// A [`spot`] in two parts, so that an arriving entry can pass between them.
+/// The background of a [`spot`] without its [`outline`]. The two are drawn separately so that an arriving entry can
+/// pass between them.
 pub(super) fn ground(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), None)
 }

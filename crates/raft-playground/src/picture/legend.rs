@@ -39,7 +39,6 @@ impl Sample {
     }
 }
 
-/// What a sign looks like.
 pub fn sample(sign: Sign, lang: Lang) -> Sample {
     let origin = Point::ORIGIN;
     let server = |role, membership| body(role, membership, NO_TERM, 8.5, 11.0);
@@ -118,7 +117,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             ..blank(EntryState::Uncommitted)
         }),
         Sign::NoOp => entry_sample(controls::no_op().text(lang), false, EntryState::Committed),
-        // The rest appear only in the page's log table.
+        // The remaining signs appear only in the page's log table.
         Sign::Copy => Sample::of(&Glyph::plain_text("𝑥".to_owned(), FONT, INK)),
         Sign::Applied => Sample::square([Shape::stroked(line(&[(0.0, -7.0), (0.0, 7.0)]), Pen::new(INK, 3.0))]),
         Sign::MatchIndex => Sample::square([Shape::filled(shape::circle(origin, 4.5), INK)]),

@@ -16,7 +16,7 @@ const GAP: f64 = 2.0;
 const DOTS_WIDTH: f64 = 7.0;
 /// The width and height of an entry without words.
 const BLOCK: [f64; 2] = [10.0, 21.0];
-/// One entry takes at most this share of a tray, so that there are always two.
+/// One entry takes at most this share of a tray, so that two entries always fit.
 pub(super) const COLUMN_SHARE_MAX: f64 = 0.45;
 
 /// The indexes that the trays show.
@@ -26,7 +26,7 @@ pub(super) struct Columns {
     pub(super) first: u64,
     /// The left edge and the width of each column, measured from the tray's left edge.
     spans: Vec<(f64, f64)>,
-    /// Whether entries name their terms. Their colors are enough while all are from the newest term.
+    /// Whether entries are labeled with their terms. While all entries are from the newest term, the color is enough.
     names_terms: bool,
     newest_term: Option<u64>,
     /// Whether entries are narrow blocks without words. Under a heavy workload, a small tray would otherwise hold only
@@ -39,7 +39,7 @@ impl Columns {
         self.first + self.spans.len() as u64 - 1
     }
 
-    /// Whether a log reaches the columns.
+    /// Whether a log is long enough to reach the visible columns.
     fn shows(&self, tail: &LogTail) -> bool {
         !self.spans.is_empty() && (self.first <= 1 || tail.last_index >= self.first)
     }
@@ -63,7 +63,7 @@ impl Columns {
 }
 
 impl Picture {
-    /// As many of the last indexes as fit. Each column is as wide as its widest entry on any server.
+    /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
     pub(super) fn columns(&self, scene: &Scene) -> Columns {
         let activity = &scene.activity;
         let (last, room) = (activity.last_index(), self.ring.metrics().card_width - 2.0 * GAP - 2.0);
@@ -81,7 +81,7 @@ impl Picture {
             ..Columns::default()
         };
         let width_at = |index| {
-            // Most servers have the same entry.
+            // Most servers have the same entry, so skip the duplicates before measuring.
             let mut distinct: Vec<&EntryView> = entries(index).collect();
             distinct.dedup_by_key(|entry| (entry.term, &entry.label));
             let width = |entry| {
@@ -114,7 +114,7 @@ impl Picture {
         }
     }
 
-    /// The tray of a server, if the ring shows logs.
+    /// A server's tray, if the ring shows logs.
     pub(super) fn tray(&self, server: u64) -> Option<Rect> {
         self.ring
             .seat(server)
@@ -128,7 +128,7 @@ impl Picture {
         marks.extend(trays.map(|tray| Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(Pen::new(EDGE, 1.0)))));
     }
 
-    /// The places of the entries that are pointed at.
+    /// The slots of the highlighted entries.
     pub(super) fn highlighted_slots(&self, scene: &Scene, columns: &Columns) -> Vec<Rect> {
         let (pointed, mut slots) = (self.pointed_at(scene), Vec::new());
         for (server, tail) in (1..).zip(&scene.activity.tails).filter(|(_, tail)| columns.shows(tail)) {
@@ -184,7 +184,7 @@ impl Picture {
         Glyph::Entry(chip.widened(slot.width))
     }
 
-    /// What the tray of a log says that ends before the first column.
+    /// The text that a tray shows when its log is empty or ends before the first column.
     fn instead_of_entries(&self, tray: Rect, has: u64, behind: u64) -> Option<Mark> {
         let wordings = match behind {
             // A trace may simply not report the logs.
@@ -234,7 +234,7 @@ impl Picture {
     }
 }
 
-/// The place of an entry that this server does not have.
+/// A placeholder for an entry that this server does not have.
 fn gap(slot: Rect) -> Mark {
     let line = Rect::new(
         slot.left + 2.0,

@@ -11,7 +11,7 @@ pub enum Mark {
         glyph: Glyph,
         at: Point,
         opacity: f64,
-        /// The message in flight that it shows, if any.
+        /// The id of the message that the stamp shows, if any.
         message: Option<u64>,
     },
     /// A share of a circle, clockwise from the top.
@@ -81,7 +81,7 @@ impl Mark {
         self
     }
 
-    /// Its shapes, their origin and their opacity.
+    /// The mark's shapes, their origin and their opacity.
     pub(super) fn shapes(&self) -> (Vec<Shape>, Point, f64) {
         let (shape, opacity) = match *self {
             Mark::Stamp {

@@ -10,33 +10,33 @@ use crate::layout::{Barriers, Destination, Detail, Font, Point, Route, is_dense,
 use crate::model::{AnswerView, Cargo, MessageKind, MessageView, Scene};
 use crate::palette::{BAD, GOOD, INK, LINK, MUTED, Shade};
 
-/// With more than this many messages in flight, they go without words.
+/// With more than this many messages in flight, messages are drawn without words.
 const BUSY_MESSAGES: usize = 14;
-/// On links of this length, messages have room for their longer wordings.
+/// On links at least this long, messages have room for their longer wordings.
 const ROOMY_LINK: f64 = 90.0;
 /// The length of the line behind a message, and of the arrowhead in front of it.
 const TAIL: f64 = 26.0;
 const ARROWHEAD: f64 = 9.0;
-/// The widest text of a client's request or answer.
+/// The maximum text width of a client's request or answer.
 const REQUEST_WIDTH_MAX: f64 = 60.0;
-/// How far a message may have moved since the user aimed at it.
+/// The maximum distance that a message is assumed to have moved since the user aimed at it.
 const STRETCH_MAX: f64 = 36.0;
-/// Dragging can make a message take at most this many times as long.
+/// Dragging can stretch a message's flight time by at most this factor.
 const HELD_BACK_TIMES_MAX: f64 = 20.0;
 
-/// How much a message says.
+/// How much text a message shows.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Wording {
-    /// Like `Icon`, and not even the messages of clients have words.
+    /// Like `Icon`, but clients' messages lose their words too.
     Busy,
-    /// Only its icon, if it has one.
+    /// Only the message's icon, if it has one.
     Icon,
-    /// Where the long wording would not get past the labels.
+    /// Used where the long wording would not fit past the labels.
     Short,
     Long,
 }
 
-/// What shows a message's way, besides its arrowhead.
+/// What shows a message's path, besides its arrowhead.
 #[derive(Clone, Copy, PartialEq)]
 enum Trail {
     None,
@@ -45,15 +45,14 @@ enum Trail {
     Line,
 }
 
-/// A message on its route.
 #[derive(Clone, Debug)]
 pub struct Flight<'a> {
     pub message: &'a MessageView,
     pub glyph: Glyph,
     pub route: Route,
-    /// The color of its line and arrowhead.
+    /// The color of the trail and the arrowhead.
     colour: Shade,
-    /// How many more entries follow the one that it shows.
+    /// How many more entries follow the one that is shown.
     more: u64,
 }
 
@@ -71,7 +70,7 @@ impl Flight<'_> {
         distances.into_iter().fold(f64::INFINITY, f64::min)
     }
 
-    /// The delay with which the message would now be nearest to a point; 0 if that is ahead of it.
+    /// The delay that would put the message nearest to a point right now; 0 if the point is ahead of the message.
     pub fn held_back_us(&self, now_us: u64, point: Point) -> u64 {
         const STEPS: u32 = 200;
         let MessageView {
@@ -105,7 +104,7 @@ impl Flight<'_> {
             .parameter(share(now_us, self.message.sent_us, self.message.ends_us()))
     }
 
-    /// The trail, and an arrowhead in front of the message.
+    /// Draws the trail, and an arrowhead in front of the message.
     fn draw_trail(&self, now_us: u64, trail: Trail, marks: &mut Vec<Mark>) {
         let (
             Route {
@@ -122,7 +121,7 @@ impl Flight<'_> {
             (glyph_width + 2.0) / direction.x.abs(),
             (glyph_height + 7.0) / direction.y.abs(),
         ) / 2.0;
-        // A curve can be very slow near its ends, so its local speed alone would give a tail of any length.
+        // A curve's speed can be close to zero near its ends, which would make the tail arbitrarily long.
         let speed = (100.0 * curve.at(t + 0.01).distance(at)).max(0.7 * curve.at(0.0).distance(curve.at(1.0)));
         let per_unit = 1.0 / speed.max(1.0);
         let pen = Pen::new(self.colour, width);
@@ -150,7 +149,7 @@ impl Picture {
         self.flights_of(scene, scene.in_flight(), &self.columns(scene))
     }
 
-    /// The flight of a message that may differ from the one in the scene, as while it is being dragged.
+    /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Option<Flight<'a>> {
         self.flights_of(scene, [message], &self.columns(scene)).pop()
     }
@@ -233,7 +232,7 @@ impl Picture {
             };
             flight.draw_trail(clock.now_us, trail, marks);
         }
-        // What matters most is drawn last.
+        // Routine messages are drawn first, so that the important ones end up on top.
         let (routine, others): (Vec<&Flight>, Vec<&Flight>) = flights
             .iter()
             .partition(|it| matches!(it.message.kind, MessageKind::Heartbeat | MessageKind::Accepted));
@@ -287,7 +286,7 @@ impl Picture {
             (Cargo::Write(write), _) => Some(shortened(write)),
             (Cargo::Read(key), _) => Some(self.words(&words::read(&shortened(key)))),
             (Cargo::Answer(answer), _) => Some(self.answer_words(answer, is_long, REQUEST_WIDTH_MAX)),
-            // A trace has its own names for servers.
+            // A trace has its own names for servers, so it cannot use this wording.
             (_, MessageKind::VoteRequest) if is_roomy && !self.is_trace => {
                 Some(self.words(&words::vote_for(message.from)))
             }
@@ -315,12 +314,12 @@ impl Picture {
     }
 }
 
-/// A heavy workload counts even in its quiet moments, so that messages don't keep changing their look.
+/// A heavy workload counts as busy even in its quiet moments, so that messages don't keep changing their appearance.
 fn is_busy(scene: &Scene) -> bool {
     has_heavy_workload(scene) || scene.messages.len() > BUSY_MESSAGES.max(2 * scene.servers.len())
 }
 
-/// The look of a kind of message, and the color of its line. `text` replaces the usual word.
+/// The glyph for a kind of message, and the color of its trail. `text` replaces the usual word.
 pub(super) fn kind_glyph(
     kind: MessageKind,
     text: Option<String>,

@@ -43,13 +43,13 @@ use crate::model::{Highlight, Scene};
 use crate::palette::{TermColour, term_colour};
 use crate::view::Layers;
 
-/// Draws scenes on one layout. The scenes must have passed through [`Layers::ring_of`].
+/// Draws scenes using one layout. The scenes must have passed through [`Layers::ring_of`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub ring: Rc<Ring>,
     pub layers: Layers,
     pub lang: Lang,
-    /// What the author points at. Captions add to it.
+    /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
     is_trace: bool,
 }
@@ -60,7 +60,7 @@ pub struct Clock {
     pub now_us: u64,
     /// The time that the timers show. The page updates them less often than the messages.
     pub timers_us: u64,
-    /// Whether effects stand still, because the reader prefers reduced motion.
+    /// Whether effects are frozen because the reader prefers reduced motion.
     pub is_calm: bool,
 }
 
@@ -127,7 +127,7 @@ impl Picture {
         text.text(self.lang)
     }
 
-    /// Without terms, everything has the first term's color.
+    /// Without the "terms" layer, everything has the first term's color.
     fn colour(&self, term: u64) -> TermColour {
         term_colour(if self.layers.has(Layers::TERMS) { term } else { 1 })
     }

@@ -10,7 +10,7 @@ use crate::model::zones::ZoneView;
 use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
 
 impl Picture {
-    /// An idle link is barely there. It stands out once it is cut or has settings of its own.
+    /// An idle link is barely visible. It stands out once it is cut or has its own settings.
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
         if link.cut_a_to_b && link.cut_b_to_a {
@@ -26,7 +26,7 @@ impl Picture {
         let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
         let thickness = self.ring.radius * 0.2;
         let mut shapes: Vec<Shape> = walls.iter().flat_map(|&it| wall(it, thickness)).collect();
-        // Among many barriers and no wall, what matters is who can still talk to whom.
+        // When there are many barriers and no wall, emphasize the links that still work.
         let is_tangle = walls.is_empty() && on_links.len() > 2 && 2 * on_links.len() >= links.len();
         let working = links.iter().filter(|link| is_tangle && !link.is_cut());
         shapes.extend(
@@ -40,7 +40,7 @@ impl Picture {
         } in &on_links
         {
             let direction = self.ring.center(from).direction(self.ring.center(to));
-            // The bar alone would not say which of the crossing links it belongs to.
+            // The bar alone would not show which of the crossing links it belongs to.
             let link = Shape::stroked(
                 shape::polyline(self.ring.link(from, to)),
                 Pen::new(BAD, 1.3).with(Dash::Dashed),
@@ -54,7 +54,7 @@ impl Picture {
 
     /// The band behind a zone's servers.
     pub fn zone_band(&self, zone: &ZoneView) -> Shape {
-        // A path needs a line to be drawn, even if the line has no length.
+        // Repeat the first server, because a path is only drawn if it has a segment, even one of zero length.
         let servers = std::iter::once(zone.first).chain(zone.first..=zone.last);
         let band = shape::polyline(servers.map(|server| self.ring.center(server)));
         Shape::stroked(
@@ -64,7 +64,7 @@ impl Picture {
         .faded(0.13)
     }
 
-    /// The name of the zone at this position.
+    /// The name of the zone with index `nth`.
     pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Option<Shape> {
         let (place, name) = self.ring.zone_names.get(nth)?;
         let font = self.ring.metrics().title.with_weight(true);
@@ -118,7 +118,7 @@ pub(super) fn wall(curve: Curve, thickness: f64) -> [Shape; 2] {
     ]
 }
 
-/// A piece of wall across one link. If only one direction is cut, an arrow runs into it.
+/// A short wall across one link. If only one direction is cut, an arrow points into the wall.
 pub(super) fn barrier(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
     let half = direction.right() * (radius * 0.3);
     let mut shapes = vec![Shape::stroked(

@@ -1,4 +1,4 @@
-//! The one line that a card says about its server: what its tally counts, what is unusual, or its countdown.
+//! The one-line note on a server's card: what its tally counts, what is unusual about it, or its countdown.
 
 use playground_text::{Text, picture as words, ring};
 
@@ -43,7 +43,7 @@ impl Picture {
         Glyph::text(text, font, note.colour)
     }
 
-    /// What a server's tally counts.
+    /// The note that explains what a server's tally counts.
     pub(super) fn tally_note(&self, scene: &Scene, server: &ServerView) -> Option<Note> {
         match Tally::of_votes(server) {
             Some(tally) => Some(votes_note(server, &tally)),
@@ -91,7 +91,8 @@ impl Picture {
 
     fn shown_countdown(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Text> {
         let is_needed = scene.needs_countdowns() && self.layers.has(Layers::DEFAULT);
-        // Unless the timers look the same, the countdowns would give away the answer to a question about who times out first.
+        // The countdowns would give away the answer to a question about who times out first, so hide them unless the
+        // timers look the same.
         if !is_needed && (!self.layers.has(Layers::COUNTDOWNS) || scene.awaits_guess()) {
             return None;
         }
@@ -102,7 +103,8 @@ impl Picture {
         )
     }
 
-    /// The leader's note is about its tally, so its countdown goes on its edge, unless an effect needs that place.
+    /// The leader's note is about its tally, so its countdown goes on the edge of its shape, unless an effect needs
+    /// that spot.
     pub(super) fn leaders_countdown(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Mark> {
         self.copies(scene, server).filter(|_| self.ring.detail > Detail::Mini)?;
         let text = self.words(&self.shown_countdown(scene, server, clock)?);
@@ -152,7 +154,7 @@ impl Picture {
 }
 
 fn votes_note(server: &ServerView, tally: &Tally) -> Note {
-    // A candidate's own vote counts once it is on disk, and the candidate waits for that first.
+    // A candidate's own vote counts only once it is on disk, so the candidate waits for that first.
     let mut votes = server.votes.iter();
     if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
         return Note::new(INK, [words::saving_vote(), ring::writing_own_vote()]);

@@ -7,7 +7,7 @@ use crate::layout::{Curve, Point, Rect, tenths};
 use crate::model::{Tally, VoteMark};
 use crate::palette::{INK, Shade};
 
-/// The room for the bar that marks a majority, and between the groups of a joint tally, in pips.
+/// The space for the bar that marks a majority, and the space between the groups of a joint tally, in pips.
 const BAR: f64 = 0.35;
 const BETWEEN_GROUPS: f64 = 0.7;
 

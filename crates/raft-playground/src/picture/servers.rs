@@ -10,7 +10,7 @@ use crate::model::{DiskState, Membership, Role, Scene, ServerView, TimerKind};
 use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColour};
 use crate::view::Layers;
 
-/// The smallest font size to which a text is reduced to fit.
+/// The smallest font size to which text is shrunk to make it fit.
 pub(super) const SIZE_MIN: f64 = 12.0;
 /// The positions of the badges, as shares of a turn from the top.
 const ACTIVITY_BADGE: f64 = 0.15;
@@ -18,7 +18,7 @@ const DISK_BADGE: f64 = 0.28;
 const CLOCK_BADGE: f64 = 0.85;
 
 impl Picture {
-    /// A server's shape, around the origin.
+    /// A server's shape, centered on the origin.
     pub fn server(&self, server: &ServerView) -> Vec<Shape> {
         let (radius, reach) = (self.ring.radius, self.ring.reach);
         let mut shapes = vec![body(
@@ -34,7 +34,7 @@ impl Picture {
         shapes
     }
 
-    /// What is written inside a server and on its edge, around the origin. The page draws it above the messages.
+    /// What is written inside a server and on its edge, centered on the origin. The page draws this above the messages.
     pub fn server_face(&self, server: &ServerView) -> Vec<Shape> {
         let (metrics, radius) = (self.ring.metrics(), self.ring.radius);
         if radius < metrics.radius {
@@ -82,7 +82,7 @@ impl Picture {
         shapes
     }
 
-    /// The timers, and the badges of the disks that are being written to.
+    /// Draws the timers, and a badge for each disk with a write in progress.
     pub(super) fn draw_timers(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         let (radius, reach) = (self.ring.radius, self.ring.reach);
         for server in scene.servers.iter() {
@@ -100,10 +100,10 @@ impl Picture {
                     reach - width / 2.0
                 };
                 if timer.kind == TimerKind::ElectionDelay {
-                    // The heartbeat timeout has expired, and stays visible as a full circle.
+                    // The heartbeat timeout has expired and stays visible as a full circle.
                     marks.push(Mark::arc(center, reach - 1.0, 1.0, Pen::new(MUTED, 1.0)).faded(0.5));
                 }
-                // Whole units are fine enough, and a timer that has barely moved then needs no redraw.
+                // Round the arc to whole units, so that a timer that has barely moved needs no redraw.
                 let length = std::f64::consts::TAU * orbit;
                 let left = ((timer_left(timer, clock.timers_us) * length).ceil() / length).min(1.0);
                 marks.push(Mark::arc(center, orbit, left, Pen::new(colour, width)).faded(opacity));
@@ -115,7 +115,7 @@ impl Picture {
         }
     }
 
-    /// A server's name and font, if it fits inside the shape. Otherwise the title has it.
+    /// A server's name and its font, if the name fits inside the shape. Otherwise, the name goes in the title.
     pub(super) fn name_inside(&self, server: &ServerView) -> Option<(String, Font)> {
         let (metrics, name) = (self.ring.metrics(), self.words(&server.name));
         let font = if server.value.is_some() {

@@ -8,7 +8,7 @@ use crate::palette::Shade;
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     Path {
-        /// In SVG's path syntax.
+        /// The path, in SVG's path syntax.
         d: String,
         fill: Option<Shade>,
         pen: Option<Pen>,
@@ -28,7 +28,7 @@ pub struct Label {
     pub halo: Option<Shade>,
 }
 
-/// How a line is drawn. Its ends and corners are round.
+/// How a line is drawn. Ends and corners are always rounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pen {
     pub colour: Shade,
@@ -116,7 +116,7 @@ impl Shape {
         Shape::Label(Label::new(text, center, font, colour))
     }
 
-    /// Makes a path translucent. Text always keeps its contrast.
+    /// Makes a path translucent. Text is never faded, so that it keeps its contrast.
     pub(super) fn faded(mut self, to: f64) -> Shape {
         if let Shape::Path { opacity, .. } = &mut self {
             *opacity *= to;

@@ -14,27 +14,27 @@ use crate::view::Layers;
 const FONT: Font = Font::regular(17.0);
 const LINE: f64 = 23.0;
 const MARGIN: f64 = 12.0;
-/// A longer caption is cut short.
+/// Captions with more lines than this are truncated.
 const LINES_MAX: usize = 12;
 /// The room for the clock beside a frame's caption, and for the number beside a strip's.
 const CLOCK_WIDTH: f64 = 68.0;
 const NUMBER_WIDTH: f64 = 34.0;
 const KEY_HEIGHT: f64 = 22.0;
-/// A wider clip is this one, enlarged.
+/// A wider clip is laid out at this width and then scaled up.
 const WIDTH_MAX: f64 = 640.0;
 const HEIGHT_SHARE: f64 = 0.92;
 /// The space around and between the stills of a strip.
 const GAP: f64 = 22.0;
 /// The size of the ring's area in a strip.
 pub const PANEL_SIZE: (f64, f64) = (520.0, 480.0);
-/// The limits for the width of a table without a ring, and for the width of a row of stills.
+/// The width limits for a table without a ring, and for a row of stills.
 const TABLE_WIDTH_MIN: f64 = 300.0;
 const TABLE_WIDTH_MAX: f64 = 820.0;
 const ROW_WIDTH_MAX: f64 = 1_750.0;
 
 pub struct Caption<'a> {
     pub text: &'a str,
-    /// Whether the cluster has moved on from what it describes.
+    /// Whether the cluster has moved on from what the caption describes.
     pub is_past: bool,
     pub clock: &'a str,
 }
@@ -51,7 +51,7 @@ pub struct FrameLayout {
 }
 
 impl FrameLayout {
-    /// It has room for the longest caption.
+    /// Creates a layout with room for the longest caption.
     pub fn new<'a>(
         width: f64,
         arrangement: Arrangement,
@@ -84,7 +84,7 @@ fn caption_width(frame_width: f64) -> f64 {
     frame_width - 3.0 * MARGIN - CLOCK_WIDTH
 }
 
-/// One frame of a clip.
+/// Draws one frame of a clip.
 pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Caption>, layout: FrameLayout) -> Element {
     let (whole, colours) = (Rect::new(0.0, 0.0, layout.area.0, layout.height), still.colours);
     let mut shapes = Vec::new();
@@ -103,7 +103,7 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
         );
         shapes.push(Shape::text(caption.clock.to_owned(), clock, small, MUTED));
     }
-    // Sets the clip apart from a page of the same color.
+    // The outline sets the clip apart from a page of the same color.
     shapes.push(outline(whole.grown(-0.5)));
     let (picture, _) = placed(still, scene, now_us, Point::ORIGIN, layout.caption_top);
     let key_row = Rect::new(
@@ -126,7 +126,7 @@ pub struct Panel<'a> {
     pub caption: &'a str,
 }
 
-/// Numbered stills in rows, with their captions below them. There must be at least one.
+/// Draws numbered stills in rows, each with its caption below. `panels` must not be empty.
 pub fn strip(panels: &[Panel], title: &str) -> Element {
     let Still {
         arrangement,
@@ -142,7 +142,7 @@ pub fn strip(panels: &[Panel], title: &str) -> Element {
         Arrangement::LogsOnly => panels.iter().map(table_width).fold(TABLE_WIDTH_MIN, f64::max),
         _ => PANEL_SIZE.0,
     };
-    // As few rows as possible, and about equally full.
+    // Use as few rows as possible, and fill them evenly.
     let rows = panels.len().div_ceil((ROW_WIDTH_MAX / (width + GAP)) as usize);
     let columns = panels.len().div_ceil(rows);
     let labels = labelled(panels);
@@ -216,7 +216,7 @@ fn labelled<'a>(panels: &[Panel<'a>]) -> Vec<(String, &'a str)> {
     panels.iter().map(own).collect::<Option<_>>().unwrap_or_else(numbered)
 }
 
-/// The room for a key. Only the ring has one of its own.
+/// The height to reserve for a key. A still with a ring needs none, because the ring has its own key.
 fn key_height(arrangement: Arrangement, layers: Layers) -> f64 {
     if arrangement == Arrangement::LogsOnly && layers.has(Layers::KEY) {
         KEY_HEIGHT
@@ -233,7 +233,7 @@ fn key(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
     marks.iter().map(|it| mark(it, still.colours)).collect()
 }
 
-/// A still as a group with its top left corner at a point, and its height.
+/// Returns a still as a group whose top left corner is at `corner`, together with its height.
 fn placed(still: &Still, scene: &Rc<Scene>, now_us: u64, corner: Point, height_max: f64) -> (Element, f64) {
     let (content, frame, scale) = still.content(scene, now_us);
     let scale = scale.min(height_max / frame.height);

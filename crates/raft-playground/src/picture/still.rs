@@ -109,7 +109,7 @@ impl Still {
 }
 
 impl Picture {
-    /// The number of servers and who leads, for screen readers.
+    /// Tells screen readers how many servers there are and which one leads.
     pub fn summary(&self, servers: &[ServerView]) -> Text {
         let leaders = servers.iter().filter(|server| server.role == Role::Leader);
         let leaders: Vec<Text> = leaders.map(|leader| leader.name.clone()).collect();
@@ -158,7 +158,7 @@ impl Picture {
     }
 }
 
-/// The rules for servers, in two columns.
+/// Draws the figure of Raft's rules in two columns.
 pub fn rules_still(colours: Colours, lang: Lang) -> Element {
     const COLUMN: f64 = 480.0;
     const LINE: f64 = 28.0;

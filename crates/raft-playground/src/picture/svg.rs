@@ -90,7 +90,7 @@ impl Element {
     }
 }
 
-/// The attributes that every shape relies on, for the element around them all.
+/// The attributes that every shape inherits. Set them on the element that contains all the shapes.
 pub const INHERITED: [(&str, &str); 4] = [
     ("font-family", crate::layout::FONT_FAMILY),
     ("text-anchor", "middle"),
@@ -103,7 +103,7 @@ pub fn translate(to: Point) -> String {
     format!("translate({} {})", tenths(to.x), tenths(to.y))
 }
 
-/// An opacity, unless it is the default.
+/// Formats an opacity; `None` if it is the default.
 pub(super) fn fraction(opacity: f64) -> Option<String> {
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
@@ -125,7 +125,7 @@ fn text(label: &Label, colours: Colours) -> Element {
         .with_text(label.text.clone())
 }
 
-/// Writes XML.
+/// Formats the element as XML.
 impl Display for Element {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "<{}", self.name)?;

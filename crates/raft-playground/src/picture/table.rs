@@ -15,10 +15,10 @@ const HEAD: f64 = 26.0;
 const ROW: f64 = 36.0;
 const MARGIN: f64 = 10.0;
 const GAP: f64 = 3.0;
-/// The limits for the width of a column.
+/// The minimum and maximum column width.
 const COLUMN_MIN: f64 = 40.0;
 const COLUMN_MAX: f64 = 110.0;
-/// Only this many of the last entries of each log determine the width of the columns.
+/// Only this many entries at the end of each log determine the column width.
 const MEASURED: usize = 12;
 const FONT: Font = Font::regular(13.0);
 const BOLD: Font = Font::bold(13.0);
@@ -27,7 +27,6 @@ pub(super) fn height(servers: usize) -> f64 {
     HEAD + ROW * servers as f64 + MARGIN
 }
 
-/// The columns of a table.
 struct Grid {
     left: f64,
     column: f64,
@@ -112,11 +111,11 @@ impl Picture {
         marks
     }
 
-    /// The width in which the table shows every entry, up to a limit.
+    /// The width that the table needs to show every entry, up to `width_max`.
     pub(super) fn table_width(&self, scene: &Scene, width_max: f64) -> f64 {
         let (_, left) = self.row_headings(scene, width_max);
         let grid = self.grid(scene, left, width_max - left - MARGIN);
-        // Half a column more, for the mark of the leader's nextIndex.
+        // Leave part of another column for the leader's nextIndex mark.
         (left + grid.column * (grid.last as f64 + 0.7) + MARGIN)
             .min(width_max)
             .ceil()
@@ -132,14 +131,14 @@ impl Picture {
             .then(|| self.words(&server.title()))
     }
 
-    /// Where the servers' titles begin, and where the entries do.
+    /// The x coordinates at which the servers' titles and the entries begin.
     fn row_headings(&self, scene: &Scene, width: f64) -> (f64, f64) {
         let names = scene
             .servers
             .iter()
             .map(|server| BOLD.width(&self.row_name(server, width)));
         let title_left = 2.0 * MARGIN + names.fold(0.0, f64::max);
-        // Room for the longest role, so that the columns stay in place during a clip.
+        // Leave room for the longest role, so that the columns don't move during a clip.
         let longest = BOLD.width(&self.words(&Role::Candidate.word()));
         let titles = scene
             .servers
