@@ -1,4 +1,4 @@
-//! The logs, tallies and effects in the ring of a trace.
+//! The logs, tallies and effects in a trace's ring.
 
 use raft_trace::{EntryId, Role as TracedRole, Server, ServerId, State};
 
@@ -10,11 +10,12 @@ use crate::model::activity::{ROUTINE_EFFECTS, calmed};
 use crate::model::zones::Quorum;
 use crate::model::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, LogTail, Outlook, Tally, VoteState};
 
-/// An effect lasts for this fraction of the run, which is three quarters of a second at the default speed.
+/// An effect lasts for the run's duration divided by this number, which is three quarters of a second at the default
+/// speed.
 const EFFECTS_PER_RUN: u64 = 133;
 /// Effects are at most this long, so that they do not pile up in a long run that is played slowly.
 const EFFECT_US_MAX: u64 = 100_000;
-/// In a busy run, only this many of the latest notes count.
+/// In a busy run, only this many of the latest notes are considered.
 const NOTES_MAX: usize = 100;
 
 pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
@@ -27,7 +28,7 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     }
 }
 
-/// `Some` only if the crashes and cuts that the trace reports leave no majority.
+/// Returns `Some` only if the crashes and cuts that the trace reports leave no majority.
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
     let is_up = |&id: &u64| server(state, id).role != TracedRole::Down;
     let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
@@ -85,7 +86,7 @@ fn tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTa
     state.servers().iter().map(tail).collect()
 }
 
-/// A trace does not say what a leader knows, so this counts the copies that exist.
+/// A trace does not say what a leader knows, so this counts the copies that actually exist.
 fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     let leader = server(state, id);
     let commit = leader.commit?;

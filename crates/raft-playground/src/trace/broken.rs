@@ -1,4 +1,4 @@
-//! A broken guarantee as the page shows it: what broke, what led to it, and its cause.
+//! A violated guarantee as the page shows it: which guarantee it was, what led to the violation, and its cause.
 
 use std::rc::Rc;
 

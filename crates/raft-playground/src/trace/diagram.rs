@@ -1,4 +1,4 @@
-//! The space-time diagram of a trace.
+//! A trace's space-time diagram.
 
 use raft_trace::{Flight, MessageId};
 
@@ -13,7 +13,7 @@ const INITIAL_ITEMS: u64 = 60;
 /// If there are more messages than this, they are sampled.
 const MESSAGES_MAX: usize = 4_000;
 
-/// The window in which the diagram begins.
+/// The diagram's initial window.
 pub(super) fn window(run: &PreparedRun) -> Window {
     let items = (run.history.messages().len() + run.overview.notes.len()) as u64;
     Window::up_to(run.end_us(), run.end_us() * INITIAL_ITEMS / items.max(INITIAL_ITEMS))
@@ -25,7 +25,7 @@ pub(super) fn diagram(run: &PreparedRun, window: &Window, now_us: u64, selected:
     let at_us = |event: u32| events.get(event as usize).map_or(u64::MAX, |event| event.at_us);
 
     let flights = run.history.messages();
-    // Those that were sent a little earlier can still be on their way.
+    // Messages that were sent a little before the window can still be in flight.
     let since_us = from_us.saturating_sub((to_us - from_us) / 2);
     let index = |us: u64| flights.partition_point(|flight| at_us(flight.sent.unwrap_or(flight.ended)) < us);
     let sent = index(since_us)..index(to_us);

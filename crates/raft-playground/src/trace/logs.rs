@@ -1,4 +1,4 @@
-//! The log table of a trace.
+//! A trace's log table.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use super::ring::leaders;
 use crate::layout::shortened;
 use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 
-/// A longer content is shortened. The tooltip has all of it.
+/// Longer labels are shortened. The tooltip shows the full content.
 const LABEL_EMS_MAX: f64 = 8.0;
 /// How many entries at the end of each log are compared with the leader's.
 const COMPARED: u64 = 2_000;
@@ -70,12 +70,12 @@ impl SharedLogs {
     }
 }
 
-/// Empty if the trace does not report the entry's content.
+/// An entry's label, which is empty if the trace does not report the entry's content.
 pub(super) fn label(entry: &Entry) -> Rc<str> {
     shortened(&entry.value, LABEL_EMS_MAX).into()
 }
 
-/// The indexes at which the leader has another entry.
+/// The indexes at which the leader has a different entry.
 fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
     let both = log.iter_from(last.saturating_sub(COMPARED));

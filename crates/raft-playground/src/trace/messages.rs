@@ -1,4 +1,4 @@
-//! The messages of a trace.
+//! A trace's messages.
 
 use playground_text::{Text, trace as words};
 use raft_trace::describe::plain;
@@ -8,7 +8,7 @@ use super::PreparedRun;
 use super::activity::{entry_state, entry_view};
 use crate::model::{Cargo, MessageKind, MessageView};
 
-/// More than this cannot be told apart in the ring. The latest are shown.
+/// The ring shows at most this many messages, the latest ones, because more could not be told apart.
 const IN_FLIGHT_MAX: usize = 100;
 
 pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
@@ -25,7 +25,7 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
     messages
 }
 
-/// `None` if the trace does not report the sender, the receiver or the delay.
+/// Returns `None` if the trace does not report the sender, the receiver or the delay.
 pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<MessageView> {
     let (from, to) = (flight.message.from?, flight.message.to?);
     let at_us = |event: u32| Some(run.history.events().get(event as usize)?.at_us);
@@ -44,7 +44,7 @@ pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Opti
     })
 }
 
-/// The first entry of a message, as far as its sender's log still tells.
+/// A message's first entry, if the sender's log still has it.
 fn cargo(run: &PreparedRun, state: &State, flight: &Flight) -> Option<Cargo> {
     let message = &flight.message;
     let (sender, receiver) = (state.server(message.from?), state.server(message.to?));
@@ -91,7 +91,7 @@ pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
     let message = &flight.message;
     let name = |server: Option<raft_trace::ServerId>| server.map_or("?", |id| &*run.names[usize::from(id.0)]);
     let (from, to) = (name(message.from), name(message.to));
-    // The paper's name.
+    // The variant's name is the message's name in the paper.
     let kind = format!("{:?}", message.kind);
     let text = match message.term {
         Some(term) => words::message_in_term(&kind, from, to, term),
@@ -103,7 +103,7 @@ pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
     }
 }
 
-/// The place in the code of an event, or of the message that has caused it.
+/// The source location of an event, or of the message that caused it.
 pub(super) fn source(history: &History, event: u32) -> Option<Text> {
     let of_message = |change: &Change| match *change {
         Change::Received(id) => history.source(history.messages()[id.0 as usize].sent?),

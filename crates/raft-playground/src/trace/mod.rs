@@ -28,16 +28,16 @@ use overview::{Note, NoteKind, Overview};
 
 pub use opening::{EVENTS_MAX, MB_MAX, Opening};
 
-/// A trace plays in about this time, however long it is.
+/// A trace takes about this long to play, regardless of its length.
 const PLAYING_TIME_US: u64 = 100_000_000;
-/// The parts beside the ring are updated this often while it plays.
+/// During playback, the parts beside the ring are updated at this interval.
 const INTERVAL_US: u64 = 250_000;
 /// Up to this many events, playing forward is faster than starting from a stored state.
 const SMALL_MOVE_EVENTS: usize = 1_000;
 /// The maximum number of lines in the story.
 const STORY_LINES: usize = 100;
 
-/// A trace with a cursor in it.
+/// A trace with a cursor.
 pub struct Viewer {
     name: Rc<str>,
     runs: Rc<[PreparedRun]>,
@@ -47,7 +47,7 @@ pub struct Viewer {
     state: State,
     now_us: u64,
     playback: Playback,
-    /// Whether the user has stepped forward or back, and the step has not been announced yet.
+    /// Whether the user has stepped forward or back and the step has not been announced yet.
     has_stepped: bool,
     marked: Option<u64>,
     /// The event that is selected in the diagram.
@@ -80,14 +80,14 @@ impl PreparedRun {
         self.history.events().last().map_or(1, |event| event.at_us.max(1))
     }
 
-    /// The number of events after which there is something to see: a server has done more than start.
+    /// The number of events until there is something to see, that is, until a server does more than start.
     fn first_activity(&self) -> usize {
         let mut notes = self.overview.notes.iter();
         let first = notes.find(|note| !matches!(note.what, NoteKind::Started | NoteKind::Members(_)));
         first.map_or(self.history.events().len(), |note| note.event as usize + 1)
     }
 
-    /// The number of events after which the first guarantee is broken.
+    /// The number of events up to and including the first violation.
     fn first_broken(&self) -> Option<usize> {
         self.violations.first().map(|violation| violation.event as usize + 1)
     }
@@ -112,7 +112,7 @@ impl Dirty {
 }
 
 impl Viewer {
-    /// Begins with the first run in which a guarantee is broken, at that moment.
+    /// Starts at the violation in the first run that has one.
     fn new(name: Rc<str>, runs: Rc<[PreparedRun]>, skipped: Vec<Skipped>) -> Viewer {
         let first = runs.iter().position(|run| run.first_broken().is_some()).unwrap_or(0);
         let mut viewer = Viewer {
@@ -177,7 +177,7 @@ impl Viewer {
         self.playback.play();
     }
 
-    /// Advances to a time, or to the next broken guarantee.
+    /// Advances to `us`, but stops early at the next violation.
     fn play_to(&mut self, us: u64) {
         let history = Rc::clone(&self.current_run().history);
         while history
@@ -288,7 +288,7 @@ fn role(role: raft_trace::Role) -> Role {
     }
 }
 
-/// The latest lines, newest first, and how many there are before them.
+/// The latest lines, newest first, and the number of lines before them.
 fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < position);
@@ -420,14 +420,14 @@ impl Player for Viewer {
     }
 }
 
-/// The trace of a simulation up to a moment.
+/// Writes the trace of a simulation up to a moment.
 pub fn write(recording: &Recording, end: Moment) -> String {
     let mut text = String::new();
     recording.write_trace(end, |_, lines| text += lines);
     text
 }
 
-/// The marks of a run with those of its broken guarantees.
+/// A run's marks, plus one for each violation.
 fn with_violations(marks: &[Mark], history: &History, violations: &[Violation]) -> Rc<[Mark]> {
     let violated = violations.iter().map(|violation| Mark {
         at_us: history.events()[violation.event as usize].at_us,

@@ -1,4 +1,4 @@
-//! Short names for servers: a trace can call them anything.
+//! Shortens server names, because a trace can use names of any length.
 
 use std::rc::Rc;
 
@@ -7,8 +7,8 @@ use crate::layout::{ems, shortened};
 /// A longer name does not fit beside a server.
 const EMS_MAX: f64 = 7.5;
 
-/// The names to show, in the order of the servers. Numbers become `S1`, and what all long names have in common is left
-/// out.
+/// The names to show, in server order. Numbers become names like `S1`, and any part that all long names share is
+/// omitted.
 pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
         return names.iter().map(|name| ["S", name].concat().into()).collect();
@@ -46,7 +46,7 @@ fn end_of(name: &str) -> String {
     ends.find(|end| ems(end) <= EMS_MAX).unwrap_or_default()
 }
 
-/// How many bytes all names that are too long have in common at their start.
+/// The length in bytes of the prefix shared by all names that are too long.
 fn same_start(names: &[&str]) -> usize {
     let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect();
     let Some(first) = long.first() else { return 0 };
@@ -71,7 +71,7 @@ fn common(names: &[String]) -> (usize, usize) {
     if fit(0, 0) {
         return (0, 0);
     }
-    // The suffix, such as a domain, is the least informative part.
+    // Trim the suffix first: it is often a domain, which is the least informative part.
     let all = ends
         .iter()
         .rev()

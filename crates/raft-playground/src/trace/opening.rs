@@ -1,4 +1,4 @@
-//! Opening a trace: reads it in pieces, and works out everything else in steps, so that the page stays responsive.
+//! Opens a trace. The file is read in chunks and analyzed in small steps, so that the page stays responsive.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::model::property::{Property, ViolationView};
 
 /// The largest file that can be opened, in megabytes.
 pub const MB_MAX: u64 = 1_000;
-/// The most events that can be opened.
+/// The maximum number of events in a trace.
 pub const EVENTS_MAX: usize = 4_000_000;
 
 /// A step takes about a millisecond.
@@ -21,25 +21,25 @@ const EVENTS_PER_STEP: usize = 500;
 /// A trace that is being opened.
 pub struct Opening {
     name: Rc<str>,
-    /// The length of the file; none if it is not known.
+    /// The file's length, if known.
     bytes: Option<u64>,
     read_bytes: u64,
     phase: OpeningPhase,
     runs: Vec<PreparedRun>,
     skipped: Vec<Skipped>,
-    /// What to do with a file that is another kind of log.
+    /// Advice for the user if the file turns out to be another kind of log.
     hint: Option<Text>,
 }
 
 enum OpeningPhase {
     Reading(Box<Reader>),
     Loading(Box<Loading>),
-    /// The runs that are left, the last one first, and how many there are.
+    /// The remaining runs in reverse order, the total number of runs, and the check in progress.
     Checking(Vec<TracedRun>, usize, Option<Box<RunCheck>>),
     Done,
 }
 
-/// A run whose history is complete.
+/// The check of a run whose history is complete.
 struct RunCheck {
     run: TracedRun,
     history: Rc<History>,
@@ -92,7 +92,8 @@ impl Opening {
         }
     }
 
-    /// After the last bytes: works out the next part. Returns whether there is more to do.
+    /// Performs the next step of the analysis, and returns whether there is more to do. Call this only after the last
+    /// bytes have been pushed.
     pub fn advance(&mut self) -> bool {
         self.phase = match std::mem::replace(&mut self.phase, OpeningPhase::Done) {
             OpeningPhase::Reading(reader) => OpeningPhase::Loading(Box::new(reader.load())),
@@ -126,8 +127,7 @@ impl Opening {
         true
     }
 
-    /// The trace, after everything has been done.
-    /// Fails if the trace has no events.
+    /// Completes the analysis and returns the viewer. Fails if the trace has no events.
     pub fn finish(mut self) -> Result<Viewer, Text> {
         while self.advance() {}
         if self.runs.is_empty() {
@@ -135,7 +135,7 @@ impl Opening {
                 (Some(hint), no_events) => words::with_hint(hint, no_events),
                 (None, no_events) => no_events,
             };
-            // Other output of the program is rarely the reason.
+            // Lines that are not JSON are usually just the program's other output, so don't blame them.
             let reasons = self.skipped.iter().filter(|it| it.problem != Problem::NotJson);
             return Err(
                 match reasons.max_by_key(|it| (it.problem == Problem::NewestFirst, it.count)) {
@@ -184,7 +184,7 @@ impl RunCheck {
         let Verdict { violations, doubts } = checker.verdict(&history);
         let end_us = history.events().last().map_or(1, |event| event.at_us.max(1));
         let overview = overview_builder.finish(&names, end_us);
-        // List the guarantees in the order in which they were broken.
+        // List the guarantees in the order in which they were violated.
         let mut guarantees = Guarantee::ALL.to_vec();
         let index = |guarantee: &Guarantee| violations.iter().position(|it| it.guarantee == *guarantee);
         guarantees.sort_by_key(|guarantee| index(guarantee).unwrap_or(violations.len()));

@@ -1,4 +1,4 @@
-//! What a run looks like as a whole: the lanes and the marks of the slider, and everything that is worth a line.
+//! An overview of a whole run: the slider's lanes and marks, and the events that deserve a line in the story.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use super::role;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
 use crate::view::lanes::thinned;
 
-/// More marks of one kind than this cannot be told apart in a lane.
+/// A lane can show at most this many distinguishable marks of one kind.
 const MARKS_MAX: u64 = 150;
 
 /// Builds an [`Overview`] incrementally.
@@ -20,21 +20,21 @@ pub(super) struct OverviewBuilder {
     stretches: Vec<Vec<Stretch>>,
     notes: Vec<Note>,
     marks: Vec<Mark>,
-    /// Until when another mark of this kind would touch the last one.
+    /// For each server and kind of mark, the time until which a new mark would touch the previous one.
     taken_until: HashMap<(u64, MarkKind), u64>,
     mark_us: u64,
 }
 
 pub(super) struct Overview {
     pub(super) lanes: Vec<Lane>,
-    /// The lanes without stretches that are too short to see on the slider.
+    /// The lanes without the stretches that are too short to see on the slider.
     pub(super) thin_lanes: Rc<[Lane]>,
     pub(super) marks: Vec<Mark>,
-    /// In the order of their events.
+    /// In event order.
     pub(super) notes: Vec<Note>,
 }
 
-/// Something that is worth a line.
+/// An event that deserves a line in the story.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Note {
     pub(super) event: u32,
@@ -53,7 +53,7 @@ pub(super) enum NoteKind {
     Stopped,
     /// A leader committed entries up to this index.
     Committed(u64),
-    /// Entries that were in the log: the first and the last one.
+    /// The first and last index of the entries that were removed from the log.
     Removed(u64, u64),
     Snapshot(u64),
     Members(u32),

@@ -1,4 +1,4 @@
-//! The ring of a trace.
+//! A trace's ring: its servers, links and votes.
 
 use std::cmp::Reverse;
 
@@ -11,7 +11,7 @@ use super::{PreparedRun, role};
 use crate::layout::SERVERS_MAX;
 use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
-/// The servers that lead, the one with the newest term first.
+/// The servers that consider themselves leaders, highest term first.
 pub(super) fn leaders(state: &State) -> Vec<u64> {
     let leads = |(_, server): &(u64, &TracedServer)| server.role == TracedRole::Leader;
     let mut leaders: Vec<(u64, &TracedServer)> = (1..).zip(state.servers()).filter(leads).collect();
@@ -19,7 +19,7 @@ pub(super) fn leaders(state: &State) -> Vec<u64> {
     leaders.into_iter().map(|(id, _)| id).collect()
 }
 
-/// Lines from server to server, as long as they can be told apart.
+/// The links between the servers. Empty if there are too many to tell apart.
 pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
     let servers = state.servers().len();
     if servers > 2 * SERVERS_MAX {
@@ -43,7 +43,7 @@ fn is_cut(run: &PreparedRun, state: &State, from: usize, to: usize) -> bool {
     cut.is_some_and(|index| run.history.cut(index).contains(&ServerId(to as u16)))
 }
 
-/// Whether a server is not down, and no cut lies between it and the server that asks. Servers count from 1.
+/// Whether `asked` is running and its link to `asker` is intact in both directions. Servers count from 1.
 pub(super) fn can_answer(run: &PreparedRun, state: &State, asker: u64, asked: u64) -> bool {
     let (asker, asked) = (asker as usize - 1, asked as usize - 1);
     state.servers()[asked].role != TracedRole::Down
