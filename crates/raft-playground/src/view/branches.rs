@@ -1,4 +1,4 @@
-//! The list of branches, and the comparison of two.
+//! Builds the list of branches, and the comparison between two of them.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -55,7 +55,6 @@ fn branch(timeline: &Timeline, index: usize) -> Branch {
     }
 }
 
-/// A short description of a command.
 fn describe_command(command: &Command) -> Text {
     match command {
         Command::Ask { client, operation, .. } => time::client_request(client.0, &label::operation(operation)),
@@ -89,7 +88,7 @@ fn describe_event(event: &Event) -> Text {
 }
 
 impl Comparison {
-    /// Compares the current branch with another one at the time of the cursor. `None` if there is no such branch.
+    /// Compares the current branch with another one at the cursor's time. Returns `None` if there is no such branch.
     pub(crate) fn of(timeline: &Timeline, index: usize) -> Option<Comparison> {
         let Difference {
             first,

@@ -1,6 +1,6 @@
-//! Builds the scene from the timeline and the view settings of the session.
+//! Builds the scene from the timeline and the session's view settings.
 //!
-//! The other modules here build its parts. Unchanged parts are shared with the last scene.
+//! The other modules in `view` build the scene's parts. Unchanged parts are shared with the previous scene.
 
 use std::rc::Rc;
 
@@ -36,11 +36,11 @@ use crate::model::{Activity, Scene, Selection};
 /// What the session adds to a scene.
 #[derive(Clone, Debug)]
 pub(crate) struct SessionView {
-    /// Whether to update only the ring and the messages, and keep all other parts.
+    /// Whether to update only the ring and the messages, keeping all other parts as they are.
     pub(crate) ring_only: bool,
-    /// The message that the user drags, and its delay in microseconds if the user lets go now.
+    /// The message that the user is dragging, and its delay in microseconds if the user lets go now.
     pub(crate) dragged: Option<(u64, u64)>,
-    /// Whether the followed write will make no progress soon.
+    /// Whether the followed write is unlikely to make progress soon.
     pub(crate) is_stuck: bool,
     pub(crate) next_write: (String, String),
     pub(crate) next_read: String,
@@ -60,7 +60,7 @@ pub(crate) struct SessionView {
     pub(crate) branch_list: Option<Branches>,
 }
 
-/// Builds scenes, and keeps the last one.
+/// Builds scenes and remembers the last one.
 #[derive(Debug, Default)]
 pub(crate) struct SceneBuilder {
     last: Rc<Scene>,
@@ -81,7 +81,7 @@ impl SceneBuilder {
         &self.last
     }
 
-    /// The scene at the cursor of the timeline; the last scene itself if nothing has changed.
+    /// The scene at the timeline's cursor. Returns the previous `Rc` if nothing has changed.
     pub(crate) fn build(
         &mut self,
         timeline: &Timeline,
@@ -133,7 +133,7 @@ impl SceneBuilder {
         }
     }
 
-    /// All other parts.
+    /// Adds all other parts to the animated ones.
     fn other_parts(
         &mut self,
         animated_parts: Scene,
@@ -197,7 +197,7 @@ impl SceneBuilder {
     }
 }
 
-/// The running servers that believe they lead, the one with the newest term first.
+/// The running servers that consider themselves leaders, highest term first.
 fn leaders(world: &World) -> Vec<u64> {
     let nodes = world.servers().iter().filter_map(raft_sim::Server::node);
     let mut leaders: Vec<(Term, u64)> = Vec::new();
@@ -241,7 +241,7 @@ fn details(
     }
     let reusable = last.filter(|_| same_history).map(|last| &**last);
     let mut details = Details::of(timeline, narrator, view, reusable)?;
-    // An entry keeps its name when the last log has lost it.
+    // An entry keeps its label even after it has disappeared from every log.
     if let (Details::Entry(entry), Some(Details::Entry(last))) = (&mut details, last.map(|last| &**last))
         && entry.label.is_empty()
         && (entry.index, entry.term) == (last.index, last.term)

@@ -54,7 +54,7 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
     }
 }
 
-/// Whether the entry that a message follows is itself still in flight on the same link.
+/// Whether the entry that precedes a message's entries is itself still in flight on the same link.
 fn is_on_its_way(world: &World, message: &Message<kv::Command>, previous: Index) -> bool {
     let mut others = world
         .in_flight()

@@ -1,5 +1,5 @@
-//! The changes between two scenes, for the page that embeds the element. That page's text about the cluster only stays
-//! true if it is notified of every change, whatever the cause.
+//! The changes between two scenes, for the page that embeds the element. That page can keep its text about the cluster
+//! accurate only if it is notified of every change, whatever the cause.
 
 use std::rc::Rc;
 
@@ -10,15 +10,15 @@ use crate::model::{LinkView, Role, Scene, ServerView};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SceneChange {
-    /// As in the event `raft-change`.
+    /// The kind of change, as reported by the `raft-change` event.
     pub kind: &'static str,
-    /// `None` if it concerns the cluster as a whole.
+    /// `None` if the change affects the cluster as a whole.
     pub server: Option<u64>,
     pub text: Text,
 }
 
 impl SceneChange {
-    /// The kind of a change that has no name of its own.
+    /// The kind for any change that has no more specific one.
     pub const OTHER: &str = "changed";
 
     /// Playback has paused at the goal that the embedding page was waiting for.
@@ -26,7 +26,7 @@ impl SceneChange {
         SceneChange::of_cluster("reached", words::reached())
     }
 
-    /// The wait for that goal was interrupted.
+    /// The embedding page's wait for its goal was interrupted.
     pub fn interrupted() -> SceneChange {
         SceneChange::of_cluster("interrupted", words::changed())
     }
@@ -40,7 +40,8 @@ impl SceneChange {
     }
 }
 
-/// `jumped_to_us` is the new time after a seek. Differences caused by a seek are not events, so they are not listed.
+/// Lists the changes between two scenes. `jumped_to_us` is the new time after a seek. Differences caused by a seek are
+/// not events, so they are not listed.
 pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<SceneChange> {
     let mut changes = Vec::new();
     if let Some(us) = jumped_to_us {

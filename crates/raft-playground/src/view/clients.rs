@@ -1,4 +1,4 @@
-//! The clients: the request that each waits for, and its last answer.
+//! The clients, each with its pending request and its last answer.
 
 use raft_sim::{ClientId, Event, EventKind, Operation, Serial, Timeline, kv};
 
@@ -28,11 +28,11 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     world.clients().iter().map(client).collect()
 }
 
-/// The last answer that each client received, brought up to date with each new event.
+/// The last answer that each client received, updated incrementally.
 #[derive(Debug, Default)]
 pub(super) struct LatestAnswers {
     latest: Vec<(ClientId, AnswerView)>,
-    /// The last event that has been looked at.
+    /// The last event that has been processed.
     seen: Option<Event>,
 }
 
@@ -43,7 +43,7 @@ impl LatestAnswers {
         Some(answer.clone())
     }
 
-    /// Looks at the events since the last call; after a jump in time, at all events before the cursor.
+    /// Processes the events since the last call or, after a jump in time, all events before the cursor.
     pub(super) fn update(&mut self, timeline: &Timeline) {
         if timeline.world().clients().is_empty() {
             return;
@@ -57,7 +57,7 @@ impl LatestAnswers {
             self.latest.clear();
             0
         });
-        // Backwards, because only the latest answer of each client counts.
+        // Search backward, because only each client's latest answer counts.
         let clients = timeline.world().clients().len();
         let mut newer: Vec<(ClientId, AnswerView)> = Vec::new();
         for event in events[from..].iter().rev() {
@@ -79,11 +79,11 @@ impl LatestAnswers {
     }
 }
 
-/// The answer to a request, with the label of the request.
+/// The answer to a request, including the request's label.
 pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, answer: &kv::Answer) -> AnswerView {
     match operation(timeline, client, serial) {
         Some(operation) => AnswerView::of(operation, answer),
-        // The events no longer go back to the request.
+        // The request is older than the recorded events.
         None => AnswerView::Written("…".into()),
     }
 }

@@ -1,4 +1,4 @@
-//! The settings of the cluster, and whether each option can be changed.
+//! The cluster's settings, and whether each option can be changed.
 
 use std::sync::Arc;
 
@@ -9,15 +9,15 @@ use raft_sim::{Command, Config, World};
 use crate::model::cluster::{ClusterSettings, Switch};
 use crate::view::queries::disabled_rules;
 
-/// The clock drift that leases allow for, in millionths.
+/// The clock drift that leases allow for, in parts per million.
 const LEASE_DRIFT_PPM_MAX: u64 = 100_000;
 
-/// Why settings are impossible.
+/// Explains why the settings are invalid.
 pub(crate) fn refusal(error: SettingsError) -> Text {
     match error {
         SettingsError::PreVoteInTwoStages => cluster::pre_vote_in_two_stages(),
         SettingsError::LeaseWithoutCheckQuorum => cluster::lease_without_check_quorum(),
-        // No switch causes these.
+        // No switch can cause these errors.
         SettingsError::EmptyElectionTimeout
         | SettingsError::NoHeartbeatInterval
         | SettingsError::HeartbeatTooSlow

@@ -1,7 +1,7 @@
 //! Finds where a server's log and state machine differ from the leader's.
 //!
-//! Logs can be long, and an event changes little in them. So two logs are compared only from where one of them has changed,
-//! or from their first known difference.
+//! Logs can be long, and an event changes very little in them, so the comparison starts where one of the two logs has
+//! changed or at their first known difference.
 
 use std::rc::Rc;
 
@@ -11,8 +11,8 @@ use raft_sim::kv;
 use super::shared::shared_or_new;
 use crate::model::LogRow;
 
-/// Sets in each row what differs from the leader's row. `last` are the rows of the last scene, if they were compared
-/// with the same leader.
+/// Records in each row how it differs from the leader's row. `last` holds the previous scene's rows, if they were
+/// compared with the same leader.
 pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[LogRow]>) {
     let Some(of_leader) = rows.iter().find(|row| row.server == leader).cloned() else {
         return;
@@ -44,8 +44,8 @@ fn agreed_until(row: &LogRow, leader: &LogRow) -> Index {
     row.differing.first().map_or(last, |&first| Index(first - 1))
 }
 
-/// The indexes at which two logs differ, given how far they agree. Every entry is compared: Log Matching does not hold
-/// while rules are switched off.
+/// The indexes after `agreed_until` at which two logs differ. Every entry is compared, because Log Matching may not
+/// hold while rules are switched off.
 fn differing(log: &Log<kv::Command>, leader: &Log<kv::Command>, agreed_until: Index) -> Vec<u64> {
     let from = agreed_until.max(log.base().index).max(leader.base().index).next();
     let both = log.iter_from(from).zip(leader.iter_from(from));
@@ -80,7 +80,7 @@ mod tests {
         }
     }
 
-    /// Compared with a reference that looks at every entry each time.
+    /// The reference compares every entry each time.
     #[test]
     fn incremental_comparison_matches_a_full_comparison() {
         let mut random = Random::new(5);

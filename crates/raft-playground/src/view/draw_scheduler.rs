@@ -8,12 +8,12 @@ use crate::model::Scene;
 /// Why there is a new scene to draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DrawReason {
-    /// Time runs: the latest ring and messages are drawn, and at most one other changed part. If the ring itself must be
-    /// redrawn, the other parts are only drawn in every other frame.
+    /// During playback, the latest ring and messages are drawn along with at most one other changed part. If the ring
+    /// itself must be redrawn, the other parts are only drawn in every other frame.
     Playing,
-    /// The user is dragging the timeline: only the ring and the messages follow.
+    /// While the user drags the timeline, only the ring and the messages are updated.
     Seeking,
-    /// After that: one other changed part is drawn, the one that has waited longest.
+    /// Afterward, each frame draws the changed part that has waited longest.
     CatchingUp,
 }
 
@@ -21,10 +21,10 @@ pub enum DrawReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ScenePart {
     Logs,
-    /// The lanes, and the panels above them.
+    /// The lanes and the panels above them.
     Time,
     Story,
-    /// Everything else: it is small or rarely changes.
+    /// Everything else, which is small or rarely changes.
     Rest,
 }
 
@@ -35,7 +35,7 @@ impl ScenePart {
 /// Decides which part is drawn next.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DrawScheduler {
-    /// The index in [`ScenePart::ALL`].
+    /// An index into [`ScenePart::ALL`].
     next: usize,
     /// Whether the last frame drew only the ring.
     was_ring_only: bool,
@@ -87,19 +87,20 @@ fn ring_first(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
     }
 }
 
-/// The latest ring with everything else as shown. `None` if everything is drawn at once, because the selection changes.
+/// The latest ring, with all other parts as they were last drawn. Returns `None` if nothing is outdated, or if the
+/// selection has changed and everything must be drawn at once.
 fn outdated(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
     let is_steady = !Rc::ptr_eq(drawn, latest) && latest.selection == drawn.selection;
     is_steady.then(|| ring_of(latest, drawn))
 }
 
-/// The latest ring and messages, with all other parts as shown.
+/// The latest ring and messages, with all other parts as they were last drawn.
 fn ring_of(latest: &Scene, drawn: &Scene) -> Scene {
     let parts = ScenePart::ALL.into_iter();
     parts.fold(latest.clone(), |scene, part| with_part(&scene, drawn, part))
 }
 
-/// `scene` with one part of `other`.
+/// A copy of `scene` with one part taken from `other`.
 fn with_part(scene: &Scene, other: &Scene, part: ScenePart) -> Scene {
     let (scene, other) = (scene.clone(), other.clone());
     match part {

@@ -13,13 +13,13 @@ use crate::model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
 const EFFECT_US: u64 = 30_000;
 /// An overwritten entry leaves no other trace in the picture, so it stays longer.
 const OVERWRITTEN_US: u64 = 2 * EFFECT_US;
-/// In a busy cluster, only this many recent steps count.
+/// In a busy cluster, only this many recent steps are considered.
 const STEPS_MAX: u64 = 1_000;
 
-/// `known` are the effects of an earlier scene of the same history.
+/// `known` holds the effects from an earlier scene of the same history.
 pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     let events = timeline.events();
-    // Ages count from the last event and not from the cursor, so that the scene does not change while time passes.
+    // Measure ages from the last event rather than the cursor, so that the scene does not change as time passes.
     let Some(latest) = events.last() else {
         return Vec::new();
     };

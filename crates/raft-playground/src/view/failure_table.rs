@@ -1,4 +1,4 @@
-//! Builds the failure table: lists the outages, and runs each of them.
+//! Builds the failure table by listing the outages and simulating each one.
 
 mod run;
 
@@ -14,8 +14,8 @@ use run::{Run, Victims};
 const ROUND_TRIPS_PER_TIMEOUT: u64 = 10;
 
 impl FailureTable {
-    /// The cluster that the table is about: the zones, options and disks of this one, with all rules on and no other
-    /// faults. `None` without zones.
+    /// The cluster that the table describes. It has this world's zones, options and disks, with all rules on and no
+    /// other faults. Returns `None` if there are no zones.
     pub(crate) fn config_of(world: &World) -> Option<Config> {
         let zones = &world.config().zones;
         if zones.is_empty() {
@@ -30,13 +30,14 @@ impl FailureTable {
             disk: world.disk_config().clone(),
             ..Config::default()
         };
-        // A client that gives up on a healthy leader would append its write twice.
+        // A client that timed out on a healthy leader would retry, and its write would be appended twice.
         config.client_timeout_us = config.client_timeout_us.max(2 * longest_us);
         config.set_zones(zones.clone());
         Some(config)
     }
 
-    /// The table for a cluster. `last` is reused if it fits, because a table takes up to a hundred runs.
+    /// The table for a cluster. `last` is reused if its configuration matches, because a table takes up to a hundred
+    /// runs.
     pub(crate) fn of(world: &World, last: Option<&FailureTable>) -> Option<FailureTable> {
         let config = FailureTable::config_of(world)?;
         let last = last.filter(|last| last.config == config).cloned();
@@ -47,7 +48,7 @@ impl FailureTable {
     }
 
     fn run(config: Config) -> FailureTable {
-        // With one zone, the servers are all there is to lose.
+        // With a single zone, only servers can fail.
         let (servers, zones) = match &*config.zones.list {
             [only] => (only.voters, 0),
             all => (1, all.len()),
@@ -70,7 +71,7 @@ impl FailureTable {
     }
 }
 
-/// The run that decides a row's verdict, and the moment at which its outcome shows.
+/// The run that decides a row's verdict, and the moment at which its outcome becomes visible.
 pub(crate) fn recording_of(config: &Config, outage: Option<Outage>) -> (Recording, Moment) {
     let mut run = worst_run(config, outage);
     let (_, moment) = run.try_to_write();
@@ -107,7 +108,8 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
     }
 }
 
-/// The same cluster with a timeout that lets the chosen leader win and stay. Timeouts do not affect how long a write takes.
+/// The same cluster, with a timeout long enough for the chosen leader to win and remain leader. Timeouts do not affect
+/// how long a write takes.
 fn with_steady_leader(config: &Config) -> Config {
     let mut config = config.clone();
     let steady_us = ROUND_TRIPS_PER_TIMEOUT.saturating_mul(slowest_us(&config));
@@ -135,7 +137,7 @@ fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
     )
 }
 
-/// The zones that have the best chance of a majority after a fault.
+/// The zones on the side that has the best chance of a majority after a fault.
 fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
     let all: u64 = zones.list.iter().map(|it| it.voters).sum();
     let stays_alone = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
@@ -144,8 +146,8 @@ fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
         .collect()
 }
 
-/// The server whose crash hurts most: a voter of the larger side. The largest zone there can still host a leader without
-/// it.
+/// The server whose crash hurts most: a voter on the larger side. It comes from that side's largest zone, so that the
+/// zone can still host a leader.
 fn one_more_server(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
     let side = larger_side(zones, zone, fault).into_iter();
     let largest = side
@@ -179,7 +181,7 @@ fn short_timeout(config: &Config) -> Option<ShortTimeout> {
     })
 }
 
-/// The longest round trip or disk write that an election waits for. None waits for a learner.
+/// The longest round trip or disk write that an election waits for. Elections never wait for learners.
 fn slowest_us(Config { zones, disk, .. }: &Config) -> u64 {
     let pairs = zones.pairs().zip(&zones.round_trips_us);
     let of_voters = pairs.filter(|((one, other), _)| zones.list[*one].voters > 0 && zones.list[*other].voters > 0);

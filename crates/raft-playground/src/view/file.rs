@@ -11,12 +11,13 @@ pub enum OpenedFile {
     Scenario(String),
     /// A trace, or another format that the trace reader can diagnose.
     Trace,
-    /// Another text, which may have a link in it.
+    /// Any other text, which may contain a link.
     Other(String),
 }
 
 impl OpenedFile {
-    /// Also returns the file's encoding if that was guessed. Fails if a scenario or a document cannot be decoded.
+    /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document
+    /// cannot be decoded.
     pub fn identify(
         bytes: &[u8],
         decoder: Decoder<'_>,
@@ -40,7 +41,7 @@ impl OpenedFile {
             _ if has_events => Ok(OpenedFile::Trace),
             Ok(_) if Scenario::is_meant(&text) => Ok(OpenedFile::Scenario(text)),
             Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(&in_language(&why, lang))),
-            // JSON, or no text at all.
+            // The file is JSON or binary, so let the trace reader diagnose it.
             _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(OpenedFile::Trace),
             _ => Ok(OpenedFile::Other(text)),
         };

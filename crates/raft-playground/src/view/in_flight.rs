@@ -11,8 +11,8 @@ use super::clients::{answer_to, operation};
 use crate::explain::flight::{between_servers, message, message_in_flight};
 use crate::model::{MessageKind, MessageView, Scene, label};
 
-/// The messages between servers, and those between clients and servers, each by ascending id. The message that the user
-/// drags (`dragged`) is shown with its delay. Unchanged messages are copied from `known`.
+/// Returns the messages between servers and those between clients and servers, each by ascending id. The message that
+/// the user is dragging is shown with its delay. Unchanged messages are copied from `known`.
 pub(crate) fn in_flight(
     timeline: &Timeline,
     dragged: Option<(u64, u64)>,
@@ -29,7 +29,7 @@ pub(crate) fn in_flight(
             .filter(|(id, _)| *id == packet.id.0)
             .map_or(0, |(_, by_us)| by_us);
         let arrives_us = packet.arrives_at.0 + late_us;
-        // Messages of the last scene already have their text.
+        // Reuse the text of messages that were in the previous scene.
         let before = previous.binary_search_by_key(&packet.id.0, |message| message.id).ok();
         let before = before.map(|index| &previous[index]).filter(|message| {
             (message.sent_us, message.arrives_us, message.lost) == (packet.sent_at.0, arrives_us, packet.lost)
@@ -45,7 +45,7 @@ pub(crate) fn in_flight(
     (messages, requests)
 }
 
-/// The kinds of the messages that were in flight at some time in the last two heartbeat intervals, the first one first.
+/// The kinds of the messages that were in flight during the last two heartbeat intervals, oldest first.
 pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     let world = timeline.world();
     let until = world.now();
@@ -68,7 +68,7 @@ fn to_message(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
     }
 }
 
-/// A request of a client, or the answer to one.
+/// A client's request, or the answer to one.
 fn request(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
     let (from, to, kind, text) = match &in_flight.packet {
         Packet::Reply(reply) => {

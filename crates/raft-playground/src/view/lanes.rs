@@ -1,4 +1,4 @@
-//! The lanes of the time slider: the roles and terms of each server over time.
+//! The time slider's lanes, which show each server's roles and terms over time.
 
 use playground_text::story;
 use raft_sim::{Milestone, MilestoneKind, Timeline};
@@ -6,7 +6,7 @@ use raft_sim::{Milestone, MilestoneKind, Timeline};
 use super::shared::shared_or_new;
 use crate::model::{Lane, Role, Stretch};
 
-/// More stretches than this cannot be told apart in a lane.
+/// Beyond this many, the stretches in a lane cannot be told apart.
 const STRETCHES_MAX: u64 = 600;
 
 pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
@@ -17,7 +17,7 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
         role: Role::Follower,
         term: config.initial_disk(server.id()).map_or(0, |disk| disk.term.0),
     };
-    // A server that joined later has no past before that.
+    // A server that joined later has no stretch before it joined.
     let is_initial = |server: &raft_sim::Server| server.id().0 <= config.servers;
     let begin = |server| Vec::from_iter(is_initial(server).then(|| first(server)));
     let mut stretches: Vec<Vec<Stretch>> = servers.iter().map(begin).collect();
@@ -42,7 +42,7 @@ pub(super) fn lanes(timeline: &Timeline) -> Vec<Lane> {
 pub(crate) fn thinned(mut lanes: Vec<Lane>, last: &[Lane], span_us: u64) -> Vec<Lane> {
     let least_us = span_us / STRETCHES_MAX;
     for (index, lane) in lanes.iter_mut().enumerate() {
-        // A few short stretches may stay.
+        // A lane with few stretches keeps even the short ones.
         let least_us = if lane.stretches.len() as u64 > STRETCHES_MAX {
             least_us
         } else {
@@ -68,7 +68,7 @@ pub(crate) fn thinned(mut lanes: Vec<Lane>, last: &[Lane], span_us: u64) -> Vec<
 fn stretch(milestone: &Milestone, before: Option<&Stretch>) -> Option<Stretch> {
     let term_before = before.map_or(0, |before| before.term);
     let (role, term) = match milestone.kind {
-        // A PreCandidate has not raised its term yet.
+        // A pre-candidate has not incremented its term yet.
         MilestoneKind::BeganPreVote(_) => (Role::PreCandidate, term_before),
         MilestoneKind::BecameCandidate(term) => (Role::Candidate, term.0),
         MilestoneKind::Elected(term) => (Role::Leader, term.0),

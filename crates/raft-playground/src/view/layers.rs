@@ -1,6 +1,6 @@
-//! Layers: which marks the ring and the logs draw, so that an author can introduce them one at a time.
+//! Layers select which marks the ring and the logs draw, so that an author can introduce them one at a time.
 //!
-//! They are a choice of the view. The session's scene stays whole, and so do snapshots and events.
+//! Layers affect only the view. The session's scene stays complete, as do snapshots and events.
 
 use std::rc::Rc;
 
@@ -27,13 +27,13 @@ impl Layers {
     pub const TERMS: Layers = Layers(1 << 5);
     /// The votes of an election that is under way.
     pub const VOTES: Layers = Layers(1 << 6);
-    /// Followers go on showing their votes once the leader is known.
+    /// Followers keep showing their votes after the leader is known.
     const PAST_VOTES: Layers = Layers(1 << 19 | Layers::VOTES.0);
     pub const HEARTBEATS: Layers = Layers(1 << 7);
     pub const ENTRIES: Layers = Layers(1 << 8);
     pub const REPLIES: Layers = Layers(1 << 9);
     pub const ELECTIONS: Layers = Layers(1 << 10);
-    /// Requests travel between a client and a server, so they include the clients.
+    /// Requests travel between a client and a server, so this layer includes the clients.
     pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
     pub const CLIENTS: Layers = Layers(1 << 12);
     pub const LINKS: Layers = Layers(1 << 13);
@@ -41,7 +41,7 @@ impl Layers {
     pub const COMMITS: Layers = Layers(1 << 14);
     /// The leader's nextIndex and matchIndex.
     pub const PROGRESS: Layers = Layers(1 << 15);
-    /// Disks, clocks, and the logs' other marks.
+    /// Disks, clocks and the remaining marks in the logs.
     pub const DETAILS: Layers = Layers(1 << 16);
     pub const ACTIONS: Layers = Layers(1 << 17);
     pub const TIMELINE: Layers = Layers(1 << 18);
@@ -61,7 +61,7 @@ impl Layers {
     /// Everything but the values, the countdowns and the votes of past elections.
     pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !(1 << 4 | 1 << 19));
 
-    /// The names for [`Layers::without`].
+    /// The names that [`Layers::without`] accepts.
     pub const OPTIONAL: [&str; 8] = [
         "heartbeats",
         "replies",
@@ -106,7 +106,8 @@ impl Layers {
         ("none", Layers(0)),
     ];
 
-    /// Parses names that are separated by spaces or commas. An empty text gives the default; `none` only the servers.
+    /// Parses names separated by spaces or commas. An empty text selects the default layers, and `none` shows only the
+    /// servers.
     pub fn parse(text: &str) -> Result<Layers, Text> {
         if text.trim().is_empty() {
             return Ok(Layers::DEFAULT);
@@ -125,7 +126,7 @@ impl Layers {
         self.0 & layer.0 == layer.0
     }
 
-    /// Removes one of the layers that no other mark depends on. `None` for any other name.
+    /// Removes one of the layers that no other mark depends on. Returns `None` for any other name.
     pub fn without(self, name: &str) -> Option<Layers> {
         let (_, layer) = Layers::NAMES
             .iter()
@@ -133,7 +134,7 @@ impl Layers {
         Some(Layers(self.0 & !layer.0))
     }
 
-    /// Shows or hides the countdowns, and leaves the timers on.
+    /// Shows or hides the countdowns. The timers are shown either way.
     #[must_use]
     pub fn with_countdowns(self, is_on: bool) -> Layers {
         Layers(match is_on {
@@ -142,13 +143,13 @@ impl Layers {
         })
     }
 
-    /// The candidate that a follower has voted for, if the ring says so.
+    /// The candidate that a follower voted for, if the ring should show it.
     pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
         let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
         server.follower_vote().filter(|_| is_shown)
     }
 
-    /// Whether the title of a role is written beside a server. A crash is always shown.
+    /// Whether a server with this role gets a title. A crash is always shown.
     pub fn shows_title(self, role: Role) -> bool {
         match role {
             Role::Crashed => true,
@@ -157,7 +158,7 @@ impl Layers {
         }
     }
 
-    /// The tour explains neither the disks nor the leader's indexes, so it does not show them.
+    /// Hides the disks and the leader's indexes during the tour, which explains neither.
     #[must_use]
     pub fn for_scene(self, scene: &Scene) -> Layers {
         match scene.example.as_ref().is_some_and(OpenExample::is_tour) {
@@ -166,7 +167,7 @@ impl Layers {
         }
     }
 
-    /// The scene for the ring to draw: without the servers' marks and the messages that are hidden.
+    /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
         if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) {
@@ -211,7 +212,7 @@ impl Layers {
         {
             (server.electorate, server.votes) = (electorate, votes);
         }
-        // A trace's status line is about votes.
+        // A trace's status line is about votes, so it is hidden along with them.
         if !self.has(Layers::VOTES) {
             server.status = server.status.map(|_| trace::name(""));
         }
@@ -225,7 +226,7 @@ impl Layers {
     }
 }
 
-/// A leader's voters and their votes, while a majority of them are still in its term.
+/// A leader's voters and their votes, as long as a majority of them are still in the leader's term.
 fn votes_won(leader: &ServerView, scene: &Scene) -> Option<(Electorate, Rc<[VoteMark]>)> {
     let copies = scene.activity.copies.iter().find(|copies| copies.leader == leader.id)?;
     let group = |group: &TallyGroup| (group.marks.iter().map(|mark| mark.from).collect(), group.needed);

@@ -12,7 +12,7 @@ use crate::model::practice::{Exercise, Puzzle};
 #[cfg(not(target_family = "wasm"))]
 pub use included::library;
 
-/// The scenarios that come with the simulation. The page gets them from a file.
+/// The built-in scenarios. The page does not include this module and loads the examples from a file instead.
 #[cfg(not(target_family = "wasm"))]
 mod included {
     use std::sync::OnceLock;
@@ -32,15 +32,15 @@ mod included {
     ///
     /// # Panics
     ///
-    /// If a scenario does not do what it says, or cannot be recorded.
+    /// Panics if a scenario does not do what it says or cannot be recorded.
     pub fn library(lang: Lang) -> Library {
-        // As bytes, because a library cannot be shared between threads.
+        // Cache the bytes, because a library cannot be shared between threads.
         static FILES: OnceLock<[Vec<u8>; Lang::ALL.len()]> = OnceLock::new();
         let files = FILES.get_or_init(|| libraries().map(|it| it.to_bytes()));
         Library::from_bytes(&files[lang.index()]).expect("it was written just now")
     }
 
-    /// Plays all scenarios, once for all languages.
+    /// Plays each scenario once and builds the library for every language.
     fn libraries() -> [Library; Lang::ALL.len()] {
         let played = CHAPTERS.iter().map(|it| it.scenarios.iter().map(examples).collect());
         let played: Vec<Vec<_>> = played.collect();
@@ -61,7 +61,7 @@ mod included {
         })
     }
 
-    /// Replaces the texts that the `examples.txt` of an added language has.
+    /// Replaces each text for which an added language's `examples.txt` has a translation.
     fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Example> {
         let mut replace = |name: &str, text: &mut Rc<str>| {
             if let Some(words) = translation.get(&format!("{}.{name}", example.id)) {
@@ -117,10 +117,9 @@ mod included {
         })
     }
 
-    /// A played scenario.
     struct PlayedScenario {
         play: Play,
-        /// Its recording at the first stop.
+        /// The recording's code, positioned at the first stop.
         code: Rc<str>,
     }
 
@@ -147,12 +146,12 @@ mod included {
             .into()
     }
 
-    /// The same script with all rules, until the same time: what the rule prevents does not happen.
+    /// The same script played for the same time with all rules on, to show that the rule prevents the failure.
     struct WithRule {
         rule: Rule,
         stop: Stop,
         code: Rc<str>,
-        /// Both histories at their ends: without and with the rule.
+        /// The final states of the two histories, first without the rule and then with it.
         ends: [HistoryEnd; 2],
     }
 
@@ -195,7 +194,7 @@ mod included {
     }
 }
 
-/// The example that a played scenario makes. `code` is its recording at the first stop.
+/// Converts a played scenario into an example. `code` is its recording, positioned at the first stop.
 pub(super) fn to_example(
     scenario: &Scenario,
     stops: &[raft_scenario::Stop],
@@ -241,7 +240,7 @@ pub(super) fn to_example(
     let mut stops: Vec<Stop> = stops.iter().map(stop).collect();
     let has_captions = !stops.is_empty();
     if !has_captions {
-        // A scenario without captions is shown to its end.
+        // A scenario without captions gets a single stop at its end.
         stops.push(Stop {
             text: local(&scenario.text),
             is_end: true,
@@ -252,7 +251,7 @@ pub(super) fn to_example(
         let disks = scenario.config.initial_disks.iter();
         let terms = words::chosen_terms(disks.map(|it| words::term_of(it.server.0, it.term.0)).collect());
         stops[0].text = [&*stops[0].text, &terms.text(lang)].join("\n").trim_start().into();
-        // The run changes the logs, so they are first shown as they were given.
+        // The run changes the logs, so show the initial logs first.
         if !has_captions && end != Moment::default() {
             let text = stops[0].text.clone();
             let start = at(Moment::default());

@@ -1,6 +1,7 @@
-//! Which clauses of the figure of the rules are lit at the cursor.
+//! Decides which clauses of the rules figure are lit at the cursor.
 //!
-//! It looks back only as far as a timeline always remembers, so the result does not depend on how the cursor got there.
+//! Only events that a timeline always remembers are considered, so the result does not depend on how the cursor got
+//! there.
 
 use raft_core::{ElectionStyle, Rules};
 use raft_sim::{Command, EventKind, Timeline};
@@ -8,21 +9,23 @@ use raft_sim::{Command, EventKind, Timeline};
 use crate::explain::acts::acts;
 use crate::model::figure::{Act, Clause, Light, Lights};
 
-/// How long a clause stays lit: a second at the default speed, and dark between two heartbeats.
+/// How long a clause stays lit. This is one second at the default speed, and short enough for the light to go out
+/// between heartbeats.
 const LIT_US: u64 = 40_000;
-/// How long a skipped clause stays lit. The harm comes a few messages later.
+/// A skipped clause stays lit longer, because the harm comes a few messages later.
 const MISSING_US: u64 = 120_000;
-/// How long its lines stay, if nothing else acts.
+/// How long a clause's source lines stay visible if no other clause lights up.
 const QUOTED_US: u64 = 500_000;
-/// In a busy cluster, only this many recent steps count.
+/// In a busy cluster, only this many recent steps are considered.
 const STEPS_MAX: u64 = 1_000;
 
 pub fn lights(timeline: &Timeline) -> Lights {
     let (world, events) = (timeline.world(), timeline.events());
     let is_two_stage = world.settings().election_style != ElectionStyle::Standard;
-    // Excludes the rules that were switched after the current event: their earlier effects are no longer shown.
+    // The rules that have not been switched since the event being examined. Once a rule is switched, its earlier
+    // effects are no longer shown.
     let mut unchanged_rules = Rules::ALL;
-    // Each with the step of its latest act.
+    // Each light is paired with the step of its latest act.
     let mut lit: Vec<(Light, u64)> = Vec::new();
     let mut last_lit = None;
     for (index, event) in events.iter().enumerate().rev() {

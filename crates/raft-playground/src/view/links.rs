@@ -53,7 +53,7 @@ pub(crate) fn slowest_disk(world: &World) -> DiskConfig {
     slowest.unwrap_or_else(|| Config::default().disk)
 }
 
-/// How a link is set.
+/// The settings of one link.
 pub(crate) fn settings_of(world: &World, a: NodeId, b: NodeId) -> Vec<Setting> {
     let (there, back) = (world.network().link(a, b), world.network().link(b, a));
     let disk = slowest_disk(world);

@@ -9,7 +9,7 @@ use super::differences;
 use crate::model::{LogEntries, LogRow, ProgressView, SimulatedLog};
 use crate::view::queries::leader_node;
 
-/// Builds the rows, and remembers the leader with which they were compared.
+/// Builds the rows and remembers which leader they were compared with.
 #[derive(Debug, Default)]
 pub(super) struct LogRowBuilder {
     compared_with: Option<NodeId>,

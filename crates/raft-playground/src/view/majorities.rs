@@ -19,7 +19,7 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
         false => &[],
     };
     let group = |voters: &[NodeId]| {
-        // Asks the core, because a switched-off rule can lower the bar.
+        // Ask the core, because a disabled rule can lower the number of votes needed.
         let alone = Configuration::new(voters.iter().copied());
         let is_enough = |&count: &usize| alone.is_quorum(rules, |id| voters[..count].contains(&id));
         let needed = (1..=voters.len()).find(is_enough)?;
@@ -66,7 +66,7 @@ fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
         leader: node.id().0,
         index: index.0,
         label: entry.map_or_else(Default::default, |it| entry_view(world, it, EntryState::Unknown).label),
-        // The full tally of an old entry would contradict the note that there is no majority.
+        // An old entry's full tally would contradict the note that there is no majority.
         tally: if is_stranded && outlook == Outlook::Committed {
             reach
         } else {
@@ -77,14 +77,14 @@ fn copies_of(world: &World, node: &Node<kv::Command>) -> Option<Copies> {
     })
 }
 
-/// The state of the quorum: always for a cluster with zones, and otherwise only while no majority is left. `None`
-/// whenever counting connected voters could mislead.
+/// The state of the quorum. A cluster with zones always has one, and any other cluster only while no majority is left.
+/// Returns `None` whenever counting connected voters could be misleading.
 pub(crate) fn quorum(world: &World) -> Option<Quorum> {
     let rules = world.settings().rules;
     let running: Vec<_> = running_nodes(world)
         .filter(|node| !world.is_paused(node.id()))
         .collect();
-    // Each server judges by its own configuration. Any running server that can gather a majority is enough.
+    // Each server counts by its own configuration. It is enough if any running server can gather a majority.
     let mut members = running.clone();
     members.retain(|node| node.configuration().is_voter(node.id()) || node.leader_state().is_some());
     // Among equally good tallies the last one is shown, and that should come from the newest configuration.
@@ -131,7 +131,8 @@ pub(crate) fn quorum(world: &World) -> Option<Quorum> {
     Some(quorum)
 }
 
-/// The voters that a server can reach. Those who have moved on to another configuration would not support it.
+/// The voters that a server can reach, excluding those that have moved on to another configuration and would not
+/// support it.
 fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
     let has_moved_on =
         |other: &Node<_>| recency(other) > recency(node) && other.configuration() != node.configuration();
@@ -146,7 +147,7 @@ fn recency(node: &Node<kv::Command>) -> (Term, Index) {
     (last.term, last.index)
 }
 
-/// Whether a server is running, and messages get through to it and back.
+/// Whether `asked` is running and can exchange messages with `asker`.
 fn can_answer(world: &World, asker: NodeId, asked: NodeId) -> bool {
     let is_running = world.node_of(asked).is_some() && !world.is_paused(asked);
     is_running && delivers(world, asker, asked) && delivers(world, asked, asker)

@@ -4,16 +4,16 @@ use raft_sim::{Milestone, MilestoneKind};
 
 use crate::model::{Mark, MarkKind};
 
-/// More commits than this cannot be told apart on the slider.
+/// Beyond this many, commits cannot be told apart on the slider.
 const COMMIT_MARKS_MAX: u64 = 400;
 
-/// More marks of another kind than this cannot be told apart in a lane.
+/// Beyond this many, marks of any other kind cannot be told apart in a lane.
 const MARKS_MAX: u64 = 150;
 
-/// Elections, crashes, restarts, violations and commits of writes, as many as can be told apart.
+/// Marks for elections, crashes, restarts, violations and committed writes, thinned out so that they can be told apart.
 ///
-/// Every new leader appends a no-op entry. A commit of no more entries than there were elections since the last commit
-/// is assumed to hold only no-ops, and gets no mark.
+/// Every new leader appends a no-op entry. If a commit covers no more entries than there have been elections since the
+/// previous commit, it is assumed to hold only no-ops and gets no mark.
 pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     let (mut committed, mut elections, mut room_from_us) = (0, 0, 0);

@@ -1,4 +1,4 @@
-//! The menu of a server: every action, and why it is not possible if it is not.
+//! A server's menu: every action, with the reason if it is currently impossible.
 
 use playground_text::{Text, server as words};
 use raft_core::{Change, NodeId, ReadMode};
@@ -13,7 +13,7 @@ use crate::view::queries::{is_isolated, leader_node, other_servers};
 const SLOW_PPM: i64 = -500_000;
 /// The drift of a fast clock: double speed.
 const FAST_PPM: i64 = 1_000_000;
-/// How long a slow disk takes for a write: longer than the leader waits for a majority otherwise.
+/// A slow disk's write time, which is longer than the leader normally waits for a majority.
 const SLOW_DISK_US: u64 = 50_000;
 
 /// Whether an obstacle applies, and the text that explains it.
@@ -34,7 +34,7 @@ impl MenuItem {
         MenuItem::new(name, Action::Do(command))
     }
 
-    /// Keeps the first reason that applies.
+    /// Disables the item with the first reason that applies, if any.
     fn unless<const N: usize>(mut self, reasons: [Obstacle; N]) -> MenuItem {
         self.why_not = reasons.into_iter().find_map(|(holds, why)| holds.then(why));
         self
@@ -48,7 +48,7 @@ impl ServerMenu {
         Some(ServerMenu { server, rows })
     }
 
-    /// Removes what a puzzle forbids.
+    /// Removes the items that a puzzle forbids.
     pub(super) fn limit(&mut self, practice: &Practice) {
         // A removed row passes its separator on to the next one.
         let mut begins_group = false;
@@ -229,7 +229,7 @@ fn disks(world: &World, server: NodeId) -> MenuRow {
     }
 }
 
-/// Cuts all links of a server; if they are cut already, heals them.
+/// The commands that cut all of a server's links, or heal them if they are all cut already.
 pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
     let heals = is_isolated(world, id);
     let directions = other_servers(world, id).flat_map(|other| [(id, other), (other, id)]);
@@ -241,7 +241,8 @@ pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
     directions.map(command).collect()
 }
 
-/// Sets the speed of a disk, and resumes it if it is stalled. Without a speed, stalls it.
+/// The commands that set a disk's speed and resume the disk if it is stalled. If `disk` is `None`, they stall it
+/// instead.
 pub(crate) fn set_disk(world: &World, server: NodeId, disk: Option<DiskConfig>) -> Vec<Command> {
     let is_stalled = world.server(server).is_some_and(|server| server.disk().is_stalled());
     match disk {

@@ -1,4 +1,4 @@
-//! From the timeline to the scene: one file for each part of the page.
+//! Turns a timeline into a scene, with one file for each part of the page.
 
 mod branches;
 mod builder;

@@ -1,4 +1,4 @@
-//! Words for what a puzzle allows, and for why an attempt does not count.
+//! Describes what a puzzle allows, and why an attempt does not count.
 
 use playground_text::{Text, practice as words, story};
 use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};

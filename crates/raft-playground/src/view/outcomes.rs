@@ -17,10 +17,10 @@ use raft_sim::{
 use crate::model::{label, property};
 use crate::view::branches::condition;
 
-/// A name, and both texts.
+/// A row's name, its text without the rule and its text with the rule.
 type ComparedRow = [Rc<str>; 3];
 
-/// Compares two histories. Also gives the clients that were told different things.
+/// Compares two histories. Also returns the clients that received different answers.
 pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<ComparedRow>, Vec<u64>) {
     let row = |name: Text, text: &dyn Fn(&HistoryEnd) -> String| -> ComparedRow {
         let [off, on] = ends.each_ref().map(|end| text(end).into());
@@ -36,7 +36,7 @@ pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<ComparedRow>,
         .map(|client| row(words::told(client.0), &|end| end.answers(*client, lang)));
     let mut rows: Vec<ComparedRow> = std::iter::once(guarantees).chain(answers).collect();
     for detail in [Detail::Writes, Detail::Log, Detail::CommitIndex] {
-        // The finer details only if nothing else differs.
+        // Compare the finer details only if nothing else differs.
         if matches!(detail, Detail::Writes) || rows.len() == 1 {
             let servers = ends[0].world().servers().iter().map(Server::id);
             rows.extend(servers.filter_map(|id| difference(ends, id, detail, lang)));
@@ -45,7 +45,7 @@ pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<ComparedRow>,
     (merge(rows), clients.iter().map(|client| client.0).collect())
 }
 
-/// One row for servers that end in the same way.
+/// Merges the rows of servers that end in the same state.
 fn merge(rows: Vec<ComparedRow>) -> Vec<ComparedRow> {
     let mut merged: Vec<ComparedRow> = Vec::new();
     for [name, off, on] in rows {
@@ -57,7 +57,7 @@ fn merge(rows: Vec<ComparedRow>) -> Vec<ComparedRow> {
     merged
 }
 
-/// A history at its end.
+/// The final state of a history.
 pub(super) struct HistoryEnd {
     timeline: Timeline,
     calls: Vec<ComparedCall>,
@@ -68,7 +68,7 @@ struct ComparedCall {
     serial: Serial,
     operation: Operation,
     answer: Option<Answer>,
-    /// Whether the answer is not linearizable.
+    /// Whether the answer violates linearizability.
     is_wrong: bool,
 }
 
@@ -101,7 +101,7 @@ impl HistoryEnd {
         self.timeline.world()
     }
 
-    /// All that a client was told.
+    /// Every answer that a client received, one per line.
     fn answers(&self, client: ClientId, lang: Lang) -> String {
         let calls = self.calls.iter().filter(|call| call.client == client);
         let answers: Vec<String> = calls.map(|call| self.answer(call).text(lang)).collect();
@@ -120,7 +120,7 @@ impl HistoryEnd {
         }
     }
 
-    /// Whether the leader does not know an acknowledged write.
+    /// Whether the leader is missing an acknowledged write.
     fn has_lost(&self, call: &ComparedCall) -> bool {
         let leader = self.world().leader().and_then(|leader| self.world().server(leader));
         leader.is_some_and(|leader| {
@@ -184,22 +184,22 @@ fn verdict(world: &World) -> Text {
     }
 }
 
-/// What to compare beside the roles.
+/// What to compare besides the roles.
 #[derive(Clone, Copy)]
 enum Detail {
-    /// The log, without the empty entries with which terms begin.
+    /// The log without the no-op entries that begin each term.
     Writes,
     Log,
     CommitIndex,
 }
 
-/// A server that does not end in the same way: `leader, term 2: x=1`.
+/// The row for a server whose final state differs, with texts such as `leader, term 2: x=1`.
 fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<ComparedRow> {
     let [off, on] = ends.each_ref().map(|end| end.world().server(id));
     let servers = [off?, on?];
     let details = servers.map(|server| detail.of(server, lang));
     let differs = details[0] != details[1];
-    // The other servers' terms follow from the leaders' terms.
+    // Compare only the leaders' terms, because the other servers' terms follow from them.
     let roles = servers.map(ServerSummary::of).map(|it| {
         let is_leader = it.condition == ServerStatus::Leader;
         (it.condition, is_leader.then_some(it.term))

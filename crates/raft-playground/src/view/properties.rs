@@ -1,4 +1,4 @@
-//! What Raft guarantees, whether it has held, and which answers to clients contradict each other.
+//! Raft's guarantees, whether they have held, and which answers to clients contradict each other.
 
 use std::rc::Rc;
 
@@ -38,7 +38,7 @@ pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<
     guaranteed.copied().map(property).collect()
 }
 
-/// The rules that were off when an event happened. Some may be on again since.
+/// The rules that were off when an event happened. Some may have been switched back on since.
 fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
     let Recording { config, commands, .. } = timeline.recording();
     // The violation is reported in the same step as the event that caused it.

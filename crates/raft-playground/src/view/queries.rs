@@ -1,4 +1,4 @@
-//! Questions about the simulated cluster that several parts of the view and the session ask.
+//! Queries about the simulated cluster that are shared by several parts of the view and the session.
 
 use raft_core::{Node, NodeId, Rule, Rules};
 use raft_sim::{Server, World, kv};
@@ -32,7 +32,7 @@ pub(super) fn is_isolated(world: &World, id: NodeId) -> bool {
     world.servers().len() > 1 && other_servers(world, id).all(is_cut)
 }
 
-/// The nodes of the servers that are up, paused or not.
+/// The nodes of the servers that are up, including paused ones.
 pub(crate) fn running_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> + Clone {
     world.servers().iter().filter_map(Server::node)
 }

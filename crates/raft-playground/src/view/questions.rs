@@ -1,5 +1,5 @@
-//! Questions about what a running cluster does next. Nothing is random once the reader has acted, so running ahead gives
-//! the answer.
+//! Questions about what a running cluster will do next. The simulation is deterministic once the reader has acted, so
+//! running ahead gives the answer.
 
 use playground_text::{Text, practice as words, story};
 use raft_core::{Node, NodeId, Payload, Reason, Role, Term};
@@ -7,35 +7,35 @@ use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Packet, S
 
 use crate::model::label;
 
-/// How far a question looks ahead, in the longest election timeouts.
+/// How far a question looks ahead, in multiples of the longest election timeout.
 const TIMEOUTS_AHEAD: u64 = 5;
-/// A busy cluster gets no question that takes more steps to answer.
+/// A question is skipped if answering it would take more steps than this, as can happen in a busy cluster.
 const STEPS_AHEAD_MAX: u64 = 20_000;
 
-/// Two timers can be told apart if they differ by this fraction of the longest timeout.
+/// Two timers can be told apart if they differ by the longest timeout divided by this number.
 const VISIBLE_SHARE: u64 = 20;
 
-/// A question, and its answer unless the reader interferes.
+/// A question, and what its answer will be unless the reader interferes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Question {
     pub(crate) words: Text,
     pub(crate) choices: Vec<Text>,
-    /// The index of the right choice, and why.
+    /// The index of the correct choice, and the explanation.
     pub(crate) answer: (usize, Text),
-    /// Whether it is about two timers whose arcs look the same.
+    /// Whether the question is about two timers whose arcs look the same.
     pub(crate) is_close: bool,
-    /// Right after the reader's command.
+    /// The moment right after the reader's command.
     pub(crate) raised_at: Moment,
-    /// When the picture holds everything that is needed to answer it.
+    /// The moment at which the picture shows everything needed to answer the question.
     pub(crate) asked_at: Moment,
-    /// When the answer can be seen.
+    /// The moment at which the answer becomes visible.
     pub(crate) decided_at: Moment,
 }
 
-/// What there is to ask right after the reader's commands, which are the last before the cursor.
+/// The question to ask right after the reader's commands, which must be the last ones before the cursor.
 pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Option<NodeId>) -> Option<Question> {
     let ahead = Lookahead(timeline);
-    // Nothing in the picture tells which future messages the network will lose.
+    // Nothing in the picture shows which future messages the network will lose.
     let network = timeline.world().network();
     let ids = || timeline.world().servers().iter().map(Server::id);
     let is_lossy = network.all().loss_ppm > 0 || ids().any(|from| ids().any(|to| network.link(from, to).loss_ppm > 0));
@@ -59,7 +59,7 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
 struct Lookahead<'a>(&'a Timeline);
 
 impl Lookahead<'_> {
-    /// After a leader has crashed, was paused, or has lost a link.
+    /// Asks which server will request votes first, after the leader has crashed, been paused or lost a link.
     fn who_asks_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
         let world = self.0.world();
         let silences = |command: &Command| match *command {
@@ -82,7 +82,7 @@ impl Lookahead<'_> {
         let (first, at) = self.find(|world, _| asking(world)).ok()?;
         let right = servers.iter().position(|&server| server == first)?;
         let choices: Vec<_> = servers.iter().map(|server| story::server(server.0)).collect();
-        // Each heartbeat that is still on its way sets a timer to a new random time.
+        // Each heartbeat that is still in flight will reset a timer to a new random timeout.
         let is_quiet = |world: &World| {
             !world.in_flight().any(|flight| {
                 matches!(&flight.packet, Packet::Raft(message) if message.from == leader && servers.contains(&message.to))
@@ -115,7 +115,7 @@ impl Lookahead<'_> {
         })
     }
 
-    /// After a server was made to time out.
+    /// Asks who will become leader, after a server was made to time out.
     fn who_leads(self) -> Option<Question> {
         let is_candidate = |node: &&Node<_>| matches!(node.role(), Role::Candidate(_));
         let candidates = || nodes(self.0.world()).filter(is_candidate);
@@ -143,7 +143,7 @@ impl Lookahead<'_> {
         ))
     }
 
-    /// After a write, if something is broken.
+    /// Asks whether a write will be answered, if there is a fault in the cluster.
     fn is_answered(self, client: ClientId, write: &str) -> Option<Question> {
         let world = self.0.world();
         let is_broken = |server: &Server| !server.is_active() || server.disk().is_stalled();
@@ -166,7 +166,8 @@ impl Lookahead<'_> {
         Some(self.question(question, vec![words::yes(), words::no()], answer, at))
     }
 
-    /// After a repair, if a server has a write that it does not know to be committed, and another lacks it.
+    /// Asks whether an entry will survive a repair, if one server has a write that it does not know to be committed and
+    /// another server lacks it.
     fn which_entry_stays(self) -> Option<Question> {
         let world = self.0.world();
         let undecided = nodes(world).flat_map(|node| {
@@ -200,8 +201,8 @@ impl Lookahead<'_> {
         Some(self.question(question, vec![words::stays(), words::is_deleted()], answer, at))
     }
 
-    /// The first result of `check`, which is called after each step with that step's events, and its moment. Otherwise
-    /// the last moment checked, if the search reached the horizon.
+    /// Runs ahead, calling `check` after each step with that step's events, and returns the first result with its
+    /// moment. If there is no result and the search reached the horizon, the error holds the last moment checked.
     fn find<T>(self, mut check: impl FnMut(&World, &[Event]) -> Option<T>) -> Result<(T, Moment), Option<Moment>> {
         let now = self.0.moment();
         let (mut found, mut last) = (None, now);
@@ -235,7 +236,7 @@ impl Lookahead<'_> {
     }
 }
 
-/// The servers that run, and are not paused.
+/// The servers that are up and not paused.
 fn nodes(world: &World) -> impl Iterator<Item = &Node<raft_sim::kv::Command>> {
     let active = world.servers().iter().filter(|server| server.is_active());
     active.filter_map(Server::node)

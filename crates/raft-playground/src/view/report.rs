@@ -1,4 +1,5 @@
-//! What the page says, as plain English for the tools: a whole history, or single messages, writes and decisions.
+//! The page's texts as plain English for the command-line tools: a whole history, or individual messages, writes and
+//! decisions.
 
 use playground_text::{Lang, messages};
 use raft_core::{Body, Message, NodeId, Write};
@@ -53,7 +54,7 @@ fn timed(at_us: u64, text: &str) -> String {
     format!("  {}.{:06}  {}", at_us / 1_000_000, at_us % 1_000_000, text.trim_end())
 }
 
-/// A message with any kind of commands. Entries are named by their indexes.
+/// Describes a message with any command type. Entries are named by their indexes.
 pub fn message<C>(message: &Message<C>) -> String {
     let first = match &message.body {
         Body::AppendEntries(request) => request.previous.index.next().0,
@@ -62,7 +63,7 @@ pub fn message<C>(message: &Message<C>) -> String {
     flight::text(message, |_| messages::entry(first).into()).text(Lang::En)
 }
 
-/// What a disk write has made durable; none if it only deletes entries.
+/// What a disk write has made durable; `None` if it only deletes entries.
 pub fn durable<C>(server: NodeId, write: &Write<C>) -> Option<String> {
     Some(event::durable(server.0, write)?.text(Lang::En))
 }

@@ -21,8 +21,8 @@ pub(super) fn servers(world: &World, last: &[ServerView]) -> Vec<ServerView> {
         .collect()
 }
 
-/// Keeps the last counts of entries. Only screen readers get them from here, and they can wait until the log table is
-/// drawn again.
+/// Keeps the previous scene's log lengths and commit indexes. Only screen readers use these fields, so they can wait
+/// until the log table is next drawn.
 pub(super) fn keep_entry_counts(servers: &mut [ServerView], last: &[ServerView]) {
     for (server, last) in servers.iter_mut().zip(last) {
         if server.role == last.role {
@@ -69,7 +69,7 @@ fn running(
             .filter(|_| can_campaign || node.leader_state().is_some())
             .map(|(kind, timer)| Timer {
                 kind,
-                // A node's timers use its server's clock; the scene uses cluster time.
+                // A node's timers use its server's clock, but the scene uses cluster time.
                 deadline_us: server.clock().time_of(timer.deadline).0,
                 scale_us: longest_timeout_us(world),
             }),
@@ -90,7 +90,7 @@ fn running(
     }
 }
 
-/// The fields that do not depend on the node; the others are empty.
+/// A view with only the fields that do not depend on the node filled in.
 fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
     let id = server.id();
     let leader = leader_node(world);
@@ -146,7 +146,7 @@ fn longest_timeout_us(world: &World) -> u64 {
     running_nodes(world).map(longest).max().unwrap_or_default()
 }
 
-/// A crashed server: only its disk is left.
+/// The view of a crashed server, which has only its disk left.
 fn crashed(world: &World, server: &raft_sim::Server) -> ServerView {
     let disk = server.disk().stable();
     ServerView {
@@ -163,7 +163,7 @@ fn crashed(world: &World, server: &raft_sim::Server) -> ServerView {
     }
 }
 
-/// Whether this server took part in the violation of a property.
+/// Whether this server was involved in a violation.
 fn violates_property(world: &World, id: NodeId) -> bool {
     let violations = world
         .properties()
@@ -171,7 +171,7 @@ fn violates_property(world: &World, id: NodeId) -> bool {
         .flat_map(raft_sim::Properties::violations);
     let mut facts = violations.flat_map(|violation| &violation.facts);
     facts.any(|fact| match *fact {
-        // The server that gave the contradicting answer.
+        // Blame the server that gave the contradicting answer.
         raft_sim::Fact::Returned { from, .. } => from == id,
         _ => fact.server() == Some(id),
     })

@@ -1,13 +1,13 @@
-//! Shares with the last scene whatever has not changed, so that the page can skip drawing it.
+//! Reuses the unchanged parts of the previous scene, so that the page can skip drawing them.
 
 use std::rc::Rc;
 
-/// The old slice if the new one is equal.
+/// Returns the old slice if the new one is equal to it, and the new one otherwise.
 pub(crate) fn shared<T: PartialEq>(old: &Rc<[T]>, new: Vec<T>) -> Rc<[T]> {
     if **old == *new { old.clone() } else { new.into() }
 }
 
-/// The old value if the new one is equal.
+/// Like [`shared`], but for an optional value.
 pub(crate) fn shared_rc<T: PartialEq>(old: Option<&Rc<T>>, new: Option<T>) -> Option<Rc<T>> {
     let new = new?;
     Some(old.filter(|old| ***old == new).cloned().unwrap_or_else(|| Rc::new(new)))

@@ -33,7 +33,7 @@ fn state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
     }
 }
 
-/// A cluster that starts from given logs shows only terms, as the paper's figures do.
+/// In a cluster that starts from given logs, entries show only their terms, as in the paper's figures.
 pub(super) fn entry_view(world: &World, entry: &Entry<kv::Command>, state: EntryState) -> EntryView {
     EntryView {
         term: entry.term.0,

@@ -1,4 +1,4 @@
-//! The votes of a candidate, voter by voter.
+//! A candidate's votes, one per voter.
 
 use raft_core::{Body, ByNode, Node, NodeId};
 use raft_sim::{World, kv};
@@ -23,7 +23,7 @@ pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool
     voters.map(mark).collect()
 }
 
-/// Whether a vote request or its reply is in flight, or the reply waits until the vote is durable.
+/// Whether a vote request or its reply is in flight, or the reply is held until the vote is durable.
 fn is_pending(world: &World, node: &Node<kv::Command>, voter: NodeId) -> bool {
     let in_flight = world
         .in_flight()

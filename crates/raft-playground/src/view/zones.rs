@@ -23,7 +23,7 @@ pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
     (0..zones.list.len()).map(view).collect()
 }
 
-/// Whether some server knows of other members than those that the cluster started with.
+/// Whether any server's configuration differs from the one that the cluster started with.
 pub(super) fn has_other_members(world: &World) -> bool {
     let members = world.config().initial_members();
     world.servers().iter().any(|server| server.configuration() != members)

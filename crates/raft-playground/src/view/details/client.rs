@@ -27,7 +27,7 @@ impl ClientDetails {
     }
 }
 
-/// An answer that a client received.
+/// The line for an event in which a client received an answer.
 pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<EventLine> {
     match event.kind {
         EventKind::Returned { client, .. } => line(timeline, client.0, event),
@@ -35,7 +35,7 @@ pub(crate) fn answer(timeline: &Timeline, event: &Event) -> Option<EventLine> {
     }
 }
 
-/// The line of an event in the history of a client, if it is about that client.
+/// An event's line in a client's history; `None` if the event is not about that client.
 fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<EventLine> {
     let (client, what) = match &event.kind {
         EventKind::Asked { client, serial, to, .. } => {

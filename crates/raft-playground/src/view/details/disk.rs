@@ -1,4 +1,4 @@
-//! The disk of a server: what is durable, what is being written, and what a crash loses.
+//! A server's disk: what is durable, what is being written, and what a crash would lose.
 
 use playground_text::{Text, controls, logs, messages, server as words};
 use raft_core::{NodeId, Term};
@@ -6,7 +6,7 @@ use raft_sim::{EventKind, Timeline, World};
 
 use super::fields::{FieldList, servers};
 
-/// More pending writes than this are only counted.
+/// At most this many pending writes are listed; the rest are only counted.
 const WRITES_MAX: usize = 4;
 
 pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> FieldList {
@@ -32,7 +32,7 @@ pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> FieldList {
     section
 }
 
-/// The writes that are not durable yet, oldest first, and when each will be.
+/// The writes that are not durable yet, oldest first, each with the time at which it will complete.
 fn pending_writes(server: &raft_sim::Server) -> Vec<Text> {
     let disk = server.disk();
     let writes = disk.writes().take(WRITES_MAX);
@@ -65,7 +65,7 @@ fn pending_writes(server: &raft_sim::Server) -> Vec<Text> {
     values
 }
 
-/// What a crash would lose now, and what the last one lost.
+/// Adds what a crash would lose now, and what the last crash lost.
 pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raft_sim::Server) {
     if let Some(node) = server.node() {
         let (term, voted_for) = server.volatile_state();
@@ -103,7 +103,7 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
     }
 }
 
-/// The part of a log, the term and the vote that are not on disk.
+/// Describes the entries, term and vote that are not on disk.
 fn lost(server: NodeId, kept: u64, had: u64, term: Option<Term>, voted_for: Option<NodeId>) -> Vec<Text> {
     let losses = [
         entries_after(kept, had),
@@ -120,7 +120,7 @@ fn vote(server: NodeId, voted_for: Option<NodeId>) -> Option<Text> {
     })
 }
 
-/// The entries after one, up to another.
+/// Names the entries after `kept`, up to and including `had`.
 fn entries_after(kept: u64, had: u64) -> Option<Text> {
     match had.saturating_sub(kept) {
         0 => None,

@@ -1,4 +1,4 @@
-//! An entry of a log: which servers have it, whether it is committed and why, and who appended it first.
+//! The details of a log entry: which servers have it, whether it is committed and why, and who first appended it.
 
 use playground_text::{Text, logs};
 use raft_core::{Index, Node, NodeId, Payload, Position, Reason, Rule, Term};
@@ -14,7 +14,7 @@ impl EntryDetails {
         let world = timeline.world();
         let own = world.server(NodeId(server))?;
         let in_log_of = |server: &'a Server| server.log().get(at).filter(|entry| entry.term == term);
-        // Another server may still have it.
+        // If this server has lost the entry, another one may still have it.
         let entry = in_log_of(own).or_else(|| world.servers().iter().find_map(in_log_of));
         let is_there = in_log_of(own).is_some();
         let replicas = world.servers().iter();
@@ -56,16 +56,16 @@ impl EntryDetails {
     }
 }
 
-/// What a server has at the index of an entry.
+/// What a server has at an entry's index.
 #[derive(Clone, Copy)]
 enum Replica {
     Durable,
     DurableAndDown,
     Volatile,
-    /// Another entry, of this term.
+    /// A different entry, from this term.
     Other(Term),
     Missing,
-    /// A snapshot instead, which is durable and holds only committed entries.
+    /// The index is covered by a snapshot, which is durable and holds only committed entries.
     Compacted,
 }
 
@@ -86,7 +86,7 @@ impl Replica {
     }
 }
 
-/// What a server has at an index where another has an entry of this term.
+/// Compares what a server has at index `at` with the entry from `term`.
 fn replica(server: &Server, at: Index, term: Term) -> Replica {
     let log = server.log();
     match (log.get(at), server.node()) {
@@ -110,7 +110,7 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     let stored = voters.clone().filter(|server| replica(server, at, term).is_stored());
     let (stored, all) = (stored.count() as u64, voters.count() as u64);
     let needed = configuration.map_or(all / 2 + 1, |it| it.majority() as u64);
-    // The only server that knew it may have crashed.
+    // The only server that knew about the commit may have crashed.
     let was_committed = world
         .properties()
         .is_some_and(|it| it.committed().term_at(at) == Some(term));
@@ -136,7 +136,7 @@ fn verdict(world: &World, at: Index, term: Term) -> Text {
     }
 }
 
-/// Why a server does not have the entry, as far as that is recorded.
+/// Why a server does not have the entry, as far as the recorded events show.
 fn fate(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
     let id = server.id();
     let events = timeline.events();
@@ -175,7 +175,7 @@ fn fate(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
     }
 }
 
-/// The term in which a server leads when an event happens.
+/// The term in which `leader` was last elected before an event.
 fn leader_term(timeline: &Timeline, leader: NodeId, event: &Event) -> Option<Term> {
     let before = timeline.milestones().iter().rev().filter(|it| it.event < event.id);
     let mut own = before.filter(|it| it.server == Some(leader));
@@ -185,7 +185,7 @@ fn leader_term(timeline: &Timeline, leader: NodeId, event: &Event) -> Option<Ter
     })
 }
 
-/// The event in which a leader committed it first.
+/// The event in which a leader first committed the entry.
 fn committed(timeline: &Timeline, at: Index) -> Option<EventLine> {
     let until = timeline.world().events();
     let reached = timeline.milestones().iter();
@@ -198,7 +198,7 @@ fn committed(timeline: &Timeline, at: Index) -> Option<EventLine> {
     })
 }
 
-/// The event in which a leader appended it.
+/// The event in which a leader appended the entry.
 fn appended(timeline: &Timeline, at: Index, of: Term) -> Option<EventLine> {
     let mut events = timeline.events().iter();
     let event = events.find(

@@ -9,7 +9,7 @@ use crate::model::details::{Field, FieldName, FieldSection};
 pub(super) struct FieldList(Vec<Field>);
 
 impl FieldList {
-    /// Adds a field under its name in the paper.
+    /// Adds a field with its name from the paper.
     pub(super) fn paper(&mut self, name: &'static str, value: Text) {
         let name = FieldName::Paper(name);
         self.0.push(Field {
@@ -41,7 +41,7 @@ impl FieldList {
         }
     }
 
-    /// The section under its heading, unless it is empty.
+    /// Turns the fields into a section with a heading; `None` if there are no fields.
     pub(super) fn headed(self, name: Text, is_open: bool) -> Option<FieldSection> {
         (!self.0.is_empty()).then_some(FieldSection {
             name,

@@ -1,4 +1,4 @@
-//! The page's account of a cluster that starts from the logs of the paper's figure 7.
+//! Tests what the page says about a cluster that starts from the logs in the paper's figure 7.
 
 use playground_text::{Lang, logs};
 use raft_sim::{Command, Config, InitialDisk, NodeId, Term};

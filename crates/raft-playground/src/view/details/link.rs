@@ -1,4 +1,4 @@
-//! The link between two servers.
+//! The details of a link between two servers.
 
 use raft_core::NodeId;
 use raft_sim::World;

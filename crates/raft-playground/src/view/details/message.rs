@@ -1,4 +1,4 @@
-//! A message in flight, field by field, under the names that the paper gives them.
+//! The details of a message in flight, with the paper's names for its fields.
 
 use std::rc::Rc;
 
@@ -81,8 +81,8 @@ impl MessageFields {
         self.number(term, last.term.0);
     }
 
-    /// Adds the fields of a message, and returns the name of its RPC (figures 2 and 13 of the paper; dissertation,
-    /// §3.10 and §9.6).
+    /// Adds a message's fields and returns the name of its RPC (the paper's figures 2 and 13; dissertation, §3.10 and
+    /// §9.6).
     fn body(&mut self, from: u64, body: &Body<kv::Command>) -> &'static str {
         const LAST_LOG: [&str; 2] = ["lastLogIndex", "lastLogTerm"];
         match body {

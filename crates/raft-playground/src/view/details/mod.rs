@@ -1,4 +1,4 @@
-//! What is selected, in detail: one file for each kind of thing.
+//! Builds the details of the selection, with one file for each kind of selection.
 
 mod client;
 mod disk;
@@ -26,7 +26,8 @@ use crate::model::details::{
 };
 
 impl Details {
-    /// None if the selected thing does not exist at the cursor. `last` is what was shown last in the same history.
+    /// Returns `None` if the selection does not exist at the cursor. `last` holds the details that were last shown in
+    /// the same history.
     pub(crate) fn of(
         timeline: &Timeline,
         narrator: &Narrator,

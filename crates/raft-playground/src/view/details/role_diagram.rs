@@ -1,4 +1,4 @@
-//! The role diagram of a server, with its last change of role and the reason.
+//! A server's role diagram, with its last change of role and the reason for it.
 
 use playground_text::{Text, reasons, server as words};
 use raft_core::{Instant, Node, NodeId, Reason, Role as CoreRole};
@@ -22,7 +22,7 @@ impl RoleDiagram {
             Some(CoreRole::Leader(_)) => Some(RoleState::Leader),
         };
         let is_two_stage = settings.election_style != raft_core::ElectionStyle::Standard;
-        // The settings may have changed since it reached its stage.
+        // Always include the current state, because the settings may have changed since the server entered it.
         let has = |stage, is_set| (is_set || now == Some(stage)).then_some(stage);
         let stages = [
             Some(RoleState::Follower),
@@ -39,7 +39,7 @@ impl RoleDiagram {
     }
 }
 
-/// A milestone that changed the role of a server.
+/// A milestone that changed a server's role.
 #[derive(Clone, Copy)]
 struct RoleMilestone {
     event: u64,
@@ -48,7 +48,7 @@ struct RoleMilestone {
     is_start: bool,
     /// Whether the user triggered the timeout.
     is_by_hand: bool,
-    /// Unless it is no longer recorded.
+    /// `None` if the event is no longer recorded.
     reason: Option<Reason>,
     missing_rule: Option<raft_core::Rule>,
 }
@@ -91,7 +91,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>)
         if (before.to, last.to) == (Some(RoleState::Follower), Some(RoleState::Follower)) {
             last = before;
         } else if (before.to, last.to) == (Some(RoleState::Waiting), Some(RoleState::Waiting)) {
-            // Between two waits it was a follower: it followed a leader, or voted.
+            // Between two waits the server was a follower, because it heard from a leader or granted a vote.
             return Some(moved(Some(RoleState::Follower), last));
         } else {
             return Some(moved(before.to, last));
@@ -99,7 +99,7 @@ fn last_role_change(timeline: &Timeline, server: NodeId, now: Option<RoleState>)
     }
     match last.to {
         _ if last.is_start => Some(moved(None, last)),
-        // It has only moved to a higher term, and has been a follower since the cluster started.
+        // The server has been a follower since the cluster started, and has only moved to a higher term.
         Some(RoleState::Follower) => None,
         _ => Some(moved(Some(RoleState::Follower), last)),
     }
@@ -159,7 +159,7 @@ fn moved(from: Option<RoleState>, change: RoleMilestone) -> RoleChange {
     }
 }
 
-/// Whether it became a candidate because it won its pre-vote.
+/// Whether the server became a candidate by winning its pre-vote.
 fn won_pre_vote(from: Option<RoleState>, reason: &Reason) -> bool {
     from == Some(RoleState::PreCandidate) && matches!(reason, Reason::ElectionTimedOut { .. })
 }
@@ -175,7 +175,7 @@ fn why(from: Option<RoleState>, reason: &Reason) -> (Text, Option<Section>) {
         Reason::LeaderHeard { leader, term, .. } => (words::leader_elected(leader.0, term.0), Paper("5.2")),
         Reason::VoteGranted { to, .. } => (words::voted_for_another(to.0), Paper("5.2")),
         _ => {
-            // No reason for a change of role names the server itself.
+            // Any id will do, because no reason for a role change names the server itself.
             let Decision { why, section, .. } = Decision::of(NodeId::default(), reason);
             (why.unwrap_or_else(words::long_ago), section)
         }

@@ -1,4 +1,4 @@
-//! A server: every field of figure 2 of the paper, its timers, its configuration and the sessions of clients.
+//! The details of a server: every field in the paper's figure 2, plus its timers, configuration and client sessions.
 
 use std::cmp::Ordering;
 
@@ -89,7 +89,7 @@ fn volatile(server: &raft_sim::Server) -> FieldList {
         None => words::lost_and_then(snapshot),
     };
     section.paper("commitIndex", commit_index.clone());
-    // A server applies what is committed in the same step.
+    // A server applies entries in the same step in which it learns that they are committed.
     section.paper("lastApplied", commit_index);
     if server.node().is_none() {
         let state = match snapshot {
@@ -147,7 +147,7 @@ fn timers(server: &raft_sim::Server) -> FieldList {
     let clock = server.clock();
     let mut timer = |name: Text, timer: Option<Timer>| {
         if let Some(timer) = timer {
-            // The duration is in the server's own time, whether its clock drifts or has jumped.
+            // The duration is in the server's own time, even if its clock drifts or has jumped.
             let duration_ms = timer.deadline.since_us(timer.started) / 1_000;
             section.value(name, words::due(clock.time_of(timer.deadline).0, duration_ms));
         }
@@ -215,7 +215,7 @@ fn votes_of(world: &World, node: &Node<kv::Command>) -> Vec<VoteMark> {
     }
 }
 
-/// What a leader knows of the others.
+/// What a leader knows about its followers.
 fn peers(node: &Node<kv::Command>) -> Vec<Peer> {
     let progress = node
         .leader_state()

@@ -1,4 +1,4 @@
-//! The arrows and points of the diagram, collected from the events of the history.
+//! Collects the diagram's arrows and points from the history's events.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use raft_sim::{Command, Event, EventKind, World};
 use crate::explain::flight;
 use crate::model::diagram::{Arrow, Fate, Point, PointKind};
 
-/// Adds an event to the diagram. `world` is the cluster right after it.
+/// Adds an event to the diagram. `world` is the cluster right after the event.
 pub(super) fn record_event(world: &World, event: &Event, arrows: &mut BTreeMap<u64, Arrow>, points: &mut Vec<Point>) {
     let server = event.server.unwrap_or_default().0;
     let mut point = |kind, words| {

@@ -32,7 +32,7 @@ pub(crate) struct DiagramView {
     since_us: u64,
     arrows: BTreeMap<u64, Arrow>,
     points: Vec<Point>,
-    /// The selected event, and its causes.
+    /// The selected event and its causes.
     causes: (u64, Vec<u64>),
 }
 
@@ -86,7 +86,7 @@ impl DiagramView {
         }
     }
 
-    /// Replays what is in the window and has not been replayed yet.
+    /// Replays any part of the window that has not been replayed yet.
     fn replay(&mut self, timeline: &Timeline, from_us: u64, to_us: u64) {
         let since_us = from_us.saturating_sub(BEFORE_US);
         let DiagramView {
@@ -95,7 +95,7 @@ impl DiagramView {
             points,
             ..
         } = self;
-        // A window far ahead is reached sooner from a checkpoint.
+        // If the window is far ahead, it is faster to start from a checkpoint.
         let is_near = since_us >= self.since_us && since_us <= self.since_us + self.window.longest_us();
         if replay_cursor.is_none() || !is_near {
             *replay_cursor = Some(timeline.cursor_before(Instant(since_us)));
@@ -137,7 +137,7 @@ pub(crate) fn row(lane: &Lane, from_us: u64, to_us: u64) -> DiagramRow {
         }
     });
 
-    // Shorter than a pixel.
+    // Omit stretches that are narrower than a pixel.
     let least_us = (to_us - from_us) / 2_000;
     let pieces = pieces.take_while(|piece| piece.from_us < to_us);
     let visible = pieces.filter(|piece| piece.until_us > piece.from_us + least_us);

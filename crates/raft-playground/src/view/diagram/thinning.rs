@@ -1,19 +1,19 @@
-//! Leaves out arrows and points where there are more than can be told apart.
+//! Omits arrows and points when there are too many to tell apart.
 
 use std::collections::HashMap;
 
 use crate::model::diagram::{Arrow, Point, PointKind};
 
-/// More arrows than this cannot be told apart.
+/// Beyond this many, arrows cannot be told apart.
 const ARROWS_MAX: usize = 360;
 
-/// More points than this cannot be told apart.
+/// Beyond this many, points cannot be told apart.
 const POINTS_MAX: usize = 240;
 
-/// If there are more, the window is divided into this many parts, and each link keeps one arrow in each of them.
+/// When there are too many arrows or points, the window is divided into this many bins.
 const BINS: u64 = 40;
 
-/// Keeps one arrow per link in each part of the window, and all highlighted ones.
+/// Keeps one arrow per link in each bin, plus all highlighted arrows.
 pub(crate) fn thin_out(arrows: &mut Vec<Arrow>, from_us: u64, to_us: u64) {
     if arrows.len() <= ARROWS_MAX {
         return;
@@ -33,7 +33,7 @@ pub(crate) fn thin_out(arrows: &mut Vec<Arrow>, from_us: u64, to_us: u64) {
     }
 }
 
-/// Keeps one commit, one request and one answer per server in each part of the window, and all other points.
+/// Keeps one commit, one request and one answer per server in each bin, plus all other points.
 pub(crate) fn thin_out_points(points: &mut Vec<Point>, from_us: u64, to_us: u64) {
     if points.len() <= POINTS_MAX {
         return;

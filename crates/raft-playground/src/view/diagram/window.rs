@@ -28,7 +28,7 @@ const LENGTHS_US: [u64; 21] = [
 pub(crate) const ZOOM_LEVELS: usize = 12;
 /// The initial zoom level, which shows a few heartbeats.
 const INITIAL_ZOOM_LEVEL: usize = 4;
-/// Much longer than any message is in flight.
+/// Much longer than any message's flight time.
 const LONG_US: u64 = 500_000;
 
 /// The window that the user has chosen.
@@ -37,7 +37,7 @@ pub(crate) struct Window {
     /// The index in `LENGTHS_US`.
     length: usize,
     zoom_levels: usize,
-    /// The start of the window; `None` if it follows the cursor.
+    /// The start of the window; `None` if the window follows the cursor.
     fixed_at_us: Option<u64>,
 }
 
@@ -64,7 +64,7 @@ impl Window {
         self.fixed_at_us.is_none()
     }
 
-    /// Whether it can be zoomed in, and out.
+    /// Whether the window can be zoomed in, and whether it can be zoomed out.
     pub(crate) fn zooms(&self) -> [bool; 2] {
         [self.length > 0, self.length + 1 < self.zoom_levels]
     }
@@ -78,13 +78,13 @@ impl Window {
         [from_us, from_us + LENGTHS_US[self.length]]
     }
 
-    /// Fixes the start of the window; with `None` it follows the cursor.
+    /// Pins the start of the window, or makes the window follow the cursor if `from_us` is `None`.
     pub(crate) fn move_to(&mut self, from_us: Option<u64>) {
         self.fixed_at_us = from_us;
     }
 
-    /// Chooses a shorter or a longer window. The moment `about_us` keeps its place, or else the middle of the window; a
-    /// window that follows the cursor keeps following unless there is such a moment.
+    /// Zooms in or out around `about_us`, or around the middle of the window by default. A window that follows the
+    /// cursor keeps following it unless `about_us` is given.
     pub(crate) fn zoom(&mut self, closer: bool, about_us: Option<u64>, now_us: u64) {
         let (from_us, before_us) = (self.begins_us(now_us), LENGTHS_US[self.length]);
         self.length = if closer {
@@ -100,8 +100,8 @@ impl Window {
         }
     }
 
-    /// Where the window begins. While it follows the cursor, it moves by half its length at a time, so that the picture
-    /// stays still in between. A long window shows more of the past than of the future.
+    /// Where the window begins. A window that follows the cursor jumps by half its length at a time, so that the
+    /// picture stays still in between. A long window shows more of the past than of the future.
     fn begins_us(&self, now_us: u64) -> u64 {
         let half_us = LENGTHS_US[self.length] / 2;
         let before_us = if half_us < LONG_US { half_us / 2 } else { half_us };

@@ -12,14 +12,14 @@ const CLIENT: ClientId = ClientId(1);
 const TIMED_WRITES: usize = 15;
 /// How long the cluster runs between its first write and the outage.
 const CALM_US: u64 = 100_000;
-/// How many elections and retries a run waits for until it gives up on a write.
+/// How many elections and retries a run waits for before it gives up on a write.
 const ATTEMPTS: u64 = 30;
-/// After this many of them, the reader has seen that a write is stuck.
+/// This many attempts are enough for the reader to see that a write is stuck.
 const ATTEMPTS_SHOWN: u64 = 2;
-/// A link can have a heartbeat interval of a microsecond, which must not freeze the page.
+/// A shared link can set the heartbeat interval to one microsecond. This limit keeps such a run from freezing the page.
 const STEPS_MAX: u64 = 50_000;
 
-/// Which voters an outage of servers takes down. Those nearest to the leader go first, which is the worst case.
+/// Which voters a server outage takes down. Those nearest to the leader fail first, which is the worst case.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Victims {
     LeaderFirst,
@@ -32,7 +32,7 @@ pub(super) struct Run {
 }
 
 impl Run {
-    /// Runs a cluster with this first leader up to the outage.
+    /// Runs a cluster up to the outage, with `leader` as its first leader.
     pub(super) fn until(outage: Option<Outage>, config: &Config, leader: NodeId, victims: Victims) -> Run {
         let mut run = Run {
             world: World::without_properties(config.clone(), SEED),
@@ -79,7 +79,8 @@ impl Run {
         }
     }
 
-    /// Returns the leader that confirmed a write, if one did, and the moment at which the outcome shows.
+    /// Attempts a write. Returns the leader that confirmed it, if any, and the moment at which the outcome becomes
+    /// visible.
     pub(super) fn try_to_write(&mut self) -> (Option<NodeId>, Moment) {
         self.command(Command::put(CLIENT, "x", "2"));
         self.wait(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
@@ -93,7 +94,8 @@ impl Run {
         }
     }
 
-    /// How long this server takes from appending a write to committing it. `None` if it cannot commit as the leader.
+    /// The median time that this server takes from appending a write to committing it. Returns `None` if it cannot
+    /// commit as the leader.
     pub(super) fn median_write_us(mut self, leader: NodeId) -> Option<u64> {
         let term = self
             .world
@@ -136,7 +138,7 @@ impl Run {
         self.recording.commands.push((moment, command));
     }
 
-    /// Runs until the goal is reached. `None` if that takes longer than `us`.
+    /// Runs until the goal is reached. Returns `None` if that takes longer than `us`.
     fn wait(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
         let deadline = self.world.now().after_us(us);
         while !is_reached(&self.world) {

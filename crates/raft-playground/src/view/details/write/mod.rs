@@ -1,7 +1,7 @@
-//! One write, from the request of the client to the answer, in eight stages.
+//! Follows one write through eight stages, from the client's request to the answer.
 //!
-//! The stages follow from the events between the request and the cursor. Those of an old write are replayed. The outcome
-//! follows from the logs.
+//! The stages are derived from the events between the request and the cursor, which are replayed if the write is old.
+//! The outcome is derived from the logs.
 
 mod outcome;
 mod request_history;
@@ -24,7 +24,8 @@ impl WriteDetails {
     /// The details of the selected write, or else of the latest write before the cursor. The user's clients take
     /// precedence.
     ///
-    /// `last` is what was shown last in the same history: an old write must be replayed, but not again and again.
+    /// `last` holds the details that were last shown in the same history. It avoids replaying an old write for every
+    /// scene.
     pub(crate) fn of(
         timeline: &Timeline,
         selection: Selection,
@@ -57,7 +58,7 @@ impl WriteDetails {
         }
     }
 
-    /// Whether all of it had happened at the cursor.
+    /// Whether every stage was completed before the cursor.
     fn is_complete(&self, world: &World) -> bool {
         let is_past = |stage: &WriteStage| stage.done.is_some_and(|(event, _)| event <= world.events());
         !self.can_progress && self.stages.iter().all(is_past)
@@ -86,8 +87,8 @@ pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Foll
     }
 }
 
-/// The writes of the user's clients that have begun before the cursor, in order, each with the time of its command.
-/// They can be found however long ago they were.
+/// The writes that the user's clients started before the cursor, in order, each with the time of its command. They come
+/// from the recording, so they can be found no matter how old they are.
 fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
     let (world, in_workload) = (timeline.world(), workload_clients(timeline.world()));
     let mut requests = Vec::new();
@@ -116,7 +117,7 @@ fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
     requests
 }
 
-/// The clients' writes in the log of each server, with their indexes.
+/// The clients' writes in each server's log, with their indexes.
 fn logged_writes(world: &World) -> impl Iterator<Item = (Index, FollowedWrite)> {
     let logs = world.servers().iter().map(raft_sim::Server::log);
     let entries = logs.flat_map(|log| log.iter_from(log.first_index()));
@@ -134,7 +135,7 @@ const AROUND_US: u64 = 1_000_000;
 /// The maximum cluster time that is replayed.
 const REPLAYED_US_MAX: u64 = 10_000_000;
 
-/// The events about a write that the timeline does not remember any more, and the latest events.
+/// The events about a write that the timeline no longer remembers, followed by the latest events.
 fn old_events(timeline: &Timeline, write: &FollowedWrite) -> Vec<Event> {
     let mut own = user_writes(timeline).into_iter();
     let asked = own.find_map(|(at, other)| write.is(other.client, other.serial).then_some(at));
@@ -162,7 +163,7 @@ fn old_events(timeline: &Timeline, write: &FollowedWrite) -> Vec<Event> {
 /// The index of the stage in which followers write the entry to disk.
 const STORED: usize = 3;
 
-/// A request of a client to write.
+/// A client's write request.
 pub(crate) struct FollowedWrite {
     client: ClientId,
     serial: Serial,
@@ -182,13 +183,13 @@ impl FollowedWrite {
         (client, serial) == (self.client, self.serial)
     }
 
-    /// Whether the timeline remembers when it began.
+    /// Whether the timeline still remembers the start of the request.
     fn is_recorded(&self, timeline: &Timeline) -> bool {
         let mut events = timeline.events().iter();
         events.any(|event| matches!(event.kind, EventKind::Called { client, serial, .. } if self.is(client, serial)))
     }
 
-    /// Selects this write, whatever is written later.
+    /// A selection that keeps pointing to this write even after later writes.
     pub(crate) fn selection(&self) -> Selection {
         Selection::Write {
             client: self.client.0,
@@ -203,7 +204,8 @@ impl FollowedWrite {
             let stages = write_details(world, events, self).stages;
             let done = stages.iter().filter(|stage| stage.done.is_some()).count();
             let asked: Vec<_> = stages[..2].iter().map(|stage| stage.notes.clone()).collect();
-            // After the last stage, servers that are late still store the entry and learn of the commit.
+            // After the last stage, it still counts as progress when a lagging server stores the entry or learns of the
+            // commit.
             let late = [STORED, stages.len() - 1].map(|stage| stages[stage].notes.clone());
             (done, asked, (done == stages.len()).then_some(late))
         };
@@ -238,7 +240,7 @@ impl FollowedWrite {
         }
         timeline.find_ahead(until, |world, events| {
             let first = events.partition_point(|event| event.step < world.steps());
-            // `concerns` has to see every event.
+            // Use `count` rather than `any`, because `concerns` has to see every event.
             let about_it = events[first..].iter().filter(|event| concerns(event, &indexes));
             let is_about_it = about_it.count() > 0;
             if !is_about_it {
@@ -249,7 +251,7 @@ impl FollowedWrite {
         })
     }
 
-    /// The indexes at which leaders have appended it.
+    /// The indexes at which leaders have appended the write.
     fn indexes(&self, events: &[Event]) -> Vec<Index> {
         let appended_entries = request_history(events, self).appended_entries;
         appended_entries
@@ -258,7 +260,7 @@ impl FollowedWrite {
             .collect()
     }
 
-    /// Whether the user's client sent it, and not one of the workload.
+    /// Whether the write came from one of the user's clients rather than from the workload.
     pub(crate) fn is_own(&self, timeline: &Timeline) -> bool {
         self.client.0 > workload_clients(timeline.world())
     }

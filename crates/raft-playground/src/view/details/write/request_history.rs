@@ -19,20 +19,20 @@ pub(super) struct RequestHistory {
     pub(super) asked: Vec<(EventAndTime, NodeId)>,
     pub(super) turned_away_by: Vec<(NodeId, RetryReason)>,
     pub(super) arrived: Vec<EventId>,
-    /// Where leaders appended it, oldest first.
+    /// Where leaders appended the request, oldest first.
     pub(super) appended_entries: Vec<(EventAndTime, AppendedEntry)>,
     pub(super) returned: Option<EventAndTime>,
 }
 
-/// An event and its time.
+/// An event's id and its time in microseconds.
 pub(super) type EventAndTime = (u64, u64);
 
 pub(super) fn event_and_time(event: &Event) -> EventAndTime {
     (event.id.0, event.at.0)
 }
 
-/// The position of the write. A repeated request can have several entries: then the one that was applied first counts,
-/// or else the latest.
+/// The entry that determines the write's outcome. A retried request can have several entries, in which case the first
+/// one to be applied counts, or else the latest.
 pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Option<(EventAndTime, AppendedEntry)> {
     let applied = |(_, position): &&(EventAndTime, AppendedEntry)| first_applied(events, position).is_some();
     request

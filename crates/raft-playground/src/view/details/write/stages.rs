@@ -25,7 +25,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
         None => EntryStages::default(),
     };
 
-    // Without some rules, a leader commits what no majority has.
+    // With some rules off, a leader can commit an entry that no majority stores.
     let commits = match entry.lacked_rule || world.rules() != Rules::ALL {
         true => words::committed_without_rule(),
         false => words::committed(),
@@ -50,7 +50,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
         stages.remove(7);
         stages.drain(2..4);
     }
-    // An entry that was overwritten is lost. A request that no log has can still be in flight.
+    // An overwritten entry is lost, but a request that is not in any log may still be in flight.
     let is_lost = matches!(outcome, WriteOutcome::Overwritten(_));
     let next = stages.iter().position(|stage| stage.done.is_none());
     if let Some(next) = next {
@@ -68,7 +68,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
     }
 }
 
-/// When a stage was completed, with facts about it.
+/// When a stage was completed, and notes about it.
 #[derive(Default)]
 struct StageProgress {
     done: Option<EventAndTime>,
@@ -106,7 +106,7 @@ fn sent(request: &RequestHistory) -> StageProgress {
     }
 }
 
-/// The stages of the entry, from the log of the leader to the state machines of all.
+/// The stages of the write's entry, from the leader's log to every server's state machine.
 #[derive(Default)]
 struct EntryStages {
     appended: StageProgress,
@@ -115,16 +115,16 @@ struct EntryStages {
     committed: StageProgress,
     applied: StageProgress,
     learned: StageProgress,
-    /// Whether all servers have applied it.
+    /// Whether all servers have applied the entry.
     is_known_everywhere: bool,
-    /// Whether it was committed only because a rule was off.
+    /// Whether the entry was committed only because a rule was off.
     lacked_rule: bool,
 }
 
 fn entry(world: &World, events: &[Event], at: EventAndTime, position: &AppendedEntry, copies: usize) -> EntryStages {
     let appended = events.partition_point(|event| event.id.0 < at.0);
     let step = events[appended].step;
-    // In the step in which the leader appended it, the messages come before the event that says so.
+    // Start at the beginning of the step, because the leader's messages come before the event that records the append.
     let later = &events[events.partition_point(|event| event.step < step)..];
     let AppendedEntry { leader, index, term } = *position;
     let sent = sent_by_leader(events, later, position);
@@ -187,7 +187,7 @@ fn entry(world: &World, events: &[Event], at: EventAndTime, position: &AppendedE
     }
 }
 
-/// The messages with which the leader sent the entry first.
+/// The messages in which the leader first sent the entry.
 fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &AppendedEntry) -> Vec<&'a Event> {
     let AppendedEntry { leader, index, .. } = *position;
     let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
@@ -195,8 +195,8 @@ fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &Append
     let same_step = later.iter().take_while(|event| Some(event.step) == step);
     let mut sent: Vec<&Event> = same_step.filter(is_sent).collect();
     if sent.is_empty() {
-        // The entry was sent later, as a new leader's first entries are. The messages that carried it are identified by
-        // the disk writes that they caused.
+        // The entry was sent in a later step, as happens with a new leader's first entries. Identify the messages that
+        // carried it by the disk writes that they caused.
         let cause = |event: &Event| find(events, event.cause?);
         let has_entry = |event: &&Event| matches!(event.kind, EventKind::WriteIssued { entries: Some((first, last)), .. } if (first..=last).contains(&index));
         let arrived = later.iter().filter(has_entry).filter_map(cause);
@@ -214,18 +214,18 @@ fn find(events: &[Event], id: EventId) -> Option<&Event> {
     Some(&events[index])
 }
 
-/// The first time that an entry was applied anywhere.
+/// The event in which any server first applied the entry.
 pub(super) fn first_applied<'a>(events: &'a [Event], position: &AppendedEntry) -> Option<&'a Event> {
     events.iter().find(
         |event| matches!(event.kind, EventKind::Applied { index, term } if (index, term) == (position.index, position.term)),
     )
 }
 
-/// When each server but one first applied an entry or a snapshot with it, in order. A server that restarts applies it
-/// again.
+/// When each server other than `except` first applied the entry or a snapshot that contains it, in order. Only the
+/// first time counts, because a server applies the entry again after a restart.
 fn learned(events: &[Event], position: &AppendedEntry, except: NodeId) -> Vec<(NodeId, EventAndTime)> {
     let mut learned: Vec<(NodeId, EventAndTime)> = Vec::new();
-    // Otherwise a snapshot has another entry in its place.
+    // If the entry was not committed, a snapshot has a different entry at its index.
     let is_committed = first_applied(events, position).is_some();
     for event in events {
         let has_entry = match event.kind {
@@ -242,11 +242,11 @@ fn learned(events: &[Event], position: &AppendedEntry, except: NodeId) -> Vec<(N
     learned
 }
 
-/// When an entry became durable on each follower that has it on its disk, in order.
+/// When the entry became durable on each follower that still has it on disk, in order.
 fn stored(world: &World, events: &[Event], position: &AppendedEntry) -> Vec<(NodeId, EventAndTime)> {
     let AppendedEntry { leader, index, term } = *position;
     let is_committed = first_applied(events, position).is_some();
-    // Another leader may have overwritten it, or written another entry there before.
+    // Another leader may have overwritten the entry, or may have written a different one at that index earlier.
     let has_entry = |&(of, _): &(NodeId, EventAndTime)| {
         let stable = world.server(of).map(|server| server.disk().stable());
         stable.is_some_and(|stable| {
@@ -271,7 +271,7 @@ fn stored(world: &World, events: &[Event], position: &AppendedEntry) -> Vec<(Nod
                     stored.push((server, event_and_time(event)));
                 }
             }
-            // Pending writes are lost, and their numbers start again.
+            // A crash loses the pending writes and restarts their sequence numbers.
             EventKind::Crashed { .. } => pending_writes.retain(|&(of, _)| of != server),
             _ => {}
         }
