@@ -1,6 +1,6 @@
-//! Quotes the lines of `raft-core` that the figure of the rules shows, as constants for `src/model/source.rs`.
+//! Extracts the lines of `raft-core` that the rules figure quotes, as constants for `src/model/source.rs`.
 //!
-//! The build fails if an anchor is not in its file exactly once.
+//! The build fails unless each anchor occurs exactly once in its file.
 
 use std::fmt::Write as _;
 use std::ops::RangeInclusive;
@@ -9,10 +9,11 @@ use std::{env, fs};
 
 const CORE: &str = "../raft-core/src";
 
-/// The name of the constant, a text in the line that matters, and which lines to quote, counted from that line.
+/// The constant's name, an anchor text that identifies one line, and the range of lines to quote relative to that line.
 type Quote = (&'static str, &'static str, RangeInclusive<isize>);
 
-/// By file. The page has room for three lines. A name that begins with `READS_` is where the core reads that rule.
+/// The quotes, grouped by file. The page has room for three lines. A name that begins with `READS_` marks the place
+/// where the core checks that rule.
 #[rustfmt::skip]
 const QUOTES: &[(&str, &[Quote])] = &[
     ("node.rs", &[

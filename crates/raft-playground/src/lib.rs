@@ -6,12 +6,12 @@
 //! - [`model`]: what is shown and what can be done, as plain data;
 //! - `explain`: events become sentences, causes and details;
 //! - [`view`]: a timeline becomes a scene;
-//! - [`layout`] and [`palette`]: where things are, and in which colours;
+//! - [`layout`] and [`palette`]: positions and colors;
 //! - [`picture`]: the ring as shapes, and as SVG;
 //! - [`session`]: playing, seeking, commands and sharing;
-//! - [`lesson`]: lists of moments, their links, and the keys that lead through them;
+//! - [`lesson`]: lists of moments, their links, and the keys that step through them;
 //! - [`trace`]: a session for a trace of another program;
-//! - [`clip`]: a stretch of either, as frames or as a strip of stills.
+//! - [`clip`]: part of a session or a trace, as frames or as a strip of stills.
 //!
 //! The `web` crate turns gestures into [`model::Action`]s and draws each [`model::Scene`]. It knows nothing about Raft.
 

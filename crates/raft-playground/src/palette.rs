@@ -1,11 +1,11 @@
-//! The colours of the page in both themes. `web` generates its style sheet from them.
+//! The page's colors in both themes. `web` generates its style sheet from them.
 //!
-//! The colours of terms are based on the palette of Okabe and Ito, which colour-blind people can distinguish; the page
-//! also shows the number of each term. Gray and red are left out, because they mean "crashed". The tests check the contrast of every text on every background.
+//! The term colors are based on the Okabe–Ito palette, which color-blind people can distinguish; the page also shows
+//! each term's number. Gray and red are left out, because they mean "crashed". The tests check the contrast of every
+//! text on every background.
 
 use std::fmt::{self, Write as _};
 
-/// Red, green, blue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
@@ -15,25 +15,24 @@ pub enum Theme {
     Dark,
 }
 
-/// A colour in both themes.
+/// A color in both themes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Shade {
-    /// The name of its CSS custom property, without the leading dashes.
+    /// The name of the CSS custom property, without the leading dashes.
     pub name: &'static str,
     pub light: Rgb,
     pub dark: Rgb,
 }
 
-/// The colours of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TermColour {
-    /// For outlines, lanes and text on a panel, and the background of leaders and committed entries.
+    /// Used for outlines, lanes and text on a panel, and as the background of leaders and committed entries.
     pub line: Shade,
     /// The background of other entries and servers.
     pub fill: Shade,
 }
 
-/// The colours repeat after this many terms. The next terms have deeper shades of them, and then it starts again.
+/// The colors repeat after this many terms, alternating between normal and deeper shades.
 pub const TERM_COLOURS: usize = 8;
 
 const fn shade(name: &'static str, light: u32, dark: u32) -> Shade {
@@ -52,13 +51,13 @@ const fn term(line: Shade, fill: Shade) -> TermColour {
     TermColour { line, fill }
 }
 
-/// The deeper variant of a colour. Its fill stays lighter than its line, because a solid entry means "committed".
+/// The deeper variant of a color. Its fill stays lighter than its line, because a solid entry means "committed".
 const fn strong([line_name, fill_name]: [&'static str; 2], TermColour { line, fill }: TermColour) -> TermColour {
     TermColour {
         line: Shade {
             name: line_name,
             light: mix(line.light, INK.light, 50),
-            // A brighter line would be white.
+            // The dark theme's line is darkened, because a brighter one would look white.
             dark: mix(line.dark, PANEL.dark, 20),
         },
         fill: Shade {
@@ -69,7 +68,7 @@ const fn strong([line_name, fill_name]: [&'static str; 2], TermColour { line, fi
     }
 }
 
-/// A colour with some percent of another one.
+/// Mixes `percent` percent of `other` into a color.
 const fn mix(colour: Rgb, other: Rgb, percent: u16) -> Rgb {
     const fn channel(one: u8, other: u8, percent: u16) -> u8 {
         ((one as u16 * (100 - percent) + other as u16 * percent) / 100) as u8
@@ -97,21 +96,21 @@ pub const PANEL: Shade = shade("panel", 0xffffff, 0x1b1e24);
 pub const STAGE: Shade = shade("stage", 0xf4f3ee, 0x171a1f);
 /// The outline of panels and buttons.
 pub const EDGE: Shade = shade("edge", 0xe1e0da, 0x30343c);
-/// Lines that must be seen, with a contrast of 3:1. The ring draws idle links fainter.
+/// Lines that must be visible, with a contrast of 3:1. The ring draws idle links more faintly.
 pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
-/// The track of a slider, empty lanes.
+/// Slider tracks and empty lanes.
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 
 /// The background of what an author or a caption points at, like a highlighter pen.
 pub const SPOT: Shade = shade("spot", 0xffe873, 0x574b00);
 
-/// Term 0: a server that has not seen an election.
+/// The colors of term 0, before a server has seen an election.
 pub const NO_TERM: TermColour = term(
     shade("term-none-line", 0x6b7280, 0x9aa3af),
     shade("term-none-fill", 0xeeeeec, 0x2a2e35),
 );
 
-/// From term 1 on.
+/// The colors of terms 1 to 8.
 pub const TERMS: [TermColour; TERM_COLOURS] = [
     term(
         shade("term-1-line", 0x1f6fb0, 0x74b4ee),
@@ -147,7 +146,7 @@ pub const TERMS: [TermColour; TERM_COLOURS] = [
     ),
 ];
 
-/// From term 9 on.
+/// The colors of terms 9 to 16.
 pub const STRONG_TERMS: [TermColour; TERM_COLOURS] = [
     strong(["term-1-strong", "term-1-strong-fill"], TERMS[0]),
     strong(["term-2-strong", "term-2-strong-fill"], TERMS[1]),
@@ -168,7 +167,7 @@ pub fn term_colour(term: u64) -> TermColour {
     }
 }
 
-/// The CSS class that sets `--term-line` and `--term-fill` to the colours of a term.
+/// The CSS class that sets `--term-line` and `--term-fill` to a term's colors.
 pub fn term_class(term: u64) -> &'static str {
     const CLASSES: [&str; 2 * TERM_COLOURS] = [
         "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8", "term-9", "term-10", "term-11",
@@ -180,7 +179,7 @@ pub fn term_class(term: u64) -> &'static str {
     }
 }
 
-/// The declarations of all colours as custom properties, for the inside of a CSS rule.
+/// Declares every color as a custom property, for use inside a CSS rule.
 pub fn custom_properties(theme: Theme) -> String {
     let mut css = String::new();
     for shade in shades() {
@@ -215,7 +214,7 @@ impl Shade {
     }
 }
 
-/// Every colour, in a fixed order.
+/// Every color, in a fixed order.
 pub fn shades() -> impl Iterator<Item = Shade> {
     let grounds = [
         INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT, SPOT,
@@ -226,7 +225,7 @@ pub fn shades() -> impl Iterator<Item = Shade> {
         .chain(terms.flat_map(|colour| [colour.line, colour.fill]))
 }
 
-/// The declarations that replace every colour with a system colour, for forced colours.
+/// The declarations that replace every color with a system color in forced-colors mode.
 pub fn forced_properties() -> String {
     let declaration = |shade: Shade| {
         let is_ground = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
@@ -246,7 +245,7 @@ mod tests {
 
     const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
-    /// The contrast ratio of WCAG 2: 1 for equal colours, 21 for black on white.
+    /// The WCAG 2 contrast ratio: 1 for equal colors and 21 for black on white.
     fn contrast(a: Rgb, b: Rgb) -> f64 {
         let channel = |value: u8| {
             let value = f64::from(value) / 255.0;
