@@ -46,7 +46,7 @@ fn known_questions_find_their_examples() {
     assert!(counts.no_results * 100 >= counts.unanswerable * 80, "{counts:?}");
 }
 
-/// Prints the figures for `docs/verification.md`.
+/// Prints the figures for `docs/contributing/verification.md`.
 #[test]
 fn held_out_questions_find_their_examples() {
     let counts = measure(include_str!("held-out.txt"));
