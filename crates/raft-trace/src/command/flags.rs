@@ -47,6 +47,10 @@ fn run() -> Command {
         "Run the program as a Maelstrom lin-kv node written in Python or JavaScript",
         "把程序当作用 Python 或 JavaScript 写的 Maelstrom lin-kv 节点来运行",
     );
+    let first_node_help = pick(
+        "The node ID that S1 gets with --maelstrom; Maelstrom itself starts at n0 [default: n1]",
+        "使用 --maelstrom 时 S1 的节点 ID；Maelstrom 本身从 n0 开始编号 [默认：n1]",
+    );
     Command::new("run")
         .about(pick(
             "Run a program as every server in a cluster, in virtual time, with faults chosen by a random seed",
@@ -56,6 +60,11 @@ fn run() -> Command {
         .args(search(run::TIME_LIMIT, pick("3 to 5", "3 到 5")))
         .arg(number("timeout-ms", 1, 600_000, timeout_help))
         .arg(switch("maelstrom", maelstrom_help))
+        .arg(
+            option("first-node", "ID", first_node_help)
+                .value_parser(["n0", "n1"])
+                .requires("maelstrom"),
+        )
         .arg(
             Arg::new("program")
                 .value_name("PROGRAM")

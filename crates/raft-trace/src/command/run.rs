@@ -1,5 +1,7 @@
 //! `raft-trace run`: searches the user's program.
 
+mod first_node;
+
 use std::ffi::OsString;
 use std::fs;
 use std::time::Duration;
@@ -20,10 +22,11 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
         options.without.extend(Maelstrom::WITHOUT);
     }
     options.timeout_us = flags.get_one::<u64>("timeout-ms").map(|ms| ms * 1_000);
-    let make = server_factory(flags)?;
+    let make = server_factory(flags, first_node::is_zero(flags))?;
     search::with_reporter(flags, |reporter| {
         let outcome = reporter.search(options.search(&make), &options, TIME_LIMIT);
-        match outcome.map_err(|error| error + missing_flag(flags))? {
+        let advice = first_node::advice(flags, &options, &outcome, reporter);
+        match outcome.map_err(|error| error + missing_flag(flags) + advice)? {
             Outcome::Passed(totals) => Ok(reporter.passed(&totals, &totals.to_string(), &options)),
             Outcome::Found(found) => {
                 let reproduce = localized!(
@@ -31,7 +34,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
                     "要重现，请在同样的选项后加上 --from {} --seeds 1",
                     found.seed
                 );
-                Ok(reporter.failed(&found, &format!("{}\n{reproduce}", found.details())))
+                Ok(reporter.failed(&found, &format!("{}\n{reproduce}{advice}", found.details())))
             }
         }
     })
@@ -53,7 +56,7 @@ fn missing_flag(flags: &ArgMatches) -> &'static str {
     }
 }
 
-fn server_factory(flags: &ArgMatches) -> Result<impl Fn() -> Box<dyn Server> + Sync, String> {
+fn server_factory(flags: &ArgMatches, from_zero: bool) -> Result<impl Fn() -> Box<dyn Server> + Sync, String> {
     let argv: Vec<OsString> = flags.get_many("program").into_iter().flatten().cloned().collect();
     let wait = Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default());
     let node = flags
@@ -62,6 +65,7 @@ fn server_factory(flags: &ArgMatches) -> Result<impl Fn() -> Box<dyn Server> + S
         .transpose()?;
     Ok(move || -> Box<dyn Server> {
         match &node {
+            Some(command) if from_zero => Box::new(Maelstrom::new(command.clone(), wait).named_from_zero()),
             Some(command) => Box::new(Maelstrom::new(command.clone(), wait)),
             None => Box::new(Program::new(argv.clone(), wait)),
         }

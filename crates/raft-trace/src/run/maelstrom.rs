@@ -11,6 +11,7 @@
 //! | | or `{"refused":"starts a process","at":"raft.py:7: …"}` |
 //! | `{"restart":true}`, if it can restart | `{}` |
 
+mod names;
 mod shims;
 
 use std::ffi::OsString;
@@ -25,6 +26,7 @@ use super::swarm::Fault;
 use crate::Role;
 use crate::localized;
 use crate::native::letters;
+use names::Names;
 use shims::Shim;
 
 /// Maelstrom's error for a key that has no value.
@@ -43,6 +45,7 @@ const FIELDS: [(&str, &[&str]); 5] = [
 pub struct Maelstrom {
     command: Vec<OsString>,
     wait: Duration,
+    names: Names,
     process: Option<Process>,
     node: String,
     /// The highest term in its messages.
@@ -73,10 +76,20 @@ impl Maelstrom {
         Maelstrom {
             command,
             wait,
+            names: Names::FromOne,
             process: None,
             node: String::new(),
             term: 0,
             received: 0,
+        }
+    }
+
+    /// Names the nodes from `n0`, as Maelstrom does, so that S1 is `n0`. By default, S1 is `n1`.
+    #[must_use]
+    pub fn named_from_zero(self) -> Maelstrom {
+        Maelstrom {
+            names: Names::FromZero,
+            ..self
         }
     }
 
@@ -120,10 +133,10 @@ impl Maelstrom {
     /// Adds a line that the node has written to the answer.
     fn add_line(&mut self, line: Value, answer: &mut Answer) -> Result<(), Failure> {
         let (dest, body) = (line["dest"].as_str().unwrap_or_default(), &line["body"]);
-        if let Some(number) = dest.strip_prefix('n') {
+        if let Some(server) = self.names.server(dest) {
             let mut message = translate(body);
             self.infer(&message, answer);
-            message["to"] = format!("S{number}").into();
+            message["to"] = server.into();
             message["line"] = line;
             answer.send.push(message);
         } else if dest.starts_with('c') {
@@ -165,7 +178,8 @@ impl Maelstrom {
 
 impl Server for Maelstrom {
     fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
-        let node = |server: &String| server.replace('S', "n");
+        let names = self.names;
+        let node = |server: &String| names.node(server);
         let mut call = json!({ "us": now_us });
         let request =
             |client: u64, dest: &str, body: Value| json!({ "src": format!("c{client}"), "dest": dest, "body": body });

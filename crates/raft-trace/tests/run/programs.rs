@@ -1,5 +1,6 @@
 //! The command, with the servers to copy, with Maelstrom nodes, and with programs that cannot be tested.
 
+mod first_node;
 mod shims;
 
 use std::fs;
