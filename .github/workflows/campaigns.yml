@@ -10,21 +10,21 @@ on:
 
 jobs:
   fuzz:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask fuzz --seeds 50000 --from $((GITHUB_RUN_NUMBER * 50000))
 
   puzzles:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
       - run: "PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-scenario --test integration puzzles::"
 
   libraries:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
@@ -37,14 +37,14 @@ jobs:
           path: target/peer/*.jsonl
 
   servers:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
       # The runner has Python, Node.js and Go.
       - run: cargo xtask servers --no-skip --from $((GITHUB_RUN_NUMBER * 10000))
 
   fuzzers:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6

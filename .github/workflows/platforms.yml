@@ -17,10 +17,11 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, go: "1.21" }
-          - { os: windows-latest, go: "1.21" }
+          # setup-python has no Python 3.9 for later versions of Ubuntu.
+          - { os: ubuntu-24.04, go: "1.21" }
+          - { os: windows-2025, go: "1.21" }
           # This covers the newest Go. Current macOS refuses to start programs that older versions have linked.
-          - { os: macos-latest, go: stable }
+          - { os: macos-26, go: stable }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     env:

@@ -9,7 +9,7 @@ on:
 
 jobs:
   systems:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
