@@ -33,10 +33,7 @@ impl fmt::Display for Tenths {
 
 /// Formats a percentage to two decimal places, which is finer than a pixel on any screen.
 pub fn percent(part: f64, whole: f64) -> String {
-    let hundredths = (part / whole * 10_000.0).round() as i64;
-    let sign = if hundredths < 0 { "-" } else { "" };
-    let hundredths = hundredths.unsigned_abs();
-    format!("{sign}{}.{:02}%", hundredths / 100, hundredths % 100)
+    format!("{:.2}%", part / whole * 100.0)
 }
 
 #[cfg(test)]

@@ -2,10 +2,10 @@
 //!
 //! The other modules in `view` build the scene's parts. Unchanged parts are shared with the previous scene.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use playground_text::Text;
-use raft_core::Term;
 use raft_sim::{Timeline, World};
 
 use super::clients::{LatestAnswers, clients_with_answers};
@@ -200,12 +200,9 @@ impl SceneBuilder {
 /// The running servers that consider themselves leaders, highest term first.
 fn leaders(world: &World) -> Vec<u64> {
     let nodes = world.servers().iter().filter_map(raft_sim::Server::node);
-    let mut leaders: Vec<(Term, u64)> = Vec::new();
-    for node in nodes.filter(|node| node.leader_state().is_some()) {
-        let index = leaders.partition_point(|&(term, _)| term >= node.current_term());
-        leaders.insert(index, (node.current_term(), node.id().0));
-    }
-    leaders.iter().map(|&(_, id)| id).collect()
+    let mut leaders: Vec<_> = nodes.filter(|node| node.leader_state().is_some()).collect();
+    leaders.sort_by_key(|node| Reverse(node.current_term()));
+    leaders.iter().map(|node| node.id().0).collect()
 }
 
 fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {

@@ -39,8 +39,10 @@ pub(crate) fn in_flight(
             cargo: cargo(timeline, packet),
             ..before.cloned().unwrap_or_else(|| to_message(timeline, packet))
         };
-        let index = list.partition_point(|other: &MessageView| other.id < message.id);
-        list.insert(index, message);
+        list.push(message);
+    }
+    for list in [&mut messages, &mut requests] {
+        list.sort_unstable_by_key(|message| message.id);
     }
     (messages, requests)
 }
